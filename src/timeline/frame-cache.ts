@@ -23,7 +23,8 @@ interface BlockTraffic {
 
 /**
  * Frames of a track, replayed a block (the steps between two checkpoints) at a time. Moving on by a frame then
- * costs nothing, and a jump costs one block, whatever the length of the run.
+ * costs nothing, and a jump costs one block at most, whatever the length of the run: it is replayed as far as the jump
+ * needs, and whole when more of it is wanted.
  */
 export class FrameCache<State> {
   private readonly track: Track<State>;
@@ -52,7 +53,7 @@ export class FrameCache<State> {
     const found: Frame[] = [];
     const to = Math.min(range.to, frameCount(this.track));
     for (let from = Math.max(0, range.from); from < to;) {
-      const block = this.blockAt(from);
+      const block = this.blockAt(from, to);
       const start = block[0]?.index ?? 0;
       const part = block.slice(from - start, to - start);
       for (const frame of part) found.push(frame);
@@ -87,19 +88,21 @@ export class FrameCache<State> {
     return fresh.traffic;
   }
 
-  private blockAt(index: FrameIndex): readonly Frame[] {
+  /** The frames of the block of `index` from its first on, at least to `index`; `to` (exclusive) is what is wanted. */
+  private blockAt(index: FrameIndex, to = index + 1): readonly Frame[] {
     if (index >= frameCount(this.track)) return [];
     const block = blockOf(this.track, stepOf(this.track, index));
     const known = this.blocks.get(block);
     // The last block grows with the run.
     const fresh = known !== undefined && index <= (known.at(-1)?.index ?? -1);
-    const frames = fresh ? known : this.replay(block);
+    const frames = fresh ? known : this.replay(block, known === undefined ? to : Infinity);
     keep(this.blocks, block, frames);
     return frames;
   }
 
-  private replay(block: number): readonly Frame[] {
-    return framesBetween(this.track, this.model, framesOfBlock(this.track, block));
+  private replay(block: number, until: FrameIndex): readonly Frame[] {
+    const { from, to } = framesOfBlock(this.track, block);
+    return framesBetween(this.track, this.model, { from, to: Math.min(to, until) });
   }
 }
 

@@ -1,5 +1,5 @@
 import type { EventType, SimulationEvent } from '../kernel/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../kernel/ids';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../kernel/ids';
 import type { ClusterView } from '../kernel/view';
 
 /**
@@ -21,6 +21,8 @@ export interface Rows {
   readonly highWatermarks: Offset[];
   /** Bit i is set when `brokers[i]` is in the ISR. */
   readonly isrMasks: number[];
+  /** Frames whose ISR is another than before, ascending: it may stay for a whole run, too far to search back. */
+  readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
   readonly logEndOffsets: Offset[][];
 }
@@ -39,6 +41,7 @@ export function emptyRows(view: ClusterView): Rows {
     leaderEpochs: [],
     highWatermarks: [],
     isrMasks: [],
+    isrChanges: [],
     logEndOffsets: brokers.map(() => []),
   };
 }
@@ -55,6 +58,7 @@ export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): v
   rows.highWatermarks.push(partition.highWatermark);
   let mask = 0;
   for (const member of partition.isr) mask |= 1 << rows.brokers.indexOf(member);
+  if (mask !== (rows.isrMasks.at(-1) ?? 0)) rows.isrChanges.push(rows.isrMasks.length);
   rows.isrMasks.push(mask);
   view.brokers.forEach((broker, index) => rows.logEndOffsets[index]?.push(broker.log.endOffset));
 }
@@ -79,6 +83,7 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     leaderEpochs: rows.leaderEpochs.slice(0, frames),
     highWatermarks: rows.highWatermarks.slice(0, frames),
     isrMasks: rows.isrMasks.slice(0, frames),
+    isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
   };
 }

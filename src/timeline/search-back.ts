@@ -40,7 +40,7 @@ export function lastHighWatermark(rows: Rows, from: FrameIndex): FrameIndex | nu
 
 /** The newest change of the ISR. */
 export function lastIsr(rows: Rows, from: FrameIndex): FrameIndex | null {
-  return searchBack(from, (at) => rows.isrMasks[at] !== (rows.isrMasks[at - 1] ?? 0));
+  return rows.isrChanges.findLast((at) => at <= from) ?? null;
 }
 
 /** The newest frame at which `broker` entered or left the ISR. */
@@ -49,7 +49,7 @@ export function lastMember(rows: Rows, broker: BrokerId, from: FrameIndex): Fram
   if (column === -1) return null;
   const changed = (at: FrameIndex): number =>
     ((rows.isrMasks[at] ?? 0) ^ (rows.isrMasks[at - 1] ?? 0)) & (1 << column);
-  return searchBack(from, (at) => changed(at) !== 0);
+  return rows.isrChanges.findLast((at) => at <= from && changed(at) !== 0) ?? null;
 }
 
 /** The newest election: another leader or leader epoch, whoever decided it; or an opening. */

@@ -159,17 +159,18 @@ function runStep<State>(track: Track<State>, model: Model<State>, command: Comma
   // Asserted before anything is written: a bug of ours leaves the track as it was.
   model.assertWellFormed(frames.at(-1)?.state ?? track.head.state);
   if (needsCheckpoint(track, step)) track.checkpoints.push({ step, ...track.head });
+  let index = start;
+  const noteChange = (place: number): void => {
+    track.metricChanges[place]?.push(index);
+  };
   for (const frame of frames) {
-    const index = frameCount(track);
+    const { event, state, before, after } = frame;
     checkInvariants(track, model, frame, index);
-    addRow(track.rows, frame.event, frame.after.view);
+    addRow(track.rows, event, after.view);
     // Before the first frame there is no cluster to compare with.
-    if (index > 0) {
-      model.metrics.compare(frame.before, frame.after, (place) => {
-        track.metricChanges[place]?.push(index);
-      });
-    }
-    track.head = { state: frame.state, ...frame.after };
+    if (index > 0) model.metrics.compare(before, after, noteChange);
+    track.head = { state, view: after.view, history: after.history };
+    index += 1;
   }
   track.stepStarts.push(start);
 }
@@ -195,8 +196,10 @@ function framesOf<State>(
   command: Command | null,
 ): readonly RawFrame<State>[] {
   let before: Situation = { view: from.view, history: from.history };
+  let viewed = from.state;
   return takeStep(model, from.state, step, command).map(({ event, state }) => {
-    const view: ClusterView = state === from.state ? before.view : model.view(state);
+    const view: ClusterView = state === viewed ? before.view : model.view(state);
+    viewed = state;
     const after = { view, history: observe(before.history, before.view, event, view) };
     const frame = { event, state, before, after };
     before = after;

@@ -3,15 +3,8 @@ import { recordsOf } from './message-records';
 import { sayingOf } from './message-saying';
 import type { Message } from './messages';
 
-const views = new WeakMap<Message, MessageView>();
-
-/** A message as it can be drawn; the same object every time. */
-export function messageView(message: Message): MessageView {
-  const known = views.get(message);
-  if (known !== undefined) return known;
-  const { id, from, to, sentMs, dueMs, content } = message;
-  const told = { saying: sayingOf(content), records: recordsOf(content) };
-  const view = { id, kind: content.kind, from, to, sentMs, dueMs, ...told };
-  views.set(message, view);
-  return view;
+/** A message as it can be drawn. */
+export function messageView({ id, from, to, sentMs, dueMs, content }: Message): MessageView {
+  const saying = sayingOf(content);
+  return { id, kind: content.kind, from, to, sentMs, dueMs, saying, records: recordsOf(content) };
 }

@@ -26,7 +26,7 @@ import {
   type ParkedFetch,
   type Remote,
 } from './state';
-import { timersOf } from './timers';
+import { visitTimers } from './timers';
 
 /** One list for every view: views are made for every frame. */
 const NONE: readonly never[] = [];
@@ -72,20 +72,22 @@ function appliedView(image: MetadataImage): AppliedMetadata | null {
 }
 
 interface KnownView {
+  readonly broker: BrokerState;
   readonly remote: Remote | undefined;
   readonly view: BrokerView;
 }
 
-const brokerViews = new WeakMap<BrokerState, KnownView>();
+/** The view made last of each broker. Not a WeakMap by state: with keys that live for one frame it is slow to collect. */
+const brokerViews = new Map<BrokerId, KnownView>();
 
-/** A broker's view is made once for each of its states, with what the leader's book says of it. */
+/** A broker's view, with what the leader's book says of it; the same object from frame to frame while both stay. */
 function brokerView(
   broker: BrokerState,
   remote: Remote | undefined,
   counts: { maximal: boolean },
 ): BrokerView {
-  const known = brokerViews.get(broker);
-  if (known !== undefined && known.remote === remote) return known.view;
+  const known = brokerViews.get(broker.brokerId);
+  if (known?.broker === broker && known.remote === remote) return known.view;
   const { brokerId, replica, disk, leading, fetcher, image, process } = broker;
   const { leader, leaderEpoch, partitionEpoch, highWatermark } = replica;
   const role = leading !== null ? 'leader' : fetcher !== null ? 'follower' : 'none';
@@ -122,7 +124,7 @@ function brokerView(
       producerIds: disk.producers.length,
     },
   };
-  brokerViews.set(broker, { remote, view });
+  brokerViews.set(brokerId, { broker, remote, view });
   return view;
 }
 
@@ -219,16 +221,23 @@ export function partitionView(registration: Registration, state: KafkaState): Pa
   };
 }
 
-const timerViews = new WeakMap<KafkaState, readonly TimerView[]>();
-
-/** The running timers, soonest first. */
+/** The running timers, soonest first. Sorted as they come: for so few, `sort` costs more than the rest of a view. */
 function timerViewsOf(state: KafkaState): readonly TimerView[] {
-  const known = timerViews.get(state);
-  if (known !== undefined) return known;
-  const timers = timersOf(state)
-    .map(({ node, name, dueMs }) => ({ owner: node, name, dueMs }))
-    .sort((one, other) => one.dueMs - other.dueMs);
-  timerViews.set(state, timers);
+  const timers: TimerView[] = [];
+  visitTimers(
+    state,
+    (owner, name, dueMs) => {
+      if (dueMs === null) return;
+      let place = timers.length;
+      for (; place > 0; place -= 1) {
+        const earlier = timers[place - 1];
+        if (earlier === undefined || earlier.dueMs <= dueMs) break;
+        timers[place] = earlier;
+      }
+      timers[place] = { owner, name, dueMs };
+    },
+    { frozen: true },
+  );
   return timers;
 }
 
