@@ -13,23 +13,42 @@ export function sameParts(): <Value>(name: string, next: Value) => Value {
 
 /** `next`, with each part of plain data that equals its counterpart in `before` replaced by that one. */
 function merged(before: unknown, next: unknown): unknown {
-  if (Object.is(before, next) || !isData(before) || !isData(next)) return next;
-  if (Array.isArray(before) !== Array.isArray(next)) return next;
-  const names = Object.keys(next);
-  let copy: Record<string, unknown> | null = null;
-  let equal = names.length === Object.keys(before).length;
-  for (const name of names) {
-    const part = merged(before[name], next[name]);
-    if (!Object.is(part, before[name]) || !(name in before)) equal = false;
-    if (Object.is(part, next[name])) continue;
-    copy ??= (Array.isArray(next) ? [...next] : { ...next }) as Record<string, unknown>;
-    copy[name] = part;
-  }
-  return equal ? before : (copy ?? next);
+  if (before === next || typeof next !== 'object') return next;
+  if (Array.isArray(next)) return Array.isArray(before) ? mergedList(before, next) : next;
+  return isRecord(before) && isRecord(next) ? mergedRecord(before, next) : next;
 }
 
-/** Lists and plain objects: what marks are made of. */
-function isData(value: unknown): value is Record<string, unknown> {
-  if (typeof value !== 'object' || value === null) return false;
-  return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+function mergedList(before: readonly unknown[], next: readonly unknown[]): readonly unknown[] {
+  const parts = next.map((part, index) => merged(before[index], part));
+  const equal =
+    parts.length === before.length && parts.every((part, index) => part === before[index]);
+  return equal ? before : parts;
+}
+
+type Fields = Record<string, unknown>;
+
+function mergedRecord(before: Fields, next: Fields): Fields {
+  let made = next;
+  let equal = true;
+  let fields = 0;
+  // The hottest loop of a frame: `for in` reads fields by their place, a list of keys by their name.
+  for (const name in next) {
+    const was = before[name];
+    const now = next[name];
+    fields += 1;
+    if (was === now && (now !== undefined || name in before)) continue;
+    const part = merged(was, now);
+    if (part !== was || part === undefined) equal = false;
+    if (part === now) continue;
+    if (made === next) made = { ...next };
+    made[name] = part;
+  }
+  return equal && fields === Object.keys(before).length ? before : made;
+}
+
+/** Plain objects: with lists, what marks are made of. */
+function isRecord(value: unknown): value is Fields {
+  return (
+    typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype
+  );
 }

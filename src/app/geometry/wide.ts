@@ -1,4 +1,5 @@
 /** Whether a character stands on a whole square, as those of Chinese and their punctuation do. */
 export function isWide(character: string): boolean {
-  return character >= '\u2E80' && character < '\uFFA0';
+  const code = character.charCodeAt(0);
+  return code >= 0x2e80 && code < 0xffa0;
 }

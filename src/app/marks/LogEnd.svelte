@@ -18,7 +18,7 @@
 {#if !mark.hidden}
   <path d={bracket} fill="none" stroke="var(--ink2)" stroke-width={1.6 * scale} />
 {/if}
-{#each mark.lines as line (line.y)}
+{#each mark.lines as line, index (index)}
   <text x={mark.textX} y={line.y} font-size={fontSize} class="mono" fill="var(--ink2)"
     >{line.text}</text
   >

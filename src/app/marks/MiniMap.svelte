@@ -18,9 +18,19 @@
   class="mono"
   fill="var(--ink2)">{mark.text}</text
 >
-<rect {...whole} rx={whole.height / 2} fill="var(--line2)" />
 <rect
-  {...window}
+  x={whole.x}
+  y={whole.y}
+  width={whole.width}
+  height={whole.height}
+  rx={whole.height / 2}
+  fill="var(--line2)"
+/>
+<rect
+  x={window.x}
+  y={window.y}
+  width={window.width}
+  height={window.height}
   rx={whole.height / 2}
   fill="var(--surface)"
   stroke="var(--ink2)"

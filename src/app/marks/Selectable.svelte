@@ -1,5 +1,11 @@
 <svelte:options namespace="svg" />
 
+<script lang="ts" module>
+  import { MediaQuery } from 'svelte/reactivity';
+
+  const smallScreen = new MediaQuery('width < 1024px');
+</script>
+
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { grow, type Box } from '../geometry/stage/numbers';
@@ -34,7 +40,12 @@
     children,
   }: Props = $props();
 
-  const ring = $derived(grow(box, 2.5 * scale));
+  /** Pointer or focus have been here. Most marks never need their ring, and it would move with every frame. */
+  let visited = $state(false);
+
+  function visit(): void {
+    visited = true;
+  }
 
   function press(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -55,24 +66,24 @@
   class:selected
   onclick={onselect}
   onkeydown={press}
+  onpointerover={visit}
+  onfocusin={visit}
 >
-  {#if touch !== null}{@const { x, y, width, height } = touchArea(box, touch)}<rect
-      class="touch"
-      {x}
-      {y}
-      {width}
-      {height}
-    />{/if}
+  {#if touch !== null && smallScreen.current}{@const { x, y, width, height } = touchArea(
+      box,
+      touch,
+    )}<rect class="touch" {x} {y} {width} {height} />{/if}
   {@render children()}
-  <rect
-    class="ring"
-    x={ring.x}
-    y={ring.y}
-    width={ring.width}
-    height={ring.height}
-    rx={rx + 2 * scale}
-    stroke-width={2.2 * scale}
-  />
+  {#if selected || visited}{@const ring = grow(box, 2.5 * scale)}
+    <rect
+      class="ring"
+      x={ring.x}
+      y={ring.y}
+      width={ring.width}
+      height={ring.height}
+      rx={rx + 2 * scale}
+      stroke-width={2.2 * scale}
+    />{/if}
 </g>
 
 <style>
@@ -86,14 +97,8 @@
     pointer-events: none;
   }
   .touch {
-    display: none;
     fill: none;
     pointer-events: all;
-  }
-  @media (width < 1024px) {
-    .touch {
-      display: inline;
-    }
   }
   .selectable:hover > .ring {
     stroke: var(--line2);

@@ -7,7 +7,11 @@
     readonly onterm?: (id: string, link: HTMLElement) => void;
   }
   const { text, onterm }: Props = $props();
-  const parts = $derived(markedText(text));
+  /** Plain text first, if only an empty one: words and links then keep their places from one sentence to the next. */
+  const parts = $derived.by(() => {
+    const marked = markedText(text);
+    return typeof marked[0] === 'string' ? marked : ['', ...marked];
+  });
 </script>
 
 {#each parts as part, at (at)}{#if typeof part === 'string'}{part}{:else}<a

@@ -22,7 +22,7 @@
 </script>
 
 {#each scene.outline.areas as area (`${area.x} ${area.y}`)}
-  <rect {...area} fill="var(--isr)" />
+  <rect x={area.x} y={area.y} width={area.width} height={area.height} fill="var(--isr)" />
 {/each}
 <path
   d={scene.outline.path}
@@ -38,7 +38,10 @@
   {@const look = epochLook(Math.max(0, state.epoch ?? 0))}
   {#if state.look === 'believes'}
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={2 * k}
       fill="var(--surface)"
       stroke="var(--ink2)"
@@ -47,14 +50,25 @@
     />
   {:else}
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={state.look === 'leads' ? 2 * k : 0}
       fill={state.look === 'runs' || state.epoch === null || state.epoch < 0
         ? 'var(--ink3)'
         : look.fill}
     />
     {#if look.round > 0 && state.look !== 'runs'}
-      <rect {...box} fill="none" stroke="var(--ink)" stroke-dasharray="{1.5 * k} {3 * k}" />
+      <rect
+        x={box.x}
+        y={box.y}
+        width={box.width}
+        height={box.height}
+        fill="none"
+        stroke="var(--ink)"
+        stroke-dasharray="{1.5 * k} {3 * k}"
+      />
     {/if}
   {/if}
   {#if crown !== null}

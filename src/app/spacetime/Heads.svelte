@@ -72,7 +72,13 @@
         onpick({ kind: 'broker', broker: node });
       }}
     >
-      <rect {...head.box} fill="transparent" />
+      <rect
+        x={head.box.x}
+        y={head.box.y}
+        width={head.box.width}
+        height={head.box.height}
+        fill="transparent"
+      />
       {@render face(head)}
     </Pick>
   {:else}

@@ -51,7 +51,10 @@
     />
     {#if box !== null}
       <rect
-        {...box}
+        x={box.x}
+        y={box.y}
+        width={box.width}
+        height={box.height}
         rx={4 * k}
         fill="var({later ? '--surface' : '--accent'})"
         stroke="var(--accent)"
@@ -83,7 +86,10 @@
     }}
   >
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={4 * k}
       fill={isCut || later ? 'var(--surface)' : chip.isBelow ? look.fill : `url(#${patterns}-tail)`}
       stroke={isCut ? 'var(--bad)' : look.fill}
@@ -125,7 +131,10 @@
     }}
   >
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={9 * k}
       fill="var({later ? '--surface' : '--bad-bg'})"
       stroke="var(--bad)"
@@ -153,7 +162,10 @@
     }}
   >
     <rect
-      {...box}
+      x={box.x}
+      y={box.y}
+      width={box.width}
+      height={box.height}
       rx={3 * k}
       fill="var(--surface)"
       stroke="var({isPartition ? '--accent' : '--ink2'})"

@@ -34,7 +34,10 @@
     }}
   >
     <rect
-      {...bar}
+      x={bar.x}
+      y={bar.y}
+      width={bar.width}
+      height={bar.height}
       rx={4 * k}
       fill={later ? 'var(--surface)' : `url(#${patterns}-tail)`}
       stroke="var(--ink2)"

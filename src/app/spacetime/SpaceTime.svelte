@@ -71,10 +71,20 @@
   data-to={data.to}
 >
   <Hatches id={patterns} scale={k} />
-  <clipPath id="{patterns}-plot"><rect {...plot} /></clipPath>
+  <clipPath id="{patterns}-plot"
+    ><rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} /></clipPath
+  >
   <g clip-path="url(#{patterns}-plot)"><Ground {scene} {layout} /></g>
   {#if isHere && blankAfter === null}
-    <rect {...later} class="later" fill="var(--bg)" opacity="0.6" />
+    <rect
+      x={later.x}
+      y={later.y}
+      width={later.width}
+      height={later.height}
+      class="later"
+      fill="var(--bg)"
+      opacity="0.6"
+    />
   {/if}
   {#each scene.lines.bands as { key, state, name } (key)}
     {#if name !== null}

@@ -108,7 +108,7 @@
   />
 {/if}
 {#if map !== null}<MiniMap mark={map} {layout} />{/if}
-{#each offsets as { offset, x } (offset)}
+{#each offsets as { offset, x }, place (place)}
   <text
     {x}
     y={layout.offsetsY}

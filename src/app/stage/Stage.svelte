@@ -37,12 +37,6 @@
 <style>
   .stage {
     display: block;
-  }
-  .stage :global(text) {
-    font-family: var(--sans);
     user-select: none;
-  }
-  .stage :global(text.mono) {
-    font-family: var(--mono);
   }
 </style>

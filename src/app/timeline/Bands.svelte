@@ -26,7 +26,14 @@
 </script>
 
 {#each rows as row (row.broker)}
-  <rect class="whole" {...row.whole} rx="4" />
+  <rect
+    class="whole"
+    x={row.whole.x}
+    y={row.whole.y}
+    width={row.whole.width}
+    height={row.whole.height}
+    rx="4"
+  />
   {#each row.members as member (member.from)}
     {@const words = wordPlace(member.gaps, playhead)}
     <rect

@@ -91,7 +91,7 @@ function gridAtRest(frame: FrameData, layout: StageLayout): Still {
 /** The grid of a moment: between those of both frames while it moves. */
 export function logGrid({ before, frame, progress }: Moment, layout: StageLayout): LogGrid {
   const to = gridAtRest(frame, layout);
-  const from = before === null ? to : gridAtRest(before, layout);
+  const from = before === null || progress === 1 ? to : gridAtRest(before, layout);
   const t = phase(progress, { from: 0, to: 1 });
   const cellWidth = between({ from: from.cellWidth, to: to.cellWidth }, t);
   const start = between({ from: from.from, to: to.from }, t);

@@ -19,21 +19,17 @@ const CLASSES: readonly (readonly [string, number])[] = [
   ['ABCDEFGHKLNOPQRSTUVXYZ&', 0.75],
 ];
 
-function characterWidth(character: string): number {
-  if (isWide(character)) return 1;
-  for (const [characters, width] of CLASSES) if (characters.includes(character)) return width;
-  return 0.63;
-}
+const WIDTHS = new Map(
+  CLASSES.flatMap(([characters, width]) => Array.from(characters, (one) => [one, width] as const)),
+);
 
 /** Width of a line of text, in the unit of the font's size. */
-export function textWidth(text: string, font: Font): number {
-  const characters = Array.from(text);
-  if (font.mono === true) {
-    const wide = characters.filter(isWide).length;
-    return (characters.length * MONO + wide * (1 - MONO)) * font.size;
+export function textWidth(text: string, { size, mono = false, bold = false }: Font): number {
+  let sum = 0;
+  for (const character of text) {
+    sum += isWide(character) ? 1 : mono ? MONO : (WIDTHS.get(character) ?? 0.63);
   }
-  const sum = characters.reduce((width, character) => width + characterWidth(character), 0);
-  return sum * font.size * (font.bold === true ? 1.11 : 1);
+  return sum * size * (bold && !mono ? 1.11 : 1);
 }
 
 /** The text, or its beginning and an ellipsis when it is wider than `room`. At least one character is kept. */

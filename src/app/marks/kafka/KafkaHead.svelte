@@ -65,7 +65,7 @@
   class="mono"
   fill="var({head.epoch.differs ? '--bad' : '--ink2'})">{head.epoch.text}</text
 >
-{#each head.role as line (line.y)}
+{#each head.role as line, index (index)}
   <text
     x={line.x}
     y={line.y}

@@ -3,6 +3,7 @@
 <script lang="ts">
   import { kafkaStage as t } from '../../../texts/en/kafka-stage';
   import type { Selection } from '../../../kernel/model';
+  import { reusedKeys } from '../../geometry/reused-keys';
   import type { WireMarks } from '../../geometry/stage/kafka/wires';
   import { walk } from '../walk';
   import Wire from './Wire.svelte';
@@ -21,11 +22,13 @@
     return walk(key, target, { group, home: group?.querySelector('[role="button"]') });
   }
 
+  const keysOf = reusedKeys();
+  const keys = $derived(keysOf(mark.wires.map(({ key }) => key)));
   const first = $derived(mark.wires.find(({ message }) => message !== null)?.key);
 </script>
 
 <g role="group" aria-label={t().messagesOnTheirWay} bind:this={group}>
-  {#each mark.wires as wire (wire.key)}
+  {#each mark.wires as wire, place (keys[place])}
     <Wire
       mark={wire}
       scale={k}
@@ -38,7 +41,7 @@
     />
   {/each}
 </g>
-{#each mark.wires as wire (wire.key)}<WireWords mark={wire} scale={k} />{/each}
+{#each mark.wires as wire, place (place)}<WireWords mark={wire} scale={k} />{/each}
 {#each mark.more as { x, y, text } (`${x} ${y}`)}
   <text {x} {y} text-anchor="middle" font-size={11 * k} fill="var(--ink2)">{text}</text>
 {/each}
