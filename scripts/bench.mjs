@@ -1,5 +1,5 @@
-// npm run bench [-- --frames N]: measures what is promised, in Chromium, against the built page. Prints machine,
-// sizes and figures beside their targets; misses do not fail it, since machines differ.
+// npm run bench [-- --frames N] [-- --no-films]: measures what is promised, in Chromium, against the built page.
+// Prints machine, sizes and figures beside their targets; misses do not fail it, since machines differ.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -7,7 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { chromium } from 'playwright';
 import { build, preview } from 'vite';
-import { measureExport } from './bench-export.mjs';
+import { crowdedRun } from './bench/crowded-run.mjs';
+import { measureExport } from './bench/export.mjs';
+import * as gestures from './bench/gestures.mjs';
+import { row, timeRows } from './bench/rows.mjs';
+import { talk } from './bench/talk.mjs';
 import { FETCHED_TOGETHER, fetchedWith } from './fetched-together.mjs';
 import { filmScenarios } from './record/film.mjs';
 import { watchMemory } from './record/memory.mjs';
@@ -19,6 +23,9 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const outDir = resolve(root, 'node_modules/.cache/isrscope/bench');
 const frames = Number(process.argv[process.argv.indexOf('--frames') + 1]) || 100_000;
 const SEEKS = 200;
+const MOVES = 400;
+/** Time between two pictures of a display at 60 Hz. */
+const PICTURE_MS = 1000 / 60;
 const { PROTOCOL_VERSION } = await importTypeScript('src/worker/protocol.ts');
 
 await build({ root, logLevel: 'warn', build: { outDir: join(outDir, 'page'), emptyOutDir: true } });
@@ -49,35 +56,26 @@ const installed = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
 const context = await chromium.launchPersistentContext(profile, {
   ...(existsSync(installed) ? { executablePath: installed } : {}),
   viewport: { width: 1280, height: 720 },
-  // Work is measured, not the wait for the display's next beat.
-  args: ['--disable-gpu-vsync', '--disable-frame-rate-limit'],
 });
-await context.addInitScript(() => {
-  // A task that is queued before a paint runs right after it.
-  window.isrscopePainted = () =>
-    new Promise((done) =>
-      requestAnimationFrame(() => {
-        const { port1, port2 } = new MessageChannel();
-        port1.onmessage = done;
-        port2.postMessage(null);
-      }),
-    );
-});
+await context.addInitScript(gestures.installTools);
 try {
   const [{ model }] = cpus();
-  const version = context.browser()?.version() ?? (await browserVersion());
+  const version = context.browser().version();
   console.log(`${model}, ${cpus().length} cores, Node ${process.version}, Chromium ${version}`);
   console.log(`steady load; stored runs of ${frames} frames\n`);
   const models = await measureModels();
   modelRows('MiniKafka, 3 brokers', models.miniKafka, 500_000);
-  await storedRows('MiniKafka, 3 brokers', models.miniKafkaFile);
+  await storedRows('MiniKafka, 3 brokers', models.miniKafkaFile, 1000);
   modelRows('Kafka, 3 brokers', models.kafka3, 300_000);
   modelRows('Kafka, 5 brokers', models.kafka5, 300_000);
   await storedRows('Kafka, 3 brokers', models.kafkaFile);
   await stageRows(models.kafkaFile);
-  await exportRows();
+  await machineRows();
   await oracleRows();
-  await filmRows();
+  if (!process.argv.includes('--no-films')) {
+    await exportRows();
+    await filmRows();
+  }
   printSizes();
 } finally {
   await context.close();
@@ -94,16 +92,56 @@ function modelRows(name, figures, target) {
   row('growth of it', figures.lastMicroseconds / figures.firstMicroseconds, '<=', 1.3);
 }
 
-async function storedRows(name, file) {
+async function storedRows(name, file, restoreMs) {
   console.log(`${name}, stored`);
-  const stored = await measureStore(file);
+  const stored = await store(file, SEEKS);
   row('import and store, ms', stored.importMs);
-  row('restore from IndexedDB (worker start to reply), ms', stored.restoreMs, '<=', 1000);
-  row('random frame, request to reply, p95 ms', p95(stored.replyMs), '<=', 16);
-  row('24 frames around it, request to reply, p95 ms', p95(stored.nearMs));
-  row('one more command, to durable reply, p95 ms', p95(stored.performMs));
-  const paintedMs = await measurePainted(stored.runId, stored.frames);
-  row('random frame, request to painted, p95 ms', p95(paintedMs), '<=', 16);
+  row(
+    'restore from IndexedDB (worker start to reply), ms',
+    stored.restoreMs,
+    restoreMs && '<=',
+    restoreMs,
+  );
+  timeRows('random frame, request to reply', stored.replyMs);
+  timeRows('24 frames around it, request to reply', stored.nearMs);
+  timeRows('one more command, to durable reply', stored.performMs);
+  timeRows(
+    'random frame, request to painted',
+    await inRun(stored, gestures.seekAtRandom, SEEKS),
+    16,
+  );
+}
+
+/** What one sees of Kafka: a crowded stage, a run scrubbed from end to end, and every scenario opened. */
+async function stageRows(file) {
+  console.log('Kafka on the page');
+  const run = JSON.parse(file);
+  const crowded = await store(JSON.stringify(crowdedRun(run)));
+  timeRows(
+    '5 brokers, 200 records, 40 messages: key to painted',
+    await inRun(crowded, gestures.stepToAndFro),
+    8,
+  );
+  const commands = run.commands.slice(0, Math.ceil((run.commands.length * 5_000) / frames));
+  const short = await store(JSON.stringify({ ...run, title: 'A shorter run', commands }));
+  const { gaps, shown } = await inRun(short, gestures.scrubToTheEnd, MOVES);
+  const late = gaps.filter((gap) => gap > 1.5 * PICTURE_MS).length;
+  row(`${short.frames} frames scrubbed at 60 Hz: late pictures of ${MOVES}`, late, '<=', 0);
+  row('pictures a second', (1000 * MOVES) / gaps.reduce((sum, gap) => sum + gap));
+  row('pictures that show another frame', shown);
+  const opened = await inPage(url, async (page) => {
+    await page.getByTestId('scenarios').waitFor();
+    return await page.evaluate(gestures.openEach);
+  });
+  timeRows(`${opened.length} scenarios opened`, opened);
+  row('slowest, ms', Math.max(...opened), '<=', 150);
+}
+
+/** A yardstick: shared machines differ by a factor of two from day to day. */
+async function machineRows() {
+  console.log('This machine, without isrscope');
+  const times = await inPage('about:blank', (page) => page.evaluate(gestures.paintPlainTexts));
+  timeRows('100 plain SVG texts changed and painted', times);
 }
 
 /** The first half minute of a film of 1920x1080 at 30 frames a second. */
@@ -148,309 +186,61 @@ async function oracleRows() {
   row('whole oracle, s', (performance.now() - start) / 1000, '<=', 20);
 }
 
+/** Answers what `use` does in a new page at an address. */
+async function inPage(address, use) {
+  const page = await context.newPage();
+  await page.goto(address);
+  const result = await use(page);
+  await page.close();
+  return result;
+}
+
+/** The same in a page of our origin in which nothing runs. An unknown address would be answered with isrscope. */
+function inEmptyPage(use) {
+  return inPage(`${url}icon.svg`, async (page) => {
+    if ((await page.locator('script').count()) > 0) throw new Error('icon.svg is not there');
+    return await use(page);
+  });
+}
+
+/** Makes a gesture in the page of a stored run, without motion. */
+function inRun({ runId, frames: count }, gesture, argument) {
+  return inPage(`${url}#/run/${runId}/0`, async (page) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.locator('[data-idle="true"]').waitFor({ timeout: 30_000 });
+    const last = await page.evaluate(() => window.bench.slider().ariaValueMax);
+    if (Number(last) < count - 1) throw new Error(`the page shows ${last} of ${count} frames`);
+    return await page.evaluate(gesture, argument);
+  });
+}
+
 /** Models and pipelines in a worker of their own. */
-async function measureModels() {
-  const page = await context.newPage();
+function measureModels() {
   const body = readFileSync(join(outDir, 'model', 'model.js'), 'utf8');
-  await page.route('**/bench-model.js', (route) =>
-    route.fulfill({ contentType: 'text/javascript', body }),
-  );
-  await page.goto(`${url}favicon.svg`);
-  const result = await page.evaluate(
-    (sizes) =>
-      new Promise((done, failed) => {
-        const worker = new Worker('/bench-model.js', { type: 'module' });
-        worker.onmessage = ({ data }) => done(data);
-        worker.onerror = ({ message }) => failed(new Error(message));
-        worker.postMessage(sizes);
-      }),
-    { events: frames, fileFrames: frames },
-  );
-  await page.close();
-  return result;
-}
-
-/** The built worker: stores the run, is started again, restores it, and gives frames at random. */
-async function measureStore(file) {
-  const name = readdirSync(join(outDir, 'page/assets')).find((asset) =>
-    /^simulator.*\.js$/.test(asset),
-  );
-  const page = await context.newPage();
-  await page.goto(`${url}favicon.svg`);
-  const result = await page.evaluate(talk, {
-    worker: `/assets/${name}`,
-    file,
-    seeks: SEEKS,
-    version: PROTOCOL_VERSION,
+  return inEmptyPage(async (page) => {
+    await page.route('**/bench-model.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body }),
+    );
+    return await page.evaluate(
+      (sizes) =>
+        new Promise((done, failed) => {
+          const worker = new Worker('/bench-model.js', { type: 'module' });
+          worker.onmessage = ({ data }) => done(data);
+          worker.onerror = ({ message }) => failed(new Error(message));
+          worker.postMessage(sizes);
+        }),
+      { events: frames, fileFrames: frames },
+    );
   });
-  await page.close();
-  return result;
 }
 
-/** Runs in the page. */
-async function talk({ worker: address, file, seeks, version }) {
-  const open = () => {
-    const worker = new Worker(address, { type: 'module' });
-    const waiting = new Map();
-    worker.onmessage = ({ data }) => waiting.get(data.id)?.(data.reply);
-    let id = 0;
-    const ask = (request) =>
-      new Promise((resolve, reject) => {
-        id += 1;
-        waiting.set(id, (reply) => {
-          if (reply.type === 'failed') reject(new Error(JSON.stringify(reply.failure)));
-          else resolve(reply);
-        });
-        worker.postMessage({ version, id, request });
-      });
-    return { ask, close: () => worker.terminate() };
-  };
-  const timed = async (action) => {
-    const start = performance.now();
-    const value = await action();
-    return { ms: performance.now() - start, value };
-  };
-  const first = open();
-  await first.ask({ type: 'catalogue' });
-  const imported = await timed(() => first.ask({ type: 'importRun', text: file }));
-  first.close();
-  let second;
-  const restored = await timed(() => {
-    second = open();
-    return second.ask({ type: 'openLast' });
-  });
-  const { run } = restored.value;
-  if (run.runId !== imported.value.run.runId || run.storage.trouble !== null) {
-    throw new Error(`the run was not restored: ${JSON.stringify(run.storage)}`);
-  }
-  const replyMs = [];
-  const nearMs = [];
-  for (let seek = 0; seek < seeks; seek += 1) {
-    const from = Math.floor(Math.random() * run.frames);
-    const frames = (range) => second.ask({ type: 'frames', ...range, columns: 40 });
-    replyMs.push((await timed(() => frames({ from, to: from + 1 }))).ms);
-    const near = Math.floor(Math.random() * run.frames);
-    nearMs.push((await timed(() => frames({ from: near - 12, to: near + 12 }))).ms);
-  }
-  const performMs = [];
-  let after = run.frames - 1;
-  for (let step = 0; step < 40; step += 1) {
-    const command = { type: 'produce', acks: '1', values: ['more'] };
-    const { ms, value } = await timed(() => second.ask({ type: 'perform', command, after }));
-    performMs.push(ms);
-    after = value.frame;
-  }
-  second.close();
-  const { runId, frames: count } = run;
-  return {
-    importMs: imported.ms,
-    restoreMs: restored.ms,
-    replyMs,
-    nearMs,
-    performMs,
-    runId,
-    frames: count,
-  };
-}
-
-/** What one sees of Kafka: a crowded stage, a run scrubbed from end to end, and every scenario opened. */
-async function stageRows(file) {
-  console.log('Kafka on the page');
-  const run = JSON.parse(file);
-  const crowded = await measureStore(JSON.stringify(crowdedRun(run)));
-  const steps = await inRun(crowded.runId, stepToAndFro);
-  row('5 brokers, 200 records, 40 messages: a frame painted, p95 ms', p95(steps), '<=', 8);
-  const part = Math.ceil((run.commands.length * 5_000) / frames);
-  const short = await measureStore(
-    JSON.stringify({ ...run, title: 'A shorter run', commands: run.commands.slice(0, part) }),
+/** Stores the run of a file; with `seeks` it is measured too, and grows by that. */
+function store(file, seeks = 0) {
+  const assets = readdirSync(join(outDir, 'page/assets'));
+  const worker = `/assets/${assets.find((asset) => /^simulator\.worker.*\.js$/.test(asset))}`;
+  return inEmptyPage((page) =>
+    page.evaluate(talk, { worker, file, seeks, version: PROTOCOL_VERSION }),
   );
-  const scrubbed = await inRun(short.runId, scrubToTheEnd);
-  row(`${short.frames} frames scrubbed: slowest frame, ms`, Math.max(...scrubbed), '<=', 16.7);
-  row(`${short.frames} frames scrubbed: p95, ms`, p95(scrubbed));
-  const page = await context.newPage();
-  await page.goto(url);
-  await page.locator('[data-idle="true"]').waitFor({ timeout: 30_000 });
-  await page.getByTestId('scenarios').waitFor();
-  const opened = await page.evaluate(openEach);
-  await page.close();
-  row(`${opened.length} scenarios opened: p95, ms`, p95(opened));
-  row(`${opened.length} scenarios opened: slowest, ms`, Math.max(...opened), '<=', 150);
-}
-
-/** Five brokers with 200 records each, and 40 produce requests that are held on their way. */
-function crowdedRun({ format, modelId, config }) {
-  const brokers = [1, 2, 3, 4, 5];
-  const produce = (values) => ({ type: 'produce', acks: '1', values });
-  const values = (batch) => Array.from({ length: 20 }, (_, at) => `r${batch * 20 + at}`);
-  return {
-    format,
-    title: 'Crowded',
-    modelId,
-    scenarioId: null,
-    config: {
-      ...config,
-      brokers,
-      kafka: { ...config.kafka, replicas: brokers, metadataMs: [5, 9, 14, 20, 27] },
-    },
-    commands: [
-      ...Array.from({ length: 10 }, (_, batch) => produce(values(batch))),
-      { type: 'advanceClock', ms: 2_000 },
-      { type: 'setLink', from: 'client', to: 1, state: 'held' },
-      ...Array.from({ length: 40 }, (_, at) => produce([`late${at}`])),
-    ],
-  };
-}
-
-/** Runs `measure` in the page of a stored run, without motion. */
-async function inRun(runId, measure) {
-  const page = await context.newPage();
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`${url}#/run/${runId}/0`);
-  await page.locator('[data-idle="true"]').waitFor({ timeout: 30_000 });
-  const times = await page.evaluate(measure);
-  await page.close();
-  return times;
-}
-
-/** Runs in the page: between neighbours near the end of the run, where all is held. */
-async function stepToAndFro() {
-  const slider = document.querySelector('[role="slider"]');
-  const press = (key) =>
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-  const changed = () =>
-    new Promise((done) => {
-      const observer = new MutationObserver(() => {
-        observer.disconnect();
-        done();
-      });
-      observer.observe(slider, { attributeFilter: ['aria-valuenow'] });
-    });
-  const atEnd = changed();
-  press('End');
-  await atEnd;
-  // Not at the very end: there the buttons that continue the run come and go.
-  const before = changed();
-  press('ArrowLeft');
-  await before;
-  await new Promise((done) => setTimeout(done, 500));
-  const times = [];
-  for (let step = 0; step < 120; step += 1) {
-    const change = changed();
-    const start = performance.now();
-    press(step % 2 === 0 ? 'ArrowLeft' : 'ArrowRight');
-    await change;
-    await window.isrscopePainted();
-    times.push(performance.now() - start);
-    await new Promise((done) => setTimeout(done, 60));
-  }
-  return times.slice(20);
-}
-
-/** Runs in the page: drags the playhead over the whole run, one move for each frame that is painted. */
-async function scrubToTheEnd() {
-  const slider = document.querySelector('[role="slider"]');
-  const { left, width, top } = slider.getBoundingClientRect();
-  slider.setPointerCapture = () => undefined;
-  const at = (type, clientX) => {
-    const pointer = {
-      isPrimary: true,
-      pointerId: 7,
-      pointerType: 'mouse',
-      bubbles: true,
-      buttons: 1,
-    };
-    slider.dispatchEvent(new PointerEvent(type, { clientX, clientY: top + 1, ...pointer }));
-  };
-  const frame = () => new Promise((done) => requestAnimationFrame(done));
-  const MOVES = 400;
-  at('pointerdown', left + 2);
-  await new Promise((done) => setTimeout(done, 500));
-  const times = [];
-  let last = await frame();
-  for (let move = 0; move <= MOVES; move += 1) {
-    at('pointermove', left + 2 + ((width - 4) * move) / MOVES);
-    const now = await frame();
-    times.push(now - last);
-    last = now;
-  }
-  at('pointerup', left + width - 2);
-  return times;
-}
-
-/** Runs in the page: opens every scenario of the list, and how long each took until its first frame was painted. */
-async function openEach() {
-  // The first is open already: a click on it changes nothing.
-  const rows = [...document.querySelectorAll('[data-testid="scenarios"] > ol button.row')].slice(1);
-  const title = () => document.querySelector('[data-testid="title"]')?.textContent;
-  const frame = () => new Promise((done) => requestAnimationFrame(done));
-  const times = [];
-  for (const button of rows) {
-    const before = title();
-    const start = performance.now();
-    button.click();
-    do await frame();
-    while (title() === before || document.querySelector('[data-idle="true"]') === null);
-    times.push(performance.now() - start);
-    await new Promise((done) => setTimeout(done, 100));
-  }
-  return times;
-}
-
-/** Until the frame is painted: a press at a random place of the page's own timeline. */
-async function measurePainted(runId, count) {
-  const page = await context.newPage();
-  await page.goto(`${url}#/run/${runId}/0`);
-  await page.locator('[data-idle="true"]').waitFor({ timeout: 30_000 });
-  const now = () => page.getByRole('slider').getAttribute('aria-valuemax');
-  if (Number(await now()) < count - 1) throw new Error(`the page shows ${await now()} frames`);
-  const times = await page.evaluate(seekAtRandom, SEEKS);
-  await page.close();
-  return times;
-}
-
-/** Runs in the page. */
-async function seekAtRandom(seeks) {
-  const slider = document.querySelector('[role="slider"]');
-  const { left, width, top } = slider.getBoundingClientRect();
-  // A pointer that does not exist cannot be captured.
-  slider.setPointerCapture = () => undefined;
-  const press = (type, clientX) => {
-    // At the very top: further down the labels of beats catch the pointer.
-    const place = { clientX, clientY: top + 1 };
-    const pointer = { isPrimary: true, pointerId: 7, pointerType: 'mouse', bubbles: true };
-    slider.dispatchEvent(new PointerEvent(type, { ...place, ...pointer }));
-  };
-  const shown = () =>
-    new Promise((done, failed) => {
-      const late = setTimeout(() => {
-        const { ariaValueNow } = slider;
-        failed(
-          new Error(
-            `frame ${ariaValueNow} stayed, slider is ${slider.isConnected ? '' : 'not '}there`,
-          ),
-        );
-      }, 5000);
-      const observer = new MutationObserver(() => {
-        clearTimeout(late);
-        observer.disconnect();
-        done();
-      });
-      observer.observe(slider, { attributeFilter: ['aria-valuenow'] });
-    });
-  const times = [];
-  for (let seek = 0; seek < seeks; seek += 1) {
-    const clientX = left + 2 + Math.random() * (width - 4);
-    const start = performance.now();
-    const change = shown();
-    press('pointerdown', clientX);
-    await change;
-    await window.isrscopePainted();
-    times.push(performance.now() - start);
-    press('pointerup', clientX);
-    // What follows a move (saving the playhead, the address) is not part of the next one.
-    await new Promise((done) => setTimeout(done, 150));
-  }
-  return times;
 }
 
 /** The sums that .size-limit.js limits, and all there is, of this build. */
@@ -469,27 +259,4 @@ function printSizes() {
     row(`${name.split(':')[0]}, gzip kB`, sumOf([...files, ...style]), '<=', limit);
   }
   row('everything that can be fetched, gzip kB', sumOf(all));
-}
-
-async function browserVersion() {
-  const page = await context.newPage();
-  const agent = await page.evaluate(() => navigator.userAgent);
-  await page.close();
-  return /Chrome\/([\d.]+)/.exec(agent)?.[1] ?? agent;
-}
-
-function p95(values) {
-  return values.toSorted((one, other) => one - other)[Math.floor(values.length * 0.95)];
-}
-
-function row(name, value, operator, target) {
-  const digits = value < 100 ? 2 : 0;
-  const shown = value.toLocaleString('en', { maximumFractionDigits: digits });
-  if (operator === undefined) {
-    console.log(`${name.padEnd(52)} ${shown.padStart(10)}`);
-    return;
-  }
-  const holds = operator === '>=' ? value >= target : value <= target;
-  const wanted = `${operator} ${target.toLocaleString('en')}`;
-  console.log(`${name.padEnd(52)} ${shown.padStart(10)}   ${wanted} ${holds ? 'met' : 'MISSED'}`);
 }

@@ -35,23 +35,24 @@ export function measureModel<State>(
     }),
   );
   bench.extendTo(bench.newTrack(), WARM_UP);
-  // Each window at the start has a track of its own; those at the end are the last of one track.
-  const first = repeat(WINDOWS, () => {
-    const track = bench.newTrack();
-    bench.extendTo(track, WINDOW);
-    return timed(now, () => {
-      bench.extendTo(track, 2 * WINDOW);
-    });
-  });
   const track = bench.newTrack();
   const trackMs = timed(now, () => {
     bench.extendTo(track, events - WINDOWS * WINDOW);
   });
-  const last = repeat(WINDOWS, (window) =>
+  // Each window at the start has a track of its own; those at the end are the last of one track. They take turns,
+  // so that a machine whose speed changes slows both alike.
+  const first: number[] = [];
+  const last: number[] = [];
+  const timeTo = (growing: TrackHandle, frames: number): number =>
     timed(now, () => {
-      bench.extendTo(track, events - (WINDOWS - window - 1) * WINDOW);
-    }),
-  );
+      bench.extendTo(growing, frames);
+    });
+  for (let left = WINDOWS - 1; left >= 0; left -= 1) {
+    const young = bench.newTrack();
+    bench.extendTo(young, WINDOW);
+    first.push(timeTo(young, 2 * WINDOW));
+    last.push(timeTo(track, events - left * WINDOW));
+  }
   return {
     modelEventsPerSecond: (events / median(modelMs)) * 1000,
     trackEventsPerSecond: ((events - WINDOWS * WINDOW) / trackMs) * 1000,
@@ -98,8 +99,8 @@ function timed(now: () => number, action: () => void): number {
   return now() - start;
 }
 
-function repeat<Value>(times: number, action: (index: number) => Value): readonly Value[] {
-  return Array.from({ length: times }, (_, index) => action(index));
+function repeat<Value>(times: number, action: () => Value): readonly Value[] {
+  return Array.from({ length: times }, action);
 }
 
 function median(values: readonly number[]): number {

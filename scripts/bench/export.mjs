@@ -1,6 +1,6 @@
 // Exports a film from the page as a person does.
 import { statSync } from 'node:fs';
-import { startedBytes, watchMemory } from './record/memory.mjs';
+import { startedBytes, watchMemory } from '../record/memory.mjs';
 
 /**
  * Exports the beat at an address. Answers of the `film` the seconds of work, its seconds and bytes; and the resident
