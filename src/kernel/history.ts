@@ -137,14 +137,16 @@ function observeDivergences(
   }
   const grown = grownLog(event);
   if (grown === null) return divergences;
-  const next = divergences.map((pair) => {
-    if (pair.offset !== null || !pair.brokers.includes(grown.broker)) return pair;
-    const [one, other] = pair.brokers.map((id) => brokerOf(after, id)?.log);
-    if (one === undefined || other === undefined) return pair;
-    const offset = firstDifference(one, other, grown.from);
-    return offset === null ? pair : { ...pair, offset };
+  let next = divergences;
+  divergences.forEach(({ brokers, offset: known }, index) => {
+    if (known !== null || !brokers.includes(grown.broker)) return;
+    const one = brokerOf(after, brokers[0]);
+    const other = brokerOf(after, brokers[1]);
+    if (one === undefined || other === undefined) return;
+    const offset = firstDifference(one.log, other.log, grown.from);
+    if (offset !== null) next = next.with(index, { brokers, offset });
   });
-  return next.every((pair, index) => pair === divergences[index]) ? divergences : next;
+  return next;
 }
 
 /** Whose log was cut by this event, and where. */

@@ -71,10 +71,9 @@ function withLeaf<T>(node: Node<T>, level: number, index: number, leaf: readonly
 /** The vector with `element` at its end. */
 export function append<T>(vector: Vector<T>, element: T): Vector<T> {
   const { size, shift, root, tail } = vector;
+  // One copy of the exact length: a copy that is pushed to is copied again, with room to spare.
   if (tail.length < WIDTH) {
-    const longer = tail.slice();
-    longer.push(element);
-    return { size: size + 1, shift, root, tail: longer };
+    return { size: size + 1, shift, root, tail: tail.toSpliced(tail.length, 0, element) };
   }
   const start = size - WIDTH;
   const full = start >>> shift >= WIDTH;

@@ -1,5 +1,5 @@
 import type { EventType, SimulationEvent } from '../kernel/event';
-import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../kernel/ids';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../kernel/ids';
 import type { ClusterView } from '../kernel/view';
 
 /**
@@ -51,7 +51,7 @@ export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): v
   const { partition } = view;
   rows.kinds.push(event.type);
   rows.subjects.push(subjectOf(event));
-  rows.changes.push('change' in event ? event.change : null);
+  rows.changes.push(changeOf(event));
   rows.nowMs.push(view.nowMs);
   rows.leaders.push(partition.leader);
   rows.leaderEpochs.push(partition.leaderEpoch);
@@ -63,11 +63,25 @@ export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): v
   view.brokers.forEach((broker, index) => rows.logEndOffsets[index]?.push(broker.log.endOffset));
 }
 
-function subjectOf(event: SimulationEvent): BrokerId | null {
-  if ('follower' in event) return event.follower;
-  if ('node' in event) return event.node === 'controller' ? null : event.node;
-  if ('broker' in event) return event.broker;
-  return 'leader' in event ? event.leader : null;
+/** The fields by which events name whom they are about. */
+interface About {
+  readonly type: EventType;
+  readonly follower?: BrokerId;
+  readonly node?: NodeId;
+  readonly broker?: BrokerId | null;
+  readonly leader?: BrokerId | null;
+  readonly change?: string;
+}
+
+/** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */
+function subjectOf({ follower, node, broker, leader = null }: About): BrokerId | null {
+  if (follower !== undefined) return follower;
+  if (node !== undefined) return node === 'controller' ? null : node;
+  return broker === undefined ? leader : broker;
+}
+
+function changeOf({ change }: About): string | null {
+  return change ?? null;
 }
 
 /** The first `frames` frames of the rows, as rows of their own. */

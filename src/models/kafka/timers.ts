@@ -36,8 +36,9 @@ export interface Timer {
 }
 
 function soonest(list: readonly { readonly deadlineMs: Ms }[] | undefined): Ms | null {
+  if (list === undefined || list.length === 0) return null;
   let due: Ms | null = null;
-  for (const { deadlineMs } of list ?? []) if (due === null || deadlineMs < due) due = deadlineMs;
+  for (const { deadlineMs } of list) if (due === null || deadlineMs < due) due = deadlineMs;
   return due;
 }
 

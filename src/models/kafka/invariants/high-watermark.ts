@@ -5,14 +5,16 @@ import { brokerOf, type BrokerView, type ClusterView } from '../../../kernel/vie
 import { effectiveMinIsr } from '../state';
 
 /** Every broker that is not as it was, with what it was. */
-export function* changedBrokers(
+export function changedBrokers(
   before: Situation,
   after: Situation,
-): Generator<{ was: BrokerView; is: BrokerView }> {
-  for (const [index, is] of after.view.brokers.entries()) {
+): readonly { was: BrokerView; is: BrokerView }[] {
+  const changed: { was: BrokerView; is: BrokerView }[] = [];
+  after.view.brokers.forEach((is, index) => {
     const was = before.view.brokers[index];
-    if (was !== undefined && was !== is) yield { was, is };
-  }
+    if (was !== undefined && was !== is) changed.push({ was, is });
+  });
+  return changed;
 }
 
 /** IV-6. */
