@@ -26,6 +26,7 @@
   {overview}
   {run}
   position={session.position}
+  view={session.moment?.frame.view ?? null}
   frames={run.frames}
   {width}
   playing={player.playing}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { timeline as t } from '../../texts/en/timeline';
   import type { BeatInfo } from '../../worker/protocol';
+  import { sameParts } from '../geometry/same-parts';
   import { labelsAround, type Stop, type StopLabel } from '../geometry/timeline/beats';
   import type { FrameScale } from '../geometry/timeline/scale';
 
@@ -41,6 +42,19 @@
   const isAsked = $derived(
     here !== null && stops.some(({ frame, asks }) => asks && frame === here.frame),
   );
+  const keep = sameParts();
+  /** A run of one's own has a hundred stops, and a step changes one or two. */
+  const drawn = $derived(
+    keep(
+      'stops',
+      stops
+        .filter(({ frame, asks }) => asks || frame !== here?.frame)
+        .map(({ frame, x, label, asks }) => {
+          const state = frame < index ? 'passed' : asks && frame === index ? 'asked' : '';
+          return { frame, x, label, asks, state, isNamed: named.has(frame) };
+        }),
+    ),
+  );
   const QUESTION = 'M0,-9L9,0L0,9L-9,0Z';
 </script>
 
@@ -52,30 +66,27 @@
   {/if}
   <circle class="stop passed" cx={here.x} cy={rail.y} r="4" />
 {/if}
-{#each stops as stop (stop.frame)}
+{#each drawn as stop, place (place)}
   {#if stop.asks}
     <path
-      class="stop"
-      class:passed={stop.frame < index}
-      class:asked={stop.frame === index}
+      class="stop {stop.state}"
       d={QUESTION}
       transform="translate({stop.x},{rail.y})"
       role="img"
       aria-label={t().aQuestionAtFrame(
         stop.frame,
-        named.has(stop.frame) || stop.label === null ? '' : t().beat2(stop.label),
+        stop.isNamed || stop.label === null ? '' : t().beat2(stop.label),
       )}
     />
-    <text class="mark" class:passed={stop.frame < index} x={stop.x} y={rail.y + 4}>?</text>
-  {:else if stop.frame !== here?.frame}
+    <text class="mark {stop.state}" x={stop.x} y={rail.y + 4}>?</text>
+  {:else}
     <circle
-      class="stop"
-      class:passed={stop.frame < index}
+      class="stop {stop.state}"
       cx={stop.x}
       cy={rail.y}
-      r={named.has(stop.frame) ? 4.5 : 3}
-      role={named.has(stop.frame) ? undefined : 'img'}
-      aria-label={named.has(stop.frame) ? undefined : t().beat3(stop.label ?? '')}
+      r={stop.isNamed ? 4.5 : 3}
+      role={stop.isNamed ? undefined : 'img'}
+      aria-label={stop.isNamed ? undefined : t().beat3(stop.label ?? '')}
     />
   {/if}
 {/each}

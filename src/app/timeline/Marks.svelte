@@ -2,6 +2,7 @@
   import { timeline as t } from '../../texts/en/timeline';
   import { glyphOf, loudnessOf, type Loudness } from '../geometry/timeline/glyphs';
   import type { PlacedMark } from '../geometry/timeline/marks';
+  import { placedPath } from '../geometry/timeline/placed-path';
 
   const { marks, y }: { marks: readonly PlacedMark[]; y: number } = $props();
 
@@ -9,14 +10,14 @@
   const SIZE: Readonly<Record<Loudness, number>> = { loud: 1.25, heard: 1, quiet: 0.72 };
 </script>
 
-{#each marks as { frame, mark, x } (frame)}
+{#each marks as { frame, mark, x }, place (place)}
   {@const glyph = glyphOf(mark)}
   {@const loudness = loudnessOf(mark)}
   <path
     class="{glyph.paint} {glyph.tone}"
     class:hushed={loudness === 'quiet'}
-    d={glyph.path}
-    transform="translate({x},{y}) scale({SIZE[loudness]})"
+    d={placedPath(glyph.path, { x, y, size: SIZE[loudness] })}
+    stroke-width={(glyph.tone === 'good' || glyph.tone === 'bad' ? 2 : 1.7) * SIZE[loudness]}
     role="img"
     aria-label={t().frame(frame, glyph.words)}
     data-mark={mark}
@@ -34,7 +35,6 @@
   .line {
     fill: none;
     stroke: currentColor;
-    stroke-width: 1.7;
   }
   .fill {
     fill: currentColor;
@@ -47,10 +47,6 @@
   }
   .accent {
     color: var(--accent);
-  }
-  .good.line,
-  .bad.line {
-    stroke-width: 2;
   }
   .hushed {
     color: var(--ink3);

@@ -1,21 +1,19 @@
 <script lang="ts">
   import { timeline as t } from '../../texts/en/timeline';
   import type { BrokerId } from '../../kernel/ids';
-  import type { Overview } from '../../worker/protocol';
+  import { brokerOf, type ClusterView, type LogWindow } from '../../kernel/view';
   import type { Layout } from '../geometry/timeline/layout';
-  import { valueAt } from '../geometry/timeline/steps';
 
   /** The rows' names and, where there is room, LEO and HW at the playhead. */
   const {
     brokers,
     layout,
-    overview,
-    index,
+    view,
   }: {
     brokers: readonly BrokerId[];
     layout: Layout;
-    overview: Overview;
-    index: number;
+    /** Of the frame itself: the lines of a long run have only samples. */
+    view: ClusterView<LogWindow> | null;
   } = $props();
 
   const middle = $derived((layout.steps.top + layout.steps.bottom) / 2);
@@ -45,12 +43,12 @@
   <text x={hw.x} y={hw.y + 4} font-size={isTall ? 12 : 11}>HW</text>
   <path d="M{hw.x + (isTall ? 29 : 23)},{hw.y}h{isTall ? 19 : 13}" />
 </g>
-{#if hasValues && isTall}
+{#if hasValues && isTall && view !== null}
   <text class="mono value" x={layout.left - 10} y={leo.y + 4}
-    >{valueAt(overview.logEndOffset, index) ?? ''}</text
+    >{brokerOf(view, view.partition.leader)?.log.endOffset ?? '–'}</text
   >
   <text class="mono value high" x={layout.left - 10} y={hw.y + 4}
-    >{valueAt(overview.highWatermark, index) ?? ''}</text
+    >{view.partition.highWatermark}</text
   >
 {/if}
 <text x={layout.names} y={layout.events + 4} font-size={layout.bandFont}>{t().events}</text>

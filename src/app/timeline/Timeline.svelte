@@ -26,6 +26,7 @@
     overview: whole,
     run,
     position,
+    view,
     frames,
     width,
     playing,
@@ -113,8 +114,10 @@
   </div>
   <!-- The lines are what is slow to paint, and do not change with the playhead: they have a layer of their own. -->
   <div role="group" aria-label={t().tracks} style:height="{layout.height}px">
+    <svg width={layout.left} height={layout.height} role="presentation">
+      <Names {brokers} {layout} {view} />
+    </svg>
     <svg {width} height={layout.height} {viewBox} role="presentation">
-      <Names {brokers} {layout} {overview} {index} />
       <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead} />
       <Folds gaps={overview.gaps} {folds} {layout} {scale} {until} />
     </svg>

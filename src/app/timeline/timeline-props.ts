@@ -1,4 +1,5 @@
 import type { Snippet } from 'svelte';
+import type { ClusterView, LogWindow } from '../../kernel/view';
 import type { Overview, RunInfo } from '../../worker/protocol';
 
 /** What the timeline shows and tells. */
@@ -7,6 +8,8 @@ export interface TimelineProps {
   readonly run: RunInfo;
   /** Index of the frame; fractional while it moves. */
   readonly position: number;
+  /** The cluster at that frame; null while none is there. */
+  readonly view: ClusterView<LogWindow> | null;
   readonly frames: number;
   readonly width: number;
   readonly playing: boolean;
