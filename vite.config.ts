@@ -18,6 +18,20 @@ const CONTENT_SECURITY_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
+/**
+ * What a program imports at its start is one file: many small ones compress worse, and each is a request. The service
+ * worker is built with the page, and stays a program of its own.
+ */
+const startInOneFile = {
+  groups: [
+    {
+      name: 'index',
+      tags: ['$initial' as const],
+      test: (id: string) => !/src[\\/]offline[\\/]/.test(id),
+    },
+  ],
+};
+
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
@@ -25,10 +39,19 @@ export default defineConfig({
   worker: {
     format: 'es',
     rolldownOptions: {
-      output: { chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId) },
+      output: {
+        codeSplitting: startInOneFile,
+        postBanner: compileHint,
+        chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId),
+      },
     },
   },
-  build: { target: 'es2022', assetsInlineLimit: 0, modulePreload: { polyfill: false } },
+  build: {
+    target: 'es2022',
+    assetsInlineLimit: 0,
+    modulePreload: { polyfill: false },
+    rolldownOptions: { output: { codeSplitting: startInOneFile, postBanner: compileHint } },
+  },
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts'],
@@ -59,4 +82,10 @@ function contentSecurityPolicy(): Plugin {
 function chunkName(module: string | null | undefined): string {
   const [, model] = /\/models\/(\w+)\/model\.ts$/.exec(module ?? '') ?? [];
   return model === undefined ? 'assets/[name]-[hash].js' : `assets/${model}-model-[hash].js`;
+}
+
+/** Models and stages are used nearly whole: V8 compiles them while they arrive, not in the middle of a frame. */
+function compileHint({ moduleIds }: { moduleIds: readonly string[] }): string {
+  const isHot = moduleIds.some((id) => /src[\\/](models|app[\\/]marks)[\\/]/.test(id));
+  return isHot ? '//# allFunctionsCalledOnLoad' : '';
 }

@@ -20,11 +20,10 @@
 
   /** The open one may stand below the edge of the list; what it shows of the open run comes a frame later. */
   function reveal(node: HTMLElement): () => void {
-    const show = (): void => {
+    // An observer reports the first size too, once the page is laid out anyway.
+    const grown = new ResizeObserver(() => {
       node.scrollIntoView({ block: 'nearest' });
-    };
-    show();
-    const grown = new ResizeObserver(show);
+    });
     grown.observe(node);
     return () => {
       grown.disconnect();

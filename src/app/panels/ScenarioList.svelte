@@ -4,6 +4,7 @@
   import { list as t } from '../../texts/en/list';
   import { reachedBeat } from '../../timeline/reached-beat';
   import type { Catalogue, RunInfo } from '../../worker/protocol';
+  import { fetchStages } from '../stage/model-stages';
   import { learnPages } from '../state/learn-pages';
   import type { Progress } from '../state/lessons.svelte';
   import ExerciseList from './ExerciseList.svelte';
@@ -48,6 +49,9 @@
     return series(names);
   }
 
+  // While one reads the list: the first run of the other model then opens as fast as the rest.
+  void fetchStages();
+
   const passed = $derived(run === null ? 0 : (reachedBeat(run.beats, index) ?? -1) + 1);
 </script>
 
@@ -78,7 +82,7 @@
               onscenario(scenario.id);
             }}
           >
-            <svg class={progress} viewBox="0 0 10 10" width="10" height="10" aria-hidden="true">
+            <svg class={progress} width="10" height="10" aria-hidden="true">
               <circle cx="5" cy="5" r="4" />
               <path
                 d={progress === 'finished'
@@ -187,6 +191,10 @@
   }
   .number {
     font: 11px var(--mono);
+  }
+  /* Without a clip: each one is a piece that the browser sorts into its layers at every frame. */
+  svg {
+    overflow: visible;
   }
   svg circle {
     fill: none;

@@ -3,6 +3,7 @@
   import type { Selection } from '../../kernel/model';
   import type { Moment } from '../geometry/moment';
   import { frameSummary } from '../geometry/stage/summary';
+  import { stageOf } from './model-stages';
 
   interface Props {
     readonly moment: Moment;
@@ -20,10 +21,7 @@
   const patterns = $props.id();
   /** On its own, so that `load` stays the same promise from frame to frame: another one mounts the stage anew. */
   const hasController = $derived(moment.frame.view.controller !== null);
-  /** Each model's stage comes with the first frame of a run of it. */
-  const load = $derived(
-    hasController ? import('./KafkaStage.svelte') : import('./MiniKafkaStage.svelte'),
-  );
+  const load = $derived(stageOf({ hasController }));
 </script>
 
 <svg class="stage" {width} {height} role="group" aria-label={frameSummary(moment)}>

@@ -238,11 +238,10 @@ export class Session {
     const { wanted } = this;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
     this.columns = this.columnsFor(run.config.brokers);
-    const frames = await this.fetchFrames(target - NEIGHBOURS, target + NEIGHBOURS);
-    const { overview } = await this.ask('overview', {
-      type: 'overview',
-      columns: OVERVIEW_COLUMNS,
-    });
+    const [frames, { overview }] = await Promise.all([
+      this.fetchFrames(target - NEIGHBOURS, target + NEIGHBOURS),
+      this.ask('overview', { type: 'overview', columns: OVERVIEW_COLUMNS }),
+    ]);
     const other = run.runId !== this.run?.runId;
     const later = frame === null && this.wanted !== wanted ? this.wanted : null;
     this.generation += 1;
