@@ -97,3 +97,22 @@ test('all of a long line of what a command did can be read', async ({ simulator 
   await page.getByRole('button', { name: 'less' }).click();
   await expect.poll(isWhole).toBe(false);
 });
+
+test('a mark of the stage has a ring under the pointer, with the focus and when selected', async ({
+  page,
+  simulator,
+}) => {
+  await simulator.open('#/kafka/slow-follower/20');
+  const lane = (broker: number) =>
+    simulator.stage.getByRole('button', { name: new RegExp(`^Broker ${broker}`) }).first();
+  const ringOf = (broker: number) => lane(broker).locator('> .ring');
+  await lane(1).hover({ position: { x: 20, y: 80 } });
+  await expect(ringOf(1)).toHaveCSS('stroke', /^rgb/);
+  await page.mouse.move(0, 0);
+  await expect(ringOf(1)).toHaveCSS('stroke', 'none');
+  await page.keyboard.press('Tab');
+  await lane(2).focus();
+  await expect(ringOf(2)).toHaveCSS('stroke', /^rgb/);
+  await lane(3).dispatchEvent('click');
+  await expect(ringOf(3)).toHaveCSS('stroke', /^rgb/);
+});
