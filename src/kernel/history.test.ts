@@ -29,7 +29,7 @@ function isSame(one: LogRecord, other: LogRecord | undefined): boolean {
   return one.value === other?.value && one.leaderEpoch === other.leaderEpoch;
 }
 
-/** Requests that were acknowledged and at some later frame not in the log of the leader of that frame. */
+/** Requests that were acknowledged and are not in the leader's log, frame by frame. */
 function lostByHand(frames: readonly Frame[]): readonly (readonly StepNumber[])[] {
   const acknowledged = new Map<StepNumber, readonly LogRecord[]>();
   const lost = new Set<StepNumber>();
@@ -42,7 +42,8 @@ function lostByHand(frames: readonly Frame[]): readonly (readonly StepNumber[])[
       const holds = records.every((record) =>
         isSame(record, leaderRecords(view, { from: record.offset, to: record.offset + 1 })[0]),
       );
-      if (!holds) lost.add(request);
+      if (holds) lost.delete(request);
+      else lost.add(request);
     }
     return [...lost].sort((one, other) => one - other);
   });
@@ -77,7 +78,7 @@ describe('the history of any run', () => {
     );
   });
 
-  it('counts as lost what was acknowledged and was missing from a leader’s log', () => {
+  it('counts as lost what was acknowledged and is missing from the leader’s log', () => {
     fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { frames } = play(config, commands);

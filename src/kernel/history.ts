@@ -2,10 +2,10 @@ import { observeDurability, startDurability, type Durability } from './durabilit
 import type { SimulationEvent } from './event';
 import type { BrokerId, LeaderEpoch, Offset } from './ids';
 import { leaderInOffice, observeLosses, observeTerm, type LeaderTerm } from './leader-term';
-import { emptyLedger, loseAbove, observeRequest, type Ledger } from './ledger';
-import { emptyLog, firstDifference, sameBatchAt, type Log } from './log';
+import { emptyLedger, judgeAbove, observeRequest, type Ledger } from './ledger';
+import { emptyLog, firstDifference, type Log } from './log';
 import { append, emptyVector, type Vector } from './vector';
-import { brokerOf, type ClusterView, type ProducePromise, type Registration } from './view';
+import { brokerOf, type ClusterView, type Registration } from './view';
 
 /**
  * What the run so far has shown, folded event by event so that no frame has to look back: the promise ledger,
@@ -94,7 +94,7 @@ export function observe(
   const lastLeader = observeTerm(history.lastLeader, event, after);
   const requests = observeLedger(withLogs, before, event, after);
   const terms = { before: history.lastLeader, now: lastLeader };
-  const ledger = observeLosses(requests, terms, event, after);
+  const ledger = observeLosses(requests, terms, event);
   const leaders = observeLeaders(history.leaders, event);
   const readable = observeReadable(withLogs, event, after);
   const committed = observeCommitted(history.committed, after);
@@ -215,30 +215,25 @@ function observeLedger(
   event: SimulationEvent,
   after: ClusterView,
 ): Ledger {
-  const ledger = observeRequest(history.ledger, event);
+  const ledger = observeRequest(history.ledger, event, after);
   if (after.controller !== null) return ledger;
   switch (event.type) {
     case 'LogTruncated':
-      if (event.broker !== after.partition.leader) return ledger;
-      return loseAbove(ledger, { from: event.to, holds: () => false });
     case 'LeaderElected':
     case 'ClusterOpened':
-      return changeLeader(history, before, after);
+      return followLeader(history, before, after);
     default:
       return ledger;
   }
 }
 
-/** The ledger once another broker leads: what its log does not hold as the old leader's does is lost. */
-function changeLeader(history: History, before: ClusterView, after: ClusterView): Ledger {
-  const { leader } = after.partition;
-  const old = before.partition.leader;
-  const now = brokerOf(after, leader)?.log;
-  const was = brokerOf(before, old)?.log;
-  if (leader === null || old === null || leader === old || !now || !was) return history.ledger;
-  const differs = divergenceOf(history, { one: leader, other: old }) ?? Infinity;
-  // Logs that differ somewhere may agree again further on: MiniKafka copies by length alone.
-  const holds = ({ nextOffset }: ProducePromise): boolean =>
-    sameBatchAt(was, now, (nextOffset ?? 0) - 1);
-  return loseAbove(history.ledger, { from: Math.min(now.endOffset, differs), holds });
+/** The ledger once the leader's log may be another: it was cut, or another broker leads. */
+function followLeader(history: History, before: ClusterView, after: ClusterView): Ledger {
+  const now = brokerOf(after, after.partition.leader);
+  const was = brokerOf(before, before.partition.leader);
+  if (!now || !was) return history.ledger;
+  const ends = [now.log.endOffset, was.log.endOffset];
+  const from =
+    divergenceOf(history, { one: now.brokerId, other: was.brokerId }) ?? Math.min(...ends);
+  return from < Math.max(...ends) ? judgeAbove(history.ledger, now.log, from) : history.ledger;
 }

@@ -51,9 +51,10 @@ export const noAcknowledgedRecordLost: Invariant = {
   id: 'noAcknowledgedRecordLost',
   claim: () => t().noAcknowledgedRecordLost,
   source: 'formal-models.md 7.13 NoCommittedLost (acknowledged)',
-  check(before, _event, { view, history }) {
+  check(before, event, { view, history }) {
     const { ledger } = history;
-    if (ledger.counts.lost === before.history.ledger.counts.lost) return null;
+    // The count may stay: a new leader can lose one record and bring another back.
+    if (ledger === before.history.ledger || 'request' in event) return null;
     for (let index = ledger.promises.size - 1; index >= 0; index -= 1) {
       const promise = at(ledger.promises, index);
       const was = at(before.history.ledger.promises, index);

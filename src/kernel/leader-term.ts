@@ -1,7 +1,7 @@
 import type { SimulationEvent } from './event';
 import type { BrokerId, LeaderEpoch } from './ids';
-import { loseEvery, loseOne, type Ledger } from './ledger';
-import { firstDifference, sameBatchAt, type Log } from './log';
+import { judgeAbove, judgeOne, type Ledger } from './ledger';
+import { firstDifference, type Log } from './log';
 import { brokerOf, type BrokerView, type ClusterView } from './view';
 
 /**
@@ -44,31 +44,21 @@ export function observeTerm(
 }
 
 /**
- * The ledger with what an event of a cluster loses. A new leader keeps its log, so what it does not hold as the one
- * before it did is lost when it takes office, and not before: until then its fetches go on. What somebody acknowledges
- * who was deposed is lost at once, unless the leader has it.
+ * The ledger with what an event of a cluster loses or brings back. A new leader keeps its log, so that decides when it
+ * takes office, and not before: until then its fetches go on. What somebody acknowledges who was deposed is lost at
+ * once, unless the leader has it.
  */
 export function observeLosses(
   ledger: Ledger,
   terms: { before: LeaderTerm | null; now: LeaderTerm | null },
   event: SimulationEvent,
-  after: ClusterView,
 ): Ledger {
   const { before, now } = terms;
   if (now === null) return ledger;
-  if (before !== null && before.leaderEpoch !== now.leaderEpoch)
-    return afterElection(ledger, before.log, now.log);
-  if (event.type !== 'ProduceAcknowledged' || event.acks === '0') return ledger;
-  const own = brokerOf(after, event.broker)?.log;
-  if (event.broker === now.broker || own === undefined) return ledger;
-  return sameBatchAt(own, now.log, event.nextOffset - 1) ? ledger : loseOne(ledger, event.request);
-}
-
-function afterElection(ledger: Ledger, was: Log, is: Log): Ledger {
-  const kept = Math.min(is.endOffset, firstDifference(was, is) ?? Infinity);
-  return loseEvery(
-    ledger,
-    ({ nextOffset }) =>
-      nextOffset !== null && nextOffset > kept && !sameBatchAt(was, is, nextOffset - 1),
-  );
+  if (before !== null && before.leaderEpoch !== now.leaderEpoch) {
+    const common = Math.min(before.log.endOffset, now.log.endOffset);
+    return judgeAbove(ledger, now.log, firstDifference(before.log, now.log) ?? common);
+  }
+  if (event.type !== 'ProduceAcknowledged' || event.broker === now.broker) return ledger;
+  return judgeOne(ledger, now.log, event.request);
 }

@@ -1,7 +1,8 @@
 import type { SimulationEvent } from './event';
 import type { Offset, StepNumber } from './ids';
+import { batchAt, holdsBatch, type Log } from './log';
 import { append, at, emptyVector, last, replaceAt, search, type Vector } from './vector';
-import type { ProducePromise } from './view';
+import { brokerOf, type ClusterView, type ProducePromise } from './view';
 
 /** Every produce request, in the order of sending. */
 export interface Ledger {
@@ -30,7 +31,7 @@ export function emptyLedger(): Ledger {
  * The ledger after an event of a produce request. Where requests travel (Kafka) the sending opens a promise, which
  * the append fills and the answer settles; where they do not (MiniKafka) the first of these opens it.
  */
-export function observeRequest(ledger: Ledger, event: SimulationEvent): Ledger {
+export function observeRequest(ledger: Ledger, event: SimulationEvent, after: ClusterView): Ledger {
   switch (event.type) {
     case 'ProduceSent':
       return opened(ledger, { ...sentPromise(event), broker: event.broker });
@@ -41,6 +42,7 @@ export function observeRequest(ledger: Ledger, event: SimulationEvent): Ledger {
         acks,
         baseOffset,
         nextOffset,
+        batch,
       });
     }
     case 'ProduceRejected':
@@ -52,7 +54,9 @@ export function observeRequest(ledger: Ledger, event: SimulationEvent): Ledger {
       const { acks, duplicate, baseOffset, nextOffset } = event;
       const status = acks === '0' && !duplicate ? 'unanswered' : 'acknowledged';
       if (!duplicate) return settled(ledger, event.request, { status });
-      const answer = { status, baseOffset, nextOffset, duplicate } as const;
+      const log = brokerOf(after, event.broker)?.log;
+      const batch = log && batchAt(log, nextOffset - 1);
+      const answer = { status, baseOffset, nextOffset, duplicate, batch } as const;
       return record(ledger, sentPromise(event), answer);
     }
     case 'ProduceFailed':
@@ -119,41 +123,27 @@ function changed(ledger: Ledger, index: number, promise: ProducePromise): Ledger
 }
 
 /**
- * Marks acknowledged requests that reach above `from` as lost unless the leader `holds` them. Looks back only as
- * far as needed: requests that were appended and are not lost stand in the leader's log in the order of sending.
+ * Holds what was acknowledged above offset `from` against a leader's log: what it lacks is lost, what it has is not,
+ * even if a leader before it lacked it. Looks at all requests: an earlier one may stand at a later offset.
  */
-export function loseAbove(
-  ledger: Ledger,
-  check: { from: Offset; holds: (promise: ProducePromise) => boolean },
-): Ledger {
-  let next = ledger;
-  for (let index = ledger.promises.size - 1; index >= 0; index -= 1) {
-    const promise = at(ledger.promises, index);
-    if (promise?.status !== 'acknowledged' || promise.nextOffset === null) continue;
-    if (promise.nextOffset <= check.from) {
-      if (!promise.duplicate) break;
-    } else if (!check.holds(promise)) {
-      next = changed(next, index, { ...promise, status: 'lost' });
-    }
-  }
-  return next;
-}
-
-/**
- * Marks every acknowledged request for which `isLost` as lost. Looks at all: where requests travel, one that was
- * sent earlier may stand at a later offset, or in another broker's log.
- */
-export function loseEvery(ledger: Ledger, isLost: (promise: ProducePromise) => boolean): Ledger {
+export function judgeAbove(ledger: Ledger, log: Log, from: Offset): Ledger {
   let next = ledger;
   for (let index = 0; index < ledger.promises.size; index += 1) {
-    const promise = at(ledger.promises, index);
-    if (promise?.status !== 'acknowledged' || !isLost(promise)) continue;
-    next = changed(next, index, { ...promise, status: 'lost' });
+    if ((at(ledger.promises, index)?.nextOffset ?? 0) > from) next = judged(next, log, index);
   }
   return next;
 }
 
-/** Marks one request as lost. */
-export function loseOne(ledger: Ledger, request: StepNumber): Ledger {
-  return settled(ledger, request, { status: 'lost' });
+/** The same for one request of the ledger. */
+export function judgeOne(ledger: Ledger, log: Log, request: StepNumber): Ledger {
+  return judged(ledger, log, indexOfRequest(ledger, request));
+}
+
+function judged(ledger: Ledger, log: Log, index: number): Ledger {
+  const promise = at(ledger.promises, index);
+  if (promise?.status !== 'acknowledged' && promise?.status !== 'lost') return ledger;
+  const { batch, turns = 0 } = promise;
+  const status = batch && holdsBatch(log, batch) ? 'acknowledged' : 'lost';
+  if (status === promise.status) return ledger;
+  return changed(ledger, index, { ...promise, status, turns: turns + 1 });
 }

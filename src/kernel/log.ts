@@ -61,7 +61,7 @@ export function batchIndexAbove(log: Log, offset: Offset): number {
 /** Whether the log can be cut at `offset`: 0, its end, or the end of one of its batches. */
 export function isBatchBoundary(log: Log, offset: Offset): boolean {
   if (offset === 0 || offset === log.endOffset) return true;
-  const above = at(log.batches, batchIndexAbove(log, offset));
+  const above = batchAt(log, offset);
   return above !== undefined && above.baseOffset === offset;
 }
 
@@ -118,11 +118,21 @@ export function sameBatch(one: Batch, other: Batch): boolean {
   );
 }
 
+/** The batch that holds the record at `offset`; undefined beyond the end. */
+export function batchAt(log: Log, offset: Offset): Batch | undefined {
+  return at(log.batches, batchIndexAbove(log, offset));
+}
+
+/** Whether this very batch stands in the log. */
+export function holdsBatch(log: Log, batch: Batch): boolean {
+  const there = batchAt(log, batch.baseOffset);
+  return there !== undefined && sameBatch(there, batch);
+}
+
 /** Whether both logs have a batch at `offset` (inclusive), and it is the same stored thing. */
 export function sameBatchAt(one: Log, other: Log, offset: Offset): boolean {
-  const a = at(one.batches, batchIndexAbove(one, offset));
-  const b = at(other.batches, batchIndexAbove(other, offset));
-  return a !== undefined && b !== undefined && sameBatch(a, b);
+  const batch = batchAt(one, offset);
+  return batch !== undefined && holdsBatch(other, batch);
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { LinkState } from './command';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
 import type { MessageSaying } from './message-saying';
-import type { Log, LogRecord, RecordValue } from './log';
+import type { Batch, Log, LogRecord, RecordValue } from './log';
 
 /**
  * A cluster as it can be drawn, questioned and checked, whatever the model. Where a model has no such thing the
@@ -300,7 +300,7 @@ export interface LogWindow {
   readonly batchEnds: readonly Offset[];
 }
 
-/** How a produce request stands. `lost` was acknowledged and is in no leader's log any more: it stays so for ever. */
+/** How a produce request stands. `lost` was acknowledged and is not in the log of the newest leader. */
 export type PromiseStatus =
   'pending' | 'acknowledged' | 'refused' | 'fenced' | 'unknown' | 'unanswered' | 'lost';
 
@@ -316,6 +316,10 @@ export interface ProducePromise {
   readonly baseOffset: Offset | null;
   readonly nextOffset: Offset | null;
   readonly duplicate: boolean;
+  /** What was stored for it, by which it is known in any log; absent before the append. */
+  readonly batch?: Batch | undefined;
+  /** How often it was lost or came back with a later leader; absent: never. */
+  readonly turns?: number;
 }
 
 /** The broker with this id, or undefined. */

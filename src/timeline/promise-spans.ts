@@ -19,8 +19,8 @@ export interface PromiseSpan {
     readonly offset: Offset | null;
     readonly error: string | null;
   } | null;
-  /** The frame from which on no leader has what was acknowledged; null: not in this stretch. */
-  readonly lostFrame: FrameIndex | null;
+  /** The frames of this stretch at which it is lost and comes back, in turn. */
+  readonly turnFrames: readonly FrameIndex[];
 }
 
 /** Newest requests in which one that is open, or has just been lost, is looked for. */
@@ -47,12 +47,12 @@ export function promiseSpans(
         const known = spans.get(event.request) ?? open(promise, stepStarts);
         spans.set(event.request, settled(known, promise, index));
       }
+      if (ledger.counts.lost === before.history.ledger.counts.lost) continue;
     }
-    if (ledger.counts.lost === before.history.ledger.counts.lost) continue;
-    for (const { request, status } of newest(ledger)) {
+    for (const { request, turns = 0 } of newest(ledger)) {
       const known = spans.get(request);
-      if (status === 'lost' && known?.lostFrame === null) {
-        spans.set(request, { ...known, lostFrame: index });
+      if (known !== undefined && known.turnFrames.length < turns) {
+        spans.set(request, { ...known, turnFrames: [...known.turnFrames, index] });
       }
     }
   }
@@ -68,13 +68,14 @@ function open(promise: ProducePromise, stepStarts: readonly FrameIndex[]): Promi
     acks,
     sentFrame,
     settled: null,
-    lostFrame: null,
+    turnFrames: [],
   };
 }
 
 function settled(span: PromiseSpan, promise: ProducePromise, frame: FrameIndex): PromiseSpan {
-  const { status, baseOffset, error } = promise;
-  if (span.settled !== null || status === 'pending' || status === 'lost') return span;
+  const { baseOffset, error } = promise;
+  const status = promise.status === 'lost' ? 'acknowledged' : promise.status;
+  if (span.settled !== null || status === 'pending') return span;
   return { ...span, settled: { frame, status, offset: baseOffset, error } };
 }
 

@@ -94,11 +94,11 @@ test('a cut link loses what is sent, and a held one keeps it', async () => {
 test('a promise has its outcome, and the frame at which it is lost', async () => {
   const { tab, frames } = await openScenario('leader-crash');
   const { spaceTime } = await tab.ask({ type: 'spaceTime', from: 0, to: frames });
-  const told = spaceTime.promises.map(({ values, settled, lostFrame }) => [
+  const told = spaceTime.promises.map(({ values, settled, turnFrames }) => [
     values[0],
     settled?.status,
     settled?.offset,
-    lostFrame !== null,
+    turnFrames.length > 0,
   ]);
   expect(told).toEqual([
     ['a', 'acknowledged', 0, false],

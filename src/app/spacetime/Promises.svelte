@@ -17,9 +17,9 @@
   const { marks, scale: k, index, patterns, selection, onpick }: Props = $props();
 </script>
 
-{#each marks as { request, sentFrame, settledFrame, lostFrame, bar, title, name, outcome, y } (request)}
+{#each marks as { request, sentFrame, settledFrame, turnFrames, bar, title, name, outcome, y } (request)}
   {@const isOpen = settledFrame === null || settledFrame > index}
-  {@const isLost = lostFrame !== null && lostFrame <= index}
+  {@const isLost = turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0}
   {@const later = sentFrame > index}
   <Pick
     label={t().request(

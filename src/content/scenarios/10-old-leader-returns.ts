@@ -119,7 +119,7 @@ export const scenario = defineScenario({
     { after: 'answered', expect: { outcome: 'acknowledged', highWatermark: 2 } },
     { after: 'unnoticed', expect: { values: { 1: ['a', 'old'], 2: ['a', 'new'] }, isr: [1, 2] } },
     { after: 'read', expect: { readValues: ['a', 'new'] } },
-    { after: 'back', expect: { leader: 1, leaderEpoch: 2, promises: { lost: 2 } } },
+    { after: 'back', expect: { leader: 1, leaderEpoch: 2, promises: { lost: 1 } } },
     { after: 'other', expect: { readValues: ['a', 'old'] } },
   ],
   breaks: [

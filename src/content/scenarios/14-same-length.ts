@@ -101,7 +101,7 @@ export const scenario = defineScenario({
     { after: 'new', expect: { outcome: 'acknowledged', highWatermark: 1 } },
     { after: 'unnoticed', expect: { isr: [1, 2], values: { 1: ['old'], 2: ['new'] } } },
     { after: 'read', expect: { readValues: ['new'] } },
-    { after: 'back', expect: { leader: 1, leaderEpoch: 2, promises: { lost: 2 } } },
+    { after: 'back', expect: { leader: 1, leaderEpoch: 2, promises: { lost: 1 } } },
     { after: 'other', expect: { readValues: ['old'] } },
   ],
   breaks: [

@@ -50,7 +50,7 @@ describe('a produce request as its client sees it', () => {
       { status: 'lost', baseOffset: 0 },
       'acknowledged at offset 0',
       'is done',
-      'in no leader’s log any more',
+      'not in the log of the newest leader',
     ],
     [{ status: 'unanswered', acks: '0' }, 'acks=0', 'takes the record as sent', 'May be written'],
     [

@@ -82,7 +82,7 @@ function nextOf({ status, error, acks }: ProducePromise): string {
   return known.retriable ? t().sendsTheBatchAgain : t().failsTheBatch;
 }
 
-function writtenOf({ status, error, baseOffset, duplicate }: ProducePromise): string {
+function writtenOf({ status, error, baseOffset, duplicate, turns }: ProducePromise): string {
   const offset = baseOffset === null ? '' : t().atOffset(baseOffset);
   switch (error) {
     case 'REQUEST_TIMED_OUT':
@@ -99,6 +99,7 @@ function writtenOf({ status, error, baseOffset, duplicate }: ProducePromise): st
   }
   switch (status) {
     case 'acknowledged':
+      if (turns !== undefined) return t().writtenAndBack;
       return duplicate ? t().writtenBeforeByThe : t().written;
     case 'lost':
       return t().writtenAndAcknowledgedAnd;

@@ -12,7 +12,7 @@ export interface PromiseMark {
   readonly request: StepNumber;
   readonly sentFrame: FrameIndex;
   readonly settledFrame: FrameIndex | null;
-  readonly lostFrame: FrameIndex | null;
+  readonly turnFrames: readonly FrameIndex[];
   readonly bar: Box;
   readonly title: string;
   readonly name: { readonly x: number; readonly text: string } | null;
@@ -46,7 +46,7 @@ export function promiseMarks(
     const outcomeWidth =
       outcome === null
         ? 0
-        : textWidth(span.lostFrame === null ? outcome.text : outcome.lostText, {
+        : textWidth(span.turnFrames.length === 0 ? outcome.text : outcome.lostText, {
             size,
             bold: true,
           });
@@ -67,7 +67,7 @@ export function promiseMarks(
         request: span.request,
         sentFrame: span.sentFrame,
         settledFrame: span.settled?.frame ?? null,
-        lostFrame: span.lostFrame,
+        turnFrames: span.turnFrames,
         bar: { x: from, y: y - 4 * k, width: Math.max(2 * k, to - from), height: 8 * k },
         title: name,
         name: fitsBefore

@@ -72,8 +72,7 @@ export function knownUntil(data: SpaceTime, index: FrameIndex): SpaceTime {
       .map((promise) => ({
         ...promise,
         settled: known(promise.settled),
-        lostFrame:
-          promise.lostFrame !== null && promise.lostFrame <= index ? promise.lostFrame : null,
+        turnFrames: promise.turnFrames.filter((frame) => frame <= index),
       })),
   };
 }

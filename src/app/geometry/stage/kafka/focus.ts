@@ -103,12 +103,16 @@ function astray(
 
 /** Promises that this frame has lost: a leader took office without them. */
 function newlyLost(before: FrameData | null, { ledger }: FrameData): readonly FocusTarget[] {
-  if (before === null || before.ledger.counts.lost >= ledger.counts.lost) return [];
+  if (before === null || ledger.counts.lost === 0) return [];
   return ledger.promises
-    .filter(({ request, status }) => status === 'lost' && !wasLost(before, request))
+    .filter(
+      ({ request, status }) => status === 'lost' && wasKept(before, request, ledger.counts.lost),
+    )
     .map(({ request }) => ({ kind: 'promise', request }));
 }
 
-function wasLost({ ledger }: FrameData, request: StepNumber): boolean {
-  return ledger.promises.some((one) => one.request === request && one.status === 'lost');
+/** One that was not drawn before counts only if more are lost now: else it has just found room. */
+function wasKept({ ledger }: FrameData, request: StepNumber, lostNow: number): boolean {
+  const was = ledger.promises.find((one) => one.request === request);
+  return was === undefined ? ledger.counts.lost < lostNow : was.status !== 'lost';
 }
