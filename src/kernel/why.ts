@@ -60,6 +60,16 @@ export function compare(
   };
 }
 
+/** Something that a rule needs to be so, without numbers: `condition('not fenced', true)`. Its right side has no name. */
+export function condition(name: string, holds: boolean): Comparison {
+  return {
+    left: { name, value: holds ? 'yes' : 'no' },
+    operator: '=',
+    right: { name: '', value: 'yes' },
+    holds,
+  };
+}
+
 /** What a number is called that nobody knows. */
 const UNKNOWN = 'unknown';
 

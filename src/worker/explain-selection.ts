@@ -1,10 +1,12 @@
 import { firstIndex } from '../kernel/first-index';
 import type { FrameIndex, StepNumber } from '../kernel/ids';
-import type { Fact, Selection } from '../kernel/model';
+import type { Explanation, Fact, Selection } from '../kernel/model';
+import { lackingComparison } from '../kernel/record-comparison';
 import { toldWhy } from '../kernel/text/operand-name';
-import { milliseconds } from '../kernel/text/words';
+import { milliseconds, quoted } from '../kernel/text/words';
 import { at, search } from '../kernel/vector';
-import type { ProducePromise, PromiseStatus } from '../kernel/view';
+import { brokerOf, type ProducePromise } from '../kernel/view';
+import { because, condition } from '../kernel/why';
 import { requestFacts as t } from '../texts/en/request-facts';
 import { causeOfSelection } from '../timeline/cause';
 import type { TrackHandle } from '../timeline/track-handle';
@@ -34,11 +36,39 @@ export async function explainSelection(
 /** A request that waits no more: the frame that gave it its outcome, caused by its append. */
 function requestAnswer(track: TrackHandle, index: FrameIndex, request: StepNumber): Answer | null {
   const first = track.stepStarts[request];
-  const status = first === undefined ? null : statusAt(track, index, request);
-  if (first === undefined || status === null) return null;
-  const told = firstIndex(first, index, (at) => statusAt(track, at, request) === status);
+  const promise = promiseAt(track, index, request);
+  if (first === undefined || promise === null) return null;
+  const told = firstIndex(first, index, (at) => {
+    const then = promiseAt(track, at, request);
+    return then?.status === promise.status && then.turns === promise.turns;
+  });
+  const turn = turnAnswer(track, index, promise);
+  if (turn !== null) return { ...turn, cause: causeAt(track, told) };
   const answer = frameAnswer(track, track.frame(told));
   return told === first ? answer : { ...answer, cause: causeAt(track, first) };
+}
+
+/** A promise that is lost, or was: what the newest leader has in its place. Null for any other. */
+function turnAnswer(
+  track: TrackHandle,
+  index: FrameIndex,
+  { status, turns, batch, values, acks }: ProducePromise,
+): Explanation | null {
+  const { view, history } = track.frame(index).after;
+  const leader = history.lastLeader?.broker ?? view.partition.leader;
+  const log = (history.lastLeader ?? brokerOf(view, leader))?.log;
+  if (turns === undefined || batch === undefined || leader === null || log === undefined)
+    return null;
+  const { baseOffset: offset, leaderEpoch } = batch;
+  const isLost = status === 'lost';
+  const compared = isLost
+    ? lackingComparison({ offset, leaderEpoch }, leader, log)
+    : condition(`same record on leader ${leader}`, true);
+  return {
+    sentence: (isLost ? t().isLost : t().isBack)(quoted(values), offset, leader),
+    why: toldWhy(because(t().leaderDecides, compared)),
+    notes: isLost && acks === '1' ? [t().oneCopy] : [],
+  };
 }
 
 function promiseAt(
@@ -52,14 +82,6 @@ function promiseAt(
     search(promises, (promise) => promise.request >= request),
   );
   return found?.request === request ? found : null;
-}
-
-function statusAt(
-  track: TrackHandle,
-  index: FrameIndex,
-  request: StepNumber,
-): PromiseStatus | null {
-  return promiseAt(track, index, request)?.status ?? null;
 }
 
 /** A request that is over, field by field. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { about, compare } from '../../kernel/why';
+import { about, compare, condition } from '../../kernel/why';
 import { whyTable } from './why-table';
 
 test('a comparison that failed is written the way it is true', () => {
@@ -24,4 +24,10 @@ test('several subjects with the same comparisons become a matrix, others follow 
     'ISR size ≥ minimum',
   ]);
   expect(table.rows[0]?.cells[1]).toEqual({ holds: false, text: '2 > 0' });
+});
+
+test('a condition is answered with yes or no', () => {
+  expect(whyTable([condition('not fenced', false)]).rows).toEqual([
+    { title: 'not fenced', cells: [{ holds: false, text: 'no' }] },
+  ]);
 });

@@ -38,10 +38,11 @@ const OPPOSITE: Readonly<Record<Operator, Operator>> = {
 };
 
 function nameOf({ left, operator, right }: Comparison): string {
-  return `${left.name} ${SIGN[operator]} ${right.name}`;
+  return right.name === '' ? left.name : `${left.name} ${SIGN[operator]} ${right.name}`;
 }
 
 function cellOf({ left, operator, right, holds }: Comparison): WhyCell {
+  if (right.name === '') return { holds, text: grouped(left.value) };
   const sign = SIGN[holds ? operator : OPPOSITE[operator]];
   return { holds, text: `${grouped(left.value)} ${sign} ${grouped(right.value)}` };
 }

@@ -23,7 +23,7 @@ export function clusterWaitingSentence({ values, target }: ProduceWaiting): stri
 
 /** An acknowledgement with acks=all, where the high watermark decides; others are as in MiniKafka. */
 export function clusterAcknowledgedSentence(
-  event: ProduceAcknowledged,
+  event: SimulationEvent & ProduceAcknowledged,
   before: ClusterView,
 ): string {
   const { broker, acks, values, baseOffset, nextOffset } = event;
@@ -31,7 +31,8 @@ export function clusterAcknowledgedSentence(
     return acknowledgedSentence(event, before);
   }
   const place = offsetsNamed({ from: baseOffset, to: nextOffset });
-  return t().acknowledgedMark(broker, quoted(values), place, nextOffset);
+  const mark = event.why.compared.find(({ left }) => left.name === 'HW')?.left.value;
+  return t().acknowledgedMark(broker, quoted(values), place, mark ?? nextOffset);
 }
 
 /** A refusal by a broker that does not lead, or has not heard of the partition; others are as in MiniKafka. */

@@ -1,4 +1,4 @@
-import { about, compare, compareKnown, type Comparison } from '../../kernel/why';
+import { about, compareKnown, condition, type Comparison } from '../../kernel/why';
 import { registrationOf, type BrokerRegistration } from './image';
 import type { BrokerState, KafkaState, Remote } from './state';
 
@@ -15,13 +15,9 @@ export function standing(
   subject: string,
   known: BrokerRegistration | undefined,
 ): readonly Comparison[] {
-  const flag = (value: boolean | undefined): number => (value === false ? 0 : 1);
   return [
-    about(subject, compare('fenced (1 = yes)', flag(known?.fenced), '=', 'not fenced', 0)),
-    about(
-      subject,
-      compare('stopping (1 = yes)', flag(known?.shuttingDown), '=', 'not stopping', 0),
-    ),
+    about(subject, condition('not fenced', known?.fenced === false)),
+    about(subject, condition('not stopping', known?.shuttingDown === false)),
   ];
 }
 

@@ -1,7 +1,7 @@
 import type { Command, PromoteCommand } from '../../kernel/command';
 import type { Turn } from '../../kernel/model';
 import { isBatchBoundary, recordsBetween } from '../../kernel/log';
-import { because, compare } from '../../kernel/why';
+import { because, compare, condition } from '../../kernel/why';
 import { boundaryReason } from './fetch-round';
 import { RULES } from './rules';
 import { leaderReplica, replicaOf, type MiniKafkaState } from './state';
@@ -17,7 +17,7 @@ export function promote(turn: Turn<MiniKafkaState>, command: PromoteCommand): vo
   const before = turn.state;
   const candidate = replicaOf(before, broker);
   const isMember = before.isr.includes(broker);
-  const member = compare(`broker ${broker} in the ISR`, isMember ? 1 : 0, '=', 'needed', 1);
+  const member = condition(`broker ${broker} in the ISR`, isMember);
   if (candidate === undefined || !member.holds) {
     const why = because(RULES.promoteMember, member);
     turn.emit({ type: 'PromotionRejected', broker, error: 'NOT_IN_SYNC_REPLICA', why });

@@ -41,7 +41,8 @@ export const kafkaWhy = messages('kafka-why', {
   firstLeads: (set: Value) => `The first of ${set} that is unfenced leads, without loss.`,
   lastKnownAwaited: (leader: Value) =>
     `ISR and ELR are empty: the last known leader, broker ${leader}, is waited for (ELR-5).`,
-  uncleanOn: 'Unclean election is on: any replica that is unfenced would be taken.',
+  uncleanOn:
+    'Unclean election is on: any replica that is unfenced is taken when the controller next looks at the partition. The setting alone does not make it look.',
   uncleanOff: 'Unclean election is off: a replica that may lack committed records is not taken.',
   nobodyOfIsr: (epoch: Value, isr: Value) =>
     `Nobody leads since epoch ${epoch}: no member of the ISR ${isr} can be elected.`,

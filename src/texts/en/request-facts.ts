@@ -17,5 +17,11 @@ export const requestFacts = messages('request-facts', {
   fenced: 'fenced',
   unanswered: 'unanswered',
   lost: 'lost',
+  isLost: (values: Value, offset: Value, leader: Value) =>
+    `The write of ${values} was acknowledged at offset ${offset} and is lost: the newest leader, broker ${leader}, does not have it.`,
+  isBack: (values: Value, offset: Value, leader: Value) =>
+    `The write of ${values} was acknowledged at offset ${offset}, was lost, and is back: the newest leader, broker ${leader}, has it.`,
+  leaderDecides: '“the leader’s log decides”',
+  oneCopy: 'With acks=1 a broker answers after its own append, whether or not another has a copy.',
   looksAhead: (time: Value) => `One looks ${time} ahead, no further.`,
 });

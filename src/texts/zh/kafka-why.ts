@@ -39,7 +39,8 @@ export const kafkaWhy: Translation<typeof english> = {
   firstLeads: (set) => `${set} 中第一个解除隔离的会成为 leader，不会丢失记录。`,
   lastKnownAwaited: (leader) =>
     `ISR 和 ELR 都为空：要等最后已知的 leader，即 broker ${leader}（ELR-5）。`,
-  uncleanOn: '允许 unclean 选举：任何解除隔离的副本都会被选中。',
+  uncleanOn:
+    '允许 unclean 选举：controller 下次检查这个分区时，任何解除隔离的副本都可以当选。仅修改设置不会触发检查。',
   uncleanOff: '不允许 unclean 选举：可能缺少已提交记录的副本不会被选中。',
   nobodyOfIsr: (epoch, isr) => `从 epoch ${epoch} 起没有 leader：ISR ${isr} 中没有成员能当选。`,
   nobodyOfElr: (epoch, elr) =>

@@ -18,5 +18,11 @@ export const requestFacts: Translation<typeof english> = {
   fenced: '被隔离',
   unanswered: '无应答',
   lost: '已丢失',
+  isLost: (values, offset, leader) =>
+    `${values} 的写入曾在偏移量 ${offset} 处得到确认，现已丢失：最新的 leader（broker ${leader}）没有它。`,
+  isBack: (values, offset, leader) =>
+    `${values} 的写入曾在偏移量 ${offset} 处得到确认，一度丢失，现在又回来了：最新的 leader（broker ${leader}）有它。`,
+  leaderDecides: '“以 leader 的日志为准”',
+  oneCopy: 'acks=1 时，broker 自己追加后就应答，不管别的 broker 有没有副本。',
   looksAhead: (time) => `只往前看 ${time}，到此为止。`,
 };

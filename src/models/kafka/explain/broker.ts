@@ -3,7 +3,7 @@ import { braces } from '../../../kernel/text/words';
 import type { BrokerId } from '../../../kernel/ids';
 import type { Explanation } from '../../../kernel/model';
 import type { Registration } from '../../../kernel/view';
-import { because, compare } from '../../../kernel/why';
+import { because, compare, compareKnown, knownOrNull } from '../../../kernel/why';
 import { RULES } from '../rules';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 import { electionComparisons, notElected } from './election';
@@ -94,9 +94,9 @@ function explainLeader(
 ): Explanation {
   const { brokerId, leading, replica } = broker;
   const notes = notesOf(state, broker);
-  const newer = compare(
+  const newer = compareKnown(
     'own leader epoch',
-    replica.leaderEpoch,
+    knownOrNull(replica.leaderEpoch),
     '>=',
     'registered leader epoch',
     leaderEpoch,

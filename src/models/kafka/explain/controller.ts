@@ -7,6 +7,7 @@ import { because, compare } from '../../../kernel/why';
 import type { BrokerRegistration } from '../image';
 import { RULES } from '../rules';
 import type { KafkaState } from '../state';
+import { explainLeaderless } from './election';
 import { changedFacts, fact, listed, registrationFacts, timeFact, word } from './facts';
 import { untilMs } from './words';
 
@@ -20,13 +21,18 @@ export function explainController(state: KafkaState, registration: Registration)
   const { controllerPaused, controllerCrashed } = t();
   const asleep = controller.process === 'paused' ? controllerPaused : controllerCrashed;
   const idle = controller.process === 'running' ? [] : [asleep];
+  const nobody = leader === null ? explainLeaderless(state, registration) : null;
   return {
     sentence:
       leader === null
         ? t().registeredNobody(leaderEpoch, partitionEpoch)
         : t().registeredLeader(leader, leaderEpoch, partitionEpoch),
-    why: because(leader === null ? RULES.nobody : RULES.publish),
-    notes: [...idle, t().whatBrokersDo],
+    why: nobody?.why ?? because(RULES.publish),
+    notes: [
+      ...idle,
+      ...(nobody === null ? [] : [nobody.sentence, ...nobody.notes]),
+      t().whatBrokersDo,
+    ],
     facts: [
       ...registrationFacts(registration),
       fact('min.insync.replicas', controller.image.minInsyncReplicas),

@@ -3,7 +3,7 @@ import { braces } from '../../../kernel/text/words';
 import type { BrokerId } from '../../../kernel/ids';
 import type { Explanation } from '../../../kernel/model';
 import type { Registration } from '../../../kernel/view';
-import { about, because, compare, type Comparison } from '../../../kernel/why';
+import { about, because, condition, type Comparison } from '../../../kernel/why';
 import { RULES } from '../rules';
 import { isActive, registrationOf } from '../image';
 import { type KafkaState } from '../state';
@@ -37,25 +37,18 @@ export function notElected(
     : t().notElectedBoth(broker, reason, other);
 }
 
-/** The numbers behind it: 1 for yes. */
+/** What each replica must be to be elected cleanly. */
 export function electionComparisons(
   state: KafkaState,
   { isr, elr, replicas }: Registration,
 ): readonly Comparison[] {
   const { image } = state.controller;
-  const flag = (value: boolean): number => (value ? 1 : 0);
   return replicas.flatMap((broker) => {
     const subject = `broker ${broker}`;
     const candidate = isr.includes(broker) || (isr.length === 0 && elr.includes(broker));
     return [
-      about(
-        subject,
-        compare('acceptable (1 = yes)', flag(isActive(image, broker)), '=', 'needed', 1),
-      ),
-      about(
-        subject,
-        compare('in ISR, or in ELR of an empty ISR (1 = yes)', flag(candidate), '=', 'needed', 1),
-      ),
+      about(subject, condition('neither fenced nor stopping', isActive(image, broker))),
+      about(subject, condition('in the ISR, or in the ELR of an empty ISR', candidate)),
     ];
   });
 }

@@ -41,6 +41,13 @@ function checkNote({ state, leader }: Followed): string {
   return t().nextCheck(untilMs(isrCheckMs, state.nowMs));
 }
 
+/** SH-2 turned round: either of its comparisons that fails keeps a follower in, and is written as what holds. */
+function keepingIn(outOfSync: readonly Comparison[]): readonly Comparison[] {
+  return outOfSync
+    .filter(({ holds }) => !holds)
+    .map((row) => ({ ...row, operator: row.operator === '>' ? '<=' : '=', holds: true }));
+}
+
 /** SH-2: why it is still in. */
 function explainMember(followed: Followed): Explanation {
   const { state, leader, leading, follower, remote } = followed;
@@ -68,7 +75,7 @@ function explainMember(followed: Followed): Explanation {
   if (end?.holds === false) {
     return {
       sentence: t().inAtEnd(brokerId, remote.logEndOffset),
-      why: because(RULES.outOfSync, ...compared),
+      why: because(RULES.outOfSync, ...keepingIn(compared)),
       notes: [t().staysWhileSilent, checkNote(followed), ...notes],
     };
   }
@@ -81,7 +88,7 @@ function explainMember(followed: Followed): Explanation {
       milliseconds(state.nowMs - remote.lastCaughtUpMs),
       milliseconds(state.config.replicaLagTimeMaxMs),
     ),
-    why: because(RULES.outOfSync, ...compared),
+    why: because(RULES.outOfSync, ...keepingIn(compared)),
     notes: [
       remote.logEndOffset < 0
         ? t().endUnknown(leaderEnd, until)

@@ -3,6 +3,7 @@ import { recordValue } from '../../../kernel/text/why-words';
 import type { BrokerId, Offset } from '../../../kernel/ids';
 import { recordsBetween, type LogRecord } from '../../../kernel/log';
 import type { Explanation } from '../../../kernel/model';
+import { lackingComparison } from '../../../kernel/record-comparison';
 import type { Registration } from '../../../kernel/view';
 import { because, compare } from '../../../kernel/why';
 import { RULES } from '../rules';
@@ -40,10 +41,7 @@ export function explainRecord(
         onLeader === undefined
           ? t().noRecordThere(value, place, whose)
           : t().otherRecordThere(value, place, whose, onLeader.leaderEpoch),
-      why: because(
-        RULES.truncate,
-        compare('offset', place.offset, '<', `LEO of ${judged}`, judge.disk.log.endOffset),
-      ),
+      why: because(RULES.truncate, lackingComparison(record, judge.brokerId, judge.disk.log)),
       notes,
     };
   }

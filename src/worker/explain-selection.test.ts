@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { scenarios } from '../content/index';
+import { recordsBetween } from '../kernel/log';
+import type { Selection } from '../kernel/model';
+import { slice } from '../kernel/vector';
+import { openTrack } from '../models/index';
+import { promiseSpans } from '../timeline/promise-spans';
+import { explainSelection } from './explain-selection';
+
+async function played(id: string) {
+  const scenario = scenarios.find((one) => one.id === id && one.modelId === 'kafka');
+  if (scenario === undefined) throw new Error(`no scenario ${id}`);
+  const track = await openTrack('kafka', scenario.config);
+  for (const { command } of scenario.steps) track.perform(command);
+  return { track, frames: track.frames({ from: 0, to: track.frameCount }) };
+}
+
+async function asked(id: string, frame: number, selection: Selection) {
+  const answer = await explainSelection((await played(id)).track, frame, selection);
+  const rows = answer?.why.compared.map(
+    ({ left, operator, right, holds }) =>
+      `${holds ? '✓' : '✗'} ${left.name} ${operator} ${right.name}`,
+  );
+  return { ...answer, rows };
+}
+
+test('a record that a later leader has is lost no more, and what broke stays broken', async () => {
+  const { track, frames } = await played('two-rounds');
+  const span = promiseSpans(frames, track.stepStarts).find(({ values }) => values[0] === 'c');
+  const [lost = 0, back = 0] = span?.turnFrames ?? [];
+  const selection = { kind: 'request', request: span?.request ?? 0 } as const;
+  const then = await explainSelection(track, back - 1, selection);
+  const now = await explainSelection(track, 76, selection);
+  expect(then?.sentence).toContain('is lost: the newest leader, broker 1');
+  expect(now?.sentence).toContain('is back: the newest leader, broker 2');
+  expect([then?.cause?.frame, now?.cause?.frame]).toEqual([lost, back]);
+  expect(track.breaks).not.toEqual([]);
+});
+
+test('a member of the ISR is shown what keeps it in', async () => {
+  const { rows } = await asked('frozen-leader', 42, { kind: 'broker', broker: 3 });
+  expect(rows).toEqual([
+    '✓ LEO = LEO of the leader',
+    '✓ ms since caught up <= replica.lag.time.max.ms',
+  ]);
+});
+
+test.each<Selection>([
+  { kind: 'record', broker: 1, offset: 1 },
+  { kind: 'request', request: 4 },
+])('a $kind that the leader lacks is shown what differs', async (selection) => {
+  const { rows } = await asked('frozen-leader', 42, selection);
+  expect(rows).toEqual(['✗ epoch of the record = epoch there on leader 2']);
+});
+
+test('the controller says why it elects nobody', async () => {
+  const { rows, notes } = await asked('a-setting-elects-nobody', 43, { kind: 'controller' });
+  expect(rows).toHaveLength(6);
+  expect(notes).toContain('Broker 2 is in neither ISR nor ELR.');
+});
+
+test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id))(
+  '%s: lost is what the newest leader lacks, and no negative number stands for unknown',
+  async (id) => {
+    const { track, frames } = await played(id);
+    for (const { index, event, after } of frames) {
+      const { ledger, lastLeader } = after.history;
+      for (const { status, baseOffset: from, values, duplicate } of slice(ledger.promises)) {
+        if (lastLeader === null || from === null || duplicate) continue;
+        const there = recordsBetween(lastLeader.log, { from, to: from + 1 })[0]?.value;
+        if (status === 'lost') expect(there).not.toBe(values[0]);
+        if (status === 'acknowledged') expect(there).toBe(values[0]);
+      }
+      const answers = await Promise.all([
+        track.explain(index, { kind: 'highWatermark' }),
+        ...track.rows.brokers.map((broker) => track.explain(index, { kind: 'broker', broker })),
+      ]);
+      const operands = [event, ...answers]
+        .flatMap((one) => one?.why.compared ?? [])
+        .flatMap(({ left, right }) => [left, right]);
+      expect(operands.filter(({ value }) => Number(value) < 0)).toEqual([]);
+    }
+  },
+  60_000,
+);
