@@ -38,10 +38,10 @@ export interface Gap {
   readonly ms: Ms;
 }
 
-/** A value from `frame` on. */
+/** A value from `frame` on; null: there is none, as no leader's LEO while nobody leads. */
 interface Level {
   readonly frame: FrameIndex;
-  readonly value: Offset;
+  readonly value: Offset | null;
 }
 
 /** Kinds of event marks on the timeline, the most telling first: it stands for its column. */
@@ -191,9 +191,9 @@ function sampledFrames(frames: number, most: number): readonly FrameIndex[] {
   return Array.from({ length: last + 1 }, (_, at) => Math.round((at * (frames - 1)) / last));
 }
 
-function leaderEnd(rows: Rows, at: FrameIndex): Offset {
+function leaderEnd(rows: Rows, at: FrameIndex): Offset | null {
   const leader = rows.leaders[at] ?? null;
-  if (leader === null) return 0;
+  if (leader === null) return null;
   return rows.logEndOffsets[rows.brokers.indexOf(leader)]?.[at] ?? 0;
 }
 
@@ -253,7 +253,7 @@ function leaderBands(rows: Rows, samples: readonly FrameIndex[]): Overview['lead
 
 function levels(
   samples: readonly FrameIndex[],
-  valueAt: (at: FrameIndex) => Offset,
+  valueAt: (at: FrameIndex) => Offset | null,
 ): readonly Level[] {
   const found: Level[] = [];
   for (const frame of samples) {

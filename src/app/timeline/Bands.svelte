@@ -1,7 +1,7 @@
 <script lang="ts">
   import { timeline as t } from '../../texts/en/timeline';
   import type { Overview } from '../../worker/protocol';
-  import { bandRows, memberWords, wordPlace } from '../geometry/timeline/bands';
+  import { bandRows, memberWords, wordPlace, wordsWidth } from '../geometry/timeline/bands';
   import { CROWN } from '../geometry/timeline/glyphs';
   import type { Layout } from '../geometry/timeline/layout';
   import type { FrameScale } from '../geometry/timeline/scale';
@@ -35,7 +35,6 @@
     rx="4"
   />
   {#each row.members as member (member.from)}
-    {@const words = wordPlace(member.gaps, playhead)}
     <rect
       class="member"
       x={member.x}
@@ -44,9 +43,6 @@
       height={member.height}
       rx={Math.min(4, member.width / 2)}
     />
-    {#if words !== null}
-      <text x={words} y={member.y + member.height / 2 + 3.9}>{memberWords()}</text>
-    {/if}
   {/each}
   {#each row.leads as lead (lead.from)}
     {@const hue = lead.leaderEpoch % HUES}
@@ -83,6 +79,15 @@
       {/if}
     </g>
   {/each}
+  {#each row.members as member (member.from)}
+    {@const words = wordPlace(member.gaps, playhead)}
+    {@const middle = member.y + member.height / 2}
+    {#if words !== null}
+      <!-- The edges of a thin band make way for its words. -->
+      <rect class="ground" x={words - 2} y={middle - 5.5} width={wordsWidth() + 4} height="11" />
+      <text x={words} y={middle + 3.9}>{memberWords()}</text>
+    {/if}
+  {/each}
 {/each}
 
 <style>
@@ -98,6 +103,9 @@
     fill: var(--isr);
     stroke: var(--accent);
     stroke-width: 1.6;
+  }
+  .ground {
+    fill: var(--isr);
   }
   .lead {
     stroke: var(--hue);

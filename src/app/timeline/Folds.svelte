@@ -34,11 +34,17 @@
     <text x={x - width / 2} y={layout.events + 4}>{text}</text>
   </g>
 {/each}
-{#each strokes as { frame, ms, x } (frame)}
+{#each strokes as { frame, ms, x, textX } (frame)}
   {@const words = t().passBeforeFrame(durationText(ms), frame)}
-  <path class="stroke" d="M{x - 3},{top + 6}l3,-8M{x},{top + 6}l3,-8" role="img" aria-label={words}
-    ><title>{words}</title></path
+  <path
+    class="stroke"
+    d="M{x - 3},{top + 5}l2,-4.5M{x},{top + 5}l2,-4.5"
+    role="img"
+    aria-label={words}><title>{words}</title></path
   >
+  {#if textX !== null}<text class="short" x={textX} y={top} aria-hidden="true"
+      >{durationText(ms)}</text
+    >{/if}
 {/each}
 
 <style>
@@ -62,5 +68,9 @@
     font-weight: 600;
     fill: var(--ink2);
     text-anchor: middle;
+  }
+  .short {
+    font-weight: 400;
+    text-anchor: start;
   }
 </style>

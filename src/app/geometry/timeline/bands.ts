@@ -44,7 +44,8 @@ interface LeaderBand extends Box {
 /** What stands in a framed band. */
 export const memberWords = (): string => t().inTheIsr;
 const FONT = 11;
-const wordsWidth = (): number => textWidth(memberWords(), { size: FONT });
+/** How wide that is, in px. */
+export const wordsWidth = (): number => textWidth(memberWords(), { size: FONT });
 const CROWN = 15;
 const PAD = 6;
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { durationText, foldsOf, strokesOf } from './folds';
 import { frameScale } from './scale';
+import { textWidth } from './text-width';
 
 const GAPS = [
   { frame: 3, ms: 900 },
@@ -37,6 +38,15 @@ describe('folded time', () => {
     // A fold belongs to the frame after it; motion crosses it evenly.
     expect(scale.frameAt(scale.start(5) - 3)).toBe(5);
     expect(scale.center(4.5)).toBeCloseTo((scale.center(4) + scale.center(5)) / 2);
+  });
+
+  it('writes the lengths of neighbouring strokes side by side', () => {
+    const gaps = [10, 11, 12].map((frame) => ({ frame, ms: 1_500 }));
+    const scale = frameScale({ left: 0, width: 1_000, frames: 60 });
+    const [a = NaN, b = NaN, c = NaN] = strokesOf(gaps, [], scale, 60).flatMap(
+      ({ textX }) => textX ?? [],
+    );
+    expect(Math.min(b - a, c - b)).toBeGreaterThan(textWidth('1.5 s', { size: 11 }));
   });
 
   it('leaves the marks of all frames their room: the longest stretches are folded, the others get a stroke', () => {

@@ -52,19 +52,35 @@ export function foldsOf(gaps: readonly Gap[], width: number, until: number): rea
 /** Least distance of the strokes of stretches that have no room for words. */
 const STROKE_SPACING = 8;
 
-/** Places of the stretches that are not folded: a stroke each, thinned so that none touch. */
+/** A stretch that is not folded. Its length starts at `textX`; null where the neighbours leave it no room. */
+interface Stroke extends Gap {
+  readonly x: number;
+  readonly textX: number | null;
+}
+
+/** Places of the stretches that are not folded: a stroke each, thinned so that none touch, under its length. */
 export function strokesOf(
   gaps: readonly Gap[],
   folds: readonly Fold[],
   scale: FrameScale,
   until: number,
-): readonly { readonly frame: FrameIndex; readonly ms: Ms; readonly x: number }[] {
+): readonly Stroke[] {
   const folded = new Set(folds.map(({ frame }) => frame));
   let last = -Infinity;
-  return gaps.flatMap(({ frame, ms }) => {
+  const strokes = gaps.flatMap(({ frame, ms }) => {
     const x = scale.start(frame);
     if (folded.has(frame) || frame >= until || x - last < STROKE_SPACING) return [];
     last = x;
     return [{ frame, ms, x }];
+  });
+  let free = scale.start(0);
+  return strokes.map((stroke, index) => {
+    const { ms, x } = stroke;
+    const width = textWidth(durationText(ms), { size: 11 });
+    const isCrowded = (strokes[index + 1]?.x ?? scale.right) - x < width + PADDING;
+    const textX = Math.max(free, x - (isCrowded ? width : width / 2));
+    const fits = textX <= x + STROKE_SPACING && textX + width <= scale.right;
+    if (fits) free = textX + width + PADDING;
+    return { ...stroke, textX: fits ? textX : null };
   });
 }

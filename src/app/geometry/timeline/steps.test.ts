@@ -43,6 +43,19 @@ describe('stepLines', () => {
     expect(stepLines(dense, layout, narrow, 100).logEndOffset.values).toHaveLength(0);
   });
 
+  it('has a gap and no value while nobody leads', () => {
+    const levels = [1, null, 1].map((value, index) => ({ frame: 2 * index, value }));
+    const { logEndOffset } = stepLines(
+      { ...chapterOverview, logEndOffset: levels },
+      layout,
+      scale,
+      11,
+    );
+    const y = top + 1.5;
+    expect(logEndOffset.path).toBe(`M134,${y}L334,${y}M534,${y}L1234,${y}`);
+    expect(logEndOffset.values.map(({ frame }) => frame)).not.toContain(2);
+  });
+
   it('draws nothing for a run without values', () => {
     const empty = { ...chapterOverview, logEndOffset: [], highWatermark: [] };
     expect(stepLines(empty, layout, scale, 11).logEndOffset.path).toBe('');

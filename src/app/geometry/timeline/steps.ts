@@ -1,4 +1,3 @@
-import { path } from 'd3';
 import type { FrameIndex, Offset } from '../../../kernel/ids';
 import type { Overview } from '../../../worker/protocol';
 import { linear } from '../linear';
@@ -43,7 +42,7 @@ export function stepLines(
   until: number,
 ): Steps {
   const { top, bottom } = layout.steps;
-  const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value));
+  const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
   const lower = linear([0, most], [bottom - 1.5, top + 5]);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
@@ -88,19 +87,15 @@ function stepPath(
   y: (value: Offset) => number,
   end: number,
 ): string {
-  const last = levels.at(-1);
-  if (last === undefined) return '';
-  const steps = path();
-  levels.forEach(({ frame, value }, index) => {
-    const x = scale.start(frame);
-    if (index === 0) steps.moveTo(x, y(value));
-    else {
-      steps.lineTo(x, y(levels[index - 1]?.value ?? value));
-      steps.lineTo(x, y(value));
-    }
-  });
-  steps.lineTo(end, y(last.value));
-  return steps.toString();
+  return levels
+    .map(({ frame, value }, index) => {
+      if (value === null) return '';
+      const next = levels[index + 1];
+      const start = (levels[index - 1]?.value ?? null) === null ? 'M' : 'L';
+      const to = next === undefined ? end : scale.start(next.frame);
+      return `${start}${scale.start(frame)},${y(value)}L${to},${y(value)}`;
+    })
+    .join('');
 }
 
 /** Values right after their steps, where there is room up to the next step and `baseline` finds a place. */
@@ -111,6 +106,7 @@ function valuesOf(
   baseline: (value: Offset, from: number, to: number) => number | null,
 ): readonly StepValue[] {
   return levels.slice(1).flatMap(({ frame, value }, index) => {
+    if (value === null) return [];
     const x = scale.start(frame) + 4;
     const to = x + textWidth(String(value), { size: FONT, mono: true });
     const next = levels[index + 2];
@@ -120,7 +116,7 @@ function valuesOf(
   });
 }
 
-/** The value at a frame, null before the first. */
+/** The value at a frame, null before the first and where there is none. */
 export function valueAt(levels: readonly Level[], frame: number): Offset | null {
   return levels.findLast((level) => level.frame <= frame)?.value ?? null;
 }
