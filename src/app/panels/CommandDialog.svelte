@@ -44,7 +44,7 @@
     ...(picked === null ? start : {}),
     ...values,
   });
-  const result = $derived(type === null ? null : commandFrom(type, filled));
+  const result = $derived(type === null ? null : commandFrom(type, filled, offer.cluster));
   const preview = $derived(
     result !== null && 'command' in result ? onpreview(result.command) : null,
   );

@@ -47,7 +47,7 @@ const TYPES: readonly CommandType[] = [
 
 function filled(type: CommandType, more: Readonly<Record<string, string>> = {}, offer = OFFER) {
   const start = Object.fromEntries(fieldsOf(type, offer).map((field) => [field.name, field.start]));
-  return commandFrom(type, { ...start, ...more });
+  return commandFrom(type, { ...start, ...more }, offer.cluster);
 }
 
 describe('the form of a command for a cluster', () => {
@@ -83,16 +83,40 @@ describe('the form of a command for a cluster', () => {
   test.each([
     ['runUntil', { limitMs: '0' }, 'limitMs', '0 is below 1'],
     ['runUntil', { limitMs: '600001' }, 'limitMs', 'is above 600000'],
+    ['runUntil', { until: 'time', atMs: '99999' }, 'atMs', '99999 is below 100000'],
+    ['advanceClock', { ms: '700000' }, 'ms', 'is above 600000'],
+    ['advanceClock', { ms: '-1' }, 'ms', '-1 is below 0'],
     ['delayMessage', { ms: '-1' }, 'ms', '-1 is below 0'],
     ['setTimer', { ms: '-5' }, 'ms', '-5 is below 0'],
     ['start', { registerMs: '-1' }, 'registerMs', '-1 is below 0'],
     ['setLink', { delayMs: 'x' }, 'delayMs', '“x” is not a whole number'],
     ['alterConfig', { value: '0' }, 'value', '0 is below 1'],
-    ['alterConfig', { name: 'unclean.leader.election.enable', value: '2' }, 'value', 'neither 0'],
+    [
+      'alterConfig',
+      { name: 'unclean.leader.election.enable', value: '2' },
+      'value',
+      'neither true',
+    ],
   ] as const)('refuses %s with %o at the field, with the reason', (type, values, field, reason) => {
     expect(filled(type, values)).toMatchObject({
       problem: { field, reason: expect.stringContaining(reason) as unknown },
     });
+  });
+
+  test('a clock without processes may jump further, but not back', () => {
+    const plain = { ...OFFER, cluster: null };
+    expect(filled('advanceClock', { ms: '700000' }, plain)).toHaveProperty('command.ms', 700_000);
+    expect(filled('advanceClock', { ms: '-1' }, plain)).toHaveProperty('problem.field', 'ms');
+  });
+
+  test.each([
+    ['true', 1],
+    [' False', 0],
+    ['1', 1],
+    ['0', 0],
+  ])('takes “%s” for a switch', (value, held) => {
+    const name = 'unclean.leader.election.enable';
+    expect(filled('alterConfig', { name, value })).toHaveProperty('command.value', held);
   });
 
   test('says what is missing', () => {

@@ -1,9 +1,9 @@
 import { formProblems } from '../../texts/en/form-problems';
 import type { ClusterCommand, LinkState, RunCondition } from '../../kernel/command';
-import type { EndPoint } from '../../kernel/ids';
-import { CLUSTER_STEP_MS_MAX } from '../../kernel/limits';
+import type { EndPoint, Ms } from '../../kernel/ids';
 import {
   atLeast,
+  clusterStepMs,
   given,
   givenTimes,
   nodeOf,
@@ -12,12 +12,12 @@ import {
   Problem,
   type FieldValues,
 } from './form-values';
-import { forms as t } from '../../texts/en/forms';
 
-/** A command for a cluster of processes, made of what was typed; throws a {@link Problem}. */
+/** A command for a cluster of processes, made of what was typed at virtual time `nowMs`; throws a {@link Problem}. */
 export function clusterCommandOf(
   type: ClusterCommand['type'],
   values: FieldValues,
+  nowMs: Ms,
 ): ClusterCommand {
   switch (type) {
     case 'crash':
@@ -49,7 +49,11 @@ export function clusterCommandOf(
     case 'deliverMessage':
       return { type, message: messageOf(values) };
     case 'runUntil':
-      return { type, until: conditionOf(values), limitMs: limitOf(values) };
+      return {
+        type,
+        until: conditionOf(values, nowMs),
+        limitMs: clusterStepMs(values, 'limitMs', 1),
+      };
     case 'setTimer':
       return { type, ...timerOf(values), ms: atLeast(values, 'ms', 0) };
     case 'listOffsets':
@@ -66,15 +70,24 @@ export function clusterCommandOf(
   }
 }
 
-/** Kafka refuses a minimum below 1; the switch is 0 or 1. */
+/** What may be typed for a switch, and how a command holds it. */
+const SWITCH = new Map([
+  ['false', 0],
+  ['true', 1],
+  ['0', 0],
+  ['1', 1],
+]);
+
+/** Kafka refuses a minimum below 1. */
 function settingOf(values: FieldValues): ClusterCommand {
   const type = 'alterConfig';
   if (values['name'] !== 'unclean.leader.election.enable') {
     return { type, name: 'min.insync.replicas', value: atLeast(values, 'value', 1) };
   }
-  const value = numberOf(values, 'value');
-  if (value !== 0 && value !== 1) {
-    throw new Problem({ field: 'value', reason: formProblems().neither(value) });
+  const text = (values['value'] ?? '').trim();
+  const value = SWITCH.get(text.toLowerCase());
+  if (value === undefined) {
+    throw new Problem({ field: 'value', reason: formProblems().neither(text) });
   }
   return { type, name: 'unclean.leader.election.enable', value };
 }
@@ -85,20 +98,13 @@ function delayOf(values: FieldValues): number | null {
 
 const CHANGES = ['isrChange', 'leaderChange', 'highWatermark', 'settled'] as const;
 
-function conditionOf(values: FieldValues): RunCondition {
+function conditionOf(values: FieldValues, nowMs: Ms): RunCondition {
   const kind = CHANGES.find((each) => each === values['until']);
   if (kind !== undefined) return { kind };
   if ((values['atMs'] ?? '').trim() === '') {
     throw new Problem({ field: 'atMs', reason: formProblems().momentNeeded });
   }
-  return { kind: 'time', atMs: atLeast(values, 'atMs', 0) };
-}
-
-function limitOf(values: FieldValues): number {
-  const limitMs = atLeast(values, 'limitMs', 1);
-  if (limitMs <= CLUSTER_STEP_MS_MAX) return limitMs;
-  const reason = t().isAboveTheMost(limitMs, CLUSTER_STEP_MS_MAX);
-  throw new Problem({ field: 'limitMs', reason });
+  return { kind: 'time', atMs: atLeast(values, 'atMs', nowMs) };
 }
 
 const STATES: readonly LinkState[] = ['cut', 'held', 'open'];

@@ -114,7 +114,7 @@ function configFields(): readonly Field[] {
         { value: 'unclean.leader.election.enable', label: 'unclean.leader.election.enable' },
       ],
     }),
-    field('value', t().value, 'number', {
+    field('value', t().value, 'text', {
       start: '1',
       hint: t().forUncleanLeaderElection,
     }),

@@ -2,7 +2,10 @@ import { formProblems } from '../../texts/en/form-problems';
 import type { ClusterCommand, Command, CommandType } from '../../kernel/command';
 import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX, VALUE_LENGTH_MAX } from '../../kernel/limits';
 import { clusterCommandOf } from './cluster-command-form';
+import type { Offer } from './field';
 import {
+  atLeast,
+  clusterStepMs,
   given,
   numberOf,
   optionalNumber,
@@ -63,7 +66,7 @@ function produceOf(values: FieldValues): Command {
   };
 }
 
-function build(type: CommandType, values: FieldValues): Command {
+function build(type: CommandType, values: FieldValues, cluster: Offer['cluster']): Command {
   switch (type) {
     case 'produce':
       return produceOf(values);
@@ -72,7 +75,7 @@ function build(type: CommandType, values: FieldValues): Command {
     case 'rejoin':
       return { type, broker: numberOf(values, 'broker') };
     case 'advanceClock':
-      return { type, ms: numberOf(values, 'ms') };
+      return { type, ms: (cluster === null ? atLeast : clusterStepMs)(values, 'ms', 0) };
     case 'read':
       return {
         type,
@@ -98,7 +101,7 @@ function build(type: CommandType, values: FieldValues): Command {
     case 'refreshIsr':
       return { type };
     default:
-      return clusterCommandOf(type satisfies ClusterCommand['type'], values);
+      return clusterCommandOf(type satisfies ClusterCommand['type'], values, cluster?.nowMs ?? 0);
   }
 }
 
@@ -118,9 +121,10 @@ function nameOf(values: FieldValues): string {
 export function commandFrom(
   type: CommandType,
   values: FieldValues,
+  cluster: Offer['cluster'] = null,
 ): { command: Command } | { problem: FieldProblem } {
   try {
-    return { command: build(type, values) };
+    return { command: build(type, values, cluster) };
   } catch (error) {
     if (error instanceof Problem) return { problem: error.problem };
     throw error;

@@ -1,5 +1,6 @@
 import { formProblems } from '../../texts/en/form-problems';
-import { NUMBER_MAX } from '../../kernel/limits';
+import { forms } from '../../texts/en/forms';
+import { CLUSTER_STEP_MS_MAX, NUMBER_MAX } from '../../kernel/limits';
 import type { NodeId } from '../../kernel/ids';
 
 /** A form that cannot be sent yet: which input, and why. */
@@ -35,6 +36,13 @@ export function atLeast(values: FieldValues, name: string, least: number): numbe
   if (number < least)
     throw new Problem({ field: name, reason: formProblems().below(number, least) });
   return number;
+}
+
+/** Virtual ms that one command lets pass in a cluster of processes, not below `least`; throws a {@link Problem}. */
+export function clusterStepMs(values: FieldValues, name: string, least: number): number {
+  const ms = atLeast(values, name, least);
+  if (ms <= CLUSTER_STEP_MS_MAX) return ms;
+  throw new Problem({ field: name, reason: forms().isAboveTheMost(ms, CLUSTER_STEP_MS_MAX) });
 }
 
 /** The whole number in an input that may stay empty. */

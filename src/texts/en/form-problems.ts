@@ -13,7 +13,7 @@ export const formProblems = messages('form-problems', {
   notWhole: (text: Value) => `“${text}” is not a whole number`,
   tooLarge: (text: Value) => `${text} is too large`,
   below: (value: Value, least: Value) => `${value} is below ${least}`,
-  neither: (value: Value) => `${value} is neither 0 (false) nor 1 (true)`,
+  neither: (value: Value) => `“${value}” is neither true nor false`,
   momentNeeded: 'a moment is needed',
   twoEnds: 'a link has two ends',
   nothingOnItsWay: 'nothing is on its way at this frame',

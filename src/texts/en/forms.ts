@@ -33,7 +33,7 @@ export const forms = messages('forms', {
   whenItIsOver: 'When it is over first, the run stops there and says so.',
   setting: 'Setting',
   value: 'Value',
-  forUncleanLeaderElection: 'For unclean.leader.election.enable: 0 is false, 1 is true.',
+  forUncleanLeaderElection: 'For unclean.leader.election.enable: true (1) or false (0).',
   from: 'From',
   to: 'To',
   state: 'State',

@@ -12,7 +12,7 @@ export const formProblems: Translation<typeof english> = {
   notWhole: (text) => `“${text}”不是整数`,
   tooLarge: (text) => `${text} 太大`,
   below: (value, least) => `${value} 小于 ${least}`,
-  neither: (value) => `${value} 既不是 0（false）也不是 1（true）`,
+  neither: (value) => `“${value}”既不是 true 也不是 false`,
   momentNeeded: '需要一个时刻',
   twoEnds: '链路要有两端',
   nothingOnItsWay: '这一帧没有在途的消息',

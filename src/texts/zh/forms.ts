@@ -31,7 +31,7 @@ export const forms: Translation<typeof english> = {
   whenItIsOver: '若先到这个上限，就停在那里并说明。',
   setting: '设置项',
   value: '值',
-  forUncleanLeaderElection: '对 unclean.leader.election.enable：0 为 false，1 为 true。',
+  forUncleanLeaderElection: '对 unclean.leader.election.enable：true（1）或 false（0）。',
   from: '从',
   to: '到',
   state: '状态',
