@@ -54,6 +54,19 @@ test('what goes wrong elsewhere while the clock runs is no error of the command'
   expect(run.error).toBeNull();
 });
 
+test('a crash is told as a crash, not as the connections that others lose', async () => {
+  const tab = await cluster();
+  const at = await give(tab, { type: 'crash', node: 1 });
+  const { sentences } = await tab.ask({ type: 'sentences', from: at, to: at + 1 });
+  expect(sentences[0]?.error).toBe('CONNECTION_LOST');
+  expect(await tab.ask({ type: 'outcome', at })).toMatchObject({
+    error: null,
+    sentence: 'Broker 1 crashes.',
+  });
+  const refused = await give(tab, { type: 'crash', node: 9 });
+  expect((await tab.ask({ type: 'outcome', at: refused })).error).toBe('KEY_ERROR');
+});
+
 test('nothing is said of a request that nobody answers', async () => {
   const tab = await cluster();
   const frame = await give(tab, { type: 'pause', node: 1 });
@@ -69,7 +82,7 @@ test('what changes at once is named before and after', async () => {
   expect(before.changes).toEqual([
     'HW 1 → 0',
     'broker 1 running → crashed',
-    'LEO of broker 1 1 → 0',
+    'broker 1’s LEO 1 → 0',
   ]);
   expect(before.later).toBeNull();
   const done = await give(tab, crash);

@@ -4,6 +4,7 @@ import { changedNumbers } from '../kernel/text/changes';
 import { milliseconds } from '../kernel/text/words';
 import { requestFacts as t } from '../texts/en/request-facts';
 import { commandSentence } from '../kernel/text/command-text';
+import { runsClock } from '../timeline/runs-clock';
 import type { PreviewedEvent, TrackHandle } from '../timeline/track-handle';
 import { checkCommand } from './check-input';
 import { errorOf } from './frame-data';
@@ -31,13 +32,6 @@ export function previewReply(track: TrackHandle, request: RequestOf<'preview'>):
   // What ends the run before the look ahead does ends it as the command itself would.
   const isCut = nearer !== command && !(end?.type === 'RunEnded' && end.met);
   const events = isCut ? found.slice(0, -1) : found;
-  // In a cluster of processes other errors are events among others: the command itself went well.
-  const own = track.rows.isCluster
-    ? events.filter(
-        ({ event }) => event.type === 'CommandRejected' || isAnswer(event, command, step + 1),
-      )
-    : events;
-  const errors = own.map(({ event }) => errorOf(event)).filter((error) => error !== null);
   const [first, last] = [events[0], events.at(-1)];
   return {
     type: 'previewed',
@@ -45,11 +39,25 @@ export function previewReply(track: TrackHandle, request: RequestOf<'preview'>):
       ...events.map((one) => sentenceOf(track, one)),
       ...(isCut ? [t().looksAhead(milliseconds(LOOK_AHEAD_MS))] : []),
     ],
-    error: errors[0] ?? null,
+    error: ownError(track, events, command),
     changes:
       first === undefined || last === undefined ? [] : changedNumbers(first.before, last.after),
     later: events.some(isSent) ? answerTo(track, step, command) : null,
   };
+}
+
+/** The first error of a command's step. In a cluster of processes, what others meet is no error of the command. */
+function ownError(
+  track: TrackHandle,
+  events: readonly Pick<PreviewedEvent, 'event' | 'step'>[],
+  command: Command,
+): string | null {
+  const own = track.rows.isCluster
+    ? events.filter(
+        ({ event, step }) => event.type === 'CommandRejected' || isAnswer(event, command, step),
+      )
+    : events;
+  return own.map(({ event }) => errorOf(event)).find((error) => error !== null) ?? null;
 }
 
 /** The command as a preview follows it: a clock that runs for longer than one looks ahead runs that long. */
@@ -101,18 +109,21 @@ function isAnswer(event: PreviewedEvent['event'], command: Command, request: Ste
   );
 }
 
-/** What the step of a frame did: its last event, and the numbers that it changed from its first frame on. */
+/** What the step of a frame did: the event that sums it up, and the numbers that it changed from its first frame on. */
 export function outcomeReply(track: TrackHandle, at: FrameIndex): Reply {
   const step = track.stepOf(checkFrame(track, at, 'at'));
   const first = track.frame(track.stepStarts[step] ?? 0);
   const last = track.frame(track.lastFrameOf(step));
   const command = track.commands[step - 1];
+  const inCluster = track.rows.isCluster && command !== undefined;
+  // There the command's own event comes first, then what others meet because of it; only the clock sums up at its end.
+  const told = inCluster && !runsClock(track, step) ? first : last;
   return {
     type: 'outcome',
     step,
     command: command === undefined ? null : commandSentence(command),
-    sentence: track.sentenceOf(last.event, last.before.view, last.after.view),
-    error: errorOf(last.event),
+    sentence: track.sentenceOf(told.event, told.before.view, told.after.view),
+    error: inCluster ? ownError(track, [told], command) : errorOf(told.event),
     changes: changedNumbers(first.before.view, last.after.view),
   };
 }

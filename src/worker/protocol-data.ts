@@ -37,7 +37,7 @@ export interface Outcome {
   readonly step: StepNumber;
   /** The command as an imperative sentence; null for the opening. */
   readonly command: string | null;
-  /** The step's last event. */
+  /** The event that sums the step up. */
   readonly sentence: string;
   readonly error: string | null;
   readonly changes: readonly string[];

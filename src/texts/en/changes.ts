@@ -9,7 +9,7 @@ export const changes = messages('changes', {
   yes: 'yes',
   no: 'no',
   broker: (broker: Value) => `broker ${broker}`,
-  endOf: (broker: Value) => `LEO of broker ${broker}`,
+  endOf: (broker: Value) => `broker ${broker}’s LEO`,
   theController: 'the controller',
   fenced: 'fenced',
   waiting: 'waiting requests',
