@@ -8,7 +8,12 @@ import type { ProducerStamp, RecordValue } from './log';
 export type Command =
   | ProduceCommand
   | FetchFollowersCommand
-  | { readonly type: 'advanceClock'; readonly ms: Ms }
+  | {
+      readonly type: 'advanceClock';
+      readonly ms: Ms;
+      /** Of the messages and timers that are due in its last ms, only so many (1 or more) happen; absent: all. */
+      readonly stopAfter?: number;
+    }
   | { readonly type: 'refreshIsr' }
   | { readonly type: 'removeFromIsr'; readonly broker: BrokerId }
   | PromoteCommand

@@ -38,7 +38,11 @@ const command: Schema<Command> = v.variant('type', [
     timeoutMs: v.exactOptional(signed),
   }),
   v.strictObject({ type: v.literal('fetchFollowers'), only: v.exactOptional(brokerList) }),
-  v.strictObject({ type: v.literal('advanceClock'), ms: signed }),
+  v.strictObject({
+    type: v.literal('advanceClock'),
+    ms: signed,
+    stopAfter: v.exactOptional(whole(1)),
+  }),
   v.strictObject({ type: v.literal('refreshIsr') }),
   v.strictObject({ type: v.literal('removeFromIsr'), broker: signed }),
   v.strictObject({

@@ -1,6 +1,7 @@
 import type { Scenario } from '../content/scenario';
 import type { Command } from '../kernel/command';
 import type { FrameIndex, StepNumber } from '../kernel/ids';
+import { endsFrom } from '../timeline/runs-clock';
 import type { TrackHandle } from '../timeline/track-handle';
 import { givenSteps } from './lesson';
 import type { Library } from './library';
@@ -90,15 +91,20 @@ export class Openings {
     return await this.add(await importedRun(this.scenarios, text, (run) => this.named(run)));
   }
 
-  /** Starts a branch after the step of frame `after`. */
-  async branch(after: FrameIndex): Promise<Stage> {
+  /** Starts a branch as soon after frame `after` as there can be one, with a command if one is given. */
+  async branch(after: FrameIndex, command?: Command): Promise<Stage> {
     const { run, track } = this.workbench.current.open;
-    const step = track.stepOf(checkFrame(track, after, 'after'));
-    const branch = track.upTo(step);
-    const playhead = branch.frameCount - 1;
-    return await this.workbench.add(this.branchOf(run, step, playhead), branch, {
-      playhead,
-      from: branch.frameCount,
+    const { forkAt } = await import('../timeline/fork');
+    const fork = forkAt(track, checkFrame(track, after, 'after'));
+    const branch = fork.track.upTo(fork.step);
+    const from = branch.frameCount;
+    if (command !== undefined) {
+      checkGrowth(branch, command, 'command');
+      branch.perform(command);
+    }
+    return await this.workbench.add(this.branchOf(run, fork.step, fork.frame), branch, {
+      playhead: branch.frameCount - 1,
+      from,
     });
   }
 
@@ -111,18 +117,10 @@ export class Openings {
     if (!track.commandTypes.includes(command.type)) {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
-    const step = track.stepOf(checkFrame(track, after, 'after'));
-    const isEnd = step === track.commands.length && undoneOf(open) === 0;
+    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneOf(open) === 0;
     if (isEnd && run.kind === 'own' && role === 'writer')
       return await this.workbench.extend(command);
-    const branch = track.upTo(step);
-    const from = branch.frameCount;
-    checkGrowth(branch, command, 'command');
-    branch.perform(command);
-    return await this.workbench.add(this.branchOf(run, step, from - 1), branch, {
-      playhead: branch.frameCount - 1,
-      from,
-    });
+    return await this.branch(after, command);
   }
 
   /** Takes the newest command of a run of one's own back; what the scenario gave stays. */

@@ -4,6 +4,7 @@ import { changedNumbers } from '../kernel/text/changes';
 import { milliseconds } from '../kernel/text/words';
 import { requestFacts as t } from '../texts/en/request-facts';
 import { commandSentence } from '../kernel/text/command-text';
+import { forkAt } from '../timeline/fork';
 import { runsClock } from '../timeline/runs-clock';
 import type { PreviewedEvent, TrackHandle } from '../timeline/track-handle';
 import { checkCommand } from './check-input';
@@ -20,12 +21,12 @@ const LOOK_AHEAD_MS = 60_000;
 /** How long one looks for the answer to a request, in virtual ms. */
 const ANSWER_MS = 2_000;
 
-/** What a command would do after the step of frame `after`. */
-export function previewReply(track: TrackHandle, request: RequestOf<'preview'>): Reply {
-  const after = checkFrame(track, request.after, 'after');
+/** What a command would do when given at frame `after`. */
+export function previewReply(run: TrackHandle, request: RequestOf<'preview'>): Reply {
+  const after = checkFrame(run, request.after, 'after');
   const command = checkCommand(request.command, 'command');
+  const { track, step, frame } = forkAt(run, after);
   checkGrowth(track, command, 'command');
-  const step = track.stepOf(after);
   const nearer = track.rows.isCluster ? nearerOf(command) : command;
   const found = track.preview(step, nearer);
   const end = found.at(-1)?.event;
@@ -35,6 +36,7 @@ export function previewReply(track: TrackHandle, request: RequestOf<'preview'>):
   const [first, last] = [events[0], events.at(-1)];
   return {
     type: 'previewed',
+    notBefore: frame === after ? null : frame,
     sentences: [
       ...events.map((one) => sentenceOf(track, one)),
       ...(isCut ? [t().looksAhead(milliseconds(LOOK_AHEAD_MS))] : []),
@@ -107,6 +109,23 @@ function isAnswer(event: PreviewedEvent['event'], command: Command, request: Ste
     event.type === 'BrokerRegistrationChanged' &&
     event.change === 'unregistered'
   );
+}
+
+/** How far ahead one looks for something to happen, in virtual ms: near at first, since that is cheap. */
+const NEXT_EVENT_MS = [1_000, LOOK_AHEAD_MS];
+
+/** How long the clock must run after frame `after` until an event has a frame. */
+export function nextEventReply(run: TrackHandle, after: FrameIndex): Reply {
+  const { track, step } = forkAt(run, checkFrame(run, after, 'after'));
+  for (const ms of NEXT_EVENT_MS) {
+    const command: Command = { type: 'advanceClock', ms };
+    checkGrowth(track, command, 'command');
+    const events = track.preview(step, command);
+    const next = events.find(({ event }) => event.type !== 'ClockAdvanced');
+    const fromMs = events[0]?.before.nowMs ?? 0;
+    if (next !== undefined) return { type: 'nextEvent', ms: next.after.nowMs - fromMs };
+  }
+  return { type: 'nextEvent', ms: null };
 }
 
 /** What the step of a frame did: the event that sums it up, and the numbers that it changed from its first frame on. */

@@ -19,6 +19,8 @@ export type { LedgerWindow } from '../timeline/window';
 
 /** What a command would do, computed on a copy of the frame at which one stands. */
 export interface Preview {
+  /** The later frame after which the command comes, since all up to it happens at once; null: after this one. */
+  readonly notBefore: FrameIndex | null;
   readonly sentences: readonly string[];
   /** Name of the first error. */
   readonly error: string | null;
@@ -120,6 +122,8 @@ export interface RunInfo {
   readonly commandTypes: readonly CommandType[];
   readonly steps: number;
   readonly frames: number;
+  /** The first frame at which a command comes after all of the run. */
+  readonly endsFrom: FrameIndex;
   readonly beats: readonly BeatInfo[];
   readonly questions: readonly QuestionInfo[];
   /** What the scenario is taken from; none for a run with other settings. */

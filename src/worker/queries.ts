@@ -1,9 +1,7 @@
-import type { Command } from '../kernel/command';
 import type { FrameIndex } from '../kernel/ids';
 import { WINDOW_RECORDS_MAX } from '../kernel/limits';
 import { overviewOf } from '../timeline/overview';
 import type { TrackHandle } from '../timeline/track-handle';
-import { checkGrowth } from './growth';
 import { frameData, frameSentence } from './frame-data';
 import { wrongInput } from './refusal';
 import type { Reply, Request } from './protocol';
@@ -66,23 +64,6 @@ export async function explainReply(
   const frame = checkFrame(track, request.frame, 'frame');
   const { explainSelection } = await import('./explain-selection');
   return { type: 'explained', answer: await explainSelection(track, frame, request.selection) };
-}
-
-/** How far ahead one looks for something to happen, in virtual ms: near at first, since that is cheap. */
-const LOOK_AHEAD_MS = [1_000, 60_000];
-
-/** How long the clock must run after the step of frame `after` until an event has a frame. */
-export function nextEventReply(track: TrackHandle, after: FrameIndex): Reply {
-  const step = track.stepOf(checkFrame(track, after, 'after'));
-  for (const ms of LOOK_AHEAD_MS) {
-    const command: Command = { type: 'advanceClock', ms };
-    checkGrowth(track, command, 'command');
-    const events = track.preview(step, command);
-    const next = events.find(({ event }) => event.type !== 'ClockAdvanced');
-    const fromMs = events[0]?.before.nowMs ?? 0;
-    if (next !== undefined) return { type: 'nextEvent', ms: next.after.nowMs - fromMs };
-  }
-  return { type: 'nextEvent', ms: null };
 }
 
 /** A frame of the run; throws a Refusal naming `field`. */

@@ -2,6 +2,7 @@ import type { Judge } from '../content/judge';
 import type { StepNumber } from '../kernel/ids';
 import { commandName } from '../kernel/text/command-name';
 import type { Scenario } from '../content/scenario';
+import { endsFrom } from '../timeline/runs-clock';
 import { givenSteps, lessonOf } from './lesson';
 import type { Library } from './library';
 import type { Stage } from './open-run';
@@ -34,6 +35,7 @@ export function runInfo(
     commandTypes: track.commandTypes,
     steps: track.commands.length,
     frames: track.frameCount,
+    endsFrom: endsFrom(track),
     beats: lesson.beats,
     questions: lesson.questions,
     sources: lesson.sources,

@@ -18,7 +18,6 @@ import {
   explainReply,
   framesReply,
   metricChangesReply,
-  nextEventReply,
   overviewReply,
   sentencesReply,
   spaceTimeReply,
@@ -226,7 +225,7 @@ export class Simulation {
       case 'outcome':
         return (await import('./outcome')).outcomeReply(this.track, request.at);
       case 'nextEvent':
-        return nextEventReply(this.track, request.after);
+        return (await import('./outcome')).nextEventReply(this.track, request.after);
       default:
         return request satisfies never;
     }

@@ -32,6 +32,8 @@
         : t().aCommandHereStartsA,
   );
 
+  const showsNewest = $derived(continues || (page.runsOn && frame?.step === run.steps));
+
   /** The command under the pointer or with the focus. */
   let pointed = $state.raw<Command | null>(null);
 
@@ -86,7 +88,7 @@
       {page}
       pointed={shown ? pointed : null}
       {note}
-      step={continues ? (frame?.index ?? null) : null}
+      step={showsNewest ? (frame?.index ?? null) : null}
     />
     <span class="fresh" class:away={menu !== null}>
       {t().freePlay2}

@@ -12,6 +12,7 @@
   const last = $derived(preview.sentences.at(-1));
 </script>
 
+{#if preview.notBefore !== null}<p>{t().comesAfterFrame(preview.notBefore)}</p>{/if}
 <p>
   <b>{t().whatTheModelWould}</b>{#if preview.error !== null}: <code>{preview.error}</code>{/if}
 </p>

@@ -64,7 +64,10 @@
     };
   }
 
-  const would = $derived(pointed === null ? null : page.preview(pointed));
+  const at = $derived(
+    pointed?.type === 'advanceClock' && page.runsOn ? page.session.lastFrame : undefined,
+  );
+  const would = $derived(pointed === null ? null : page.preview(pointed, at));
   const did = $derived(step === null || step === 0 ? null : page.outcome(step));
 </script>
 

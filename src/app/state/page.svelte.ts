@@ -71,10 +71,16 @@ export class Page {
 
   /** Whether a command would continue this run; otherwise it starts a branch. */
   readonly continues: boolean = $derived.by(() => {
-    const { run, moment } = this.session;
+    const { run, index } = this.session;
     if (run === null || run.redo !== null) return false;
-    return run.isOwn && run.role === 'writer' && moment?.frame.step === run.steps;
+    return run.isOwn && run.role === 'writer' && index >= run.endsFrom;
   });
+  /** While it plays what one just let happen, more time is wanted at the end, not a branch in the middle. */
+  readonly runsOn: boolean = $derived.by(
+    () => this.player.playing && this.session.run?.isOwn === true,
+  );
+  /** Settles when the commands given so far are shown. */
+  private given: Promise<unknown> = Promise.resolve();
 
   /** `asks`: whether questions can be answered here, so that playing waits and what comes is not shown before. */
   constructor(
@@ -182,7 +188,7 @@ export class Page {
   readonly branch = (): void => {
     this.player.stop();
     void this.session.branch().then((done) => {
-      if (done) this.say(t().aBranchStartsAfter);
+      if (done) this.say(t().aBranchStartsAfter(this.session.run?.forkedFrom?.frame ?? 0));
     });
   };
 
@@ -203,12 +209,16 @@ export class Page {
   };
 
   readonly perform = (command: Command): void => {
+    this.given = this.give(command);
+  };
+
+  private async give(command: Command): Promise<void> {
     this.controls.close();
-    this.noteSolved(async () => {
+    await this.noteSolved(async () => {
       // The step is shown from its first frame to its last.
       if (await this.session.perform(command)) this.player.playOn();
     });
-  };
+  }
 
   /** What was refused is over: the input changed, or something newer is said. */
   readonly forgetFailure = (): void => {
@@ -221,13 +231,13 @@ export class Page {
     this.controls.say(message, offer);
   }
 
-  /** What a command would do now, in sentences, with the first error. */
-  readonly preview = async (command: Command): Promise<Preview> => {
+  /** What a command would do now, or at frame `at`, in sentences, with the first error. */
+  readonly preview = async (command: Command, at?: number): Promise<Preview> => {
     await Promise.resolve();
     return await this.session.ask('previewed', {
       type: 'preview',
       command,
-      after: this.session.index,
+      after: at ?? this.session.index,
     });
   };
 
@@ -246,7 +256,7 @@ export class Page {
   readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {
     this.player.stop();
     const modelId = this.session.run?.modelId ?? 'minikafka';
-    this.noteSolved(async () => {
+    void this.noteSolved(async () => {
       await this.session.create(modelId, config, { scenarioId, title });
     });
   };
@@ -265,15 +275,18 @@ export class Page {
 
   /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
   readonly runClock = (to: number | RunCondition | null): void => {
-    // While it plays what one just let happen, more time is wanted at the end, not a branch in the middle.
-    const atEnd = this.player.playing && this.session.run?.isOwn === true;
-    this.player.stop();
-    void import('./run-clock').then(async ({ clockCommand }) => {
+    const run = async (): Promise<void> => {
+      // A moment is chosen from what this frame shows, and may be over at the end.
+      const atEnd = this.runsOn && (typeof to === 'number' || to?.kind !== 'time');
+      this.player.stop();
+      const { clockCommand } = await import('./run-clock');
       if (atEnd) await this.session.seek(this.session.lastFrame);
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.controls.say(command);
-      else this.perform(command);
-    });
+      else await this.give(command);
+    };
+    // A second press that did not wait would land in the first one's step, and branch there.
+    this.given = this.given.then(run, run);
   };
 
   /** Lets the clock run until something is so; null: as its form will say. */
@@ -285,16 +298,15 @@ export class Page {
   };
 
   /** Runs something that may solve an exercise, and says so when it does. */
-  private noteSolved(action: () => Promise<void>): void {
+  private async noteSolved(action: () => Promise<void>): Promise<void> {
     const solved = (): string[] =>
       (this.session.catalogue?.exercises ?? []).flatMap(({ number, solvedBy }) =>
         solvedBy === null ? [] : [number],
       );
     const before = solved();
-    void action().then(() => {
-      const news = solved().find((number) => !before.includes(number));
-      if (news !== undefined) this.say(t().exerciseIsSolvedBy(news));
-    });
+    await action();
+    const news = solved().find((number) => !before.includes(number));
+    if (news !== undefined) this.say(t().exerciseIsSolvedBy(news));
   }
 
   readonly exportRun = (runId: string | null): void => {

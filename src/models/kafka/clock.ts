@@ -60,10 +60,14 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
   return true;
 }
 
-/** Lets everything happen whose time has come by `toMs`, in its order, and sets the clock there. */
-export function passTime(sim: Sim, toMs: Ms): void {
+/**
+ * Lets everything happen whose time has come by `toMs`, in its order, and sets the clock there. At `toMs` itself at
+ * most `stopAfter` things happen; the others stay due.
+ */
+export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
   const fromMs = sim.nowMs;
-  while (happenNext(sim, toMs));
+  let left = stopAfter;
+  while (left > 0 && happenNext(sim, toMs)) if (sim.nowMs === toMs) left -= 1;
   sim.update({ nowMs: toMs });
   sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because(RULES.clock));
 }

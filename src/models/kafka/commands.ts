@@ -25,7 +25,7 @@ export function decide(sim: Sim, command: Command): void {
       return;
     case 'advanceClock':
       if (command.ms < 0) reject(sim, command.type, null, 'VALUE_ERROR');
-      else passTime(sim, sim.nowMs + command.ms);
+      else passTime(sim, sim.nowMs + command.ms, command.stopAfter);
       return;
     case 'runUntil':
       if (command.limitMs < 0 || isPast(sim, command))

@@ -32,7 +32,7 @@ export const dialogs = messages('dialogs', {
   letItRunUntil: 'let it run until something is so (Kafka)',
   takeTheNewestCommand: 'take the newest command back',
   giveItAgain: 'give it again',
-  startABranchAfter: 'start a branch after this frame',
+  startABranchAfter: 'start a branch here',
   whyThisFrameOr: 'why: this frame, or what is selected',
   notesOfTheScenario: 'notes of the scenario',
   stageOrSpaceTime: 'stage or space-time',
@@ -58,7 +58,9 @@ export const dialogs = messages('dialogs', {
   readingTheMarks: 'Reading the marks',
   theListOfMarks: 'The list of marks could not be loaded. Check the network and try again.',
   itContinuesThisRun: 'It continues this run.',
-  itStartsABranch: 'It starts a branch after this frame. This run stays as it is.',
+  itStartsABranch: 'It starts a branch. This run stays as it is.',
+  comesAfterFrame: (frame: number) =>
+    `The command comes after frame ${frame}: from here to there all happens at once.`,
   deleteThisRun: 'Delete this run?',
   stepsItCannotBe: (title: Value, steps: Value) =>
     `“${title}”, ${steps} steps. It cannot be brought back; save it as a file first if you may want it.`,

@@ -26,7 +26,8 @@ export const page = messages('page', {
   view: 'View',
   spaceTime: 'Space-time',
   spaceTimeCouldNot: 'Space-time could not be loaded. Check the network and try again.',
-  aBranchStartsAfter: 'A branch starts after this frame. The run it left is kept.',
+  aBranchStartsAfter: (frame: number) =>
+    `A branch starts after frame ${frame}. The run it left is kept.`,
   takenBack: (name: string) => `Taken back: ${name}.`,
   again: (name: string) => `Again: ${name}.`,
   freePlay3: (name: string) => `Free play, ${name}`,

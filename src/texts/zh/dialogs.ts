@@ -33,7 +33,7 @@ export const dialogs: Translation<typeof english> = {
   letItRunUntil: '让时钟运行到某个条件成立（Kafka）',
   takeTheNewestCommand: '撤销最新的命令',
   giveItAgain: '重做',
-  startABranchAfter: '从这一帧之后开出分支',
+  startABranchAfter: '从这里开出分支',
   whyThisFrameOr: '原因：这一帧，或选中的东西',
   notesOfTheScenario: '场景的备注',
   stageOrSpaceTime: '舞台或时空图',
@@ -59,7 +59,8 @@ export const dialogs: Translation<typeof english> = {
   readingTheMarks: '图例',
   theListOfMarks: '图例没能加载。请检查网络后重试。',
   itContinuesThisRun: '它会接着这次运行。',
-  itStartsABranch: '它会从这一帧之后开出分支。这次运行保持不变。',
+  itStartsABranch: '它会开出分支。这次运行保持不变。',
+  comesAfterFrame: (frame) => `命令在第 ${frame} 帧之后执行：从这里到那一帧是一次完成的。`,
   deleteThisRun: '删除这次运行？',
   stepsItCannotBe: (title, steps) =>
     `“${title}”，${steps} 步。删除后无法恢复；如果以后可能用到，请先存为文件。`,

@@ -27,7 +27,7 @@ export const page: Translation<typeof english> = {
   view: '视图',
   spaceTime: '时空图',
   spaceTimeCouldNot: '时空图没能加载。请检查网络后重试。',
-  aBranchStartsAfter: '从这一帧之后开出了一个分支。原来的运行保留着。',
+  aBranchStartsAfter: (frame) => `从第 ${frame} 帧之后开出了一个分支。原来的运行保留着。`,
   takenBack: (name) => `已撤销：${name}。`,
   again: (name) => `已重做：${name}。`,
   freePlay3: (name) => `自由操作，${name}`,

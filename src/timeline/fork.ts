@@ -1,0 +1,39 @@
+import type { Command } from '../kernel/command';
+import { firstIndex } from '../kernel/first-index';
+import type { FrameIndex, StepNumber } from '../kernel/ids';
+import { runsClock } from './runs-clock';
+import type { TrackHandle } from './track-handle';
+
+/** The place at which a command is given: after `step` of `track`. */
+export interface Fork {
+  /** The run itself, or a copy whose last step is cut short. */
+  readonly track: TrackHandle;
+  readonly step: StepNumber;
+  /** The last frame that a branch from here has in common with the run. */
+  readonly frame: FrameIndex;
+}
+
+/**
+ * The first place at or after frame `shown` at which a command can be given. While a cluster's clock runs that is when
+ * the message or timer of that frame is dealt with; else it is the end of the step. `track` is not changed.
+ */
+export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
+  const step = track.stepOf(shown);
+  const frame = track.lastFrameOf(step);
+  if (shown === frame || !runsClock(track, step)) return { track, step, frame };
+  const cut = track.upTo(step - 1);
+  cut.perform(clockUpTo(cut, shown, track.frame(shown).after.view.nowMs - cut.end.view.nowMs));
+  // Its last frame says where the clock stopped, and is its own.
+  return { track: cut, step, frame: cut.frameCount - 2 };
+}
+
+/** The shortest run of the clock after the end of `before` that makes frame `shown`, which comes `ms` later. */
+function clockUpTo(before: TrackHandle, shown: FrameIndex, ms: number): Command {
+  const clock = (stopAfter: number): Command => ({ type: 'advanceClock', ms, stopAfter });
+  // Frames do not tell how many things happened: routine makes none, and one message may make several.
+  const reaches = (count: number): boolean =>
+    before.frameCount + before.preview(before.commands.length, clock(count)).length - 1 > shown;
+  let enough = 1;
+  while (!reaches(enough)) enough *= 2;
+  return clock(firstIndex(Math.floor(enough / 2) + 1, enough, reaches));
+}

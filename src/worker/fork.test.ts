@@ -1,0 +1,90 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { scenarios } from '../content';
+import type { Command } from '../kernel/command';
+import { kafka } from '../models/kafka/model';
+import { anyWalk, walk } from '../models/kafka/testing/walk';
+import { forkAt } from '../timeline/fork';
+import { runsClock } from '../timeline/runs-clock';
+import { openTrackOf } from '../timeline/track-handle';
+import { MemoryKeyValue } from './memory-key-value';
+import { openScenario } from './testing/opened';
+import { produce } from './testing/stored';
+import { allFrames, openTab } from './testing/worlds';
+
+const CRASH: Command = { type: 'crash', node: 1 };
+const SETTLE: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 5_000 };
+/** In `frozen-leader`: only the leader has “a”, and its first reply is on its way. */
+const SHOWN = 4;
+
+test('a fork has the frames of its run up to the one shown, and left alone the same future', () => {
+  const property = fc.property(anyWalk(12), fc.nat(), ({ config, wishes }, pick) => {
+    const run = openTrackOf(kafka, config);
+    for (const command of [...walk(config, wishes).commands, produce('z'), SETTLE])
+      run.perform(command);
+    const shown = pick % run.frameCount;
+    const { track, step, frame } = forkAt(run, shown);
+    const common = { from: 0, to: frame + 1 };
+    expect(frame).toBeGreaterThanOrEqual(shown);
+    expect(track.frames(common)).toEqual(run.frames(common));
+    const last = run.lastFrameOf(step);
+    if (!runsClock(run, step) || shown === last) return;
+    const { nowMs } = track.end.view;
+    expect(nowMs).toBe(run.rows.nowMs[shown]);
+    const ms = run.frame(last).after.view.nowMs - nowMs;
+    const future = run.frames({ from: frame + 1, to: last }).map(({ event }) => event);
+    const rest = track.preview(step, { type: 'advanceClock', ms }).map(({ event }) => event);
+    expect(rest.slice(0, future.length)).toEqual(future);
+  });
+  fc.assert(property, { numRuns: 100 });
+}, 60_000);
+
+test('preview and next event start from the frame shown', async () => {
+  const { tab } = await openScenario('frozen-leader');
+  const { frames } = await tab.ask({ type: 'frames', from: SHOWN, to: SHOWN + 1, columns: 8 });
+  const message = frames[0]?.view.messages.find(({ kind }) => kind === 'FetchReply')?.id ?? -1;
+  const preview = (command: Command) => tab.ask({ type: 'preview', command, after: SHOWN });
+  const drop = await preview({ type: 'dropMessage', message });
+  expect(drop.sentences[0]).toMatch(/lost|dropped/);
+  // The leader answers both followers at once.
+  expect(drop.notBefore).toBe(5);
+  expect((await tab.ask({ type: 'nextEvent', after: SHOWN })).ms).toBe(2);
+  const until = { kind: 'time', atMs: 100_004 } as const;
+  expect((await preview({ type: 'runUntil', until, limitMs: 9 })).error).toBeNull();
+});
+
+test('of two replies that are due in one ms, the second stays on its way', async () => {
+  const { tab } = await openScenario('frozen-leader');
+  const { run, frame } = await tab.ask({ type: 'branch', after: 6 });
+  expect(run.forkedFrom?.frame).toBe(6);
+  expect((await tab.ask({ type: 'nextEvent', after: frame })).ms).toBe(0);
+  const { changes } = await tab.ask({ type: 'outcome', at: frame });
+  expect(changes.filter((change) => change.includes('LEO'))).toHaveLength(2);
+});
+
+test('a branch inside the clock is stored, exported and taken back like any other', async () => {
+  const store = new MemoryKeyValue();
+  const world = { scenarios, openStore: () => Promise.resolve(store) };
+  const tab = openTab(world);
+  await tab.ask({ type: 'openScenario', scenarioId: 'frozen-leader', at: SHOWN });
+  const { run } = await tab.ask({ type: 'perform', command: CRASH, after: 6 });
+  expect(run.beats.at(-1)?.nowMs).toBe(100_004);
+  const frames = await allFrames(tab, run.frames);
+  const { text } = await tab.ask({ type: 'exportRun', runId: null });
+  const reloaded = openTab(world);
+  expect((await reloaded.ask({ type: 'openLast' })).run.storage.trouble).toBeNull();
+  expect(await allFrames(reloaded, run.frames)).toEqual(frames);
+  expect((await reloaded.ask({ type: 'undo' })).run.beats.at(-1)?.nowMs).toBe(100_004);
+  await reloaded.ask({ type: 'importRun', text });
+  expect(await allFrames(reloaded, run.frames)).toEqual(frames);
+});
+
+test('inside the last step of one’s own run, only the clock makes a command branch', async () => {
+  const { tab } = await openScenario('frozen-leader');
+  const own = (await tab.ask({ type: 'branch', after: 14 })).run;
+  expect(own.endsFrom).toBe(14);
+  const { run } = await tab.ask({ type: 'perform', command: CRASH, after: 2 });
+  expect(run.forkedFrom).toMatchObject({ runId: own.runId, frame: 5 });
+  const more = await tab.ask({ type: 'perform', command: SETTLE, after: run.endsFrom });
+  expect(more.run.runId).toBe(run.runId);
+});
