@@ -291,7 +291,7 @@ export interface ProducerView {
   readonly lastSequence: number | null;
 }
 
-/** The part of a log that a page asked for: records with `from` <= offset, and the log's exclusive end. */
+/** The part of a log that a page asked for: as many records as fit from `from` on, and the log's exclusive end. */
 export interface LogWindow {
   readonly from: Offset;
   readonly records: readonly LogRecord[];

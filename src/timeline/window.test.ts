@@ -58,6 +58,15 @@ describe('a window of the logs', () => {
     });
   });
 
+  test('is held at an earlier offset, and never after the end', () => {
+    const { view } = windowOf(track.end.view, 3, 1);
+    expect(view.brokers.map(({ log }) => log.records.map(({ value }) => value).join(''))).toEqual([
+      'bcd',
+      'b',
+    ]);
+    expect(windowOf(track.end.view, 3, 40).from).toBe(3);
+  });
+
   test('is the whole log when there is room, and empty logs have an empty one', () => {
     expect(logs(100).logs.map(({ records }) => records.length)).toEqual([5, 2]);
     expect(windowOf(run([]).end.view, 8)).toMatchObject({ from: 0 });

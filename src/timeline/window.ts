@@ -27,22 +27,26 @@ export interface WindowedView {
 
 /**
  * Cuts every log to the last `columns` (at least 1) offsets; the last of them is the next free one of the longest
- * log. Of the waiting requests the newest stay.
+ * log. With `heldAt` the window begins there, if that is earlier. Of the waiting requests the newest stay.
  */
-export function windowOf(view: ClusterView, columns: number): WindowedView {
+export function windowOf(view: ClusterView, columns: number, heldAt = Infinity): WindowedView {
   const to = Math.max(0, ...view.brokers.map(({ log }) => log.endOffset)) + 1;
-  const from = Math.max(0, to - columns);
-  const brokers = view.brokers.map((broker) => ({ ...broker, log: cutLog(broker.log, from) }));
+  const from = Math.max(0, Math.min(heldAt, to - columns));
+  const brokers = view.brokers.map((broker) => ({
+    ...broker,
+    log: cutLog(broker.log, from, from + columns),
+  }));
   return { from, view: { ...view, brokers, waiters: view.waiters.slice(-PENDING_SHOWN) } };
 }
 
-function cutLog(log: Log, from: Offset): LogWindow {
+function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
   const records: LogRecord[] = [];
   const batchEnds: Offset[] = [];
   for (let index = batchIndexAbove(log, from); index < log.batches.size; index += 1) {
     const batch = at(log.batches, index);
-    if (batch === undefined) break;
-    for (const record of recordsOf(batch)) if (record.offset >= from) records.push(record);
+    if (batch === undefined || batch.baseOffset >= to) break;
+    for (const record of recordsOf(batch))
+      if (record.offset >= from && record.offset < to) records.push(record);
     batchEnds.push(batch.nextOffset);
   }
   return { from, records, endOffset: log.endOffset, batchEnds };

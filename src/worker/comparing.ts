@@ -72,8 +72,8 @@ function frameOf({ track, facts }: Run, index: number, columns: number): Compare
   const [previous, frame] = [facts.frames[index - 1], facts.frames[index]];
   if (frame === undefined) throw new RangeError(`no frame ${index}`);
   return {
-    previous: previous === undefined ? null : frameData(track, previous, columns),
-    frame: frameData(track, frame, columns),
+    previous: previous === undefined ? null : frameData(track, previous, { columns }),
+    frame: frameData(track, frame, { columns }),
   };
 }
 

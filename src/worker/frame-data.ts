@@ -1,7 +1,7 @@
 import { toldWhy } from '../kernel/text/operand-name';
 import type { SimulationEvent } from '../kernel/event';
 import { readableEnd } from '../kernel/history';
-import type { FrameIndex } from '../kernel/ids';
+import type { FrameIndex, Offset } from '../kernel/ids';
 import { WINDOW_RECORDS_MAX } from '../kernel/limits';
 import { causeOfFrame } from '../timeline/cause';
 import type { Frame } from '../timeline/track';
@@ -19,10 +19,14 @@ export function errorOf(event: SimulationEvent): string | null {
   return 'error' in event ? event.error : null;
 }
 
-/** A frame as the page draws it, with logs cut to the last `columns` offsets. */
-export function frameData(track: TrackHandle, frame: Frame, columns: number): FrameData {
+/** A frame as the page draws it, with logs cut to the last `columns` offsets, or to those from `heldAt` on. */
+export function frameData(
+  track: TrackHandle,
+  frame: Frame,
+  { columns, heldAt }: { columns: number; heldAt?: Offset | undefined },
+): FrameData {
   const { view, history } = frame.after;
-  const { from, view: windowed } = windowOf(view, columns);
+  const { from, view: windowed } = windowOf(view, columns, heldAt);
   const answer = frameAnswer(track, frame);
   return {
     index: frame.index,
@@ -31,6 +35,7 @@ export function frameData(track: TrackHandle, frame: Frame, columns: number): Fr
     sentence: answer.sentence,
     view: windowed,
     windowFrom: from,
+    held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
     ledger: ledgerWindow(history.ledger, view),
     divergences: history.divergences.flatMap(({ brokers, offset }) =>
       offset === null ? [] : [{ brokers, offset }],

@@ -216,6 +216,8 @@ export interface FrameData {
   readonly view: ClusterView<LogWindow>;
   /** First offset of the window, the same for every log. */
   readonly windowFrom: Offset;
+  /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */
+  readonly held: { readonly from: Offset; readonly to: Offset } | null;
   readonly ledger: LedgerWindow;
   /** First diverging offset of each pair that differs. */
   readonly divergences: readonly {

@@ -73,6 +73,8 @@ export type Request =
       readonly from: FrameIndex;
       readonly to: FrameIndex;
       readonly columns: number;
+      /** Offset that the window of the logs is moved back to; without one it shows their end. */
+      readonly heldAt?: number | undefined;
     }
   | { readonly type: 'overview'; readonly columns: number }
   /** What space-time draws of frames `from` (inclusive) to `to` (exclusive), clamped to the run; at most 400. */

@@ -19,9 +19,13 @@ type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
 
 /** The frames that were asked for, at most {@link FRAMES_MAX} from `from` on. */
 export function framesReply(track: TrackHandle, request: RequestOf<'frames'>): Reply {
-  const columns = columnsOf(request.columns);
+  const { heldAt } = request;
+  if (heldAt !== undefined && !Number.isInteger(heldAt)) {
+    throw wrongInput('heldAt', (t) => t.notWhole(String(heldAt)));
+  }
+  const cut = { columns: columnsOf(request.columns), heldAt };
   const frames = track.frames(rangeOf(request, FRAMES_MAX));
-  return { type: 'frames', frames: frames.map((frame) => frameData(track, frame, columns)) };
+  return { type: 'frames', frames: frames.map((frame) => frameData(track, frame, cut)) };
 }
 
 /** A number of offsets that a frame may be cut to. Throws a Refusal for what is no number. */

@@ -3,15 +3,23 @@
 <script lang="ts">
   import type { StageLayout } from '../geometry/stage/layout';
   import type { MiniMapMark } from '../geometry/stage/mini-map';
+  import WindowControl from './WindowControl.svelte';
 
-  const { mark, layout }: { mark: MiniMapMark; layout: StageLayout } = $props();
+  interface Props {
+    readonly mark: MiniMapMark;
+    readonly layout: StageLayout;
+    /** Id of the stage. */
+    readonly stage: string;
+    readonly onwindow: ((offset?: number) => void) | undefined;
+  }
+  const { mark, layout, stage, onwindow }: Props = $props();
 
   const k = $derived(layout.scale);
   const { whole, window } = $derived(mark);
 </script>
 
 <text
-  x={whole.x - 7 * k}
+  x={layout.log.x - 7 * k}
   y={whole.y + whole.height / 2 + 11 * k * 0.36}
   text-anchor="end"
   font-size={11 * k}
@@ -41,3 +49,4 @@
   stroke="var(--accent)"
   stroke-width={2.4 * k}
 />
+{#if onwindow !== undefined}<WindowControl {mark} {layout} {stage} {onwindow} />{/if}

@@ -31,5 +31,6 @@
     {phone}
     selection={page.session.selection}
     onselect={page.select}
+    onwindow={page.session.holdWindow}
   />
 {/if}

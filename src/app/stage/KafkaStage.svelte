@@ -52,8 +52,10 @@
     readonly patterns: string;
     readonly selection: Selection;
     readonly onselect: (selection: Selection) => void;
+    readonly onwindow: ((offset?: number) => void) | undefined;
   }
-  const { moment, width, height, scale, phone, patterns, selection, onselect }: Props = $props();
+  const { moment, width, height, scale, phone, patterns, selection, onselect, onwindow }: Props =
+    $props();
 
   /** What is equal stays the same object from frame to frame, and what is drawn of it stays untouched. */
   const keep = sameParts();
@@ -107,7 +109,7 @@
     stroke-linecap="round"
   />
 {/if}
-{#if map !== null}<MiniMap mark={map} {layout} />{/if}
+{#if map !== null}<MiniMap mark={map} {layout} stage={patterns} {onwindow} />{/if}
 {#each offsets as { offset, x }, place (place)}
   <text
     {x}

@@ -15,8 +15,19 @@
     readonly phone?: boolean;
     readonly selection: Selection;
     readonly onselect: (selection: Selection) => void;
+    /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
+    readonly onwindow?: (offset?: number) => void;
   }
-  const { moment, width, height, scale, phone = false, selection, onselect }: Props = $props();
+  const {
+    moment,
+    width,
+    height,
+    scale,
+    phone = false,
+    selection,
+    onselect,
+    onwindow,
+  }: Props = $props();
 
   const patterns = $props.id();
   /** On its own, so that `load` stays the same promise from frame to frame: another one mounts the stage anew. */
@@ -24,9 +35,19 @@
   const load = $derived(stageOf({ hasController }));
 </script>
 
-<svg class="stage" {width} {height} role="group" aria-label={frameSummary(moment)}>
+<svg id={patterns} class="stage" {width} {height} role="group" aria-label={frameSummary(moment)}>
   {#await load then { default: ModelStage }}
-    <ModelStage {moment} {width} {height} {scale} {phone} {patterns} {selection} {onselect} />
+    <ModelStage
+      {moment}
+      {width}
+      {height}
+      {scale}
+      {phone}
+      {patterns}
+      {selection}
+      {onselect}
+      {onwindow}
+    />
   {:catch}
     <text x="16" y="28" font-size="13" fill="var(--ink)">{t().theStageCouldNot}</text>
   {/await}

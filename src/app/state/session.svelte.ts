@@ -1,5 +1,5 @@
 import type { Command } from '../../kernel/command';
-import type { BrokerId } from '../../kernel/ids';
+import type { BrokerId, Offset } from '../../kernel/ids';
 import type { ClusterConfig, Selection } from '../../kernel/model';
 import type {
   Answer,
@@ -46,6 +46,7 @@ export class Session {
   private frames: ReadonlyMap<number, FrameData> = new Map();
   private drawn = $state.raw(this.frames);
   private columns = 8;
+  private heldAt: Offset | undefined;
   private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   /** The position that was asked for last; {@link position} follows once its frames are here. */
   wanted = 0;
@@ -170,8 +171,20 @@ export class Session {
     const columns = this.run === null ? this.columns : columnsFor(this.run.config.brokers);
     if (columns === this.columns) return;
     this.columns = columns;
-    if (this.run === null) return;
+    if (this.run !== null) await this.cutAnew();
+  }
+
+  /** Holds the window of the logs at an offset until a run is shown anew; without one it follows their end. */
+  readonly holdWindow = (offset?: Offset): void => {
+    if (offset === this.heldAt) return;
+    this.heldAt = offset;
+    void this.cutAnew();
+  };
+
+  private async cutAnew(): Promise<void> {
+    const { columns, heldAt } = this;
     await this.change(async () => {
+      if (heldAt !== this.heldAt) return;
       const frames = await this.fetchFrames(this.index - NEIGHBOURS, this.index + NEIGHBOURS);
       if (columns !== this.columns) return;
       this.frames = this.drawn = frames;
@@ -237,6 +250,7 @@ export class Session {
   private async show(run: RunInfo, frame: number | null): Promise<void> {
     const { wanted } = this;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
+    this.heldAt = undefined;
     this.columns = this.columnsFor(run.config.brokers);
     const [frames, { overview }] = await Promise.all([
       this.fetchFrames(target - NEIGHBOURS, target + NEIGHBOURS),
@@ -258,16 +272,17 @@ export class Session {
 
   /** Frames with `from` <= index < `to`, clamped to the run. */
   private async fetchFrames(from: number, to: number): Promise<ReadonlyMap<number, FrameData>> {
-    const { columns } = this;
-    const request: Request = { type: 'frames', from: Math.max(0, from), to, columns };
+    const { columns, heldAt } = this;
+    const request: Request = { type: 'frames', from: Math.max(0, from), to, columns, heldAt };
     const { frames } = await this.ask('frames', request);
     return new Map(frames.map((frame) => [frame.index, frame]));
   }
 
   private async load(around: number, from: number, to: number): Promise<void> {
-    const { generation, columns } = this;
+    const { generation, columns, heldAt } = this;
     const more = await this.fetchFrames(from, to);
-    if (generation !== this.generation || columns !== this.columns) return;
+    if (generation !== this.generation || columns !== this.columns || heldAt !== this.heldAt)
+      return;
     const near = [...this.frames].filter(([index]) => Math.abs(index - around) < 8 * NEIGHBOURS);
     // What is here stays as it is: the same frame again would be drawn again.
     this.frames = new Map([...more, ...near]);

@@ -111,7 +111,11 @@ function writtenOf({ status, error, baseOffset, duplicate, turns }: ProducePromi
 function standsOf(promise: ProducePromise, view: FrameData['view']): string | null {
   const { baseOffset, values } = promise;
   if (baseOffset === null) return null;
-  const shown = view.brokers.filter(({ log }) => log.from <= baseOffset);
+  const shown = view.brokers.filter(
+    ({ log }) =>
+      log.from <= baseOffset &&
+      (baseOffset >= log.endOffset || baseOffset < log.from + log.records.length),
+  );
   if (shown.length < view.brokers.length) return null;
   const holding: BrokerId[] = shown
     .filter(({ log }) =>

@@ -3,9 +3,12 @@ import type { LogRecord } from '../../../kernel/log';
 import { brokerOf, type BrokerView, type LogWindow } from '../../../kernel/view';
 import type { Moment } from '../moment';
 import { cellX, edgeX, type LogGrid } from './columns';
+import { cutValue } from './cut-value';
 import type { LaneLayout, StageLayout } from './layout';
 import { between, phase, type Box } from './numbers';
-import { cutText, textWidth, type Font } from './text';
+import { pointingTo } from './outside';
+import { textWidth, type Font } from './text';
+import { stage as texts } from '../../../texts/en/stage';
 
 /** One record in its place. `solid`: below this replica's high watermark. */
 export interface CellMark {
@@ -30,29 +33,42 @@ export interface LogEndMark {
   readonly top: number;
   readonly bottom: number;
   readonly textX: number;
-  /** It lies left of the window: no bracket. */
+  /** It lies outside the window: no bracket. */
   readonly hidden: boolean;
   readonly lines: readonly { readonly y: number; readonly text: string }[];
 }
 
 const VALUE_FONTS = [17, 14, 12] as const;
 
-function valueText(value: string | null, box: Box, scale: number): [string, number] {
+interface Place {
+  readonly box: Box;
+  readonly opacity: number;
+  readonly ghost: boolean;
+  readonly scale: number;
+}
+
+function valueText(
+  value: string | null,
+  { box, scale }: Place,
+  { frame }: Moment,
+): [string, number] {
   const text = value ?? 'null';
   const room = box.width - 6 * scale;
   const largest = box.height >= 40 * scale ? 0 : box.height >= 34 * scale ? 1 : 2;
   const font = (size: number): Font => ({ size: size * scale, mono: true });
   const sizes = VALUE_FONTS.slice(largest);
   const size = sizes.find((each) => textWidth(text, font(each)) <= room) ?? 12;
-  return [cutText(text, { room, font: font(size) }), size * scale];
+  const others = (): string[] =>
+    frame.view.brokers.flatMap(({ log }) => log.records.map((other) => other.value ?? ''));
+  return [cutValue(text, { room, font: font(size) }, others), size * scale];
 }
 
 function cellMark(
   record: LogRecord,
-  broker: BrokerView<LogWindow>,
-  place: { box: Box; opacity: number; ghost: boolean; scale: number },
+  { broker, moment }: { broker: BrokerView<LogWindow>; moment: Moment },
+  place: Place,
 ): CellMark {
-  const [text, fontSize] = valueText(record.value, place.box, place.scale);
+  const [text, fontSize] = valueText(record.value, place, moment);
   return {
     brokerId: broker.brokerId,
     offset: record.offset,
@@ -87,16 +103,16 @@ export function laneCells(given: {
     height: lane.cellHeight,
   });
   const cells = broker.log.records
-    .filter(({ offset }) => offset >= grid.first)
+    .filter(({ offset }) => offset >= grid.first && offset < grid.beyond)
     .map((record) => {
       const at = box(record.offset);
-      if (record.offset < oldEnd) return cellMark(record, broker, still(at, scale));
-      return cellMark(record, broker, { ...arriving(given, at), ghost: false, scale });
+      if (record.offset < oldEnd) return cellMark(record, { broker, moment }, still(at, scale));
+      return cellMark(record, { broker, moment }, { ...arriving(given, at), ghost: false, scale });
     });
   return [...cells, ...ghostCells(given, { broker, box })];
 }
 
-function still(box: Box, scale: number): Parameters<typeof cellMark>[2] {
+function still(box: Box, scale: number): Place {
   return { box, opacity: 1, ghost: false, scale };
 }
 
@@ -125,13 +141,13 @@ function ghostCells(
   const t = phase(moment.progress, { from: 0.1, to: 1 });
   const target = ghostPlace(lane, layout);
   return event.removed
-    .filter(({ offset }) => offset >= grid.first)
+    .filter(({ offset }) => offset >= grid.first && offset < grid.beyond)
     .map((record) => {
       const at = box(record.offset);
       const y = between({ from: at.y, to: target.y }, t);
       const height = between({ from: at.height, to: target.height }, t);
       const place = { box: { ...at, y, height }, opacity: 1, ghost: true, scale: layout.scale };
-      return cellMark(record, broker, place);
+      return cellMark(record, { broker, moment }, place);
     });
 }
 
@@ -163,7 +179,7 @@ export function logEnd(given: {
   const range = { from: (known ?? broker).log.endOffset, to: broker.log.endOffset };
   const t = phase(moment.progress, endPhase(moment));
   const end = between(range, t);
-  const hidden = end < grid.from;
+  const hidden = end < grid.from || end > grid.beyond;
   const x = edgeX(grid, end) + 5.5 * k;
   const top = lane.cellTop;
   const full = lane.cellTop + lane.cellHeight;
@@ -171,17 +187,30 @@ export function logEnd(given: {
   const bottom = ghostsFrom(moment, lane) === null ? full : Math.min(full, lowest);
   const shown = t < 0.5 ? range.from : range.to;
   const middle = (top + bottom) / 2;
-  const text = `${hidden ? '« ' : ''}LEO ${shown}`;
-  const font = { size: layout.font, mono: true };
-  const oneLine =
-    hidden || textWidth(text, font) <= grid.cellWidth - 14 * k || bottom - top < 26 * k;
-  const lines = oneLine
-    ? [{ y: middle + layout.font * 0.36, text }]
-    : [
-        { y: middle - 2.5 * k, text: 'LEO' },
-        { y: middle + layout.font * 0.9, text: `${shown}` },
-      ];
+  const words = endWords(shown, { grid, layout, low: bottom - top < 26 * k });
+  const lines = words.map((text, line) => ({
+    y:
+      middle +
+      (words.length === 1 ? layout.font * 0.36 : line === 0 ? -2.5 * k : layout.font * 0.9),
+    text,
+  }));
   return { x, top, bottom, hidden, textX: x + (hidden ? 0 : 9) * k, lines };
+}
+
+/** One line or two at a log's end. A log that lies wholly left of the window says what it holds. */
+function endWords(
+  end: Offset,
+  { grid, layout, low }: { grid: LogGrid; layout: StageLayout; low: boolean },
+): readonly string[] {
+  const text = pointingTo(grid, end, `LEO ${end}`);
+  if (end > 0 && end <= grid.first) {
+    const records = texts().recordsAtTheLeft(end);
+    return low ? [records] : [text, records];
+  }
+  const fits =
+    textWidth(text, { size: layout.font, mono: true }) <= grid.cellWidth - 14 * layout.scale;
+  if (end > grid.beyond && !fits) return low ? ['»'] : ['LEO»', `${end}`];
+  return fits || low || end < grid.first ? [text] : ['LEO', `${end}`];
 }
 
 /** The bracket makes room before a record arrives, and follows when records are cut off. */

@@ -14,10 +14,14 @@ export interface LogGrid {
   /** First offset and exclusive end of the offsets that are drawn. */
   readonly first: Offset;
   readonly end: Offset;
+  /** Records from here on lie right of a window that was moved back, and its last column says so; else Infinity. */
+  readonly beyond: Offset;
 }
 
 const VALUE_CHARACTER = 7.3;
 const CELL_MAX = 110;
+/** Two records and the next free offset: values are cut before the window gets smaller. */
+const FEWEST_COLUMNS = 3;
 
 /** Smallest width of a cell, unscaled, whose longest value has so many characters. Longer values are cut. */
 function smallestCell(longestValue: number): number {
@@ -53,7 +57,7 @@ function columnsIn(layout: StageLayout, cell: number): number {
 }
 
 /** Exclusive end of what a frame draws: the longest log, or where the log that was just cut had ended. */
-function drawnEnd(frame: FrameData): Offset {
+export function drawnEnd(frame: FrameData): Offset {
   const { event, view } = frame;
   const cut = event.type === 'LogTruncated' ? event.from : 0;
   return Math.max(cut, ...view.brokers.map(({ log }) => log.endOffset)) + 1;
@@ -71,21 +75,26 @@ function longestOf(logs: readonly LogWindow[], from: Offset): number {
 interface Still {
   readonly from: number;
   readonly end: Offset;
+  readonly beyond: Offset;
   readonly cellWidth: number;
 }
 
 function gridAtRest(frame: FrameData, layout: StageLayout): Still {
   const k = layout.scale;
   const gap = cellGap(k);
-  const end = drawnEnd(frame);
+  const { held } = frame;
+  const whole = drawnEnd(frame);
   const longest = longestOf(
     frame.view.brokers.map(({ log }) => log),
     frame.windowFrom,
   );
-  const fit = columnsIn(layout, smallestCell(longest));
-  const from = Math.max(frame.windowFrom, end - fit);
+  const fewest = Math.min(FEWEST_COLUMNS, columnsIn(layout, smallestCell(1)));
+  const fit = Math.max(fewest, columnsIn(layout, smallestCell(longest)));
+  const from = Math.max(frame.windowFrom, Math.min(held?.from ?? whole, whole - fit));
+  const end = Math.min(whole, from + fit, held?.to ?? whole);
+  const beyond = end < whole ? end - 1 : Infinity;
   const room = (layout.log.width + gap) / (end - from) - gap;
-  return { from, end, cellWidth: Math.min(preferredCell(longest) * k, room) };
+  return { from, end, beyond, cellWidth: Math.min(preferredCell(longest) * k, room) };
 }
 
 /** The grid of a moment: between those of both frames while it moves. */
@@ -102,6 +111,7 @@ export function logGrid({ before, frame, progress }: Moment, layout: StageLayout
     x0: layout.log.x,
     first: t < 1 ? Math.min(from.from, to.from) : to.from,
     end: t < 1 ? Math.max(from.end, to.end) : to.end,
+    beyond: to.beyond,
   };
 }
 
@@ -110,8 +120,8 @@ export function cellX(grid: LogGrid, offset: number): number {
   return grid.x0 + (offset - grid.from) * grid.pitch;
 }
 
-/** The place between `offset - 1` and `offset`, where an exclusive end stands; never left of the window. */
+/** The place between `offset - 1` and `offset`, where an exclusive end stands; never outside the window. */
 export function edgeX(grid: LogGrid, offset: number): number {
   const gap = grid.pitch - grid.cellWidth;
-  return Math.max(cellX(grid, offset), grid.x0) - gap / 2;
+  return Math.max(cellX(grid, Math.min(offset, grid.beyond)), grid.x0) - gap / 2;
 }

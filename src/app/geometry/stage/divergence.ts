@@ -3,7 +3,8 @@ import type { Moment } from '../moment';
 import { cellX, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
 import { fetchMark } from './fetch';
-import { bottomOf, rightOf, type Box } from './numbers';
+import { bottomOf, clamp, rightOf, type Box } from './numbers';
+import { isOutside, pointingTo } from './outside';
 import { pill, type PillMark } from './pill';
 import type { TagRow } from './tags';
 import { stage as t } from '../../../texts/en/stage';
@@ -44,15 +45,16 @@ export function divergenceMarks(given: {
     const texts = next
       ? [`≠ ${where}`]
       : [t().broker(leader.brokerId, where), `≠ ${leader.brokerId} ${where}`];
-    const hidden = offset < grid.first;
-    const x = cellX(grid, Math.max(offset, grid.first)) + grid.cellWidth / 2;
+    const hidden = isOutside(grid, offset);
+    const x =
+      cellX(grid, clamp(offset, { min: grid.first, max: grid.beyond })) + grid.cellWidth / 2;
     const y = host.box.y - layout.pad;
     const row = tags.find(({ brokerId }) => brokerId === host.brokerId);
     const least = (row?.right ?? 0) + 6 * k;
     const wishes = texts.map((text) =>
       pill(
         {
-          lines: [`${hidden ? '« ' : ''}${text}`],
+          lines: [pointingTo(grid, offset, text)],
           tone: 'bad',
           x,
           y,

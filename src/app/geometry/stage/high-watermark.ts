@@ -4,6 +4,7 @@ import type { Moment } from '../moment';
 import { edgeX, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
 import { between, bottomOf, clamp, phase, type Box } from './numbers';
+import { isOutside, pointingTo } from './outside';
 import { textWidth } from './text';
 import { stage as texts } from '../../../texts/en/stage';
 
@@ -24,7 +25,7 @@ export interface HighWatermarkMark {
   }[];
   /** What this frame says about it: `recomputed`, `not stored`; null when nothing. */
   readonly note: string | null;
-  /** It lies left of the window. */
+  /** It lies outside the window. */
   readonly hidden: boolean;
   /** The cluster is closed: nobody holds it. */
   readonly forgotten: boolean;
@@ -56,7 +57,7 @@ export function highWatermark(
   const at = (offset: number): number => Math.min(edgeX(grid, offset), right);
   const x = at(between({ from: was, to: now }, t));
   const value = t < 0.5 ? was : now;
-  const text = `${value < grid.first ? '« ' : ''}HW ${value}`;
+  const text = pointingTo(grid, value, `HW ${value}`);
   const width = textWidth(text, { size: layout.font, mono: true }) + 13 * k;
   const flagX = clamp(x - width / 2, { min: 2, max: layout.width - width - 2 });
   const flag = { x: flagX, y: layout.flagY, width, height: 18.6 * k };
@@ -79,7 +80,7 @@ export function highWatermark(
         ? []
         : words({ flag, old: old?.x ?? null, layout, note, from: clockWidth(moment, layout) }),
     note,
-    hidden: value < grid.first,
+    hidden: isOutside(grid, value),
     forgotten: !view.open,
     ticks: ticks(moment, layout, at),
   };

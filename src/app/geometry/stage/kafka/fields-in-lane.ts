@@ -1,4 +1,4 @@
-import { cellX, edgeX, type LogGrid } from '../columns';
+import { edgeX, type LogGrid } from '../columns';
 import type { LaneLayout } from '../layout';
 import { bottomOf, grow, type Box } from '../numbers';
 import type { FocusTarget } from './focus';
@@ -16,7 +16,7 @@ export function fieldsIn(
     switch (target.kind) {
       case 'records': {
         const x = edgeX(grid, Math.max(target.from, grid.first));
-        const to = cellX(grid, target.to) - (grid.pitch - grid.cellWidth) / 2;
+        const to = edgeX(grid, target.to);
         if (to <= x) return [];
         const y = lane.cellTop - 5 * k;
         return [{ x: x - 3 * k, y, width: to - x + 6 * k, height: bottomOf(box) - y - 2 * k }];

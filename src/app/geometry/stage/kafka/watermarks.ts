@@ -4,6 +4,7 @@ import { ghostsFrom } from '../cells';
 import { edgeX, type LogGrid } from '../columns';
 import type { LaneLayout } from '../layout';
 import { between, clamp, phase, type Box } from '../numbers';
+import { isOutside, pointingTo } from '../outside';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { leaderSide } from './registered';
@@ -17,7 +18,7 @@ export interface WatermarkMark {
   readonly text: string;
   /** The label's place; a flag fills it. */
   readonly label: Box;
-  /** It lies left of the window. */
+  /** It lies outside the window. */
   readonly hidden: boolean;
 }
 
@@ -39,8 +40,8 @@ export function watermark(given: {
   const right = layout.log.x + layout.log.width;
   const x = Math.min(edgeX(grid, between({ from: was, to: now }, t)), right);
   const leads = frame.view.partition.leader === lane.brokerId;
-  const hidden = now < grid.first;
-  const text = `${hidden ? '« ' : ''}HW ${t < 0.5 ? was : now}`;
+  const hidden = isOutside(grid, now);
+  const text = pointingTo(grid, now, `HW ${t < 0.5 ? was : now}`);
   const width = textWidth(text, { size: 11 * k, mono: true }) + (leads ? 10 : 2) * k;
   const height = 14 * k;
   const foot = lane.cellTop + lane.cellHeight;
@@ -81,7 +82,7 @@ export function watermarkThread(
   const from = layout.lanes.find(({ brokerId }) => brokerId === side?.brokerId);
   if (side === null || leader === undefined || from === undefined) return null;
   const { highWatermark, log } = leader;
-  if (highWatermark >= log.endOffset || highWatermark < grid.first) return null;
+  if (highWatermark >= log.endOffset || isOutside(grid, highWatermark)) return null;
   const members = view.partition.maximalIsr ?? side.kafka.isr;
   const holds = side.kafka.followers
     .filter(({ brokerId }) => members.includes(brokerId))

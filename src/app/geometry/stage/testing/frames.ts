@@ -16,6 +16,7 @@ export interface Picture {
   readonly lastFetchMs?: number;
   readonly cap?: number;
   readonly windowFrom?: number;
+  readonly held?: FrameData['held'];
   readonly open?: boolean;
   readonly event?: Fact;
 }
@@ -102,6 +103,7 @@ function frameFrom(picture: Picture): FrameData {
     sentence: 'Something happens.',
     view,
     windowFrom,
+    held: picture.held ?? null,
     ledger: { promises: [], counts, total: 0, astray: [] },
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },

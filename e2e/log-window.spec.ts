@@ -1,0 +1,42 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from './simulator-page';
+
+for (const model of ['MiniKafka', 'Apache Kafka']) {
+  test(`the mini-map leads to every record of ${model}`, async ({ simulator, page }) => {
+    const record = (value: string) =>
+      page.getByRole('button', { name: `Record ${value} at` }).first();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await simulator.open('#/kafka/dead-follower/start');
+    await page.getByTestId('free-play').getByRole('button', { name: model }).click();
+    await expect(simulator.title).toContainText('Free play');
+    await simulator.command('produce', { Records: 'a,b,c,d,e,f,g,h,i,j,k,l', acks: '1' });
+    await simulator.press('End');
+    if (model !== 'MiniKafka') await simulator.press('r');
+    await simulator.press('End');
+    const frame = await simulator.frame();
+    const map = page.getByRole('scrollbar', { name: 'Window of the logs' });
+
+    await map.press('Home');
+    await record('a').click();
+    await expect(simulator.sentence).toContainText('“a”');
+    await map.press('ArrowRight');
+    await expect(map).toHaveAttribute('aria-valuenow', '1');
+    expect(await simulator.frame()).toBe(frame);
+    const axe = await new AxeBuilder({ page }).include('[data-testid="stage"]').analyze();
+    expect(axe.violations).toEqual([]);
+
+    await map.hover();
+    await page.mouse.down();
+    await expect(record('f')).toBeVisible();
+    await page.mouse.move(1000, 300);
+    await page.mouse.up();
+    await expect(record('l')).toBeVisible();
+    await map.click({ position: { x: 16, y: 12 } });
+    await expect(record('g')).toBeVisible();
+    await expect(record('l')).toBeHidden();
+
+    // A talk shows the end of the logs.
+    await page.keyboard.press('p');
+    await expect(page.locator('[aria-label^="Record l at"]').first()).toBeVisible();
+  });
+}
