@@ -1,6 +1,6 @@
 import type { Moment } from '../../moment';
 import type { LaneLayout } from '../layout';
-import { clamp, middleOf, type Point } from '../numbers';
+import { clamp, middleOf, rightOf, type Point } from '../numbers';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { bookEntry, leaderSide, spanText } from './registered';
@@ -45,15 +45,18 @@ export function bookMark(
     : entry.lastCaughtUpMs <= 0
       ? [t().neverCaughtUp, t().notLevel, t().never].find(fits)
       : [t().ago(spanText(age)), spanText(age)].find(fits);
+  const endX = x + 2 * r + 8 * k;
+  const end = `${entry.logEndOffset ?? '?'}`;
+  const named = endX + textWidth(`LEO ${end}`, { size: font, mono: true }) <= rightOf(lane.box);
   return {
     title: layout.compact ? null : { x, y: ringY - 15 * k, text: t().inSBook(side.brokerId) },
     ring: { x: x + r + 1.5 * k, y: ringY, r },
     fraction: known ? clamp(max === 0 ? 1 : age / max, { min: 0, max: 1 }) : null,
     late: known && age > max,
     end: {
-      x: x + 2 * r + 8 * k,
+      x: endX,
       y: ringY + font * 0.36,
-      text: `LEO ${entry.logEndOffset ?? '?'}`,
+      text: named ? `LEO ${end}` : end,
     },
     age: {
       x: roomy ? x + 2 * r + 8 * k : x,

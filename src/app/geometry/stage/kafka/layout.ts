@@ -86,15 +86,20 @@ function deskLayout(size: StageSize): KafkaLayout {
   const rest = Math.max(height - 8 * k - y, 60 * k);
   const logX = x + name;
   const channelX = x + laneWidth - book;
+  const log = { x: logX, width: Math.max(channelX - logX, 40 * k) };
+  // Above low lanes stand the offsets: the mini-map goes beside them.
+  const map = rows.compact
+    ? { x: channelX + 4 * k, y: 8.5 * k, width: Math.max(panelX - channelX - 4 * k, 40 * k) }
+    : { ...log, y: 5 * k };
   return {
     ...sizesOf(size, { compact: rows.compact, gap: rows.gap, pad }),
     lanes,
-    log: { x: logX, width: Math.max(channelX - logX, 40 * k) },
+    log,
     channel: { x: channelX, width: book },
     client: { ...promises, y, height: rest },
     flagY: 0,
     offsetsY: rows.compact ? rows.top - pad - 12 * k : null,
-    miniMap: { x: logX, y: 5 * k, width: Math.max(channelX - logX, 40 * k), height: 5 * k },
+    miniMap: { ...map, height: 5 * k },
     metadata: { x: panelX, y, width: panel, height: rest },
     promises: { ...promises, y, height: rest },
     door: { from: rightOf({ ...promises, y: 0, height: 0 }), to: doorTo },

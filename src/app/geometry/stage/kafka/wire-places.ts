@@ -1,6 +1,7 @@
 import type { BrokerId, EndPoint } from '../../../../kernel/ids';
 import type { LaneLayout } from '../layout';
 import { bottomOf, middleOf, rightOf, type Point } from '../numbers';
+import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { laneOf, type LinkState, type Traffic } from './traffic';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
@@ -89,7 +90,9 @@ export function placeAll(
       });
       if (all.length > shown.length) {
         const { from, to } = clients ? layout.door : layout.corridor;
-        const text = t().more(all.length - shown.length);
+        const rest = all.length - shown.length;
+        const words = t().more(rest);
+        const text = textWidth(words, { size: 11 * k }) <= to - from ? words : `+${rest}`;
         more.push({ x: (from + to) / 2, y: rowY(rows - 1) - 4 * k, text });
       }
     }

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { kafkaMoment } from '../testing/kafka-frames';
+import { bookMark } from './book';
+import { kafkaLayout } from './layout';
+import { wireMarks } from './wires';
+
+const layout = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3, 4, 5], phone: false });
+const logs = { 1: '', 2: '' };
+
+test('the mini-map stands beside the offsets above low lanes', () => {
+  expect(layout.offsetsY).not.toBeNull();
+  expect(layout.miniMap.x).toBeGreaterThan(layout.log.x + layout.log.width);
+});
+
+test('the count of clients’ messages fits between ledger and lanes', () => {
+  const messages = Array.from({ length: 80 }, () => ({ from: 'client' as const }));
+  expect(wireMarks(kafkaMoment({ logs, messages }), layout).more[0]?.text).toBe('+78');
+});
+
+test.each([
+  [20, 'LEO 20'],
+  [7884, '7884'],
+])('the book writes log end %i inside its lane', (logEndOffset, text) => {
+  const followers = [{ brokerId: 2, logEndOffset, lastCaughtUpMs: 0, lastFetchMs: 0 }];
+  const moment = kafkaMoment({ logs, kafka: { 1: { followers } } });
+  expect(layout.lanes.map((lane) => bookMark(moment, layout, lane))[1]?.end.text).toBe(text);
+});
