@@ -254,7 +254,7 @@ export interface MessageView {
   /** When it arrives; null while it is held. A receiver that is paused takes it when it resumes. */
   readonly dueMs: Ms | null;
   readonly saying: MessageSaying;
-  /** The first records in it, at most `MESSAGE_RECORDS_SHOWN`. */
+  /** The first records in it, or those that a reply to a producer is about; at most `MESSAGE_RECORDS_SHOWN`. */
   readonly records: readonly CarriedRecord[];
 }
 

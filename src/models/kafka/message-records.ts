@@ -2,9 +2,9 @@ import { MESSAGE_RECORDS_SHOWN } from '../../kernel/limits';
 import type { CarriedRecord } from '../../kernel/view';
 import type { Content } from './messages';
 
-/** The first records that a message carries, for the picture, at most `MESSAGE_RECORDS_SHOWN`. */
+/** The first records that a message carries or answers for, for the picture, at most `MESSAGE_RECORDS_SHOWN`. */
 export function recordsOf(content: Content): readonly CarriedRecord[] {
-  if (content.kind === 'Produce') {
+  if (content.kind === 'Produce' || content.kind === 'ProduceReply') {
     const shown = content.values.slice(0, MESSAGE_RECORDS_SHOWN);
     return shown.map((value) => ({ value, offset: null, leaderEpoch: null }));
   }

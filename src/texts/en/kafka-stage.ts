@@ -104,7 +104,7 @@ export const kafkaStage = messages('kafka-stage', {
   noAnswerIsSent: 'no answer is sent',
   waitsForHw: (target: number) => `waits for HW ${target}`,
   waitsForHwLeft: (target: number, left: string) => `waits for HW ${target}, ${left} left`,
-  hwLeft: (target: number, left: string) => `HW ${target}, ${left} left`,
+  needsHw: (target: number) => `needs HW ${target}`,
   min: (value: number) => `${value} min`,
   fenced: 'fenced',
   shuttingDown: 'shutting down',
@@ -175,6 +175,7 @@ export const kafkaStage = messages('kafka-stage', {
     `The link from ${nameOf} to ${nameOf2}${value} is ${state}${delay}.`,
   isHeld: 'is held',
   waitsAtItsReceiver: 'waits at its receiver',
+  hasArrived: 'has arrived',
   wasLostHere: 'was lost here',
   sentAgoArrivesIn: (spanText: string, spanText2: string) =>
     `sent ${spanText} ago, arrives in ${spanText2}`,

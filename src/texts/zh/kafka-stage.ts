@@ -96,7 +96,7 @@ export const kafkaStage: Translation<typeof english> = {
   noAnswerIsSent: '不发应答',
   waitsForHw: (target) => `等待 HW ${target}`,
   waitsForHwLeft: (target, left) => `等待 HW ${target}，剩 ${left}`,
-  hwLeft: (target, left) => `HW ${target}，剩 ${left}`,
+  needsHw: (target) => `等 HW ${target}`,
   min: (value) => `${value} min`,
   fenced: '被隔离',
   shuttingDown: '正在关闭',
@@ -154,6 +154,7 @@ export const kafkaStage: Translation<typeof english> = {
     `从 ${from} 到 ${to}${both}的链路：${state}${delay}。`,
   isHeld: '被扣住',
   waitsAtItsReceiver: '在接收方处等待',
+  hasArrived: '已到达',
   wasLostHere: '在这里丢失',
   sentAgoArrivesIn: (ago, arrives) => `${ago} 前发出，${arrives} 后到达`,
   fromTo: (times, kind, from, to, label, where) =>

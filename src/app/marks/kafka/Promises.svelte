@@ -122,15 +122,17 @@
           class="mono"
           fill="var({TONES[row.tone]})">{row.outcome.text}</text
         >
-        {#if row.second !== null}
-          <text
-            x={row.second.x}
-            y={row.second.y}
-            font-size={font}
-            font-weight={row.red ? 700 : 400}
-            fill="var({row.red || row.tone === 'bad' ? '--bad' : '--ink2'})">{row.second.text}</text
-          >
-        {/if}
+        {#each [row.second, row.third] as line, index (index)}
+          {#if line !== null}
+            <text
+              x={line.x}
+              y={line.y}
+              font-size={font}
+              font-weight={row.red ? 700 : 400}
+              fill="var({row.red || row.tone === 'bad' ? '--bad' : '--ink2'})">{line.text}</text
+            >
+          {/if}
+        {/each}
       </g>
     </Selectable>
   </g>

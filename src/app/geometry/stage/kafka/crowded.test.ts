@@ -21,7 +21,34 @@ test.each([
   [20, 'LEO 20'],
   [7884, '7884'],
 ])('the book writes log end %i inside its lane', (logEndOffset, text) => {
-  const followers = [{ brokerId: 2, logEndOffset, lastCaughtUpMs: 0, lastFetchMs: 0 }];
+  const followers = [
+    { brokerId: 2, logEndOffset, lastCaughtUpMs: 0, lastFetchMs: 0, leaderEpoch: 0 },
+  ];
   const moment = kafkaMoment({ logs, kafka: { 1: { followers } } });
   expect(layout.lanes.map((lane) => bookMark(moment, layout, lane))[1]?.end.text).toBe(text);
+});
+
+test('the answer that a frame is about is drawn, and each answer names its record', () => {
+  const reply = (id: number, value: string) =>
+    ({
+      id,
+      kind: 'ProduceReply',
+      from: 1,
+      to: 'client',
+      records: [{ value, offset: null, leaderEpoch: null }],
+    }) as const;
+  const b = { ...reply(1, 'b'), saying: { says: 'appended', offset: 1 } } as const;
+  const c = { ...reply(2, 'c'), saying: { says: 'error', error: 'REQUEST_TIMED_OUT' } } as const;
+  const event = {
+    type: 'ProduceAcknowledged',
+    request: 1,
+    broker: 1,
+    acks: '1',
+    values: ['b'],
+    baseOffset: 1,
+    nextOffset: 2,
+    duplicate: false,
+  } as const;
+  const moment = kafkaMoment({ logs, nowMs: 10, messages: [c], event }, { logs, messages: [b, c] });
+  expect(wireMarks(moment, layout).wires.map(({ words }) => words?.text)).toEqual(['b ✓ 1', 'c ✗']);
 });

@@ -4,7 +4,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { rightOf, type Box, type Point } from '../numbers';
 import { cutText, textWidth } from '../text';
 import type { KafkaLayout } from './layout';
-import { tell } from './promises';
+import { tell } from './promise-words';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
 
 /** The ledger of a phone: one line, and a chip for each promise that is open or red, as far as they fit. */

@@ -77,6 +77,16 @@ describe('the promise ledger', () => {
     expect(rowOf(frameWith([promise(3, { status: 'unknown' })]))).toMatchObject({ open: true });
   });
 
+  test('takes a line more for it in a narrow ledger', () => {
+    const waiter = { request: 3, target: 3, broker: 1, captured: null, deadlineMs: 21_000 };
+    const frame = frameWith([promise(3, { status: 'pending' })], { waiters: [waiter] });
+    const narrow = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3], phone: false });
+    expect(promisesMark(frame, narrow, []).rows[0]).toMatchObject({
+      second: { text: 'needs HW 3' },
+      third: { text: '20 s left' },
+    });
+  });
+
   test.each<PromiseStatus>(['refused', 'fenced', 'unanswered'])('has words for %s', (status) => {
     expect(rowOf(frameWith([promise(1, { status })]))?.second?.text).not.toBe('');
   });

@@ -1,11 +1,11 @@
 import type { StepNumber } from '../../../../kernel/ids';
-import type { ProducePromise, WaiterView } from '../../../../kernel/view';
+import type { ProducePromise } from '../../../../kernel/view';
 import type { FrameData } from '../../../../worker/protocol';
 import { rightOf, type Box, type Point } from '../numbers';
 import { cutText, textWidth } from '../text';
 import type { FocusTarget } from './focus';
 import type { KafkaLayout } from './layout';
-import { spanText } from './registered';
+import { tell, valuesOf, type Told } from './promise-words';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
 
 /** The promise ledger: a row for each produce request, in the order of sending. */
@@ -33,7 +33,8 @@ export interface PromiseRow {
   readonly to: (Point & { readonly text: string }) | null;
   readonly outcome: Point & { readonly text: string };
   readonly second: (Point & { readonly text: string }) | null;
-  readonly tone: 'ok' | 'bad' | 'ink' | 'quiet';
+  readonly third: (Point & { readonly text: string }) | null;
+  readonly tone: Told['tone'];
   /** Acknowledged, and not in the leader's log: a red bar, and for ever once it is lost. */
   readonly red: boolean;
   /** Struck: it is lost. */
@@ -47,15 +48,8 @@ export interface PromiseRow {
   readonly label: string;
 }
 
-interface Told {
-  readonly outcome: string;
-  /** Longest first. */
-  readonly second: readonly string[];
-  readonly tone: PromiseRow['tone'];
-  readonly red: boolean;
-  readonly open: boolean;
-  readonly label: string;
-}
+/** With the lines under its row. */
+type Written = Told & { readonly lines: readonly string[] };
 
 const ROW = 19;
 const SECOND = 14;
@@ -71,9 +65,11 @@ export function promisesMark(
   const { ledger } = frame;
   const k = layout.scale;
   const { promises: place } = layout;
-  const told = ledger.promises.map((promise) => ({ promise, said: tell(promise, frame) }));
-  const heightOf = ({ said }: { said: Told }): number =>
-    (said.second.length > 0 ? ROW + SECOND : ROW) * k;
+  const told = ledger.promises.map((promise) => ({
+    promise,
+    said: written(tell(promise, frame), layout),
+  }));
+  const heightOf = ({ said }: { said: Written }): number => (ROW + said.lines.length * SECOND) * k;
   const room = place.height - (HEAD + 8) * k;
   const all = told.reduce((sum, each) => sum + heightOf(each), 0) <= room;
   const enough = all && told.length === ledger.total;
@@ -161,7 +157,7 @@ function chosen<Each extends { promise: ProducePromise; said: Told }>(
 
 function promiseRow(
   promise: ProducePromise,
-  said: Told,
+  said: Written,
   {
     top,
     box,
@@ -174,15 +170,15 @@ function promiseRow(
   const { acksX, toX, right } = columns(box, k);
   const x = box.x + 6 * k;
   const mono = { size: 11 * k, mono: true, bold: true };
-  const small = { size: 11 * k };
   const whole = valuesOf(promise);
   const text = cutText(whole, { room: acksX - x - 2 * k, font: mono });
   const outcomeLeft = right - textWidth(said.outcome, mono);
   const to = promise.broker === null || outcomeLeft < toX + 10 * k ? null : `${promise.broker}`;
-  const room = rightOf(box) - x - 4 * k;
-  const second =
-    said.second.find((each) => textWidth(each, { ...small, bold: said.red }) <= room) ??
-    cutText(said.second.at(-1) ?? '', { room, font: small });
+  const [second = null, third = null] = said.lines.map((line, index) => ({
+    x,
+    y: y + (index + 1) * SECOND * k,
+    text: line,
+  }));
   const { event } = frame;
   const { request } = promise;
   return {
@@ -194,7 +190,8 @@ function promiseRow(
     acks: { x: acksX, y, text: promise.acks },
     to: to === null ? null : { x: toX, y, text: to },
     outcome: { x: right, y, text: said.outcome },
-    second: said.second.length === 0 ? null : { x, y: y + SECOND * k, text: second },
+    second,
+    third,
     tone: said.tone,
     red: said.red,
     lost: promise.status === 'lost',
@@ -205,94 +202,13 @@ function promiseRow(
   };
 }
 
-function valuesOf({ values }: ProducePromise): string {
-  return values.map((value) => value ?? 'null').join(' ');
-}
-
-/** How a request stands, in words. */
-export function tell(promise: ProducePromise, frame: FrameData): Told {
-  const { status, error, baseOffset, acks, request } = promise;
-  const { view, ledger } = frame;
-  const waiter = view.waiters.find((each) => each.request === request);
-  const at = baseOffset === null ? '' : ` ${baseOffset}`;
-  const { leader } = view.partition;
-  const whose = leader === null ? t().anyLeader : `${leader}`;
-  const label = (text: string): string =>
-    t().produceRequestAcks(
-      valuesOf(promise),
-      acks,
-      promise.broker === null ? '' : t().toBroker(promise.broker),
-      text,
-    );
-  const base = { red: false, open: false, second: [] };
-  switch (status) {
-    case 'pending': {
-      const words = waiter === undefined ? [t().noAnswerYet, 'open'] : waitsFor(waiter, view.nowMs);
-      return {
-        ...base,
-        outcome: '…',
-        tone: 'ink',
-        open: true,
-        second: words,
-        label: label(words[0] ?? ''),
-      };
-    }
-    case 'acknowledged': {
-      const away = ledger.astray.includes(request);
-      const second = away ? [t().notInSLog2(whose)] : [];
-      const more = away ? t().notInTheLog(whose) : '';
-      const tone = away ? 'ink' : 'ok';
-      const said = label(t().acknowledgedAtOffset(at, more));
-      return { ...base, outcome: `✓${at}`, tone, red: away, second, label: said };
-    }
-    case 'lost':
-      return {
-        ...base,
-        outcome: `✓${at}`,
-        tone: 'bad',
-        red: true,
-        second: [t().acknowledgedAndLost, t().ackedAndLost, 'lost'],
-        label: label(t().acknowledgedAtOffsetAnd(at)),
-      };
-    case 'refused':
-    case 'fenced':
-      return {
-        ...base,
-        outcome: '✗',
-        tone: 'bad',
-        second: [error ?? status, status],
-        label: label(t().refused2(error ?? status)),
-      };
-    case 'unknown':
-      return {
-        ...base,
-        outcome: '?',
-        tone: 'ink',
-        open: true,
-        second: [t().outcomeUnknown, 'unknown'],
-        label: label(t().outcomeUnknown2(error === null ? '' : `, ${error}`)),
-      };
-    case 'unanswered':
-      return {
-        ...base,
-        outcome: '–',
-        tone: 'quiet',
-        second: [t().noAnswer],
-        label: label(t().noAnswerIsSent),
-      };
-    default:
-      return status satisfies never;
-  }
-}
-
-/** What an acks=all write waits for, and until when. */
-function waitsFor({ target, deadlineMs }: WaiterView, nowMs: number): readonly string[] {
-  const left = deadlineMs === null ? null : spanText(Math.max(0, deadlineMs - nowMs));
-  if (left === null) return [t().waitsForHw(target)];
-  return [
-    t().waitsForHwLeft(target, left),
-    t().hwLeft(target, left),
-    `HW ${target} · ${left}`,
-    left,
-  ];
+function written(said: Told, { promises, scale: k }: KafkaLayout): Written {
+  const room = promises.width - 14 * k;
+  const font = { size: 11 * k };
+  const fits = (text: string): boolean => textWidth(text, { ...font, bold: said.red }) <= room;
+  const wishes = said.split === undefined || said.second.some(fits) ? [said.second] : said.split;
+  const lines = wishes
+    .filter((texts) => texts.length > 0)
+    .map((texts) => texts.find(fits) ?? cutText(texts.at(-1) ?? '', { room, font }));
+  return { ...said, lines };
 }

@@ -15,11 +15,17 @@ export interface Traffic {
   readonly count: number;
   /** Part of the way that is behind it, in [0, 1]; a held one stands in the middle. */
   readonly part: number;
-  /** `lost`: it vanished in this frame without arriving. */
-  readonly state: 'moving' | 'held' | 'waits' | 'lost';
+  /** `lost`: it vanished in this frame without arriving. `arrived`: the answer that this frame is about. */
+  readonly state: 'moving' | 'held' | 'waits' | 'lost' | 'arrived';
   /** Words that take the place of the message's own: the numbers of metadata records. Longest first. */
   readonly words: readonly string[] | null;
 }
+
+const ANSWERS = new Set<Moment['frame']['event']['type']>([
+  'ProduceAcknowledged',
+  'ProduceRejected',
+  'ProduceFailed',
+]);
 
 /** Virtual time of a moment: between those of both frames while it moves. */
 function nowOf({ before, frame, progress }: Moment): Ms {
@@ -38,13 +44,13 @@ export function trafficOf(moment: Moment): readonly Traffic[] {
   // What arrives in this frame may be late in the middle of its motion, but nothing holds it up.
   const holdsUp = (message: MessageView): boolean =>
     (message.dueMs === null || stay.has(message)) && isHeldUp(message, now);
-  const lost = lostIn(moment);
-  for (const { message } of lost) messages.delete(message.id);
+  const ended = [...lostIn(moment), ...answerIn(moment)];
+  for (const { message } of ended) messages.delete(message.id);
   const single = [...messages.values()]
     .filter(({ sentMs }) => sentMs <= now)
     .filter((message) => isShown(message, holdsUp(message)))
     .map((message) => traffic(message, { now, view: frame.view, heldUp: holdsUp(message) }));
-  return merge([...single, ...lost]).toSorted((one, other) => one.message.id - other.message.id);
+  return merge([...single, ...ended]).toSorted((one, other) => one.message.id - other.message.id);
 }
 
 /** Messages that vanished in this frame before their time, or at the door of a process that is down. */
@@ -61,6 +67,20 @@ function lostIn({ before, frame }: Moment): readonly Traffic[] {
     const words = metadataWords(message, frame.view);
     return [{ key: `${id}`, message, count: 1, part: at, state: 'lost' as const, words }];
   });
+}
+
+/** The answer that reaches a producer in this frame: it stays in the picture while the sentence speaks of it. */
+function answerIn({ before, frame: { event, view }, progress }: Moment): readonly Traffic[] {
+  if (progress < 1 || !ANSWERS.has(event.type)) return [];
+  const message = before?.view.messages.find(
+    ({ id, kind, dueMs }) =>
+      kind === 'ProduceReply' &&
+      dueMs !== null &&
+      dueMs <= view.nowMs &&
+      view.messages.every((other) => other.id !== id),
+  );
+  if (message === undefined) return [];
+  return [{ key: `${message.id}`, message, count: 1, part: 1, state: 'arrived', words: null }];
 }
 
 function isDown(view: View, node: EndPoint): boolean {

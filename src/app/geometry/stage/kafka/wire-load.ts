@@ -28,7 +28,11 @@ export function loadOf(placed: Placed, layout: KafkaLayout): WireLoad {
   // Above all lanes there is no room over the line.
   const y = placed.lane === null ? line + 12 * k : line - 5 * k;
   const rooms = roomsFor(placed, layout, trackX);
-  if (entry.kind === 'message' && entry.traffic.message.records.length > 0) {
+  if (
+    entry.kind === 'message' &&
+    entry.traffic.message.records.length > 0 &&
+    entry.traffic.message.kind !== 'ProduceReply'
+  ) {
     const carried = withRecords(entry.traffic.message, { rooms, line, k });
     if (carried !== null) return carried;
   }

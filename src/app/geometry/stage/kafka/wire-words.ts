@@ -1,10 +1,11 @@
 import type { EndPoint } from '../../../../kernel/ids';
 import { labelText } from '../../../../kernel/text/message-label';
+import type { MessageView } from '../../../../kernel/view';
 import { linkStates } from '../../../../texts/en/link-state';
 import type { Point } from '../numbers';
 import { cutText, textWidth } from '../text';
 import type { KafkaLayout } from './layout';
-import { messageWords } from './message-words';
+import { isRefusal, messageWords } from './message-words';
 import { spanText } from './registered';
 import { endsOf, type Entry } from './wire-places';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
@@ -15,13 +16,13 @@ export interface PhoneLine extends Point {
 }
 
 const stateWords = () =>
-  ({ moving: '', held: t().held, waits: t().waits, lost: t().lost2 }) as const;
+  ({ moving: '', arrived: '', held: t().held, waits: t().waits, lost: t().lost2 }) as const;
 
 /** What to write beside a message or a link, the longest first. */
 export function wordsOf(entry: Entry): readonly string[] {
   if (entry.kind === 'message') {
     const { message, count, state, words } = entry.traffic;
-    const plain = words ?? messageWords(message);
+    const plain = words ?? (count === 1 ? namedWords(message) : messageWords(message));
     const times =
       count > 1 && message.kind !== 'Metadata' ? plain.map((each) => `${count}× ${each}`) : plain;
     const word = stateWords()[state];
@@ -33,6 +34,19 @@ export function wordsOf(entry: Entry): readonly string[] {
   const broker = typeof link.to === 'number' && typeof link.from === 'number';
   const whom = broker ? (both ? ` ${link.from}–${link.to}` : ` ${link.from}→${link.to}`) : '';
   return [`${name}${whom}`, name];
+}
+
+/** An answer to a producer begins with the record that it is about: its arrow points at no row of the ledger. */
+function namedWords(message: MessageView): readonly string[] {
+  const words = messageWords(message);
+  const [record] = message.records;
+  if (message.kind !== 'ProduceReply' || record === undefined) return words;
+  const name = (room: number): string =>
+    cutText(record.value ?? 'null', { room, font: { size: 11 } });
+  return [
+    ...words.map((each) => `${name(70)} ${each}`),
+    `${name(22)} ${isRefusal(message) ? '✗' : '✓'}`,
+  ];
 }
 
 function nameOf(end: EndPoint): string {
@@ -57,16 +71,17 @@ export function sentenceOf(entry: Entry, nowMs: number): string {
   const { kind, saying, from, to, sentMs, dueMs } = message;
   const times = count > 1 ? `${count} × ` : '';
   const where =
-    state === 'held'
-      ? t().isHeld
-      : state === 'waits'
-        ? t().waitsAtItsReceiver
-        : state === 'lost'
-          ? t().wasLostHere
-          : t().sentAgoArrivesIn(
-              spanText(Math.max(0, nowMs - sentMs)),
-              spanText(Math.max(0, (dueMs ?? nowMs) - nowMs)),
-            );
+    state !== 'moving'
+      ? {
+          held: t().isHeld,
+          waits: t().waitsAtItsReceiver,
+          lost: t().wasLostHere,
+          arrived: t().hasArrived,
+        }[state]
+      : t().sentAgoArrivesIn(
+          spanText(Math.max(0, nowMs - sentMs)),
+          spanText(Math.max(0, (dueMs ?? nowMs) - nowMs)),
+        );
   return t().fromTo(times, kind, nameOf(from), nameOf(to), labelText(saying), where);
 }
 
@@ -82,14 +97,14 @@ export function phoneLine(
       end === 'client' ? t().client : end === 'controller' ? t().ctl : `${end}`;
     // The longer words of a link name its ends too.
     const [words = ''] = entry.kind === 'link' ? wordsOf(entry).slice(-1) : wordsOf(entry);
-    return `${words} ${short(from)}→${short(to)}`;
+    return `${short(from)}→${short(to)}: ${words}`;
   });
   const font = { size: 11 * k };
   const room = layout.width - 24 * k;
   for (let count = parts.length; count > 0; count -= 1) {
     const rest = parts.length - count;
     const text = [...parts.slice(0, count), ...(rest > 0 ? [`+ ${rest}`] : [])].join(' · ');
-    if (textWidth(text, font) <= room) return { x: 12 * k, y, text };
+    if (textWidth(text, font) <= room) return { x: 17 * k, y, text };
   }
-  return { x: 12 * k, y, text: cutText(parts[0] ?? '', { room, font }) };
+  return { x: 17 * k, y, text: cutText(parts[0] ?? '', { room, font }) };
 }

@@ -187,7 +187,7 @@ describe('wireMarks', () => {
     const phone = kafkaLayout({ width: 390, height, brokers: [1, 2, 3], phone: true });
     const messages = Array.from({ length: 6 }, () => ({}));
     const made = wireMarks(kafkaMoment({ logs: LOGS, nowMs: 5, messages }), phone);
-    expect(made.line?.text).toMatch(/^fetch 3 e0 2→1 .* \+ \d$/);
+    expect(made.line?.text).toMatch(/^2→1: fetch 3 e0 .* \+ \d$/);
     expect(made.wires.every(({ words }) => words === null)).toBe(true);
     expect(Math.max(...made.wires.flatMap(({ way }) => way.map(({ x }) => x)))).toBeLessThan(390);
   });
