@@ -3,7 +3,6 @@
 <script lang="ts">
   import type { StageLayout } from '../geometry/stage/layout';
   import type { MiniMapMark } from '../geometry/stage/mini-map';
-  import WindowControl from './WindowControl.svelte';
 
   interface Props {
     readonly mark: MiniMapMark;
@@ -49,4 +48,12 @@
   stroke="var(--accent)"
   stroke-width={2.4 * k}
 />
-{#if onwindow !== undefined}<WindowControl {mark} {layout} {stage} {onwindow} />{/if}
+{#if onwindow !== undefined}
+  <!-- Where it cannot be fetched, the mini-map stays a picture. -->
+  {#await import('./WindowControl.svelte').catch(() => null) then control}{#if control !== null}<control.default
+        {mark}
+        {layout}
+        {stage}
+        {onwindow}
+      />{/if}{/await}
+{/if}
