@@ -66,7 +66,10 @@ function pillsOf({ exchange, layout, sizes, progress }: Given): {
   const fit = (words: readonly string[]): string[] => {
     const font = pillFont(layout, { mono });
     const lines = wrapWords(words, { room: text, font });
-    const kept = lines.length > 3 ? [...lines.slice(0, 2), lines.slice(2).join(' ')] : lines;
+    // A phone has one row for the request and one for the answer.
+    const last = layout.phone ? 0 : 2;
+    const kept =
+      lines.length > last ? [...lines.slice(0, last), lines.slice(last).join(' ')] : lines;
     return kept.map((line) => cutText(line, { room: text, font }));
   };
   const makeRequest = (x: number, y: number): PillMark | null => {

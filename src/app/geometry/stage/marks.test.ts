@@ -7,6 +7,7 @@ import { epochLook } from './epoch';
 import { fetchMark } from './fetch';
 import { highWatermark } from './high-watermark';
 import { lagOf } from './lag';
+import { stageLayout } from './layout';
 import { frameSummary } from './summary';
 import { tagRows } from './tags';
 import { deskOf, momentFrom, type Picture } from './testing/frames';
@@ -194,4 +195,21 @@ test('the summary names leader, ISR, high watermark and log ends', () => {
   expect(text).toContain('Broker 1 leads in epoch 0.');
   expect(text).toContain('In-sync replicas: 1, 2;');
   expect(text).toContain('Log ends: broker 1 at 2, broker 2 at 1.');
+});
+
+test('on a phone a request with long values stays in its row, above the answer', () => {
+  const values = ['a-long-order-1001', 'a-long-order-1002', 'a-long-order-1003'];
+  const batch = {
+    baseOffset: 0,
+    nextOffset: 3,
+    leaderEpoch: 0,
+    values,
+    producer: null,
+    sizeInBytes: 1,
+  };
+  const event = { type: 'RecordsAppended', request: 1, broker: 1, acks: 'all', batch } as const;
+  const layout = stageLayout({ width: 390, height: 400, brokers: [1, 2], scale: 1, phone: true });
+  const pill = clientMark(momentFrom({ ...TWO, event }), layout)?.requestPill;
+  expect(pill?.lines).toHaveLength(1);
+  expect(pill?.title).toContain('acks');
 });
