@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import Desk from './panels/Desk.svelte';
+  import LiveRegion from './panels/LiveRegion.svelte';
   import Message from './panels/Message.svelte';
   import TopBar from './panels/TopBar.svelte';
   import { act } from './state/act';
@@ -40,11 +41,6 @@
       !page.player.moving &&
       session.moment !== null &&
       (page.hash === null || page.hash === address),
-  );
-  const spoken = $derived(
-    page.player.moving || page.place !== null
-      ? ''
-      : t().frame(session.index, session.moment?.frame.sentence ?? ''),
   );
   /** Browsers refuse an address that changes too often: one that only names another frame waits. */
   const ADDRESS_MS = 120;
@@ -197,7 +193,7 @@
       controls.message = null;
     }}
   />
-  <p class="visually-hidden" aria-live="polite" data-testid="spoken">{spoken}</p>
+  <LiveRegion {page} />
 </div>
 
 <style>

@@ -7,6 +7,7 @@
   import { phoneStageHeight } from '../geometry/stage/layout';
   import MiddleView from '../panels/MiddleView.svelte';
   import { connect } from '../state/connect';
+  import LiveRegion from '../panels/LiveRegion.svelte';
   import { actionOf, pressOf } from '../state/keys';
   import { pageLanguage } from '../state/language.svelte';
   import type { EmbedAddress } from './address';
@@ -49,9 +50,6 @@
   );
   const idle = $derived(
     session.pending === 0 && !player.moving && (moment !== null || embedding.problems.length > 0),
-  );
-  const spoken = $derived(
-    player.moving ? '' : pageTexts().frame(session.index, moment?.frame.sentence ?? ''),
   );
   const failure = $derived(session.failure?.reason ?? null);
 
@@ -186,7 +184,7 @@
       title={t().inANewTab}>{t().openInIsrscope}</a
     >
   </div>
-  <p class="visually-hidden" aria-live="polite" data-testid="spoken">{spoken}</p>
+  <LiveRegion {page} />
 </main>
 
 <style>

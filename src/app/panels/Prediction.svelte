@@ -48,7 +48,7 @@
   const belief = $derived(question.corrects === null ? null : misconceptions[question.corrects]);
 </script>
 
-<section class="card" aria-labelledby="prediction-title">
+<section id="prediction" class="card" aria-labelledby="prediction-title">
   <h3 id="prediction-title">{t().predictBeforeYouGo}</h3>
   <p lang={foreign(language)}>{question.ask}</p>
   <div class="choices" bind:this={choices}>

@@ -50,6 +50,10 @@ export class Page {
     const leads = beats[lastUpTo(beats, index, ({ firstFrame }) => firstFrame)] ?? null;
     return leads === null || leads.frame < index ? null : leads;
   });
+  /** The narration of the beat that ends at exactly this frame, or null. */
+  readonly narration: string | null = $derived.by(() =>
+    this.stepBeat?.frame === this.session.index ? this.stepBeat.text : null,
+  );
   readonly question: QuestionInfo | null = $derived.by(() => this.player.question);
   /** Invariants that break at exactly this frame. */
   readonly breaking: readonly InvariantInfo[] = $derived.by(() => {
