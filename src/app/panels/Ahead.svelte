@@ -7,12 +7,16 @@
   const { page, width }: { page: Page; width: number } = $props();
   const { session } = $derived(page);
   /** Width of the page from which transport, clock and these buttons fit. */
-  const ROOM_FOR_BUTTONS = 1_000;
+  const ROOM_FOR_BUTTONS = 1_124;
+  /** What the list of a run's branches takes of that row. */
+  const ROOM_FOR_BRANCHES = 140;
+  const hasBranches = $derived((session.run?.family.length ?? 1) > 1);
+  const fits = $derived(width >= ROOM_FOR_BUTTONS + (hasBranches ? ROOM_FOR_BRANCHES : 0));
   /** Whoever got to them by keyboard keeps them while the clock runs. */
   let held = $state(false);
 </script>
 
-{#if (held || session.index >= session.lastFrame) && width >= ROOM_FOR_BUTTONS}
+{#if (held || session.index >= session.lastFrame) && fits}
   <RunUntilButtons
     onuntil={page.runUntil}
     onheld={(now: boolean) => {

@@ -42,6 +42,10 @@
     top: 3px;
     right: 36px;
   }
+  /* The timeline's first row ends before the switch. */
+  .views + :global(*) {
+    --beside-head: 150px;
+  }
   @media (width < 1024px) {
     .views {
       position: static;

@@ -16,7 +16,7 @@
     [t().isrChanges, 'isrChange'],
     [t().leaderChanges, 'leaderChange'],
     [t().hwMoves, 'highWatermark'],
-    ['settled', 'settled'],
+    [t().settled, 'settled'],
   ] as const);
 </script>
 
@@ -54,18 +54,22 @@
 <style>
   .until {
     display: flex;
-    flex-wrap: wrap;
+    white-space: nowrap;
     align-items: center;
-    gap: 6px;
+    gap: 4px;
     pointer-events: auto;
     font-size: 12px;
     color: var(--ink2);
   }
   button {
     font-size: 12px;
-    padding: 2px 8px;
+    padding: 2px 6px;
   }
   @media (width < 1024px) {
+    .until {
+      flex-wrap: wrap;
+      gap: 6px;
+    }
     span {
       flex-basis: 100%;
     }

@@ -51,10 +51,12 @@
 <style>
   select {
     pointer-events: auto;
-    flex: 0 100 190px;
-    min-width: 90px;
-    height: 28px;
-    margin-left: 12px;
+    flex: 0 0 clamp(130px, 100vw - 1150px, 280px);
+    min-width: 0;
+    text-overflow: ellipsis;
+    height: 26px;
+    min-height: 0;
+    margin: 3px 0 auto 12px;
     padding: 0 6px;
     border: 1px solid var(--ink3);
     border-radius: 7px;
@@ -63,10 +65,8 @@
     font: 12px/1 var(--sans);
   }
   .phone {
-    flex-basis: 170px;
-    min-width: 0;
+    flex: 0 100 170px;
     height: 24px;
-    min-height: 0;
     margin-right: 4px;
     border: 0;
     background: none;

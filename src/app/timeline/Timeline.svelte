@@ -207,7 +207,7 @@
   .head {
     position: absolute;
     z-index: 1;
-    inset: 0 0 auto 8px;
+    inset: 0 var(--beside-head, 0) auto 8px;
     pointer-events: none;
     height: 36px;
     display: flex;

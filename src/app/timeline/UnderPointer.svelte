@@ -38,7 +38,7 @@
     min-width: 0;
     margin: 0;
     text-align: right;
-    padding: 0 190px 0 12px;
+    padding: 0 0 0 12px;
     font-size: 12px;
     color: var(--ink2);
     white-space: nowrap;

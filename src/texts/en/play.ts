@@ -6,6 +6,7 @@ export const play = messages('play', {
   did: 'Did:',
   isrChanges: 'ISR changes',
   leaderChanges: 'leader changes',
+  settled: 'settled',
   hwMoves: 'HW moves',
   runTheClockUntil: 'Run the clock until',
   runUntil: 'Run until',

@@ -7,6 +7,7 @@ export const play: Translation<typeof english> = {
   did: '结果：',
   isrChanges: 'ISR 变化',
   leaderChanges: 'leader 变化',
+  settled: '稳定',
   hwMoves: 'HW 移动',
   runTheClockUntil: '让时钟运行到',
   runUntil: '运行到',
