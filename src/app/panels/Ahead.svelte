@@ -3,7 +3,7 @@
   import NextLine from './NextLine.svelte';
   import RunUntilButtons from './RunUntilButtons.svelte';
 
-  /** Beside the clock: what happens next, and at the end of the run how far to let it run. */
+  /** Beside the clock: what happens next, unless it is to be predicted, and at the end of the run how far to let it run. */
   const { page, width }: { page: Page; width: number } = $props();
   const { session } = $derived(page);
   /** Width of the page from which transport, clock and these buttons fit. */
@@ -23,6 +23,6 @@
       held = now;
     }}
   />
-{:else if session.moment !== null}
+{:else if session.moment !== null && page.blankAfter === null}
   <NextLine view={session.moment.frame.view} />
 {/if}

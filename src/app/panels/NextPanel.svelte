@@ -9,12 +9,15 @@
   const {
     view,
     modelTitle,
+    predicting,
     routineShown,
     onuntil,
     onroutine,
   }: {
     view: ClusterView<LogWindow>;
     modelTitle: string;
+    /** Whether a prediction is open, which what comes next would give away. */
+    predicting: boolean;
     /** Whether heartbeats, empty fetches and checks are frames of this run. */
     routineShown: boolean;
     /** Lets the clock run to this virtual time. */
@@ -62,6 +65,8 @@
     <p class="note">
       {t().hasNoTimersAnd(modelTitle)}
     </p>
+  {:else if predicting}
+    <p class="note">{t().restOnceYouPredict}</p>
   {:else}
     <h3>{t().nextIfNobodyInterferes}</h3>
     {#if told.length === 0}

@@ -44,6 +44,7 @@
     <NextPanel
       view={moment.frame.view}
       modelTitle={run.modelTitle}
+      predicting={page.blankAfter !== null}
       routineShown={run.config.kafka?.showRoutine ?? false}
       onuntil={(atMs: number) => {
         page.runUntil({ kind: 'time', atMs });
