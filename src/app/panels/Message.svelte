@@ -1,17 +1,25 @@
 <script lang="ts">
   import { page as t } from '../../texts/en/page';
   import type { Offer } from '../state/controls.svelte';
-  /** A short message that nobody has to answer; null shows none. */
+  /** A short message that nobody has to answer: it goes with the next click beside it. Null shows none. */
   const {
     text,
     offer,
     onclose,
   }: { text: string | null; offer: Offer | null; onclose: () => void } = $props();
+  let box = $state<HTMLElement>();
 </script>
+
+<!-- Before the click is handled, which may have something new to say. -->
+<svelte:window
+  onclickcapture={({ target }: MouseEvent) => {
+    if (target instanceof Node && box?.contains(target) === false) onclose();
+  }}
+/>
 
 <div role="status" data-testid="message">
   {#if text !== null}
-    <div class="message">
+    <div class="message" bind:this={box}>
       <span>{text}</span>
       {#if offer !== null}<button type="button" onclick={offer.act}>{offer.label}</button>{/if}
       <button type="button" aria-label={t().closeThisMessage} onclick={onclose}>×</button>
@@ -37,6 +45,11 @@
     background: var(--surface);
     font-size: 13px;
     overflow-wrap: anywhere;
+  }
+  /* Its place is a banner's too. */
+  :global(.banner) ~ div .message {
+    top: auto;
+    bottom: 72px;
   }
   button {
     flex: none;

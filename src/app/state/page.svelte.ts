@@ -133,6 +133,7 @@ export class Page {
     if (link.kind !== 'learn') this.controls.view = view;
     this.player.stop();
     this.controls.close();
+    this.controls.message = null;
     this.place = link.kind === 'learn' ? link.place : null;
     // Back from a page to read: the run is as it was left.
     if (link.kind === 'learn' || hash === this.runHash) return;
@@ -186,6 +187,7 @@ export class Page {
     this.player.stop();
     this.controls.sheetShown = false;
     this.controls.close();
+    this.controls.message = null;
     void this.session.open({ type: 'openRun', runId, frame });
   };
 
