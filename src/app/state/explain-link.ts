@@ -2,11 +2,39 @@ import type { Failure, RunInfo } from '../../worker/protocol';
 import type { Link } from './link';
 import { panels as t } from '../../texts/en/panels';
 
-/** What to say of an address whose part is wrong, or that names another model than its scenario’s; null: nothing. */
-export function linkFailure(link: Link, run: RunInfo | null): Failure | null {
+/** The part of an address that a field of a request was taken from. */
+const PART_OF_FIELD: Readonly<Record<string, string>> = {
+  at: 'frame',
+  frame: 'frame',
+  scenario: 'scenario',
+  run: 'run',
+};
+
+/**
+ * What to say of an address whose part is wrong, was `refused` by the worker, or names another model than its
+ * scenario’s; null: nothing. `run` is what is open now.
+ */
+export function linkFailure(
+  link: Link,
+  run: RunInfo | null,
+  refused: Failure | null,
+): Failure | null {
+  if (run === null || link.kind === 'none' || link.kind === 'learn') return null;
+  const advice = t().isOpenInstead(run.title);
+  if (link.kind === 'wrong') {
+    return { kind: 'input', field: t().address(link.field), reason: `${link.reason}.`, advice };
+  }
+  const part = PART_OF_FIELD[refused?.field ?? ''];
+  if (refused !== null && part !== undefined) {
+    return {
+      ...refused,
+      field: t().address(part),
+      advice: refused.field === 'at' ? t().theStartIsOpen : advice,
+    };
+  }
   if (
     link.kind === 'scenario' &&
-    run?.scenarioId === link.scenarioId &&
+    run.scenarioId === link.scenarioId &&
     run.modelId !== link.modelId
   ) {
     return {
@@ -16,7 +44,5 @@ export function linkFailure(link: Link, run: RunInfo | null): Failure | null {
       advice: t().itIsShownWith(run.modelTitle),
     };
   }
-  if (link.kind !== 'wrong') return null;
-  const advice = t().theStartIsOpen;
-  return { kind: 'input', field: t().address(link.field), reason: `${link.reason}.`, advice };
+  return null;
 }

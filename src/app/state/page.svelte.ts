@@ -138,17 +138,17 @@ export class Page {
     // Back from a page to read: the run is as it was left.
     if (link.kind === 'learn' || hash === this.runHash) return;
     const request = requestOf(link);
-    if (request !== null && link.kind !== 'none') await this.session.open(request);
+    if (request !== null && link.kind !== 'none') await this.session.start(request);
     this.explainLink(link);
   }
 
   /** Says what is wrong with an address. Most are right, so the words come when they are needed. */
   private explainLink(link: Link): void {
-    const { run } = this.session;
+    const { run, failure } = this.session;
     const fits = link.kind !== 'scenario' || run?.modelId === link.modelId;
-    if (link.kind !== 'wrong' && fits) return;
+    if (link.kind !== 'wrong' && fits && failure === null) return;
     void import('./explain-link').then(({ linkFailure }) => {
-      this.session.failure = linkFailure(link, run) ?? this.session.failure;
+      this.session.failure = linkFailure(link, run, failure) ?? this.session.failure;
     });
   }
 

@@ -77,9 +77,15 @@ export class Session {
     });
   }
 
-  /** Loads the catalogue and opens a run by `request`; a refusal is kept in `failure` and the start is opened. */
+  /**
+   * Opens a run by `request`. A refusal is kept in `failure`; a scenario that lacks the place is then opened at its
+   * start, else what is open stays, or the last run is opened.
+   */
   async start(request: Request): Promise<void> {
-    if (!(await this.open(request))) await this.open({ type: 'openLast' }, { keepFailure: true });
+    if (await this.open(request)) return;
+    if (request.type === 'openScenario' && this.failure?.field === 'at') {
+      await this.open({ ...request, at: 0 }, { keepFailure: true });
+    } else if (this.run === null) await this.open({ type: 'openLast' }, { keepFailure: true });
   }
 
   /** Tells the worker in which language to answer. */

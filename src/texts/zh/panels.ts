@@ -52,7 +52,8 @@ export const panels: Translation<typeof english> = {
   addressModel: '地址，模型',
   isNotAModel: (modelId) => `“${modelId}”不是这个场景的模型。`,
   itIsShownWith: (title) => `已改用 ${title} 显示。`,
-  theStartIsOpen: '已改为打开起始页。请从列表中选择场景。',
+  theStartIsOpen: '已改为打开这个场景的开头。',
+  isOpenInstead: (title) => `现在打开的是“${title}”。请从列表中选择场景。`,
   address: (field) =>
     `地址，${{ model: '模型', scenario: '场景', frame: '帧', run: '运行', address: '整体' }[field] ?? field}`,
   routineShown: '，显示例行事件',
