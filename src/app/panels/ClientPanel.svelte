@@ -12,6 +12,7 @@
 
   /** The broker that the client asks for metadata; null: the one with the lowest id. */
   let chosen = $state<number | null>(null);
+  let wraps = $state(false);
   const { frame } = $derived(moment);
   const { view } = $derived(frame);
   const brokers = $derived(view.brokers.map(({ brokerId }) => brokerId));
@@ -22,6 +23,11 @@
   const lines = $derived(consumerLines(view, { offset: frame.readableEnd, leaderEpoch: epoch }));
   const facts = $derived(hiddenFacts(frame));
   const produces = $derived(produceLines(frame));
+
+  /** The arrows scroll the lines here, and do not step through frames. */
+  function keepArrows(event: KeyboardEvent): void {
+    if (!wraps && event.key.startsWith('Arrow')) event.stopPropagation();
+  }
 </script>
 
 <div class="client" data-testid="client">
@@ -43,13 +49,16 @@
         {@const settings = {
           uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
         }}
-        <!-- A narrow panel breaks the lines between fields, never inside one. -->
+        <!-- It scrolls sideways, also by keyboard. -->
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
         <pre
-          data-testid="describe">{#each describeLines(described.description, settings) as line, row (row)}{row >
-            0
-              ? '\n'
-              : ''}{#each line.split('\t') as field, at (at)}{at > 0 ? '\t' : ''}<span>{field}</span
-              >{/each}{/each}</pre>
+          class:wraps
+          tabindex="0"
+          role="group"
+          aria-labelledby="client-describe"
+          onkeydown={keepArrows}
+          data-testid="describe">{describeLines(described.description, settings).join('\n')}</pre>
+        <label class="choose"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
         <p class="quiet">
           {t().asBrokerHasApplied(
             asked,
@@ -149,14 +158,15 @@
     margin: 0 0 4px;
     padding: 8px;
     font: 12px/1.5 var(--mono);
-    white-space: pre-wrap;
-    tab-size: 2;
+    overflow-x: auto;
+    tab-size: 4;
     background: var(--bg);
     border: 1px solid var(--line);
     border-radius: 4px;
   }
-  pre span {
-    white-space: pre;
+  .wraps {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   table {
     border-collapse: collapse;

@@ -4,6 +4,7 @@ import { messages, type Value } from '../messages';
 export const client = messages('client', {
   metadataFrom: 'Metadata from',
   broker: (id: Value) => `broker ${id}`,
+  wrapLines: 'Wrap the lines',
   kafkaTopicsDescribe: 'kafka-topics --describe',
   none: 'none',
   asBrokerHasApplied: (asked: Value, leaderEpoch: Value, value: Value) =>

@@ -3,6 +3,7 @@ import type { Translation } from '../messages';
 
 /** Chinese of en/client.ts. */
 export const client: Translation<typeof english> = {
+  wrapLines: '自动换行',
   metadataFrom: '元数据来自',
   broker: (id) => `broker ${id}`,
   kafkaTopicsDescribe: 'kafka-topics --describe',

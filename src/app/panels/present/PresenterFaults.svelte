@@ -5,6 +5,7 @@
   import { faultsOf } from '../../state/present/faults';
   import type { Talk } from '../../state/present/talk.svelte';
   import PresenterButtons from './PresenterButtons.svelte';
+  import BreakableName from '../BreakableName.svelte';
 
   /** Faults at one press, each with what the model says would come of it here. */
   const { page, talk }: { page: Page; talk: Talk } = $props();
@@ -43,9 +44,7 @@
       }}
     >
       <span>{name}</span>
-      <small
-        >{#await outcome then text}{#each text.split(/(?<=_)/) as part, at (at)}{#if at > 0}<wbr
-              />{/if}{part}{/each}{:catch}{t().notKnown}{/await}</small
+      <small>{#await outcome then text}<BreakableName {text} />{:catch}{t().notKnown}{/await}</small
       >
     </button>
   {/each}

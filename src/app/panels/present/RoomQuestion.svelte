@@ -2,6 +2,7 @@
   import type { QuestionInfo } from '../../../worker/protocol';
   import { sizeOfChoices, sizeOfText } from '../../geometry/present/words';
   import { letterOf } from '../../state/present/stops';
+  import BreakableName from '../BreakableName.svelte';
 
   /** A question for the room: the lower third, dark in both themes. Nothing is chosen here; the next beat answers. */
   const { question }: { question: QuestionInfo } = $props();
@@ -17,9 +18,7 @@
     {#each labels as label, choice (choice)}
       <li>
         <b>{letterOf(choice)}</b>
-        <span
-          >{#each label.split(/(?<=_)/) as part, at (at)}{#if at > 0}<wbr />{/if}{part}{/each}</span
-        >
+        <span><BreakableName text={label} /></span>
       </li>
     {/each}
   </ol>
