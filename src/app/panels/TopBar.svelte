@@ -46,7 +46,7 @@
   );
 </script>
 
-<header>
+<header class:crowded={broken.length > 0}>
   <button
     type="button"
     class="menu"
@@ -55,7 +55,7 @@
     onclick={onlist}>☰</button
   >
   <b class="name">isrscope</b>
-  <h1 data-testid="title">{title}</h1>
+  <h1 data-testid="title" {title}>{title}</h1>
   {#if run !== null}
     <span class="chip model">{run.modelTitle}</span>
     {#if run.role === 'reader'}<span class="chip">{t().followingAnotherTab}</span>{/if}
@@ -63,7 +63,7 @@
   <span class="space"></span>
   {#if run !== null && total > 0}
     <div class="lamps" data-testid="invariants">
-      <span class="row" aria-hidden="true">
+      <span class="row" class:many={total > 9} aria-hidden="true">
         {#each run.invariants as invariant (invariant.id)}
           <i class:broken={isBroken(invariant)} title={invariant.claim}></i>
         {/each}
@@ -196,6 +196,23 @@
   }
   .fold {
     display: none;
+  }
+  /* Lamps, name and model give way before the title does. */
+  @media (width < 1600px) {
+    .many {
+      display: grid;
+      grid-template-columns: repeat(6, auto);
+    }
+  }
+  @media (width < 1360px) {
+    .crowded .name {
+      display: none;
+    }
+  }
+  @media (width < 1264px) {
+    .crowded .model {
+      display: none;
+    }
   }
   @media (width < 1180px) {
     .row {
