@@ -51,7 +51,7 @@ function labelOf(about: Probe, answer: ProbeValue): string {
     if (about.of === 'isr' || about.of === 'elr') return `{${members}}`;
     return members === '' ? t().nothing : members;
   }
-  if (about.of === 'answer' && answer === 'none') return t().noAnswerYet;
+  if ((about.of === 'answer' || about.of === 'reply') && answer === 'none') return t().noAnswerYet;
   return isWord(answer) ? t()[answer] : String(answer);
 }
 

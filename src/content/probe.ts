@@ -53,6 +53,8 @@ export function probeStep(
       return standingOf(last.after, stepOf(probe.sentAt)) ?? 'none';
     case 'answer':
       return answerOf(frames, stepOf(probe.sentAt));
+    case 'reply':
+      return replyOnItsWay(view);
     case 'offset':
       return promiseOf(last.after, stepOf(probe.sentAt))?.baseOffset ?? 'none';
     case 'values':
@@ -62,6 +64,12 @@ export function probeStep(
     default:
       return probe satisfies never;
   }
+}
+
+function replyOnItsWay({ messages }: ClusterView): string {
+  const saying = messages.find(({ kind }) => kind === 'ProduceReply')?.saying;
+  if (saying === undefined) return 'none';
+  return saying.says === 'error' ? saying.error : 'acknowledged';
 }
 
 /** Values that consumers were given, in order. */

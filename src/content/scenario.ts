@@ -107,6 +107,8 @@ export type Probe<Label extends string = string> =
   | { readonly of: 'request'; readonly sentAt: Label }
   /** What a client, whose request this beat sent, was told during the step: see `answerOf`. */
   | { readonly of: 'answer'; readonly sentAt: Label }
+  /** What the first reply says that is on its way to a producer after the step, in the words of `answer`. */
+  | { readonly of: 'reply' }
   /** First offset that the batch of this beat's request got; `none` where nothing was appended. */
   | { readonly of: 'offset'; readonly sentAt: Label }
   /** The whole log of a broker, as values. */

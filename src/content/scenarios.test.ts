@@ -114,6 +114,15 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       });
     });
 
+    it('asks for no answer that the stage shows on its way already', () => {
+      scenario.steps.forEach(({ question }, index) => {
+        if (question === undefined) return;
+        const shown = probeStep({ of: 'reply' }, framesOfStep(frames, index), stepOf);
+        const right = probeStep(question.about, framesOfStep(frames, index + 1), stepOf);
+        if (shown !== 'none') expect(right, question.ask).not.toBe(shown);
+      });
+    });
+
     it('has beats with short, different labels and texts that are neither empty nor too long', () => {
       const labels = beats.map(({ beat }) => beat.label);
       expect(new Set(labels).size).toBe(labels.length);

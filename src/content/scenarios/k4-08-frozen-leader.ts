@@ -64,31 +64,12 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'appends',
-        text: 'What waited comes first: “b” is appended at offset 1 and “c” at offset 2, in epoch 0. Only then comes the metadata of epoch 1. A produce request carries no leader epoch that could give it away.',
+        text: 'What waited comes first: “b” is appended at offset 1 and “c” at offset 2, in epoch 0, and the acknowledgement of “b” leaves. Only then comes the metadata of epoch 1. A produce request carries no leader epoch that could give it away.',
       },
       question: {
-        ask: 'Broker 1 goes on after 10 s. Epoch 1 began while it was frozen. What is in its log a moment later?',
-        about: { of: 'values', broker: 1 },
-        choices: [
-          { answer: ['a', 'b', 'c'] },
-          { answer: ['a'], ifOnly: 'a broker asked the controller before it writes' },
-          {
-            answer: ['a', 'd'],
-            ifOnly: 'it followed the new leader before it looked at its queue',
-          },
-        ],
-      },
-    },
-    {
-      command: { type: 'advanceClock', ms: 2 },
-      beat: {
-        label: 'answers',
-        text: '“b” is acknowledged, at the offset where “d” is committed: the answer had left before broker 1 knew. “c” waited for the high watermark and ends with NOT_LEADER_OR_FOLLOWER, although it was written.',
-      },
-      question: {
-        ask: 'At offset 1 stands “d”, committed in epoch 1. What is the producer of “b” told, which was sent with acks=1?',
+        ask: 'At offset 1 stands “d”, committed in epoch 1. What does broker 1 answer the producer of “b”, which was sent with acks=1?',
         corrects: 'M44',
-        about: { of: 'answer', sentAt: 'send b' },
+        about: { of: 'reply' },
         choices: [
           { answer: 'acknowledged' },
           {
@@ -97,6 +78,13 @@ export const scenario = defineScenario({
           },
           { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carried a leader epoch' },
         ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'answers',
+        text: '“b” is acknowledged, at the offset where “d” is committed: the answer had left before broker 1 knew. “c” waited for the high watermark and ends with NOT_LEADER_OR_FOLLOWER, although it was written.',
       },
     },
     {

@@ -89,19 +89,12 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 28 },
       beat: {
         label: 'granted',
-        text: 'The controller’s answer arrives after 32 ms: ISR {1, 2}, as many as min.insync.replicas asks for. In the same step the high watermark moves to 2.',
-      },
-    },
-    {
-      command: { type: 'advanceClock', ms: 5 },
-      beat: {
-        label: 'answered',
-        text: 'The producer of “b” is told success and offset 1, after 2.7 s. Between its append and its answer the ISR was too small, and nothing tells the producer so.',
+        text: 'The controller’s answer arrives after 32 ms: ISR {1, 2}, as many as min.insync.replicas asks for. In the same step the high watermark moves to 2, and the acknowledgement of “b” leaves.',
       },
       question: {
-        ask: 'While “b” waited, the ISR was below min.insync.replicas. It is {1, 2} again. What is the producer of “b” told?',
+        ask: 'While “b” waited, the ISR was below min.insync.replicas. Now the controller grants {1, 2}. What does the leader answer the producer of “b”?',
         corrects: 'M09',
-        about: { of: 'request', sentAt: 'send b' },
+        about: { of: 'reply' },
         choices: [
           { answer: 'acknowledged' },
           {
@@ -109,10 +102,17 @@ export const scenario = defineScenario({
             ifOnly: 'the ISR counted at every moment of the wait, and not at the one that ends it',
           },
           {
-            answer: 'pending',
+            answer: 'none',
             ifOnly: 'acks=all waited for broker 3 too, which is out of the ISR',
           },
         ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 5 },
+      beat: {
+        label: 'answered',
+        text: 'The producer of “b” is told success and offset 1, after 2.7 s. Between its append and its answer the ISR was too small, and nothing tells the producer so.',
       },
     },
     { command: { type: 'resume', node: 3 } },

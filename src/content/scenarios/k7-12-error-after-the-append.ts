@@ -54,28 +54,12 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_599 },
       beat: {
         label: 'committed',
-        text: 'The controller has confirmed the ISR {1}. All of it has “b”, so the high watermark moves to 2: “b” is committed by one broker. In the same step the leader finds one in the ISR where two are asked for.',
+        text: 'The controller has confirmed the ISR {1}. All of it has “b”, so the high watermark moves to 2: “b” is committed by one broker. In the same step the leader finds one in the ISR where two are asked for, and sends an error.',
       },
       question: {
-        ask: 'The ISR becomes {1}, min.insync.replicas is 2, and the rule is that of before 3.7. What is the high watermark?',
-        corrects: 'M32',
-        about: { of: 'highWatermark' },
-        choices: [
-          { answer: 2 },
-          { answer: 1, ifOnly: 'it stood while the ISR is below the minimum, as since 3.7' },
-        ],
-      },
-    },
-    {
-      command: { type: 'advanceClock', ms: 4 },
-      beat: {
-        label: 'error 20',
-        text: 'The producer is told NOT_ENOUGH_REPLICAS_AFTER_APPEND, 2.6 s after it asked and 9 s before its time-out. “b” is committed, and it was refused.',
-      },
-      question: {
-        ask: '“b” waits, the high watermark has passed it, and the ISR has one member where two are asked for. What is its producer told?',
+        ask: 'The ISR becomes {1}, min.insync.replicas is 2, and the rule is that of before 3.7. What does the leader answer the producer of “b”?',
         corrects: 'M09',
-        about: { of: 'answer', sentAt: 'send b' },
+        about: { of: 'reply' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' },
           {
@@ -86,12 +70,31 @@ export const scenario = defineScenario({
         ],
       },
     },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'error 20',
+        text: 'The producer is told NOT_ENOUGH_REPLICAS_AFTER_APPEND, 2.6 s after it asked and 9 s before its time-out. “b” is committed, and it was refused.',
+      },
+    },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
         text: 'A consumer reads “a” and “b” while the producer still wonders what to do. Kafka 3.6.2 does the same.',
+      },
+      question: {
+        ask: 'The producer of “b” was told an error, and the ISR is below min.insync.replicas. What does a consumer read?',
+        corrects: 'M32',
+        about: { of: 'readValues' },
+        choices: [
+          { answer: ['a', 'b'] },
+          {
+            answer: ['a'],
+            ifOnly: 'the high watermark stood while the ISR is below the minimum, as since 3.7',
+          },
+        ],
       },
     },
     {
