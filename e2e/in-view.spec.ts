@@ -1,0 +1,84 @@
+import AxeBuilder from '@axe-core/playwright';
+import type { Locator } from '@playwright/test';
+import { expect, test } from './simulator-page';
+
+const ASKED = '#/kafka/frozen-leader/resume';
+
+async function boxOf(part: Locator): Promise<DOMRect> {
+  return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
+}
+
+/** Px of a part's content that lie beyond its right edge. */
+async function cutOff(part: Locator): Promise<number> {
+  return await part.evaluate((node) => node.scrollWidth - node.clientWidth);
+}
+
+test('narration and question are spoken, and in view on a phone', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open(ASKED);
+  await expect(page.getByTestId('spoken')).toContainText(
+    /goes on where it stopped.*What does broker 1 answer/s,
+  );
+  const told = page.getByRole('region', { name: 'About this frame' });
+  await expect(told.getByText('goes on where it stopped')).toBeInViewport({ ratio: 1 });
+  await expect(told.getByRole('button')).toBeInViewport({ ratio: 1 });
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await simulator.tab('Events');
+  await told.getByRole('button').click();
+  const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
+  await expect(choice).toBeFocused();
+  await expect(choice).toBeInViewport({ ratio: 1 });
+});
+
+test('what comes next is told once one has predicted', async ({ simulator, page }) => {
+  await simulator.open(ASKED);
+  await simulator.tab('Next');
+  await expect(page.getByTestId('next')).toContainText('once you have predicted');
+  await expect(page.locator('footer')).not.toContainText('arrives at');
+  await simulator.tab('Why');
+  await page.getByRole('button', { name: 'acknowledged', exact: true }).click();
+  await expect(page.locator('footer')).toContainText('arrives at');
+});
+
+test('run until, the branches and the view switch share one row', async ({ simulator, page }) => {
+  await simulator.open(ASKED);
+  for (const number of [1, 2, 3]) {
+    await simulator.press('b');
+    await expect(simulator.title).toContainText(`Branch ${number}`);
+  }
+  const runs = await boxOf(page.getByLabel('Branches of this run'));
+  const views = await boxOf(page.getByRole('group', { name: 'View', exact: true }));
+  expect(runs.right).toBeLessThan(views.left);
+  expect((await boxOf(page.getByTestId('run-until'))).height).toBeLessThan(36);
+  expect(await cutOff(page.getByTestId('run-until'))).toBe(0);
+});
+
+test('a message goes with the next click beside it', async ({ simulator, page }) => {
+  await simulator.open(ASKED);
+  await page.getByRole('button', { name: 'Branch here' }).click();
+  const message = page.getByTestId('message');
+  await message.getByText('A branch starts').click();
+  await expect(message).not.toBeEmpty();
+  await simulator.tab('Notes');
+  await expect(message).toBeEmpty();
+});
+
+test('describe has two lines, which scroll or wrap in the panel', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/two-rounds/76');
+  await simulator.tab('Client');
+  const lines = page.getByTestId('describe');
+  expect(await lines.evaluate((node) => node.clientHeight)).toBeLessThan(60);
+  expect(await cutOff(page.getByRole('tabpanel'))).toBe(0);
+  await lines.press('ArrowLeft');
+  await page.getByLabel('Wrap the lines').check();
+  expect(await cutOff(lines)).toBe(0);
+  expect(await simulator.frame()).toBe(76);
+});
+
+test('broken invariants leave the title its room', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/two-rounds/76');
+  for (const width of [1280, 1200, 1024]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(() => cutOff(simulator.title)).toBe(0);
+  }
+});
