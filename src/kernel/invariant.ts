@@ -53,8 +53,9 @@ export const noAcknowledgedRecordLost: Invariant = {
   source: 'formal-models.md 7.13 NoCommittedLost (acknowledged)',
   check(before, event, { view, history }) {
     const { ledger } = history;
-    // The count may stay: a new leader can lose one record and bring another back.
-    if (ledger === before.history.ledger || 'request' in event) return null;
+    if (ledger === before.history.ledger) return null;
+    // Only an event of one request shows in the count: a new leader can lose one record and bring another back.
+    if ('request' in event && ledger.counts.lost === before.history.ledger.counts.lost) return null;
     for (let index = ledger.promises.size - 1; index >= 0; index -= 1) {
       const promise = at(ledger.promises, index);
       const was = at(before.history.ledger.promises, index);

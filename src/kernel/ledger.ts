@@ -81,6 +81,8 @@ function sentPromise(sent: Pick<ProducePromise, 'request' | 'values' | 'acks'>):
     baseOffset: null,
     nextOffset: null,
     duplicate: false,
+    // Named from the start: promises of one shape are copied faster.
+    batch: undefined,
   };
 }
 
