@@ -90,6 +90,8 @@ export interface ProduceAcknowledged {
   readonly nextOffset: Offset;
   /** True when a stored result of an earlier, identical batch was returned and nothing was appended. */
   readonly duplicate: boolean;
+  /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
+  readonly original?: Batch | undefined;
 }
 
 /** The request was refused before anything was written. */

@@ -45,8 +45,8 @@ export function observeTerm(
 
 /**
  * The ledger with what an event of a cluster loses or brings back. A new leader keeps its log, so that decides when it
- * takes office, and not before: until then its fetches go on. What somebody acknowledges who was deposed is lost at
- * once, unless the leader has it.
+ * takes office, and not before: until then its fetches go on. An acknowledgement that arrives when the leader lacks
+ * its record (from one who was deposed, or very late) is lost at once.
  */
 export function observeLosses(
   ledger: Ledger,
@@ -59,6 +59,6 @@ export function observeLosses(
     const common = Math.min(before.log.endOffset, now.log.endOffset);
     return judgeAbove(ledger, now.log, firstDifference(before.log, now.log) ?? common);
   }
-  if (event.type !== 'ProduceAcknowledged' || event.broker === now.broker) return ledger;
+  if (event.type !== 'ProduceAcknowledged') return ledger;
   return judgeOne(ledger, now.log, event.request);
 }

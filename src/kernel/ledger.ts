@@ -55,7 +55,8 @@ export function observeRequest(ledger: Ledger, event: SimulationEvent, after: Cl
       const status = acks === '0' && !duplicate ? 'unanswered' : 'acknowledged';
       if (!duplicate) return settled(ledger, event.request, { status });
       const log = brokerOf(after, event.broker)?.log;
-      const batch = log && batchAt(log, nextOffset - 1);
+      // An answer that travelled brings the batch along: the log may be another by now.
+      const batch = event.original ?? (log && batchAt(log, nextOffset - 1));
       const answer = { status, baseOffset, nextOffset, duplicate, batch } as const;
       return record(ledger, sentPromise(event), answer);
     }

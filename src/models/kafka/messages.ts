@@ -105,6 +105,8 @@ export interface ProduceReplyContent {
   readonly baseOffset: Offset | null;
   readonly nextOffset: Offset | null;
   readonly duplicate: boolean;
+  /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
+  readonly original?: Batch | undefined;
   /** Only with OUT_OF_ORDER_SEQUENCE_NUMBER. */
   readonly sequence: { readonly expected: number; readonly actual: number } | null;
   /** Only with NOT_LEADER_OR_FOLLOWER: who leads, as this broker knows. */

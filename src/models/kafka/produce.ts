@@ -1,7 +1,7 @@
 import type { Acks } from '../../kernel/event';
 import type { BrokerId } from '../../kernel/ids';
 import type { KafkaError } from '../../kernel/kafka-error';
-import { appendBatch, type Batch, type RecordValue } from '../../kernel/log';
+import { appendBatch, batchAt, type Batch, type RecordValue } from '../../kernel/log';
 import { because, compare, type Comparison, type Why } from '../../kernel/why';
 import { assignEpoch } from './epoch-cache';
 import { minIsrOf, tryAdvanceHighWatermark } from './high-watermark';
@@ -66,7 +66,14 @@ export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceConte
   }
   if (verdict.kind === 'duplicate') {
     const { baseOffset, nextOffset, why } = verdict;
-    answer(sim, brokerId, content, acks, { baseOffset, nextOffset, duplicate: true, why });
+    const original = batchAt(sim.broker(brokerId).disk.log, baseOffset);
+    answer(sim, brokerId, content, acks, {
+      baseOffset,
+      nextOffset,
+      duplicate: true,
+      original,
+      why,
+    });
     return;
   }
   append(sim, brokerId, content, acks, because(RULES.append, ...compared));
@@ -157,16 +164,22 @@ function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Ack
   wakeParkedFetches(sim, brokerId);
 }
 
+/** Where the records of a request stand; `nextOffset` is exclusive. */
+interface Stored extends Pick<ProduceReplyContent, 'duplicate' | 'original' | 'why'> {
+  readonly baseOffset: number;
+  readonly nextOffset: number;
+}
+
 /** PR-5 to PR-7: acks=0 hears nothing, acks=1 is answered now, acks=all waits for the high watermark. */
 function answer(
   sim: Sim,
   brokerId: BrokerId,
   content: ProduceContent,
   acks: Acks,
-  stored: { baseOffset: number; nextOffset: number; duplicate: boolean; why: Why },
+  stored: Stored,
 ): void {
   const { request, values, acksWord } = content;
-  const { baseOffset, nextOffset, duplicate, why } = stored;
+  const { baseOffset, nextOffset, duplicate, original, why } = stored;
   if (acks === '0') {
     sim.emit(
       {
@@ -194,27 +207,28 @@ function answer(
       baseOffset,
       nextOffset,
       duplicate,
+      original,
       sequence: null,
       currentLeader: null,
       why,
     });
     return;
   }
-  wait(sim, brokerId, content, { baseOffset, nextOffset, duplicate });
+  wait(sim, brokerId, content, stored);
 }
 
 function wait(
   sim: Sim,
   brokerId: BrokerId,
   { request, values, timeoutMs }: ProduceContent,
-  stored: { baseOffset: number; nextOffset: number; duplicate: boolean },
+  stored: Stored,
 ): void {
   const { leading, replica } = sim.broker(brokerId);
   if (leading === null) return;
-  const { baseOffset, nextOffset, duplicate } = stored;
+  const { baseOffset, nextOffset, duplicate, original } = stored;
   const deadlineMs = sim.nowMs + timeoutMs;
   const requiredOffset = nextOffset;
-  const waiter = { request, values, baseOffset, requiredOffset, deadlineMs, duplicate };
+  const waiter = { request, values, baseOffset, requiredOffset, deadlineMs, duplicate, original };
   sim.updateLeading(brokerId, { waiters: [...leading.waiters, waiter] });
   const reached = compare('HW', replica.highWatermark, '>=', 'end of the batch', nextOffset);
   if (!reached.holds) {
@@ -240,6 +254,7 @@ export function receiveProduceReply(sim: Sim, reply: ProduceReplyContent): void 
         baseOffset,
         nextOffset: nextOffset ?? 0,
         duplicate,
+        original: reply.original,
       },
       why,
     );

@@ -46,6 +46,7 @@ function reply(
     baseOffset: waiter.baseOffset,
     nextOffset: waiter.requiredOffset,
     duplicate: waiter.duplicate,
+    original: waiter.original,
     sequence: null,
     currentLeader: moved ? { leader, epoch: leaderEpoch } : null,
     why,

@@ -1,6 +1,6 @@
 import type { ClusterConfig, KafkaConfig } from '../../kernel/cluster-config';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../kernel/ids';
-import type { Log, RecordValue } from '../../kernel/log';
+import type { Batch, Log, RecordValue } from '../../kernel/log';
 import type { BrokerMeters, ControllerMeters, LinkView, MetadataRecord } from '../../kernel/view';
 import type { MetadataImage } from './image';
 import type { FetchRequest, Message } from './messages';
@@ -161,6 +161,8 @@ export interface Waiter {
   readonly requiredOffset: Offset;
   readonly deadlineMs: Ms;
   readonly duplicate: boolean;
+  /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
+  readonly original?: Batch | undefined;
 }
 
 /** A follower's fetch in the purgatory (DF). */
