@@ -35,6 +35,14 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
     await expect(record('g')).toBeVisible();
     await expect(record('l')).toBeHidden();
 
+    // Where the logs fit, the mini-map goes; the place is kept all the same.
+    await simulator.timeline.press('Home');
+    await expect(map).toBeHidden();
+    await simulator.idle();
+    await simulator.press('End');
+    await expect(record('l')).toBeVisible();
+    await map.press('Home');
+
     // A talk shows the end of the logs.
     await page.keyboard.press('p');
     await expect(page.locator('[aria-label^="Record l at"]').first()).toBeVisible();

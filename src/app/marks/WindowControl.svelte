@@ -28,7 +28,8 @@
 
   // No window stays held where nothing could move it again.
   onDestroy(() => {
-    onwindow();
+    // Afterwards: during a teardown Svelte answers with the state of before, and the session would keep that.
+    queueMicrotask(onwindow);
   });
 
   function moveTo(first: number): void {

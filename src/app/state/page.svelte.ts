@@ -20,6 +20,7 @@ import type { PlaylistPlace } from './present/shared';
 import { Player } from './player.svelte';
 import { Session } from './session.svelte';
 import type { Simulator } from './simulator';
+import { turnsIn } from './turns';
 import { page as t } from '../../texts/en/page';
 
 /** Lines of the Events list on each side of the playhead. */
@@ -83,8 +84,7 @@ export class Page {
   readonly runsOn: boolean = $derived.by(
     () => this.player.playing && this.session.run?.isOwn === true,
   );
-  /** Settles when the commands given so far are shown. */
-  private given: Promise<unknown> = Promise.resolve();
+  private readonly inTurn: ReturnType<typeof turnsIn>;
 
   /** `asks`: whether questions can be answered here, so that playing waits and what comes is not shown before. */
   constructor(
@@ -94,6 +94,7 @@ export class Page {
     private readonly asks = (): boolean => !this.controls.presenting,
   ) {
     this.session = new Session(simulator);
+    this.inTurn = turnsIn(this.session);
     this.player = new Player(this.session, { reducedMotion, asks });
   }
 
@@ -200,9 +201,10 @@ export class Page {
 
   /** Takes the newest command back, or gives the one again that was taken back last. */
   readonly moveBack = (which: 'undo' | 'redo'): void => {
-    const name = this.session.run?.[which] ?? null;
-    this.player.stop();
-    void this.session.open({ type: which }).then((done) => {
+    this.inTurn(async () => {
+      const name = this.session.run?.[which] ?? null;
+      this.player.stop();
+      const done = await this.session.open({ type: which });
       if (done && name !== null) this.say(which === 'undo' ? t().takenBack(name) : t().again(name));
     });
   };
@@ -215,11 +217,11 @@ export class Page {
   };
 
   readonly perform = (command: Command): void => {
-    this.given = this.give(command);
+    this.controls.close();
+    this.inTurn(() => this.give(command));
   };
 
   private async give(command: Command): Promise<void> {
-    this.controls.close();
     await this.noteSolved(async () => {
       // The step is shown from its first frame to its last.
       if (await this.session.perform(command)) this.player.playOn();
@@ -281,7 +283,7 @@ export class Page {
 
   /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
   readonly runClock = (to: number | RunCondition | null): void => {
-    const run = async (): Promise<void> => {
+    this.inTurn(async () => {
       // A moment is chosen from what this frame shows, and may be over at the end.
       const atEnd = this.runsOn && (typeof to === 'number' || to?.kind !== 'time');
       this.player.stop();
@@ -290,9 +292,7 @@ export class Page {
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.controls.say(command);
       else await this.give(command);
-    };
-    // A second press that did not wait would land in the first one's step, and branch there.
-    this.given = this.given.then(run, run);
+    });
   };
 
   /** Lets the clock run until something is so; null: as its form will say. */

@@ -59,6 +59,8 @@ export class Session {
   followsWriter = true;
   /** Raised whenever a run is shown anew: whoever moves the position gives up then. */
   generation = 0;
+  /** Raised whenever another run is asked for: what waits to be done to the open one is given up then. */
+  departures = 0;
 
   /** Index of the frame that is shown or being reached. */
   readonly index = $derived(Math.ceil(this.position));
@@ -114,6 +116,7 @@ export class Session {
 
   /** Opens what the request names (any of the open… and createRun requests). False when it was refused. */
   async open(request: Request, options: { keepFailure?: boolean } = {}): Promise<boolean> {
+    if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
     const failure = options.keepFailure === true ? this.failure : null;
     const done = await this.change(async () => {
       const { run, frame } = await this.ask('opened', request);
@@ -193,7 +196,8 @@ export class Session {
       if (heldAt !== this.heldAt) return;
       const frames = await this.fetchFrames(this.index - NEIGHBOURS, this.index + NEIGHBOURS);
       if (columns !== this.columns) return;
-      this.frames = this.drawn = frames;
+      // What is drawn follows with the seek: the playhead may have left these frames meanwhile.
+      this.frames = frames;
       await this.seek(this.wanted);
     });
   }

@@ -1,0 +1,18 @@
+import type { Session } from './session.svelte';
+
+/**
+ * A queue for what a person does to the open run: each action begins when those before it are shown, and is given up
+ * when another run was asked for meanwhile. One that had to wait begins at the end of what they made, not inside it.
+ */
+export function turnsIn(session: Session): (action: () => Promise<void>) => void {
+  let last = Promise.resolve();
+  return (action) => {
+    const { departures, generation } = session;
+    const run = async (): Promise<void> => {
+      if (departures !== session.departures) return;
+      if (generation !== session.generation) await session.seek(session.lastFrame);
+      await action();
+    };
+    last = last.then(run, run);
+  };
+}
