@@ -6,12 +6,15 @@ import type { TrackHandle } from './track-handle';
 
 /** The place at which a command is given: after `step` of `track`. */
 export interface Fork {
-  /** The run itself, or a copy whose last step is cut short. */
+  /** The run itself, or a copy whose last step is cut short. Copy it before giving it a command. */
   readonly track: TrackHandle;
   readonly step: StepNumber;
   /** The last frame that a branch from here has in common with the run. */
   readonly frame: FrameIndex;
 }
+
+/** Finding a fork replays its step several times, and every preview at one frame asks for the same. */
+const newest = new WeakMap<TrackHandle, { shown: FrameIndex; fork: Fork }>();
 
 /**
  * The first place at or after frame `shown` at which a command can be given. While a cluster's clock runs that is when
@@ -21,10 +24,14 @@ export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   const step = track.stepOf(shown);
   const frame = track.lastFrameOf(step);
   if (shown === frame || !runsClock(track, step)) return { track, step, frame };
+  const known = newest.get(track);
+  if (known?.shown === shown) return known.fork;
   const cut = track.upTo(step - 1);
   cut.perform(clockUpTo(cut, shown, track.frame(shown).after.view.nowMs - cut.end.view.nowMs));
   // Its last frame says where the clock stopped, and is its own.
-  return { track: cut, step, frame: cut.frameCount - 2 };
+  const fork = { track: cut, step, frame: cut.frameCount - 2 };
+  newest.set(track, { shown, fork });
+  return fork;
 }
 
 /** The shortest run of the clock after the end of `before` that makes frame `shown`, which comes `ms` later. */

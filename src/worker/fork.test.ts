@@ -57,6 +57,7 @@ test('of two replies that are due in one ms, the second stays on its way', async
   const { tab } = await openScenario('frozen-leader');
   const { run, frame } = await tab.ask({ type: 'branch', after: 6 });
   expect(run.forkedFrom?.frame).toBe(6);
+  expect(run.undo).toBeNull();
   expect((await tab.ask({ type: 'nextEvent', after: frame })).ms).toBe(0);
   const { changes } = await tab.ask({ type: 'outcome', at: frame });
   expect(changes.filter((change) => change.includes('LEO'))).toHaveLength(2);

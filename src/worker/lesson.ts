@@ -49,12 +49,21 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: J
 
 /** How many leading steps of the run are the scenario's; none with another configuration. */
 export function sharedSteps(scenario: Scenario | null, track: TrackHandle): StepNumber {
-  return isConfigured(scenario, track) ? givenSteps(scenario, track) : 0;
+  return isConfigured(scenario, track) ? equalSteps(scenario, track) : 0;
 }
 
 /** How many leading commands of the run the scenario gave, under whatever configuration: undo ends there. */
 export function givenSteps(scenario: Scenario | null, track: TrackHandle): StepNumber {
   if (scenario === null) return 0;
+  const equal = equalSteps(scenario, track);
+  const next = track.commands[equal];
+  // A step of the scenario's clock that a branch cut short was not given by hand.
+  const own = scenario.steps[equal]?.command.type;
+  const isCut = next?.type === 'advanceClock' && next.stopAfter !== undefined;
+  return isCut && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
+}
+
+function equalSteps(scenario: Scenario, track: TrackHandle): StepNumber {
   const different = scenario.steps.findIndex(
     ({ command }, index) => !sameData(command, track.commands[index]),
   );

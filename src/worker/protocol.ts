@@ -24,7 +24,7 @@ export type * from './protocol-data';
  */
 
 /** Raised when a message changes its shape; a worker answers another version with `failed`. */
-export const PROTOCOL_VERSION = 3;
+export const PROTOCOL_VERSION = 4;
 
 /** The name of a worker that stores nothing and knows no other tab. */
 export const NO_STORE = 'memory';
