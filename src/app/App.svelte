@@ -19,13 +19,13 @@
   const sheet = new MediaQuery('width < 1264px');
   const page = new Page(connect(), () => reduced.matches);
   const { session, controls, lessons } = page;
-  void page.start(location.hash);
+  const started = page.start(location.hash);
   controls.presenting = isPresenterWindow() || isFilmed();
 
   /** Null until the page has been shown: what keeps it for later must not slow the first frame down. */
   let updates = $state.raw<Updates | null>(null);
   if (import.meta.env.PROD) {
-    addEventListener('load', () => {
+    void started.finally(() => {
       void import('./state/updates.svelte').then(({ Updates: Started }) => {
         updates = new Started(() => !controls.presenting);
         void updates.start();
