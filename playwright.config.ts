@@ -16,8 +16,9 @@ export default defineConfig({
   fullyParallel: true,
   workers: 2,
   forbidOnly: Boolean(process.env['CI']),
-  timeout: slowly ? 120_000 : 30_000,
-  expect: { timeout: slowly ? 30_000 : 5_000 },
+  // Patience, not a measure of speed: on two busy cores a first visit can take more than 5 s.
+  timeout: slowly ? 120_000 : 60_000,
+  expect: { timeout: slowly ? 30_000 : 15_000 },
   // scripts/test.mjs sums the JSON reports.
   reporter: [['list'], ['json', { outputFile: 'reports/e2e.json' }]],
   use: {
