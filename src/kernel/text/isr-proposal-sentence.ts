@@ -55,7 +55,8 @@ function reachOf(
   const own = brokerOf(after, leader);
   if (end === undefined || end === null || own === undefined) return null;
   const start = own.leaderEpochStartOffset;
-  return start === null
+  // Before KAFKA-7128 a follower could join without having reached the start.
+  return start === null || end < start
     ? t().reached(end, own.highWatermark)
     : t().reachedStart(end, own.highWatermark, start);
 }
