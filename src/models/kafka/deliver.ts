@@ -17,10 +17,11 @@ import { serveFetch } from './serve-fetch';
 import type { Sim } from './sim';
 
 /** Hands a message to the rule that its receiver has for it. */
-export function deliver(sim: Sim, { to, content }: Message): void {
+export function deliver(sim: Sim, message: Message): void {
+  const { to, content } = message;
   if (to === 'client') deliverToClient(sim, content);
   else if (to === 'controller') deliverToController(sim, content);
-  else deliverToBroker(sim, to, content);
+  else deliverToBroker(sim, to, message);
 }
 
 function deliverToClient(sim: Sim, content: Message['content']): void {
@@ -56,7 +57,7 @@ function deliverToController(sim: Sim, content: Message['content']): void {
   }
 }
 
-function deliverToBroker(sim: Sim, broker: number, content: Message['content']): void {
+function deliverToBroker(sim: Sim, broker: number, { from, content }: Message): void {
   switch (content.kind) {
     case 'Produce':
       serveProduce(sim, broker, content);
@@ -65,7 +66,7 @@ function deliverToBroker(sim: Sim, broker: number, content: Message['content']):
       serveFetch(sim, broker, content.request);
       return;
     case 'FetchReply':
-      handleFetchReply(sim, broker, content);
+      if (typeof from === 'number') handleFetchReply(sim, broker, content, from);
       return;
     case 'ListOffsets':
       serveReplicaListOffsets(sim, broker, content.request);

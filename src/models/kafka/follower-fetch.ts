@@ -65,11 +65,12 @@ function backOff(
   sim.emit({ type: 'FetchFailed', broker: brokerId, leader: fetcher.leader, error, retryMs }, why);
 }
 
-/** FF-10 to FF-13: the follower on an answer. */
+/** FF-10 to FF-13: the follower on an answer. Without the guard its sender may be a former leader. */
 export function handleFetchReply(
   sim: Sim,
   brokerId: BrokerId,
   { request, reply, why }: { request: FetchRequest; reply: FetchReply; why: Why },
+  sender: BrokerId,
 ): void {
   const { fetcher, disk } = sim.broker(brokerId);
   if (fetcher === null) return;
@@ -80,7 +81,7 @@ export function handleFetchReply(
     (!staleFetchGuard || request.leaderEpoch === fetcher.leaderEpoch);
   const accepted = current && (answersMine || !staleFetchGuard);
   if (accepted && reply.error === null && reply.diverging === null) {
-    handleRecords(sim, brokerId, request, reply);
+    handleRecords(sim, brokerId, request, reply, sender);
     return;
   }
   if (answersMine) sim.updateFetcher(brokerId, { inFlight: null });
@@ -144,6 +145,7 @@ function handleRecords(
   brokerId: BrokerId,
   request: FetchRequest,
   reply: FetchReply,
+  sender: BrokerId,
 ): void {
   const { disk, replica, fetcher } = sim.broker(brokerId);
   if (fetcher === null) return;
@@ -165,7 +167,7 @@ function handleRecords(
       {
         type: 'FollowerFetched',
         broker: brokerId,
-        leader: fetcher.leader,
+        leader: sender,
         fetchOffset: request.fetchOffset,
         batches,
         highWatermark,
@@ -183,7 +185,7 @@ function handleRecords(
     {
       type: 'FollowerHighWatermarkMoved',
       broker: brokerId,
-      leader: fetcher.leader,
+      leader: sender,
       from,
       to: highWatermark,
     },
