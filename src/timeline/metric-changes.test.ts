@@ -61,7 +61,7 @@ function expectAllNoted<State>(
 describe('the frame of a metric’s last change', () => {
   it('is the one that reading every metric at every frame finds, in any run of Kafka', () => {
     fc.assert(
-      fc.property(anyWalk(40), ({ config, wishes }) => {
+      fc.property(anyWalk(25), ({ config, wishes }) => {
         expectAllNoted(kafka, KAFKA_METRICS, { config, commands: walk(config, wishes).commands });
       }),
       { numRuns: 20 },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { KAFKA_4_4 } from '../../kernel/kafka-defaults';
 import { produce, wait } from './testing/commands';
 import { play } from './testing/player';
-import { walkConfig } from './testing/walk';
+import { walkConfig } from './testing/walk-clusters';
 
 /** Found by a random walk (seed 1000169): the controller is paused for longer than a request waits. */
 const CONFIG = walkConfig({

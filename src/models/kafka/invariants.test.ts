@@ -7,13 +7,13 @@ import { because } from '../../kernel/why';
 import { INVARIANTS } from './invariants';
 import { crash, FENCED, link, pause, produce, resume, start, wait } from './testing/commands';
 import { play, type Player } from './testing/player';
-import { violationConfig } from './testing/violations';
+import { plainCluster } from './testing/walk-clusters';
 
 const UNCLEAN = 'unclean.leader.election.enable';
 
 function cluster(minInsyncReplicas: number, commands: readonly Command[], leaderMs = 5): Player {
-  const small = { brokers: [1, 2, 3], minInsyncReplicas, metadataMs: [leaderMs, 9, 14] };
-  return play(violationConfig(small, {}), commands);
+  const config = plainCluster([1, 2, 3], minInsyncReplicas, { metadataMs: [leaderMs, 9, 14] });
+  return play(config, commands);
 }
 
 function broken(player: Player): readonly string[] {

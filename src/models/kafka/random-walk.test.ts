@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { anyWalk, walk } from './testing/walk';
+import { anyWalk, walk, WALK_STEPS } from './testing/walk';
 
 vi.setConfig({ testTimeout: 3_600_000 });
 
@@ -12,7 +12,7 @@ const SETTINGS = SEED === undefined ? {} : { seed: Number(SEED) };
 describe('any run of Kafka', () => {
   it('breaks no claim that must hold', () => {
     fc.assert(
-      fc.property(anyWalk(60), ({ config, wishes }) => {
+      fc.property(anyWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands } = walk(config, wishes);
         if (unexcused.length > 0) {
           throw new Error(`${JSON.stringify(unexcused)} after ${JSON.stringify(commands)}`);
@@ -24,7 +24,7 @@ describe('any run of Kafka', () => {
 
   it('is the same for the same configuration and commands', () => {
     fc.assert(
-      fc.property(anyWalk(60), ({ config, wishes }) => {
+      fc.property(anyWalk(WALK_STEPS), ({ config, wishes }) => {
         const [one, other] = [walk(config, wishes), walk(config, wishes)];
         expect(JSON.stringify(other.events)).toBe(JSON.stringify(one.events));
         expect(JSON.stringify(other.state)).toBe(JSON.stringify(one.state));

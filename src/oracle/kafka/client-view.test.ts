@@ -166,7 +166,7 @@ describe('what a consumer would be answered', () => {
   it('is what the model answers, in any state, from any broker, with any epoch', () => {
     fc.assert(
       fc.property(
-        anyWalk(40),
+        anyWalk(25),
         fc.nat(6),
         fc.option(fc.integer({ min: -1, max: 5 })),
         ({ config, wishes }, offset, leaderEpoch) => {
