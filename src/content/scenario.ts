@@ -17,6 +17,7 @@ export const CHAPTERS = [
   'Losing everybody',
   'Promises to producers',
   'What older Kafkas got wrong',
+  'Found by random walks',
 ] as const;
 
 export type Chapter = (typeof CHAPTERS)[number];

@@ -17,6 +17,7 @@ const chapters: Readonly<Record<Chapter, string>> = {
   'Losing everybody': '失去全部副本',
   'Promises to producers': '对生产者的承诺',
   'What older Kafkas got wrong': '旧版 Kafka 的错误',
+  'Found by random walks': '随机游走发现的错误',
 };
 
 /** Chinese of the lessons: the chapters, the exercises, and the scenarios that the list shows first. */

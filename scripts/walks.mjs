@@ -1,0 +1,6 @@
+// npm run walks -- [SWITCH ...]: looks for what an older rule breaks by random walks, and shrinks what it finds.
+import { importTypeScript } from './typescript.mjs';
+
+process.setSourceMapsEnabled(true);
+const { main } = await importTypeScript('src/models/kafka/testing/search-cli.ts');
+process.exitCode = main(process.argv.slice(2), console.log);

@@ -1,0 +1,80 @@
+import fc from 'fast-check';
+import type { KafkaBehaviour } from '../../../kernel/cluster-config';
+import { KAFKA_4_4 } from '../../../kernel/kafka-defaults';
+import type { ClusterConfig } from '../../../kernel/model';
+import { settingsOf } from '../config';
+import { wait } from './commands';
+import { play, type Player } from './player';
+import { anyWalk, walk, WALK_STEPS, type Walk } from './walk';
+import { anyPlainCluster } from './walk-clusters';
+
+/** What is looked for: a break of this claim while this switch, and no other, is as in older versions. */
+export interface Target {
+  readonly switched: keyof KafkaBehaviour;
+  readonly claim: string;
+}
+
+/** A walk that shows a target, and how many walks were taken, this one included. */
+export interface Find extends Walk {
+  readonly walks: number;
+}
+
+/** Longer than any time-out, so that a break which only comes later in 4.4 is seen. */
+const AFTERMATH = wait(60_000);
+
+/**
+ * The first walk of this seed after `skip` that shows the target; null when none of `walksMax` does. The walks are the
+ * same for every target: those that check 4.4, through the clusters that a scenario can have.
+ */
+export function search(
+  target: Target,
+  { seed, skip, walksMax }: { seed: number; skip: number; walksMax: number },
+): Find | null {
+  const { counterexample, numRuns, errorInstance } = fc.check(
+    fc.property(
+      anyWalk(WALK_STEPS, anyPlainCluster),
+      (one) => !shows(target, walkOlder(target, one)),
+    ),
+    { seed, path: String(skip), numRuns: walksMax, endOnFailure: true },
+  );
+  if (counterexample === null) return null;
+  const [found] = counterexample;
+  // A walk that throws is a counterexample too.
+  if (!shows(target, walkOlder(target, found))) throw errorInstance;
+  return { ...found, walks: skip + numRuns };
+}
+
+/** Plays a walk with the target's switch as it was, until the claim breaks or something else would excuse that. */
+export function walkOlder({ switched, claim }: Target, { config, wishes }: Walk): Player {
+  const older = withBehaviour(config, { [switched]: !KAFKA_4_4[switched] });
+  return walk(older, wishes, (player) => isExcused(switched, player) || breaks(claim, player));
+}
+
+/** Whether the switch is to blame: the claim broke without an excuse, and in 4.4 the same commands break nothing. */
+export function shows({ switched, claim }: Target, player: Player): boolean {
+  if (!breaks(claim, player) || isExcused(switched, player)) return false;
+  const today = play(withBehaviour(player.config, {}), [...player.commands, AFTERMATH]);
+  return today.violations.length === 0;
+}
+
+/** The cluster with the rules of 4.4, but for these. */
+export function withBehaviour(
+  config: ClusterConfig,
+  changes: Partial<KafkaBehaviour>,
+): ClusterConfig {
+  return { ...config, kafka: { ...settingsOf(config), behaviour: { ...KAFKA_4_4, ...changes } } };
+}
+
+function breaks(claim: string, { violations }: Player): boolean {
+  return violations.some((one) => one.claim === claim);
+}
+
+/** Two switches are about the very thing that is an excuse otherwise. */
+const NO_EXCUSE: Partial<Record<keyof KafkaBehaviour, string>> = {
+  eligibleLeaderReplicas: 'lossy crashes',
+  lastKnownLeaderAlive: 'lastKnown',
+};
+
+function isExcused(switched: keyof KafkaBehaviour, { excuse }: Player): boolean {
+  return excuse !== null && excuse !== NO_EXCUSE[switched];
+}
