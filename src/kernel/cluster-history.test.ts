@@ -114,11 +114,13 @@ describe('the ledger of a cluster', () => {
       error: 'NOT_LEADER_OR_FOLLOWER',
       sequence: null,
     };
+    // The leader took office with the record that is repeated.
+    const holding: ClusterPicture = { ...LED, registration: { leaderEpoch: 1 } };
     const end = histories(
-      [sent(1), LED],
-      [sent(2), LED],
-      [acknowledged(1, 0, { duplicate: true }), LED],
-      [refusal, LED],
+      [sent(1), holding],
+      [sent(2), holding],
+      [acknowledged(1, 0, { duplicate: true }), holding],
+      [refusal, holding],
     ).at(-1);
     expect(slice(end?.ledger.promises ?? { size: 0, shift: 5, root: [], tail: [] })).toMatchObject([
       { status: 'acknowledged', duplicate: true, baseOffset: 0, nextOffset: 1 },
