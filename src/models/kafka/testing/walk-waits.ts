@@ -99,6 +99,10 @@ function copyOf(state: KafkaState): Sim {
 
 function untilChange(state: KafkaState, { a }: Dice): Command {
   const kind = pick(['isrChange', 'leaderChange', 'highWatermark'] as const, a);
-  const until = { kind: kind === undefined || a % 20 === 0 ? 'settled' : kind } as const;
+  const { controller, settings, nowMs } = state;
+  // “Settled” may look as far as the next unclean election: with short times, thousands of sessions.
+  const sessions = (controller.uncleanElectionMs - nowMs) / settings.brokerSessionTimeoutMs;
+  const settles = a % 20 === 0 && !(controller.uncleanLeaderElection && sessions > 100);
+  const until = { kind: kind === undefined || settles ? 'settled' : kind } as const;
   return { type: 'runUntil', until, limitMs: horizonMs(state) };
 }
