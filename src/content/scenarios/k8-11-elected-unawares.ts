@@ -32,7 +32,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 35_000 },
       beat: {
         label: 'elected',
-        text: 'Neither is in the ISR or the ELR after its crash, so broker 1, the last known leader, is elected as it registers. It is fenced, knows of no partition, and refuses every fetch.',
+        text: 'Their crashes cost both their places in ISR and ELR. So broker 1, the last known leader, is elected as it registers. It is fenced, knows of no partition, and refuses every fetch.',
       },
       question: {
         ask: 'Both register again, and broker 1, which led last, stays fenced. Who leads?',
