@@ -1,7 +1,7 @@
 <script lang="ts">
   import { timeline as t } from '../../texts/en/timeline';
   import type { BrokerId } from '../../kernel/ids';
-  import { brokerOf, type ClusterView, type LogWindow } from '../../kernel/view';
+  import type { ClusterView, LogWindow } from '../../kernel/view';
   import type { Layout } from '../geometry/timeline/layout';
 
   /** The rows' names and, where there is room, LEO and HW at the playhead. */
@@ -16,6 +16,7 @@
     view: ClusterView<LogWindow> | null;
   } = $props();
 
+  const leader = $derived(view?.brokers.find(({ brokerId }) => brokerId === view.partition.leader));
   const middle = $derived((layout.steps.top + layout.steps.bottom) / 2);
   const isTall = $derived(layout.steps.bottom - layout.steps.top >= 20);
   const hasValues = $derived(layout.left - layout.names >= 110);
@@ -44,9 +45,7 @@
   <path d="M{hw.x + (isTall ? 29 : 23)},{hw.y}h{isTall ? 19 : 13}" />
 </g>
 {#if hasValues && isTall && view !== null}
-  <text class="mono value" x={layout.left - 10} y={leo.y + 4}
-    >{brokerOf(view, view.partition.leader)?.log.endOffset ?? '–'}</text
-  >
+  <text class="mono value" x={layout.left - 10} y={leo.y + 4}>{leader?.log.endOffset ?? '–'}</text>
   <text class="mono value high" x={layout.left - 10} y={hw.y + 4}
     >{view.partition.highWatermark}</text
   >

@@ -207,7 +207,14 @@ test('on a phone a request with long values stays in its row, above the answer',
     producer: null,
     sizeInBytes: 1,
   };
-  const event = { type: 'RecordsAppended', request: 1, broker: 1, acks: 'all', batch } as const;
+  const event = {
+    type: 'RecordsAppended',
+    request: 1,
+    broker: 1,
+    acks: 'all',
+    batch,
+    requestLeaderEpoch: null,
+  } as const;
   const layout = stageLayout({ width: 390, height: 400, brokers: [1, 2], scale: 1, phone: true });
   const pill = clientMark(momentFrom({ ...TWO, event }), layout)?.requestPill;
   expect(pill?.lines).toHaveLength(1);
