@@ -1,4 +1,4 @@
-// npm run bench [-- --frames N] [-- --no-films]: measures what is promised, in Chromium, against the built page.
+// npm run bench -- [--frames N] [--no-films]: measures what is promised, in Chromium, against the built page.
 // Prints machine, sizes and figures beside their targets; misses do not fail it, since machines differ.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';

@@ -35,7 +35,7 @@ export interface PromiseRow {
   readonly second: (Point & { readonly text: string }) | null;
   readonly third: (Point & { readonly text: string }) | null;
   readonly tone: Told['tone'];
-  /** Acknowledged, and not in the leader's log: a red bar, and for ever once it is lost. */
+  /** Acknowledged, and not in the leader's log: a red bar. */
   readonly red: boolean;
   /** Struck: it is lost. */
   readonly lost: boolean;
