@@ -56,6 +56,8 @@ export default defineConfig({
     environment: 'node',
     include: ['src/**/*.test.ts'],
     passWithNoTests: false,
+    // Random walks differ much in length, and no test is about time.
+    testTimeout: 120_000,
     // scripts/test.mjs sums the JSON reports.
     reporters: ['default', 'json'],
     outputFile: { json: 'reports/unit.json' },

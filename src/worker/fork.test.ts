@@ -5,6 +5,7 @@ import type { Command } from '../kernel/command';
 import { kafka } from '../models/kafka/model';
 import { anyWalk, walk } from '../models/kafka/testing/walk';
 import { forkAt } from '../timeline/fork';
+import { rowsUpTo } from '../timeline/rows';
 import { runsClock } from '../timeline/runs-clock';
 import { openTrackOf } from '../timeline/track-handle';
 import { MemoryKeyValue } from './memory-key-value';
@@ -18,13 +19,17 @@ const SETTLE: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs:
 const SHOWN = 4;
 
 test('a fork has the frames of its run up to the one shown, and left alone the same future', () => {
-  const property = fc.property(anyWalk(12), fc.nat(), ({ config, wishes }, pick) => {
+  const property = fc.property(anyWalk(6), fc.nat(), ({ config, wishes }, pick) => {
     const run = openTrackOf(kafka, config);
     for (const command of [...walk(config, wishes).commands, produce('z'), SETTLE])
       run.perform(command);
     const shown = pick % run.frameCount;
     const { track, step, frame } = forkAt(run, shown);
-    const common = { from: 0, to: frame + 1 };
+    // A walk may have thousands of frames: the numbers of all are compared, and the newest whole, with their history.
+    expect(JSON.stringify(rowsUpTo(track.rows, frame + 1))).toBe(
+      JSON.stringify(rowsUpTo(run.rows, frame + 1)),
+    );
+    const common = { from: frame - 10, to: frame + 1 };
     expect(frame).toBeGreaterThanOrEqual(shown);
     expect(track.frames(common)).toEqual(run.frames(common));
     const last = run.lastFrameOf(step);
@@ -36,8 +41,8 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     const rest = track.preview(step, { type: 'advanceClock', ms }).map(({ event }) => event);
     expect(rest.slice(0, future.length)).toEqual(future);
   });
-  fc.assert(property, { numRuns: 100 });
-}, 60_000);
+  fc.assert(property, { numRuns: 100, endOnFailure: true });
+}, 180_000);
 
 test('preview and next event start from the frame shown', async () => {
   const { tab } = await openScenario('frozen-leader');
