@@ -34,3 +34,21 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
     );
   }
 });
+
+test('the panels catch up with a playhead that is dragged and then held still', async ({
+  page,
+  simulator,
+}) => {
+  await simulator.open('#/kafka/slow-follower/0');
+  await simulator.timeline.hover({ position: { x: 20, y: 20 } });
+  await page.mouse.down();
+  await page.mouse.move(900, 600, { steps: 30 });
+  await simulator.idle();
+  const frame = Number(await simulator.timeline.getAttribute('aria-valuenow'));
+  expect(frame).toBeGreaterThan(5);
+  await expect(page.getByTestId('spoken')).toContainText(new RegExp(`Frame ${frame}\\b`));
+  const why = (await page.getByTestId('why').textContent()) ?? '';
+  await page.mouse.up();
+  await page.reload();
+  await expect(page.getByTestId('why')).toHaveText(why);
+});

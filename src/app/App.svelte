@@ -62,12 +62,15 @@
   $effect(() => {
     const { hash } = page;
     const { run, index, moment } = session;
-    const showsEvents = controls.tab === 'Events' && run !== null;
     untrack(() => {
       if (moment !== null && page.place === null) lessons.saw(run, index);
-      if (showsEvents) void page.loadSentences();
       if (hash !== null) writeAddress(hash);
     });
+  });
+  $effect(() => {
+    const { toldIndex } = page;
+    if (controls.tab !== 'Events' || session.run === null) return;
+    untrack(() => void page.loadSentences(toldIndex));
   });
 
   function writeAddress(hash: string): void {

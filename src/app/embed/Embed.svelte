@@ -150,7 +150,7 @@
       </section>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
-      <EmbedSentence {embedding} {run} {moment} />
+      <EmbedSentence {embedding} {run} moment={session.told.current ?? moment} />
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline

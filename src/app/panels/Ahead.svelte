@@ -23,6 +23,6 @@
       held = now;
     }}
   />
-{:else if session.moment !== null && page.blankAfter === null}
-  <NextLine view={session.moment.frame.view} />
+{:else if session.told.current !== null && page.blankAfter === null}
+  <NextLine view={session.told.current.frame.view} />
 {/if}

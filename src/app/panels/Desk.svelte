@@ -106,9 +106,9 @@
     <Strip {page} {run} {phone} />
   </section>
   <aside aria-label={t().whyAndMore}>
-    {#if moment !== null && run !== null}
+    {#if session.told.current !== null && run !== null}
       {#await import('./SidePanel.svelte') then { default: SidePanel }}
-        <SidePanel {page} {run} {moment} />
+        <SidePanel {page} {run} moment={session.told.current} />
       {:catch}
         {@render notLoaded()}
       {/await}
@@ -170,6 +170,14 @@
   .stage {
     contain: layout paint;
   }
+  /* Opaque layers for what changes with every frame: list, bar and strip are then not gone through again. */
+  @media (width >= 1024px) {
+    aside,
+    footer,
+    .stage {
+      will-change: transform;
+    }
+  }
   .middle {
     display: flex;
     flex-direction: column;
@@ -180,6 +188,7 @@
     flex: 1;
     min-height: 0;
     overflow: hidden;
+    background: var(--bg);
   }
   .loading {
     padding: 40px;

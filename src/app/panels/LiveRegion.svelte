@@ -5,12 +5,12 @@
 
   /** What a screen reader says once a frame rests: its sentence, its beat's narration, an open question. */
   const { page }: { page: Page } = $props();
-  const { run, index, moment } = $derived(page.session);
+  const { run, told } = $derived(page.session);
   const rests = $derived(!page.player.moving && page.place === null);
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests ? t().frame(index, moment?.frame.sentence ?? '') : ''}
+  {rests ? t().frame(page.toldIndex, told.current?.frame.sentence ?? '') : ''}
   <span lang={run && foreign(run.language)}>
     {rests ? page.narration : ''}
     {rests && page.blankAfter !== null ? page.question?.ask : ''}

@@ -57,7 +57,7 @@
 {:else if controls.tab === 'Events'}
   <EventsPanel
     sentences={page.sentences}
-    index={session.index}
+    index={page.toldIndex}
     frames={run.frames}
     blankAfter={page.blankAfter}
     onseek={player.seek}
@@ -90,5 +90,5 @@
     {/await}
   {/key}
 {:else}
-  <NotesPanel {run} index={session.index} blankAfter={page.blankAfter} onseek={player.seek} />
+  <NotesPanel {run} index={page.toldIndex} blankAfter={page.blankAfter} onseek={player.seek} />
 {/if}

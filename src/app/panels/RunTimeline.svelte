@@ -36,6 +36,7 @@
   blankAfter={page.blankAfter}
   {shown}
   onseek={player.seek}
+  ondrag={player.drag}
   onplay={player.toggle}
   onspeed={player.setSpeed}
   onstep={player.step}

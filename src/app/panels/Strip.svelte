@@ -40,6 +40,8 @@
 
 <style>
   .strip {
+    /* Painted by itself, and so not again with every frame. */
+    isolation: isolate;
     height: 96px;
     padding: 4px 14px 10px;
   }

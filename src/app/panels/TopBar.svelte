@@ -110,6 +110,8 @@
 
 <style>
   header {
+    /* Painted by itself, and so not again with every frame. */
+    isolation: isolate;
     display: flex;
     align-items: center;
     gap: 10px;

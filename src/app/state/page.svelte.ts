@@ -39,6 +39,8 @@ export class Page {
   /** Lines of the Events list; loaded when it is shown. */
   sentences = $state.raw<readonly FrameSentence[]>([]);
 
+  /** The frame that the panels speak of: the playhead's, but for a moment while that is dragged. */
+  readonly toldIndex: number = $derived.by(() => this.session.told.current?.frame.index ?? 0);
   /** The beat that was reached last, or null. */
   readonly beat: BeatInfo | null = $derived.by(() => {
     const { run, index } = this.session;
@@ -46,20 +48,22 @@ export class Page {
   });
   /** The beat to which the step of the current frame leads: its narration tells of that step. Null: of none. */
   readonly stepBeat: BeatInfo | null = $derived.by(() => {
-    const { run, index } = this.session;
-    const beats = run?.beats ?? [];
+    const index = this.toldIndex;
+    const beats = this.session.run?.beats ?? [];
     const leads = beats[lastUpTo(beats, index, ({ firstFrame }) => firstFrame)] ?? null;
     return leads === null || leads.frame < index ? null : leads;
   });
   /** The narration of the beat that ends at exactly this frame, or null. */
   readonly narration: string | null = $derived.by(() =>
-    this.stepBeat?.frame === this.session.index ? this.stepBeat.text : null,
+    this.stepBeat?.frame === this.toldIndex ? this.stepBeat.text : null,
   );
-  readonly question: QuestionInfo | null = $derived.by(() => this.player.question);
+  readonly question: QuestionInfo | null = $derived.by(() =>
+    this.player.questionAt(this.toldIndex),
+  );
   /** Invariants that break at exactly this frame. */
   readonly breaking: readonly InvariantInfo[] = $derived.by(() => {
-    const { run, index } = this.session;
-    return run?.invariants.filter((invariant) => invariant.broken?.frame === index) ?? [];
+    const { run } = this.session;
+    return run?.invariants.filter(({ broken }) => broken?.frame === this.toldIndex) ?? [];
   });
   /** The address of what is shown, without the part before `#`. */
   readonly hash: string | null = $derived.by(() =>
@@ -104,9 +108,7 @@ export class Page {
     void pageLanguage.show(next).then(
       () => {
         pageLanguage.keep();
-        void this.session.speak(next).then(() => {
-          if (this.sentences.length > 0) void this.loadSentences();
-        });
+        void this.session.speak(next);
       },
       () => {
         this.say(t().languageNotLoaded);
@@ -172,10 +174,10 @@ export class Page {
 
   /** The frame after which nothing is shown: a prediction of what comes is open. */
   readonly blankAfter: number | null = $derived.by(() => {
-    const { run, index } = this.session;
+    const { run } = this.session;
     const { question } = this;
     if (run === null || question === null || !this.asks()) return null;
-    return this.lessons.choiceOf(run, question) === null ? index : null;
+    return this.lessons.choiceOf(run, question) === null ? question.askedAt : null;
   });
 
   readonly openScenario = (scenarioId: string): void => {
@@ -352,10 +354,9 @@ export class Page {
     this.controls.overlay = { kind: 'export' };
   };
 
-  /** Loads the lines of the Events list around the playhead. */
-  async loadSentences(): Promise<void> {
+  /** Loads the lines of the Events list around a frame. */
+  async loadSentences(index: number): Promise<void> {
     const { session } = this;
-    const { index } = session;
     await session.attempt(async () => {
       const from = Math.max(0, index - EVENTS_AROUND);
       const to = index + EVENTS_AROUND;

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { breaking, lesson } from '../../worker/testing/lesson';
+import { PACE_MS } from './paced.svelte';
 import { Page } from './page.svelte';
 import { realSimulator } from './testing/real-simulator';
 
@@ -36,4 +37,25 @@ test('a message does not follow to another page', async () => {
   page.say('Copied.');
   await page.follow('#/kips');
   expect(page.controls.message).toBeNull();
+});
+
+test('the stage follows a drag at once, the panels at a pace, and both end at one frame', async () => {
+  const page = await pageAt(`#/minikafka/${lesson.id}/0`);
+  const { player, session } = page;
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const after = async (frame: number, ms: number): Promise<number[]> => {
+    player.seek(frame);
+    await vi.advanceTimersByTimeAsync(ms);
+    return [session.index, page.toldIndex];
+  };
+  player.drag(true);
+  expect(await after(1, 0)).toEqual([1, 1]);
+  expect(await after(2, 0)).toEqual([2, 1]);
+  expect(await after(3, PACE_MS)).toEqual([3, 3]);
+  expect(await after(4, 0)).toEqual([4, 3]);
+  player.drag(false);
+  expect(page.toldIndex).toBe(4);
+  expect(await after(2, 0)).toEqual([2, 2]);
+  expect(await after(1, 0)).toEqual([1, 1]);
 });

@@ -21,6 +21,8 @@ export class Player {
   playing = $state(false);
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
+  /** Whether the playhead is held by a pointer. */
+  private dragged = false;
   private request = 0;
   private generation = 0;
   private readonly session: Session;
@@ -55,7 +57,15 @@ export class Player {
   /** To a frame, at once. */
   readonly seek = (frame: number): void => {
     this.stop();
-    void this.session.seek(frame);
+    void this.session.seek(frame).then(() => {
+      if (this.dragged) this.session.told.hurry();
+    });
+  };
+
+  /** A drag of the playhead begins or ends. */
+  readonly drag = (drags: boolean): void => {
+    this.dragged = drags;
+    this.session.told.rest();
   };
 
   /** Plays from here, or from the start when at the end; pauses when playing. */
@@ -98,10 +108,9 @@ export class Player {
     return true;
   }
 
-  /** The question that is asked at the current frame, or null. */
-  get question(): QuestionInfo | null {
-    const { run, index } = this.session;
-    return run?.questions.find((question) => question.askedAt === index) ?? null;
+  /** The question that is asked at a frame, or null. */
+  questionAt(index: number): QuestionInfo | null {
+    return this.session.run?.questions.find((question) => question.askedAt === index) ?? null;
   }
 
   private beatFrom(index: number, direction: -1 | 1): number {
@@ -121,7 +130,7 @@ export class Player {
       const rate = SPEEDS[this.speed - 1] ?? 1;
       await this.move(session.index + 1, rate);
       if (this.isOver(request)) return;
-      if (this.world.asks() && this.question !== null) break;
+      if (this.world.asks() && this.questionAt(session.index) !== null) break;
       const sentence = session.moment?.frame.sentence ?? '';
       await wait((READ_MS + READ_MS_PER_CHARACTER * sentence.length) / rate);
       if (this.isOver(request)) return;

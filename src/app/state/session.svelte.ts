@@ -5,7 +5,6 @@ import type {
   Answer,
   Catalogue,
   Failure,
-  FrameData,
   Notice,
   Overview,
   Reply,
@@ -14,10 +13,10 @@ import type {
 } from '../../worker/protocol';
 import type { Language } from '../../texts/messages';
 import type { Moment } from '../geometry/moment';
+import { FrameShelf } from './frame-shelf';
+import { Paced } from './paced.svelte';
 import { askFor, Refused, type Simulator } from './simulator';
 
-/** Frames fetched on each side of the one that is wanted. */
-const NEIGHBOURS = 12;
 /** Pause after a jump, in ms, before what can wait until the picture stands. */
 const PICTURE_MS = 80;
 /** Samples of the timeline: about one for each of its pixels. */
@@ -42,11 +41,9 @@ export class Session {
   rescued = $state.raw<string | null>(null);
   /** Requests on their way; 0 means that what is shown is what was asked for. */
   pending = $state(0);
-  /** The frames that are here. What is drawn follows with the position, so that neighbours draw nothing anew. */
-  private frames: ReadonlyMap<number, FrameData> = new Map();
-  private drawn = $state.raw(this.frames);
-  private columns = 8;
-  private heldAt: Offset | undefined;
+  private readonly shelf = new FrameShelf((request) => this.ask('frames', request));
+  /** Follows the shelf with the position, so that neighbours that arrive draw nothing anew. */
+  private drawn = $state.raw(this.shelf.frames);
   private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   /** The position that was asked for last; {@link position} follows once its frames are here. */
   wanted = 0;
@@ -70,6 +67,8 @@ export class Session {
     if (frame === undefined) return null;
     return { before: drawn.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
   });
+  /** The moment that the panels speak of. Under a dragged playhead they follow at a pace, and leave the time to the stage. */
+  readonly told = new Paced(() => this.moment);
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
@@ -158,18 +157,18 @@ export class Session {
     const target = Math.min(Math.max(0, position), this.lastFrame);
     this.wanted = target;
     const index = Math.ceil(target);
-    if (!this.has(index)) {
-      await this.attempt(() => this.load(index, index - 1, index + 1));
-      if (this.wanted !== target || !this.has(index)) return;
+    if (!this.shelf.has(index)) {
+      await this.attempt(() => this.shelf.load(index, 1));
+      if (this.wanted !== target || !this.shelf.has(index)) return;
       // The neighbours come after the picture: a jump draws at once, the next steps find their frames here.
       setTimeout(() => {
-        if (this.wanted === target) void this.attempt(() => this.loadAround(index));
+        if (this.wanted === target) void this.attempt(() => this.shelf.load(index));
       }, PICTURE_MS);
-    } else if (!this.has(index + 1) && index < this.lastFrame) {
-      void this.attempt(() => this.loadAround(index));
+    } else if (!this.shelf.has(index + 1) && index < this.lastFrame) {
+      void this.attempt(() => this.shelf.load(index));
     }
     const moved = index !== this.index;
-    this.drawn = this.frames;
+    this.drawn = this.shelf.frames;
     this.position = target;
     if (moved) this.settle();
   }
@@ -177,27 +176,27 @@ export class Session {
   /** How many offsets fit the stage for given brokers; the window of every frame follows. */
   async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {
     this.columnsFor = columnsFor;
-    const columns = this.run === null ? this.columns : columnsFor(this.run.config.brokers);
-    if (columns === this.columns) return;
-    this.columns = columns;
+    const columns = this.run === null ? this.shelf.columns : columnsFor(this.run.config.brokers);
+    if (columns === this.shelf.columns) return;
+    this.shelf.columns = columns;
     if (this.run !== null) await this.cutAnew();
   }
 
   /** Holds the window of the logs at an offset until a run is shown anew; without one it follows their end. */
   readonly holdWindow = (offset?: Offset): void => {
-    if (offset === this.heldAt) return;
-    this.heldAt = offset;
+    if (offset === this.shelf.heldAt) return;
+    this.shelf.heldAt = offset;
     void this.cutAnew();
   };
 
   private async cutAnew(): Promise<void> {
-    const { columns, heldAt } = this;
+    const { columns, heldAt } = this.shelf;
     await this.change(async () => {
-      if (heldAt !== this.heldAt) return;
-      const frames = await this.fetchFrames(this.index - NEIGHBOURS, this.index + NEIGHBOURS);
-      if (columns !== this.columns) return;
+      if (heldAt !== this.shelf.heldAt) return;
+      const frames = await this.shelf.fetch(this.index);
+      if (columns !== this.shelf.columns) return;
       // What is drawn follows with the seek: the playhead may have left these frames meanwhile.
-      this.frames = frames;
+      this.shelf.frames = frames;
       await this.seek(this.wanted);
     });
   }
@@ -249,10 +248,6 @@ export class Session {
     });
   }
 
-  private has(index: number): boolean {
-    return this.frames.has(index) && (index === 0 || this.frames.has(index - 1));
-  }
-
   /**
    * Swaps the run, its overview and its frames at once, so that nothing is drawn half. Without a frame one stays
    * where one is, or goes on to what is asked for meanwhile.
@@ -260,10 +255,10 @@ export class Session {
   private async show(run: RunInfo, frame: number | null): Promise<void> {
     const { wanted } = this;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
-    this.heldAt = undefined;
-    this.columns = this.columnsFor(run.config.brokers);
+    this.shelf.heldAt = undefined;
+    this.shelf.columns = this.columnsFor(run.config.brokers);
     const [frames, { overview }] = await Promise.all([
-      this.fetchFrames(target - NEIGHBOURS, target + NEIGHBOURS),
+      this.shelf.fetch(target),
       this.ask('overview', { type: 'overview', columns: OVERVIEW_COLUMNS }),
     ]);
     const other = run.runId !== this.run?.runId;
@@ -271,35 +266,15 @@ export class Session {
     this.generation += 1;
     this.run = run;
     this.overview = overview;
-    this.frames = this.drawn = frames;
+    this.shelf.replace(frames);
+    this.drawn = frames;
+    this.told.rest();
     this.position = target;
     this.wanted = target;
     this.failure = null;
     if (other) this.selection = FRAME;
     this.settle();
     if (later !== null) await this.seek(later);
-  }
-
-  /** Frames with `from` <= index < `to`, clamped to the run. */
-  private async fetchFrames(from: number, to: number): Promise<ReadonlyMap<number, FrameData>> {
-    const { columns, heldAt } = this;
-    const request: Request = { type: 'frames', from: Math.max(0, from), to, columns, heldAt };
-    const { frames } = await this.ask('frames', request);
-    return new Map(frames.map((frame) => [frame.index, frame]));
-  }
-
-  private async load(around: number, from: number, to: number): Promise<void> {
-    const { generation, columns, heldAt } = this;
-    const more = await this.fetchFrames(from, to);
-    if (generation !== this.generation || columns !== this.columns || heldAt !== this.heldAt)
-      return;
-    const near = [...this.frames].filter(([index]) => Math.abs(index - around) < 8 * NEIGHBOURS);
-    // What is here stays as it is: the same frame again would be drawn again.
-    this.frames = new Map([...more, ...near]);
-  }
-
-  private async loadAround(index: number): Promise<void> {
-    await this.load(index, index - NEIGHBOURS, index + NEIGHBOURS);
   }
 
   /** After the frame changed: keeps the playhead once the picture stands, and asks for the selection again. */

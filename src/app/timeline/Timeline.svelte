@@ -36,6 +36,7 @@
     blankAfter = null,
     shown = null,
     onseek,
+    ondrag,
     onplay,
     onspeed,
     onstep,
@@ -166,6 +167,7 @@
       onseek: (frame) => {
         onseek(frame);
       },
+      ondrag,
       onhover: (frame) => {
         hovered = frame;
       },

@@ -22,6 +22,8 @@ export interface TimelineProps {
   /** Frames that space-time shows, accented on the rail; `to` exclusive. */
   readonly shown?: { readonly from: number; readonly to: number } | null;
   readonly onseek: (frame: number) => void;
+  /** A drag of the playhead begins or ends. */
+  readonly ondrag: (drags: boolean) => void;
   readonly onplay: () => void;
   readonly onspeed: (speed: 1 | 2 | 3 | 4 | 5) => void;
   readonly onstep: (direction: -1 | 1) => void;
