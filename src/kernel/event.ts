@@ -171,6 +171,8 @@ export interface LogTruncated {
     | 'leaderEnd'
     /** Records that were never written to disk, or whose folder was deleted (RG-8). */
     | 'lostLog';
+  /** Whose answer to a fetch asked for the cut. Without the guard against stale answers: maybe a former leader. */
+  readonly leader?: BrokerId;
   readonly removed: readonly LogRecord[];
 }
 

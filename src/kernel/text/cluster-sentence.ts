@@ -20,6 +20,7 @@ import {
 import {
   alterPartitionAnsweredSentence,
   alterPartitionFailedSentence,
+  countsOutEarly,
   isrCommittedSentence,
   proposedSentence,
 } from './isr-proposal-sentence';
@@ -67,7 +68,7 @@ export function clusterSentenceOf(
     case 'FollowerProgressed':
       return progressedSentence(event, after);
     case 'FollowerHighWatermarkMoved':
-      return followerHighWatermarkSentence(event);
+      return followerHighWatermarkSentence(event, before);
     case 'FetchFailed':
       return fetchFailedSentence(event);
     case 'IsrChangeProposed':
@@ -77,7 +78,7 @@ export function clusterSentenceOf(
     case 'AlterPartitionFailed':
       return alterPartitionFailedSentence(event);
     case 'IsrCommitted':
-      return isrCommittedSentence(event);
+      return isrCommittedSentence(event, before);
     case 'PartitionChanged':
       return partitionChangedSentence(event);
     case 'BrokerRegistrationChanged':
@@ -103,7 +104,7 @@ export function clusterSentenceOf(
     case 'Routine':
       return t()[event.what](capitalized(nodeNamed(event.node)));
     case 'FollowerFetched':
-      return storedSentence(event);
+      return storedSentence(event, before);
     case 'HighWatermarkAdvanced':
       return highWatermarkSentence(event, before, after);
     case 'LogTruncated':
@@ -127,7 +128,7 @@ function clockSentence({
     : sentence().clockMoves(milliseconds(fromMs), milliseconds(toMs));
 }
 
-/** Whose high watermark moved, and the set that has reached it (with a member that is only asked for). */
+/** Whose high watermark moved, and the set that has reached it (with a change that is only asked for, if that counts). */
 function highWatermarkSentence(
   { from, to }: HighWatermarkAdvanced,
   before: ClusterView,
@@ -140,6 +141,8 @@ function highWatermarkSentence(
   const leader = moved?.brokerId ?? after.partition.leader ?? '?';
   const own = moved?.kafka ?? null;
   const isr = own?.isr ?? after.partition.isr;
+  if (own !== null && countsOutEarly(own))
+    return t().markAsked(leader, from, to, braces(own.maximalIsr));
   const maximal = own?.proposal?.change === 'expand' ? own.proposal.isr : isr;
   if (maximal.length === 1) return t().markAlone(leader, from, to, maximal[0] ?? '?');
   const moves = maximal === isr ? t().markIsr : t().markMaximal;

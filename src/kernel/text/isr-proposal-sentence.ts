@@ -7,7 +7,7 @@ import type {
 } from '../cluster-event';
 import type { BrokerId } from '../ids';
 import type { KafkaError } from '../kafka-error';
-import { brokerOf, type ClusterView, type FollowerView } from '../view';
+import { brokerOf, type ClusterView, type FollowerView, type KafkaBrokerView } from '../view';
 import { braces, brokersNamed, milliseconds } from './words';
 
 /** Leader 1 asks the controller to drop or add members, with what it compared for them. */
@@ -108,9 +108,17 @@ export function alterPartitionFailedSentence(event: AlterPartitionFailed): strin
   }
 }
 
+/** Whether a leader counts with a smaller ISR that it has only asked for: it does without the maximal ISR. */
+export function countsOutEarly({ isr, maximalIsr }: KafkaBrokerView): boolean {
+  return maximalIsr.length < isr.length;
+}
+
 /** From when on a leader counts with a registered ISR, and how it learned of it. */
-export function isrCommittedSentence(event: IsrCommitted): string {
-  const { leader, before, partitionEpoch, by } = event;
-  const [was, isr] = [braces(before), braces(event.isr)];
+export function isrCommittedSentence(event: IsrCommitted, before: ClusterView): string {
+  const { leader, partitionEpoch, by } = event;
+  const own = brokerOf(before, leader)?.kafka ?? null;
+  const isEarly = own !== null && countsOutEarly(own);
+  const [was, isr] = [braces(isEarly ? own.maximalIsr : event.before), braces(event.isr)];
+  if (isEarly && was === isr) return t().countedAlready(leader, isr, partitionEpoch);
   return t().counts(leader, isr, partitionEpoch, { by, was: was === isr ? null : was });
 }

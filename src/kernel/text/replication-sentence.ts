@@ -63,19 +63,34 @@ export function progressedSentence(event: FollowerProgressed, after: ClusterView
   return sees(leader, follower, to, end === to ? t().hasEverything : behind);
 }
 
+/** Who answered a follower: its leader, or one that it follows no longer. */
+function senderNamed(
+  { broker, leader }: Pick<LogTruncated, 'broker' | 'leader'>,
+  before: ClusterView,
+): string {
+  const followed = brokerOf(before, broker)?.believes?.leader ?? null;
+  const sender = leader ?? followed;
+  if (sender === null) return t().theLeader;
+  return sender === followed ? t().leader(sender) : t().formerLeader(sender);
+}
+
 /** A follower stores what its leader answered. */
-export function storedSentence({ broker, leader, fetchOffset, batches }: FollowerFetched): string {
+export function storedSentence(event: FollowerFetched, before: ClusterView): string {
+  const { broker, leader, fetchOffset, batches } = event;
   const values = batches.flatMap((batch) => batch.values);
   if (values.length === 0) return t().nothingNew(broker, leader);
   const place = offsetsNamed({ from: fetchOffset, to: fetchOffset + values.length });
-  return t().appends(broker, quoted(values), leader, place);
+  return t().appends(broker, quoted(values), senderNamed(event, before), place);
 }
 
 /** A follower's own high watermark follows the leader's answer, also downwards. */
-export function followerHighWatermarkSentence(event: FollowerHighWatermarkMoved): string {
-  const { broker, leader, from, to } = event;
+export function followerHighWatermarkSentence(
+  event: FollowerHighWatermarkMoved,
+  before: ClusterView,
+): string {
+  const { broker, from, to } = event;
   const moves = to < from ? t().lowersMark : t().raisesMark;
-  return moves(broker, from, to, leader);
+  return moves(broker, from, to, senderNamed(event, before));
 }
 
 /** A fetch that came to nothing, and when the follower tries again. */
@@ -93,8 +108,7 @@ export function fetchFailedSentence({ broker, leader, error, retryMs }: FetchFai
 export function clusterTruncatedSentence(event: LogTruncated, before: ClusterView): string {
   const { broker, from, to, cause } = event;
   const removed = removedValues(event.removed);
-  const leader = brokerOf(before, broker)?.believes?.leader ?? null;
-  const name = leader === null ? t().theLeader : t().leader(leader);
+  const name = senderNamed(event, before);
   switch (cause) {
     case 'divergence':
       return t().cutWhereParts(broker, from, to, name, removed);

@@ -79,6 +79,21 @@ describe('FF-10: which answers count', () => {
   });
 });
 
+it('without the guard, a late refusal is told as that of who sent it', () => {
+  const rig = new Rig({ behaviour: { staleFetchGuard: false } })
+    .lead(1, { leaderEpoch: 2 })
+    .learn(2);
+  const request = rig.request(1, 2, 0, { leaderEpoch: 1 });
+  const reply = {
+    error: 'FENCED_LEADER_EPOCH',
+    batches: [],
+    highWatermark: -1,
+    diverging: null,
+  } as const;
+  rig.arrives(2, { kind: 'FetchReply', request, reply, why: { rule: 'FF-2', compared: [] } }, 3);
+  expect(rig.told('FetchFailed')).toMatchObject([{ broker: 2, leader: 3 }]);
+});
+
 describe('FF-12: records', () => {
   it('newer than the epoch of the fetch are skipped with all that follow (KAFKA-18723)', () => {
     const take = (staleFetchGuard: boolean): number => {

@@ -47,11 +47,13 @@ function fetchAgain(sim: Sim, brokerId: BrokerId, afterMs: Ms): void {
   sim.updateFetcher(brokerId, { dueMs: sim.nowMs + afterMs });
 }
 
+/** `sender` is who refused, where that need not be the leader that is followed. */
 function backOff(
   sim: Sim,
   brokerId: BrokerId,
   error: KafkaError | 'CONNECTION_LOST',
   why: Why,
+  sender?: BrokerId,
 ): void {
   const { fetcher } = sim.broker(brokerId);
   if (fetcher === null) return;
@@ -62,7 +64,8 @@ function backOff(
     sim.routine(brokerId, 'fetchFailedAgain', RULES.fetchBackoff);
     return;
   }
-  sim.emit({ type: 'FetchFailed', broker: brokerId, leader: fetcher.leader, error, retryMs }, why);
+  const leader = sender ?? fetcher.leader;
+  sim.emit({ type: 'FetchFailed', broker: brokerId, leader, error, retryMs }, why);
 }
 
 /** FF-10 to FF-13: the follower on an answer. Without the guard its sender may be a former leader. */
@@ -90,16 +93,16 @@ export function handleFetchReply(
     if (answersMine && fetcher.dueMs === null && !fetcher.failed) fetchAgain(sim, brokerId, 0);
     return;
   }
-  if (reply.error !== null) handleError(sim, brokerId, request, reply.error, why);
-  else if (reply.diverging !== null) handleDivergence(sim, brokerId, reply.diverging);
+  if (reply.error !== null)
+    handleError(sim, brokerId, { request, error: reply.error, why }, sender);
+  else if (reply.diverging !== null) handleDivergence(sim, brokerId, reply.diverging, sender);
 }
 
 function handleError(
   sim: Sim,
   brokerId: BrokerId,
-  request: FetchRequest,
-  error: KafkaError,
-  why: Why,
+  { request, error, why }: { request: FetchRequest; error: KafkaError; why: Why },
+  sender: BrokerId,
 ): void {
   const { fetcher } = sim.broker(brokerId);
   if (fetcher === null) return;
@@ -119,7 +122,7 @@ function handleError(
     );
     return;
   }
-  backOff(sim, brokerId, error, why);
+  backOff(sim, brokerId, error, why, sender);
 }
 
 /** FF-11: cut where the histories part; the next fetch comes at once, or after a back-off that is still carried. */
@@ -127,6 +130,7 @@ function handleDivergence(
   sim: Sim,
   brokerId: BrokerId,
   diverging: NonNullable<FetchReply['diverging']>,
+  sender: BrokerId,
 ): void {
   const broker = sim.broker(brokerId);
   const { highWatermark } = broker.replica;
@@ -136,7 +140,8 @@ function handleDivergence(
     : truncationPoint(broker, diverging);
   if (!sim.behaviour.epochInReply) sim.updateFetcher(brokerId, { sendsEpoch: false });
   fetchAgain(sim, brokerId, broker.fetcher?.backoffMs ?? 0);
-  truncateReplica(sim, brokerId, { ...point, cause: fallBack ? 'highWatermark' : 'divergence' });
+  const cause = fallBack ? 'highWatermark' : 'divergence';
+  truncateReplica(sim, brokerId, { ...point, cause, leader: sender });
 }
 
 /** FF-12 and FF-13: append, then take over the high watermark of the reply, and ask for more. */

@@ -52,10 +52,10 @@ function boundaryAt(log: Log, offset: Offset): Offset {
 export function truncateReplica(
   sim: Sim,
   brokerId: BrokerId,
-  cut: TruncationPoint & { readonly cause: LogTruncated['cause'] },
+  { offset, why, ...origin }: TruncationPoint & Pick<LogTruncated, 'cause' | 'leader'>,
 ): void {
   const { disk, replica } = sim.broker(brokerId);
-  const to = boundaryAt(disk.log, cut.offset);
+  const to = boundaryAt(disk.log, offset);
   const from = disk.log.endOffset;
   const epochs = truncateEpochs(disk.epochs, to);
   if (to >= from) {
@@ -66,8 +66,5 @@ export function truncateReplica(
   const log = truncateTo(disk.log, to);
   sim.updateDisk(brokerId, { log, epochs, producers: producersOf(log) });
   sim.updateReplica(brokerId, { highWatermark: Math.min(replica.highWatermark, to) });
-  sim.emit(
-    { type: 'LogTruncated', broker: brokerId, from, to, cause: cut.cause, removed },
-    cut.why,
-  );
+  sim.emit({ type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed }, why);
 }

@@ -35,6 +35,8 @@ export const isrProposal = messages('isr-proposal', {
   asksAgain: (leader: Value) => `Leader ${leader} sends the same proposal again`,
   because: (does: Value, reason: Value | null) =>
     reason === null ? `${does}.` : `${does}: ${reason}.`,
+  countedAlready: (leader: Value, isr: Value, epoch: Value) =>
+    `Leader ${leader} learns that the ISR ${isr}, which it counts with already, is registered: partition epoch ${epoch}.`,
   counts: (leader: Value, isr: Value, epoch: Value, how: { by: string; was: Value | null }) =>
     `Leader ${leader} counts with the ISR ${isr}${how.was === null ? '' : ` instead of ${how.was}`} from now on, by the ${
       how.by === 'reply' ? 'controller’s answer' : 'metadata record'

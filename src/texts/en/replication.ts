@@ -41,11 +41,11 @@ export const replication = messages('replication', {
   nothingNew: (broker: Value, leader: Value) =>
     `Broker ${broker} hears from leader ${leader} that there is nothing new.`,
   appends: (broker: Value, values: Value, leader: Value, place: Value) =>
-    `Broker ${broker} appends ${values} from leader ${leader} at ${place}.`,
+    `Broker ${broker} appends ${values} from ${leader} at ${place}.`,
   lowersMark: (broker: Value, from: Value, to: Value, leader: Value) =>
-    `Broker ${broker} lowers its high watermark from ${from} to ${to}, as leader ${leader} answered.`,
+    `Broker ${broker} lowers its high watermark from ${from} to ${to}, as ${leader} answered.`,
   raisesMark: (broker: Value, from: Value, to: Value, leader: Value) =>
-    `Broker ${broker} raises its high watermark from ${from} to ${to}, as leader ${leader} answered.`,
+    `Broker ${broker} raises its high watermark from ${from} to ${to}, as ${leader} answered.`,
   connectionLost: (broker: Value, leader: Value) =>
     `Broker ${broker} gets no answer from broker ${leader}: the connection is lost`,
   isRefused: (broker: Value, leader: Value, error: Value) =>
@@ -55,6 +55,7 @@ export const replication = messages('replication', {
   fetchesAgain: (fails: Value, retry: Value) => `${fails}; it fetches again in ${retry}.`,
   theLeader: 'the leader',
   leader: (leader: Value) => `leader ${leader}`,
+  formerLeader: (leader: Value) => `former leader ${leader}`,
   cutWhereParts: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
     `Broker ${broker} cuts its log from ${from} to ${to}, where it parts from the log of ${leader}: ${removed}.`,
   cutToMark: (broker: Value, from: Value, to: Value, removed: Value) =>

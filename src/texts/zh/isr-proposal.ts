@@ -30,6 +30,8 @@ export const isrProposal: Translation<typeof english> = {
   staysPending: (leader) => `leader ${leader} 保留未决的提议，等元数据来了结它`,
   asksAgain: (leader) => `leader ${leader} 再次发送同一提议`,
   because: (does, reason) => (reason === null ? `${does}。` : `${does}：${reason}。`),
+  countedAlready: (leader, isr, epoch) =>
+    `leader ${leader} 得知它已在使用的 ISR ${isr} 现已登记：partition epoch ${epoch}。`,
   counts: (leader, isr, epoch, { by, was }) =>
     `leader ${leader} 从现在起按 ISR ${isr}${was === null ? '' : ` 而不是 ${was}`} 计算，依据 ${
       by === 'reply'

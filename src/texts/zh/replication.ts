@@ -34,17 +34,18 @@ export const replication: Translation<typeof english> = {
   lastCaughtUp: (has, at) => `${has}，上次追上是在 ${at}`,
   nothingNew: (broker, leader) => `broker ${broker} 从 leader ${leader} 得知没有新记录。`,
   appends: (broker, values, leader, place) =>
-    `broker ${broker} 把来自 leader ${leader} 的 ${values} 追加到${place}。`,
+    `broker ${broker} 把来自 ${leader} 的 ${values} 追加到${place}。`,
   lowersMark: (broker, from, to, leader) =>
-    `broker ${broker} 按 leader ${leader} 的应答把高水位从 ${from} 降到 ${to}。`,
+    `broker ${broker} 按 ${leader} 的应答把高水位从 ${from} 降到 ${to}。`,
   raisesMark: (broker, from, to, leader) =>
-    `broker ${broker} 按 leader ${leader} 的应答把高水位从 ${from} 升到 ${to}。`,
+    `broker ${broker} 按 ${leader} 的应答把高水位从 ${from} 升到 ${to}。`,
   connectionLost: (broker, leader) => `broker ${broker} 没有得到 broker ${leader} 的应答：连接断了`,
   isRefused: (broker, leader, error) => `broker ${broker} 被 broker ${leader} 以 ${error} 拒绝`,
   fetchesNoMore: (fails) => `${fails}；在得知更新的 leader epoch 之前它不再拉取。`,
   fetchesAgain: (fails, retry) => `${fails}；它会在 ${retry} 后再次拉取。`,
   theLeader: 'leader',
   leader: (leader) => `leader ${leader}`,
+  formerLeader: (leader) => `leader ${leader}（已卸任）`,
   cutWhereParts: (broker, from, to, leader, removed) =>
     `broker ${broker} 把日志从 ${from} 截断到 ${to}，即与 ${leader} 的日志分叉之处：${removed}。`,
   cutToMark: (broker, from, to, removed) =>
