@@ -107,3 +107,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
     expect(await violations(), 'marks').toEqual([]);
   });
 }
+
+test('Why answers for an answer that has arrived', async ({ simulator }) => {
+  await simulator.open('#/kafka/a-late-answer/24');
+  await choose(simulator, /^ProduceReply/);
+  await expect(simulator.sentence).toContainText('arrived at 113,004 ms');
+  await expect(facts(simulator)).toContainText('base offset');
+});

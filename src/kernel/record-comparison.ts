@@ -11,6 +11,11 @@ export function lackingComparison(
   const there = batchAt(log, offset)?.leaderEpoch;
   if (there === undefined)
     return compare('offset', offset, '<', `LEO of leader ${leader}`, log.endOffset);
-  if (there === leaderEpoch) return condition(`same record on leader ${leader}`, false);
+  if (there === leaderEpoch) return sameOnLeader(leader, false);
   return compare('epoch of the record', leaderEpoch, '=', `epoch there on leader ${leader}`, there);
+}
+
+/** The condition that a leader has this very record at its offset. */
+export function sameOnLeader(leader: BrokerId, holds: boolean): Comparison {
+  return condition(`same record on leader ${leader}`, holds);
 }

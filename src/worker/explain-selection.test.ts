@@ -83,3 +83,30 @@ test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) =>
   },
   60_000,
 );
+
+test('an answer that has arrived tells what it carried and what came of it', async () => {
+  const { frames } = await played('a-late-answer');
+  const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
+  const at = (frame: number) => asked('a-late-answer', frame, { kind: 'message', message });
+  const [underWay, arrived] = [await at(46), await at(47)];
+  expect(arrived.sentence).toMatch(/FetchReply .* sent at 113,046 ms and arrived at 124,047 ms/);
+  expect(arrived.why).toEqual(underWay.why);
+  expect(arrived.facts).toEqual(underWay.facts?.slice(0, -2));
+  expect(arrived.notes?.[0]).toContain('frame 47: Broker 3 cuts its log');
+  expect(await at(54)).toEqual(arrived);
+  expect((await at(33)).sentence).toBeUndefined();
+});
+
+test.each(['a-late-answer', 'three-histories'])(
+  'every message of %s has an answer when it is gone',
+  async (scenario) => {
+    const { track, frames } = await played(scenario);
+    for (const { index, before, after } of frames) {
+      for (const { id } of before.view.messages) {
+        if (after.view.messages.some((message) => message.id === id)) continue;
+        const answer = await explainSelection(track, index, { kind: 'message', message: id });
+        expect(answer?.sentence).toMatch(/and (arrived|lost) at/);
+      }
+    }
+  },
+);

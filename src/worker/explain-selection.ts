@@ -1,12 +1,12 @@
 import { firstIndex } from '../kernel/first-index';
 import type { FrameIndex, StepNumber } from '../kernel/ids';
 import type { Explanation, Fact, Selection } from '../kernel/model';
-import { lackingComparison } from '../kernel/record-comparison';
+import { lackingComparison, sameOnLeader } from '../kernel/record-comparison';
 import { toldWhy } from '../kernel/text/operand-name';
 import { milliseconds, quoted } from '../kernel/text/words';
 import { at, search } from '../kernel/vector';
 import { brokerOf, type ProducePromise } from '../kernel/view';
-import { because, condition } from '../kernel/why';
+import { because } from '../kernel/why';
 import { requestFacts as t } from '../texts/en/request-facts';
 import { causeOfSelection } from '../timeline/cause';
 import type { TrackHandle } from '../timeline/track-handle';
@@ -20,7 +20,11 @@ export async function explainSelection(
   selection: Selection,
 ): Promise<Answer | null> {
   if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
-  const explanation = await track.explain(index, selection);
+  let explanation = await track.explain(index, selection);
+  if (explanation === null && selection.kind === 'message') {
+    const { explainEndedMessage } = await import('./explain-message');
+    explanation = await explainEndedMessage(track, index, selection.message);
+  }
   if (explanation === null) {
     if (selection.kind !== 'request') return null;
     const answer = requestAnswer(track, index, selection.request);
@@ -63,7 +67,7 @@ function turnAnswer(
   const isLost = status === 'lost';
   const compared = isLost
     ? lackingComparison({ offset, leaderEpoch }, leader, log)
-    : condition(`same record on leader ${leader}`, true);
+    : sameOnLeader(leader, true);
   return {
     sentence: (isLost ? t().isLost : t().isBack)(quoted(values), offset, leader),
     why: toldWhy(because(t().leaderDecides, compared)),

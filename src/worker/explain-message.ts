@@ -1,0 +1,41 @@
+import type { FrameIndex } from '../kernel/ids';
+import type { Explanation } from '../kernel/model';
+import { labelText } from '../kernel/text/message-label';
+import { milliseconds, nodeNamed } from '../kernel/text/words';
+import { kafkaFacts as t } from '../texts/en/kafka-facts';
+import { nameIn } from '../texts/messages';
+import { findJourney } from '../timeline/find-journey';
+import type { TrackHandle } from '../timeline/track-handle';
+import { frameSentence } from './frame-data';
+
+/**
+ * A message that has arrived or was lost by frame `index`, which the model's state knows no more: what it carried, how
+ * it ended and what came of it. Null for any other, and for one that no frame shows on its way.
+ */
+export async function explainEndedMessage(
+  track: TrackHandle,
+  index: FrameIndex,
+  message: number,
+): Promise<Explanation | null> {
+  const journey = findJourney(track, message);
+  if (!journey?.end || journey.end.frame > index) return null;
+  const { kind, from, to, saying, sent, end, hasEffect } = journey;
+  const underWay = await track.explain(end.frame - 1, { kind: 'message', message });
+  if (underWay === null) return null;
+  const ends = { from: nodeNamed(from), to: nodeNamed(to) };
+  const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
+  const effect = frameSentence(track, track.frame(end.frame)).sentence;
+  // These two are told as seen from that earlier frame.
+  const times = ['sent', 'due'].map((name) => nameIn('fact-names', name));
+  return {
+    sentence: t().message(
+      kind,
+      ends,
+      labelText(saying),
+      ended(milliseconds(sent.ms), milliseconds(end.ms)),
+    ),
+    why: underWay.why,
+    notes: hasEffect ? [t().cameOfIt(end.frame, effect)] : [],
+    facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
+  };
+}
