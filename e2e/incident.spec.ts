@@ -214,3 +214,11 @@ test('on a phone menus, undo and run until are as high as a finger and nothing i
   );
   expect(overflow).toBeLessThanOrEqual(0);
 });
+
+test('a button says when its command comes after a later frame', async ({ simulator }) => {
+  await simulator.open('#/kafka/frozen-leader/4');
+  await selectBroker(simulator, 1);
+  const menu = simulator.page.getByTestId('menu');
+  await menu.getByRole('button', { name: 'crash', exact: true }).hover();
+  await expect(said(simulator)).toContainText('Would, after frame 5:');
+});

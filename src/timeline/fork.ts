@@ -1,7 +1,7 @@
 import type { Command } from '../kernel/command';
 import { firstIndex } from '../kernel/first-index';
 import type { FrameIndex, StepNumber } from '../kernel/ids';
-import { runsClock } from './runs-clock';
+import { endsFrom, runsClock } from './runs-clock';
 import type { TrackHandle } from './track-handle';
 
 /** The place at which a command is given: after `step` of `track`. */
@@ -23,7 +23,8 @@ const newest = new WeakMap<TrackHandle, { shown: FrameIndex; fork: Fork }>();
 export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   const step = track.stepOf(shown);
   const frame = track.lastFrameOf(step);
-  if (shown === frame || !runsClock(track, step)) return { track, step, frame };
+  const isOver = shown === frame || shown >= endsFrom(track);
+  if (isOver || !runsClock(track, step)) return { track, step, frame };
   const known = newest.get(track);
   if (known?.shown === shown) return known.fork;
   const cut = track.upTo(step - 1);

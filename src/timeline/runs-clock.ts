@@ -10,5 +10,10 @@ export function runsClock({ rows, commands }: TrackHandle, step: StepNumber): bo
 /** The first frame at which a command comes after all of the run. */
 export function endsFrom(track: TrackHandle): FrameIndex {
   const step = track.commands.length;
-  return runsClock(track, step) ? track.frameCount - 1 : (track.stepStarts[step] ?? 0);
+  const first = track.stepStarts[step] ?? 0;
+  if (!runsClock(track, step)) return first;
+  // The last frame only says where the clock stopped: the run is over before it when no time passes until then.
+  const last = track.frameCount - 1;
+  const { nowMs } = track.rows;
+  return last > first && nowMs[last - 1] === nowMs[last] ? last - 1 : last;
 }

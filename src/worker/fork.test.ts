@@ -94,3 +94,27 @@ test('inside the last step of one’s own run, only the clock makes a command br
   const more = await tab.ask({ type: 'perform', command: SETTLE, after: run.endsFrom });
   expect(more.run.runId).toBe(run.runId);
 });
+
+test('one frame before the end of one’s own clock, a command branches only if time remains', async () => {
+  const { tab } = await openScenario('frozen-leader');
+  const timed = await tab.ask({ type: 'branch', after: 14 });
+  const branch = await tab.ask({ type: 'branch', after: timed.frame - 1 });
+  expect(timed.run.endsFrom).toBe(timed.frame);
+  const given = { command: CRASH, after: branch.frame - 1 };
+  expect((await tab.ask({ type: 'preview', ...given })).notBefore).toBe(branch.frame);
+  expect((await tab.ask({ type: 'perform', ...given })).run.runId).toBe(branch.run.runId);
+});
+
+test('a file in which MiniKafka’s clock is cut short is refused', async () => {
+  const tab = openTab();
+  await tab.ask({ type: 'openLast' });
+  const file = await tab.ask({ type: 'exportRun', runId: null });
+  const text = file.text.replace(
+    '"commands": [',
+    '$&{"type":"advanceClock","ms":1,"stopAfter":1},',
+  );
+  expect(await tab.fail({ type: 'importRun', text })).toMatchObject({
+    field: 'commands[0].stopAfter',
+    reason: 'this model has no messages or timers to stop after',
+  });
+});

@@ -82,7 +82,7 @@
     {#if would !== null}
       {#await would then preview}
         {@const error = refusalOf(preview)}
-        <b>{t().would}</b>
+        <b>{preview.notBefore === null ? t().would : t().wouldAfterFrame(preview.notBefore)}</b>
         {#if error !== null}<code>{error}</code>{/if}
         <span>{wouldWords(preview)}</span>
       {:catch}

@@ -3,6 +3,7 @@ import { messages, type Value } from '../messages';
 /** Free play: commands, what they would do and did. */
 export const play = messages('play', {
   would: 'Would:',
+  wouldAfterFrame: (frame: Value) => `Would, after frame ${frame}:`,
   did: 'Did:',
   isrChanges: 'ISR changes',
   leaderChanges: 'leader changes',
