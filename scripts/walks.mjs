@@ -3,4 +3,4 @@ import { importTypeScript } from './typescript.mjs';
 
 process.setSourceMapsEnabled(true);
 const { main } = await importTypeScript('src/models/kafka/testing/search-cli.ts');
-process.exitCode = main(process.argv.slice(2), console.log);
+process.exitCode = main(process.argv.slice(2), console);

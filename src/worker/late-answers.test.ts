@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../kernel/command';
-import { kafkaDefaults } from '../kernel/kafka-defaults';
 import { slice } from '../kernel/vector';
 import { kafka } from '../models/kafka/model';
 import { crashLossy, FENCED, link, produce, start, wait } from '../models/kafka/testing/commands';
+import { configOf } from '../models/kafka/testing/options';
 import { openTrackOf } from '../timeline/track-handle';
 
-const brokers = [1, 2, 3];
 const SLOW_ANSWERS: Command = {
   type: 'setLink',
   from: 1,
@@ -17,15 +16,7 @@ const SLOW_ANSWERS: Command = {
 
 /** Who leads after the commands, and what became of each request. */
 function endOf(...commands: readonly Command[]) {
-  const track = openTrackOf(kafka, {
-    brokers,
-    minInsyncReplicas: 2,
-    replicaLagMaxOffsets: 0,
-    replicaLagTimeMaxMs: 30_000,
-    replicaFetchMaxBytes: 1_048_576,
-    startMs: 100_000,
-    kafka: kafkaDefaults(brokers),
-  });
+  const track = openTrackOf(kafka, configOf({ minIsr: 2 }));
   for (const command of commands) track.perform(command);
   const { view, history } = track.end;
   return { leader: view.partition.leader, promises: slice(history.ledger.promises) };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaDefaults } from '../kernel/kafka-defaults';
+import { configOf } from '../models/kafka/testing/options';
 import { openScenario } from './testing/opened';
 import { openTab } from './testing/worlds';
 
@@ -52,21 +52,12 @@ test('what a process loses as it dies is lost, and so is what nobody takes any m
 });
 
 test('a cut link loses what is sent, and a held one keeps it', async () => {
-  const brokers = [1, 2, 3];
   const tab = openTab();
   await tab.ask({
     type: 'createRun',
     title: 'Links',
     modelId: 'kafka',
-    config: {
-      brokers,
-      minInsyncReplicas: 2,
-      replicaLagMaxOffsets: 0,
-      replicaLagTimeMaxMs: 30_000,
-      replicaFetchMaxBytes: 1_048_576,
-      startMs: 100_000,
-      kafka: kafkaDefaults(brokers),
-    },
+    config: configOf({ minIsr: 2 }),
     scenarioId: null,
   });
   let after = 0;

@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { anyWalk, walk, WALK_STEPS } from './testing/walk';
+import { wholeOption } from './testing/whole-option';
 
 vi.setConfig({ testTimeout: 3_600_000 });
 
 /** How many walks: `KAFKA_WALKS=20000 npx vitest run src/models/kafka/random-walk.test.ts` for a long search. */
-const RUNS = Number(process.env.KAFKA_WALKS ?? 120);
+const RUNS = wholeOption('KAFKA_WALKS', process.env.KAFKA_WALKS ?? '120', 1);
 const SEED = process.env.KAFKA_SEED;
-const SETTINGS = SEED === undefined ? {} : { seed: Number(SEED) };
+const SETTINGS = SEED === undefined ? {} : { seed: wholeOption('KAFKA_SEED', SEED) };
 
 describe('any run of Kafka', () => {
   it('breaks no claim that must hold', () => {

@@ -30,6 +30,10 @@ const CONDITIONAL = new Set([
   'uncleanExclusion',
 ]);
 
+/** What happened in a run after which Kafka itself promises less. */
+export type Excuse =
+  'dropped proposal' | 'min ISR raised' | 'unclean' | 'lastKnown' | 'lost log' | 'lossy crashes';
+
 /** One run of Kafka with every claim evaluated on every frame, and what excuses a broken promise. */
 export class Player {
   state: KafkaState;
@@ -41,8 +45,8 @@ export class Player {
   readonly violations: Violation[] = [];
   /** Breaks that nothing excuses: bugs, unless a switch is set. */
   readonly unexcused: Violation[] = [];
-  /** Why promises may be broken from now on; null: they may not. */
-  excuse: string | null = null;
+  /** The first reason why promises may be broken from now on; null: they may not. */
+  excuse: Excuse | null = null;
   #situation: Situation;
   #losses = 0;
   #least: number;

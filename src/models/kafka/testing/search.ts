@@ -4,7 +4,7 @@ import { KAFKA_4_4 } from '../../../kernel/kafka-defaults';
 import type { ClusterConfig } from '../../../kernel/model';
 import { settingsOf } from '../config';
 import { wait } from './commands';
-import { play, type Player } from './player';
+import { play, type Excuse, type Player } from './player';
 import { anyWalk, walk, WALK_STEPS, type Walk } from './walk';
 import { anyPlainCluster } from './walk-clusters';
 
@@ -24,24 +24,28 @@ const AFTERMATH = wait(60_000);
 
 /**
  * The first walk of this seed after `skip` that shows the target; null when none of `walksMax` does. The walks are the
- * same for every target: those that check 4.4, through the clusters that a scenario can have.
+ * same for every target: those that check 4.4, through the clusters that a scenario can have. Throws, naming seed and
+ * walk, where the model does.
  */
 export function search(
   target: Target,
   { seed, skip, walksMax }: { seed: number; skip: number; walksMax: number },
 ): Find | null {
-  const { counterexample, numRuns, errorInstance } = fc.check(
-    fc.property(
-      anyWalk(WALK_STEPS, anyPlainCluster),
-      (one) => !shows(target, walkOlder(target, one)),
-    ),
+  const shown: Walk[] = [];
+  const { failed, numRuns, errorInstance } = fc.check(
+    fc.property(anyWalk(WALK_STEPS, anyPlainCluster), (one) => {
+      if (shows(target, walkOlder(target, one))) shown.push(one);
+      return shown.length === 0;
+    }),
     { seed, path: String(skip), numRuns: walksMax, endOnFailure: true },
   );
-  if (counterexample === null) return null;
-  const [found] = counterexample;
-  // A walk that throws is a counterexample too.
-  if (!shows(target, walkOlder(target, found))) throw errorInstance;
-  return { ...found, walks: skip + numRuns };
+  if (!failed) return null;
+  const walks = skip + numRuns;
+  const [found] = shown;
+  if (found !== undefined) return { ...found, walks };
+  throw new Error(`${target.switched}: walk ${walks} of seed ${seed} throws`, {
+    cause: errorInstance,
+  });
 }
 
 /** Plays a walk with the target's switch as it was, until the claim breaks or something else would excuse that. */
@@ -70,7 +74,7 @@ function breaks(claim: string, { violations }: Player): boolean {
 }
 
 /** Two switches are about the very thing that is an excuse otherwise. */
-const NO_EXCUSE: Partial<Record<keyof KafkaBehaviour, string>> = {
+const NO_EXCUSE: Partial<Record<keyof KafkaBehaviour, Excuse>> = {
   eligibleLeaderReplicas: 'lossy crashes',
   lastKnownLeaderAlive: 'lastKnown',
 };

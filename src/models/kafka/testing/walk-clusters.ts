@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import type { KafkaBehaviour, KafkaConfig } from '../../../kernel/cluster-config';
 import type { BrokerId } from '../../../kernel/ids';
-import { KAFKA_4_4, kafkaDefaults } from '../../../kernel/kafka-defaults';
+import { KAFKA_4_4 } from '../../../kernel/kafka-defaults';
 import type { ClusterConfig } from '../../../kernel/model';
+import { configOf } from './options';
 
 /** Two or three brokers of 4.4 with Kafka's own times, as scenarios have them; with jitter, messages overtake. */
 export const anyPlainCluster: fc.Arbitrary<ClusterConfig> = fc
@@ -19,17 +20,9 @@ export const anyPlainCluster: fc.Arbitrary<ClusterConfig> = fc
 export function plainCluster(
   brokers: readonly BrokerId[],
   minInsyncReplicas: number,
-  changes: Partial<KafkaConfig>,
+  changes: Partial<Omit<KafkaConfig, 'behaviour'>>,
 ): ClusterConfig {
-  return {
-    brokers,
-    minInsyncReplicas,
-    replicaLagMaxOffsets: 0,
-    replicaLagTimeMaxMs: 30_000,
-    replicaFetchMaxBytes: 1_048_576,
-    startMs: 99_400,
-    kafka: { ...kafkaDefaults(brokers), ...changes },
-  };
+  return { ...configOf({ brokers, minIsr: minInsyncReplicas, kafka: changes }), startMs: 99_400 };
 }
 
 /** A cluster whose times are short, so that leases, lags and time-outs are met in few steps. */

@@ -24,6 +24,7 @@ export interface Walk {
   readonly wishes: readonly Wish[];
 }
 
+/** One table for all parts of a wish: no name is in two of them, and the action `nothing` may stand for any part. */
 const MOVES: Readonly<Record<string, Move>> = { ...WRITES, ...ACTIONS, ...WAITS };
 const SIDES = 1_000;
 /** Four dice in one number. */
