@@ -5,7 +5,8 @@ import { leaderInOffice, observeLosses, observeTerm, type LeaderTerm } from './l
 import { emptyLedger, judgeAbove, observeRequest, type Ledger } from './ledger';
 import { emptyLog, firstDifference, type Log } from './log';
 import { append, emptyVector, type Vector } from './vector';
-import { brokerOf, type ClusterView, type Registration } from './view';
+import type { Registration } from './controller-view';
+import { brokerOf, type ClusterView } from './view';
 
 /**
  * What the run so far has shown, folded event by event so that no frame has to look back: the promise ledger,

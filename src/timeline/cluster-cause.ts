@@ -1,4 +1,5 @@
-import type { ClusterFact, IsrChangeProposed, PartitionChanged } from '../kernel/cluster-event';
+import type { IsrChangeProposed, PartitionChanged } from '../kernel/controller-event';
+import type { ClusterFact } from '../kernel/cluster-event';
 import type { Fact } from '../kernel/event';
 import type { BrokerId, FrameIndex } from '../kernel/ids';
 import type { Rows } from './rows';

@@ -1,4 +1,5 @@
-import type { BrokerRegistrationChanged, NodeChanged } from '../kernel/cluster-event';
+import type { BrokerRegistrationChanged } from '../kernel/controller-event';
+import type { NodeChanged } from '../kernel/cluster-event';
 import type { EventType } from '../kernel/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../kernel/ids';
 import type { Rows } from './rows';

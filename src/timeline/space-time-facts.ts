@@ -1,4 +1,4 @@
-import type { PartitionChanged } from '../kernel/cluster-event';
+import type { PartitionChanged } from '../kernel/controller-event';
 import type { BrokerId, LeaderEpoch, Offset } from '../kernel/ids';
 import type { RecordValue } from '../kernel/log';
 import type { Frame } from './track';

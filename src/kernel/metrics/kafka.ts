@@ -1,4 +1,4 @@
-import type { ControllerView, RegisteredBroker } from '../view';
+import type { ControllerView, RegisteredBroker } from '../controller-view';
 import { brokerDiffers, KAFKA_BROKER_METRICS } from './kafka-broker';
 import {
   facetsOf,

@@ -1,12 +1,12 @@
 import type { BrokerId, LeaderEpoch, Offset } from '../ids';
 import { appendBatch, emptyLog, type Batch, type Log } from '../log';
+import type { Registration } from '../controller-view';
 import type {
   BrokerMeters,
   BrokerView,
   ClusterView,
   FollowerView,
   KafkaBrokerView,
-  Registration,
   WaiterView,
 } from '../view';
 

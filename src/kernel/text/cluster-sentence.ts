@@ -1,14 +1,13 @@
 import { clusterSentence as t } from '../../texts/en/cluster-sentence';
 import { sentence } from '../../texts/en/sentence';
+import type { BrokerRegistrationChanged, RegistrationRefused } from '../controller-event';
 import type {
   BecameFollower,
   BecameLeader,
-  BrokerRegistrationChanged,
   ConfigChanged,
   LinkChanged,
   MessageChanged,
   NodeChanged,
-  RegistrationRefused,
 } from '../cluster-event';
 import type { HighWatermarkAdvanced, SimulationEvent } from '../event';
 import { brokerOf, type ClusterView } from '../view';

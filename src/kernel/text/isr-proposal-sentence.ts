@@ -4,7 +4,7 @@ import type {
   AlterPartitionFailed,
   IsrChangeProposed,
   IsrCommitted,
-} from '../cluster-event';
+} from '../controller-event';
 import type { BrokerId } from '../ids';
 import type { KafkaError } from '../kafka-error';
 import { brokerOf, type ClusterView, type FollowerView, type KafkaBrokerView } from '../view';

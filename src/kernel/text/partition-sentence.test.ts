@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { PartitionChanged } from '../cluster-event';
+import type { PartitionChanged } from '../controller-event';
 import { registered } from '../testing/cluster';
-import type { Registration } from '../view';
+import type { Registration } from '../controller-view';
 import { told } from './testing/told-cluster';
 
 function changed(

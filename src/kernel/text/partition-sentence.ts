@@ -1,7 +1,7 @@
 import { partitionSentence as t } from '../../texts/en/partition-sentence';
-import type { PartitionChanged } from '../cluster-event';
+import type { PartitionChanged } from '../controller-event';
 import type { BrokerId } from '../ids';
-import type { Registration } from '../view';
+import type { Registration } from '../controller-view';
 import { braces, brokersNamed, listed } from './words';
 
 /** What the controller wrote about the partition: why, who leads now, and what is registered. */

@@ -1,5 +1,5 @@
 import type { KafkaError } from '../../kernel/kafka-error';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { about, because, compare, compareKnown, type Comparison, type Why } from '../../kernel/why';
 import { changePartition, publish, registeredPartition } from './controller';
 import { standing } from './isr-eligible';

@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../kernel/ids';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { because, compare, compareKnown, knownOrNull } from '../../kernel/why';
 import { assignEpoch } from './epoch-cache';
 import { tryAdvanceHighWatermark } from './high-watermark';

@@ -1,7 +1,7 @@
-import type { PartitionChangeCause } from '../../kernel/cluster-event';
+import type { PartitionChangeCause } from '../../kernel/controller-event';
 import type { BrokerId } from '../../kernel/ids';
 import { METADATA_RECORDS_KEPT } from '../../kernel/limits';
-import type { MetadataChange, MetadataRecord, Registration } from '../../kernel/view';
+import type { MetadataChange, MetadataRecord, Registration } from '../../kernel/controller-view';
 import { because, type Why } from '../../kernel/why';
 import { buildPartitionChange, type ChangeWish } from './partition-change';
 import { RULES } from './rules';

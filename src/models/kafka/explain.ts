@@ -1,6 +1,6 @@
 import type { BrokerId } from '../../kernel/ids';
 import type { Explanation, Selection } from '../../kernel/model';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { explainBroker } from './explain/broker';
 import { brokerFacts } from './explain/broker-facts';
 import { explainController, explainMetadata } from './explain/controller';

@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../kernel/ids';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 
 /** The metadata log up to `offset` (exclusive), applied. */
 export interface MetadataImage {

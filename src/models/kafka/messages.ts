@@ -4,7 +4,7 @@ import type { Acks } from '../../kernel/event';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, StepNumber } from '../../kernel/ids';
 import type { KafkaError } from '../../kernel/kafka-error';
 import type { Batch, ProducerStamp, RecordValue } from '../../kernel/log';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import type { Why } from '../../kernel/why';
 import type { MetadataImage } from './image';
 

@@ -1,6 +1,6 @@
-import type { PartitionChanged } from '../../kernel/cluster-event';
+import type { PartitionChanged } from '../../kernel/controller-event';
 import type { BrokerId } from '../../kernel/ids';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { sameSet, sorted } from './state';
 
 /** Which candidates an election may take (EL-3). */

@@ -1,7 +1,8 @@
 import type { StartCommand } from '../../kernel/command';
 import type { BrokerId, NodeId, Offset } from '../../kernel/ids';
 import { emptyLog } from '../../kernel/log';
-import type { BrokerMeters, ControllerMeters } from '../../kernel/view';
+import type { ControllerMeters } from '../../kernel/controller-view';
+import type { BrokerMeters } from '../../kernel/view';
 import { because } from '../../kernel/why';
 import { alterPartitionLost } from './alter-partition';
 import { publish } from './controller';

@@ -1,7 +1,8 @@
 import type { ClusterConfig, KafkaConfig } from '../../kernel/cluster-config';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../kernel/ids';
 import type { Batch, Log, RecordValue } from '../../kernel/log';
-import type { BrokerMeters, ControllerMeters, LinkView, MetadataRecord } from '../../kernel/view';
+import type { ControllerMeters, MetadataRecord } from '../../kernel/controller-view';
+import type { BrokerMeters, LinkView } from '../../kernel/view';
 import type { MetadataImage } from './image';
 import type { FetchRequest, Message } from './messages';
 

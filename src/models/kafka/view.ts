@@ -1,15 +1,13 @@
 import type { ClusterConfig } from '../../kernel/cluster-config';
 import type { BrokerId } from '../../kernel/ids';
+import type { ControllerView, RegisteredBroker, Registration } from '../../kernel/controller-view';
 import type {
   AppliedMetadata,
   BrokerView,
   ClusterView,
-  ControllerView,
   FollowerView,
   ParkedFetchView,
   PartitionView,
-  RegisteredBroker,
-  Registration,
   Settings,
   TimerView,
   WaiterView,

@@ -1,4 +1,4 @@
-import type { PartitionChangeCause } from '../../kernel/cluster-event';
+import type { PartitionChangeCause } from '../../kernel/controller-event';
 import { linesOf, type Recording } from './recording';
 
 /** How far a change of ours may lie before or after the recorded one, in ms. */

@@ -1,4 +1,4 @@
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { firstUnequal } from '../difference';
 import { bandOf, controllerAway, resultBand, sessionBand } from './bands';
 import type { Driver } from './driver';

@@ -1,5 +1,5 @@
 import type { SimulationEvent } from '../../kernel/event';
-import type { Registration } from '../../kernel/view';
+import type { Registration } from '../../kernel/controller-view';
 import { recordsBetween } from '../../kernel/log';
 import type { KafkaState } from '../../models/kafka/state';
 import type { TimedEvent } from './driver';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { IsrCommitted } from '../../../kernel/cluster-event';
+import type { IsrCommitted } from '../../../kernel/controller-event';
 import { because } from '../../../kernel/why';
 import { kafkaMoment } from '../stage/testing/kafka-frames';
 import { metricNotes } from './notes';

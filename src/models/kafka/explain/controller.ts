@@ -2,7 +2,7 @@ import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
 import { braces, milliseconds } from '../../../kernel/text/words';
 import type { BrokerId } from '../../../kernel/ids';
 import type { Explanation, Fact } from '../../../kernel/model';
-import type { MetadataRecord, Registration } from '../../../kernel/view';
+import type { MetadataRecord, Registration } from '../../../kernel/controller-view';
 import { because, compare } from '../../../kernel/why';
 import type { BrokerRegistration } from '../image';
 import { RULES } from '../rules';

@@ -2,7 +2,7 @@ import { kafkaWhy as t } from '../../../texts/en/kafka-why';
 import { braces } from '../../../kernel/text/words';
 import type { BrokerId } from '../../../kernel/ids';
 import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { about, because, condition, type Comparison } from '../../../kernel/why';
 import { RULES } from '../rules';
 import { isActive, registrationOf } from '../image';

@@ -3,7 +3,7 @@ import { nameIn } from '../../../texts/messages';
 import { braces, milliseconds } from '../../../kernel/text/words';
 import type { BrokerId, Ms } from '../../../kernel/ids';
 import type { Fact } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { untilMs } from './words';
 
 /** A name of a field, or a word that stands as a value, in the language chosen (texts/zh/fact-names). */

@@ -5,7 +5,7 @@ import { brokersEach } from '../../../kernel/text/why-words';
 import { braces } from '../../../kernel/text/words';
 import type { BrokerId, Offset } from '../../../kernel/ids';
 import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { about, because, compare, compareKnown, knownOrNull } from '../../../kernel/why';
 import { highWatermarkFinding, type HighWatermarkFinding } from '../high-watermark';
 import { RULES } from '../rules';

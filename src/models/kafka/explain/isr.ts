@@ -1,7 +1,7 @@
 import { kafkaWhy as t } from '../../../texts/en/kafka-why';
 import { braces } from '../../../kernel/text/words';
 import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { because, compare } from '../../../kernel/why';
 import { minIsrOf } from '../high-watermark';
 import { RULES } from '../rules';

@@ -4,7 +4,7 @@ import type { BrokerId, Offset } from '../../../kernel/ids';
 import { recordsBetween, type LogRecord } from '../../../kernel/log';
 import type { Explanation } from '../../../kernel/model';
 import { lackingComparison } from '../../../kernel/record-comparison';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { because, compare } from '../../../kernel/why';
 import { RULES } from '../rules';
 import { brokerState, type BrokerState, type KafkaState } from '../state';

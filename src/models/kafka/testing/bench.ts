@@ -1,7 +1,7 @@
 import type { EventType, SimulationEvent } from '../../../kernel/event';
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../kernel/ids';
 import type { ProducerStamp } from '../../../kernel/log';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { create } from '../create';
 import type { Content } from '../messages';
 import { applyMetadata } from '../metadata';

@@ -3,7 +3,7 @@ import type { EventType, SimulationEvent } from '../../../kernel/event';
 import type { BrokerId, Ms } from '../../../kernel/ids';
 import { recordsBetween } from '../../../kernel/log';
 import { takeStep } from '../../../kernel/step';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import type { Content, Message } from '../messages';
 import { kafka } from '../model';
 import { brokerState, type BrokerState, type KafkaState } from '../state';

@@ -1,7 +1,7 @@
 import type { BrokerId, NodeId, Offset } from '../../../kernel/ids';
 import type { KafkaError } from '../../../kernel/kafka-error';
 import type { ProducerStamp } from '../../../kernel/log';
-import type { Registration } from '../../../kernel/view';
+import type { Registration } from '../../../kernel/controller-view';
 import { deliver } from '../deliver';
 import { checkSessions } from '../heartbeat';
 import { checkIsr } from '../isr-shrink';

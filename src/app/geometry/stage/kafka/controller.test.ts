@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MetadataRecord, Registration } from '../../../../kernel/view';
+import type { MetadataRecord, Registration } from '../../../../kernel/controller-view';
 import { phoneStageHeight } from '../layout';
 import { bottomOf, rightOf } from '../numbers';
 import { kafkaDesk, kafkaMoment, type KafkaPicture } from '../testing/kafka-frames';

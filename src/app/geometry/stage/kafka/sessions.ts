@@ -1,5 +1,5 @@
 import type { BrokerId, Ms } from '../../../../kernel/ids';
-import type { RegisteredBroker } from '../../../../kernel/view';
+import type { RegisteredBroker } from '../../../../kernel/controller-view';
 import { clamp, type Box } from '../numbers';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';

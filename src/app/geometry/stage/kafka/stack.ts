@@ -1,6 +1,6 @@
 import { series } from '../../../../kernel/text/words';
 import type { BrokerId, LeaderEpoch } from '../../../../kernel/ids';
-import type { MetadataRecord, Registration } from '../../../../kernel/view';
+import type { MetadataRecord, Registration } from '../../../../kernel/controller-view';
 import { rightOf, type Box, type Point } from '../numbers';
 import { cutText, textWidth } from '../text';
 import { fieldsOf, type Field } from './fields';

@@ -1,5 +1,5 @@
+import type { ControllerView } from '../../../../kernel/controller-view';
 import type {
-  ControllerView,
   KafkaBrokerView,
   LinkView,
   MessageView,
