@@ -3,19 +3,15 @@ import type { FrameIndex, StepNumber } from '../kernel/ids';
 import type { Exercise } from '../content/exercise';
 import type { TrackHandle } from '../timeline/track-handle';
 import { checkGrowth } from './growth';
-import { solvedFrames } from './exercises';
 import type { Library } from './library';
 import { loadRun, newRun, replay } from './load-run';
 import { retryWriting, showUpTo, undoneOf, type OpenRun, type Stage } from './open-run';
-import type { StorageTrouble } from './protocol';
 import { Refusal } from './refusal';
 import type { Run, RunSource } from './run';
+import { saveRun, sessionPut, solve, toMemory, undonePut, type Puts } from './save-run';
 import { anyTrouble, browserTrouble } from './store-problem';
-import { exerciseKey, SESSION_KEY, undoneKey } from './stored-format';
 import type { TabMessage } from './tab-message';
 import type { Role, TabCoordinator } from './tabs';
-
-type Puts = readonly (readonly [key: string, text: string])[];
 
 /**
  * The run on the page and everything that changes it. What it changes is stored before the promise resolves:
@@ -64,7 +60,7 @@ export class Workbench {
     frameOf: (track: TrackHandle) => FrameIndex | null,
   ): Promise<Stage> {
     const same = this.stage?.open.run.runId === runId ? this.stage : null;
-    const puts = this.session(runId);
+    const puts = sessionPut(runId);
     if (same === null) {
       return await this.enter(runId, puts, async (role) => {
         const open = await this.load(runId, fresh, role);
@@ -75,7 +71,7 @@ export class Workbench {
     const { open } = same;
     placeAt(open, frameOf(open.whole));
     if (same.role === 'writer') retryWriting(open);
-    await this.save(same, puts);
+    await saveRun(this.library, same, puts);
     return same;
   }
 
@@ -89,8 +85,8 @@ export class Workbench {
     open.playhead = place.playhead;
     const whole = this.givenBackBy(run);
     const puts = [
-      ...this.session(run.runId),
-      ...this.solve(open, place.from),
+      ...sessionPut(run.runId),
+      ...solve(this.library, this.exercises, open, place.from),
       ...(whole === null || whole.writer === null ? [] : undonePut(whole, 0)),
     ];
     return await this.enter(
@@ -111,7 +107,7 @@ export class Workbench {
     const from = open.track.frameCount;
     open.track.perform(command);
     open.playhead = open.track.frameCount - 1;
-    await this.save(stage, this.solve(open, from));
+    await saveRun(this.library, stage, solve(this.library, this.exercises, open, from));
     this.tell(stage);
     return stage;
   }
@@ -125,7 +121,7 @@ export class Workbench {
     const { open } = stage;
     showUpTo(open, step);
     open.playhead = open.track.frameCount - 1;
-    await this.save(stage, open.writer === null ? [] : undonePut(open, undoneOf(open)));
+    await saveRun(this.library, stage, open.writer === null ? [] : undonePut(open, undoneOf(open)));
     this.tell(stage);
     return stage;
   }
@@ -156,7 +152,7 @@ export class Workbench {
     try {
       await open.writer?.savePlayhead(frame);
     } catch (error) {
-      this.toMemory(open, await browserTrouble(error, open.run.runId));
+      toMemory(this.library, open, await browserTrouble(error, open.run.runId));
     }
   }
 
@@ -191,9 +187,9 @@ export class Workbench {
       const loaded = await this.load(run.runId, fresh, 'writer');
       stage.open = loaded;
       loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
-      if (this.library.memory.has(run.runId)) await this.save(stage, []);
+      if (this.library.memory.has(run.runId)) await saveRun(this.library, stage, []);
     } catch (error) {
-      this.toMemory(stage.open, await anyTrouble(error, run.runId));
+      toMemory(this.library, stage.open, await anyTrouble(error, run.runId));
     }
     return true;
   }
@@ -237,7 +233,7 @@ export class Workbench {
     mine.stage = stage;
     const left = this.stage;
     this.stage = stage;
-    await this.save(stage, puts);
+    await saveRun(this.library, stage, puts);
     entered?.(open.writer !== null);
     // Not before: what is stored may say how the run it leaves is shown, and whoever takes that over reads it at once.
     left?.claim.release();
@@ -245,63 +241,13 @@ export class Workbench {
     return stage;
   }
 
-  /** Stores the run with `puts`. Without a writer only the puts are stored, and a failure of that is not shown. */
-  private async save({ open, role }: Stage, puts: Puts): Promise<void> {
-    const { writer, run, whole, playhead } = open;
-    const { store } = this.library;
-    if (writer === null) {
-      if (role === 'writer') this.library.memory.set(run.runId, open);
-      if (puts.length > 0) {
-        await store?.keyValue.write({ puts, deletes: [] }).catch(() => undefined);
-      }
-      return;
-    }
-    try {
-      await writer.commit(run, whole, { playhead, puts });
-    } catch (error) {
-      this.toMemory(open, await anyTrouble(error, run.runId));
-      return;
-    }
-    open.trouble = null;
-    this.library.memory.delete(run.runId);
-    this.library.note(run, open);
-  }
-
-  /** From now on the run is kept in memory; opening it again may store it after all. */
-  private toMemory(open: OpenRun, trouble: StorageTrouble): void {
-    open.retry = open.writer ?? open.retry;
-    open.writer = null;
-    open.trouble = trouble;
-    this.library.memory.set(open.run.runId, open);
-  }
-
-  private session(runId: string): Puts {
-    return [[SESSION_KEY, JSON.stringify({ runId })]];
-  }
-
   private tell({ open }: Pick<Stage, 'open'>): void {
     const { run, track, playhead } = open;
     this.tabs.tell({ runId: run.runId, steps: track.commands.length, frame: playhead });
-  }
-
-  /** Looks for exercises that the frames from `from` on solve; answers what to store. Lessons solve none. */
-  private solve(open: OpenRun, from: FrameIndex): Puts {
-    if (open.run.kind !== 'own') return [];
-    const { runId } = open.run;
-    const left = this.exercises.filter(({ id }) => !open.solved.has(id));
-    const found = solvedFrames(left, open.track, from);
-    open.solved = new Map([...open.solved, ...found]);
-    const first = [...found].filter(([id]) => !this.library.solutions.has(id));
-    for (const [id, frame] of first) this.library.solutions.set(id, { runId, frame });
-    return first.map(([id, frame]) => [exerciseKey(id), JSON.stringify({ runId, frame })]);
   }
 }
 
 /** Puts the playhead at a frame of the whole run, or leaves it; what is taken back is not shown. */
 function placeAt(open: OpenRun, frame: FrameIndex | null): void {
   open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
-}
-
-function undonePut({ run }: OpenRun, undone: StepNumber): Puts {
-  return [[undoneKey(run.runId), String(undone)]];
 }
