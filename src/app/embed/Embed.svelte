@@ -12,6 +12,7 @@
   import { pageLanguage } from '../state/language.svelte';
   import type { EmbedAddress } from './address';
   import { Embedding, ownAddress } from './embedding.svelte';
+  import EmbedFoot from './EmbedFoot.svelte';
   import EmbedSentence from './EmbedSentence.svelte';
   import EmbedTimeline from './EmbedTimeline.svelte';
   import { hostOf } from './host';
@@ -172,18 +173,7 @@
       </section>
     {/if}
   {/if}
-  <div class="foot">
-    {#if run !== null && !embedding.has('timeline')}
-      <button type="button" onclick={player.toggle}>{player.playing ? t().pause : t().play}</button>
-    {/if}
-    <h1>{run?.title ?? 'isrscope'}</h1>
-    <a
-      href={ownAddress(page.runHash ?? '', given.language)}
-      target="_blank"
-      rel="noopener"
-      title={t().inANewTab}>{t().openInIsrscope}</a
-    >
-  </div>
+  <EmbedFoot {embedding} language={given.language} />
   <LiveRegion {page} />
 </main>
 
@@ -231,32 +221,6 @@
   .panel:focus-visible {
     outline-offset: -2px;
   }
-  .foot {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 14px;
-    margin-top: auto;
-    min-height: 32px;
-    padding: 2px 14px;
-    border-top: 1px solid var(--line);
-    background: var(--surface);
-    font-size: 12px;
-  }
-  h1 {
-    flex: 1 1 130px;
-    margin: 0;
-    min-width: 0;
-    color: var(--ink2);
-    font-size: 12px;
-    font-weight: 400;
-    overflow-wrap: anywhere;
-  }
-  a {
-    flex: none;
-    padding: 4px 0;
-    color: var(--accent);
-  }
   /* Stage and sentence beside the panel, which scrolls by itself; the timeline over the whole width. */
   main.beside {
     display: grid;
@@ -285,21 +249,8 @@
     grid-area: timeline;
     min-width: 0;
   }
-  .beside .foot {
-    grid-area: foot;
-  }
   /* The panel's length changes from frame to frame: a scroll bar that comes and goes would move everything. */
   :global(html:has(main.below)) {
     scrollbar-gutter: stable;
-  }
-  @media (width < 1024px) {
-    .foot a,
-    .foot button {
-      min-height: 44px;
-    }
-    .foot a {
-      display: grid;
-      place-items: center;
-    }
   }
 </style>
