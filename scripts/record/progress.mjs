@@ -40,6 +40,6 @@ function endLine(out, text) {
 }
 
 /** Seconds in words: 12 s, 3 min. */
-export function timeText(seconds) {
+function timeText(seconds) {
   return seconds < 90 ? `${Math.ceil(seconds)} s` : `${Math.round(seconds / 60)} min`;
 }

@@ -46,7 +46,7 @@ export async function openSite(root, folder = undefined) {
 }
 
 /** Chromium: the system's where it is, else Playwright's own. */
-export async function openBrowser() {
+async function openBrowser() {
   const installed = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
   return await chromium.launch({
     ...(existsSync(installed) ? { executablePath: installed } : {}),

@@ -3,8 +3,8 @@ import { crc32, deflateSync } from 'node:zlib';
 import { PNG } from 'pngjs';
 
 /** Size of a tile, and how many pixels of a picture make one of its. */
-export const WIDTH = 320;
-export const HEIGHT = 120;
+const WIDTH = 320;
+const HEIGHT = 120;
 const SHRINK = 2;
 
 /** The tile of a picture of SHRINK times its size (PNG, base64): the mean of each square, in levels 0 to 15. */

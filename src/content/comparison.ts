@@ -44,7 +44,7 @@ export interface ComparisonSummary extends Omit<
 }
 
 /** The words of a side. */
-export type SideSummary = Pick<Side, 'name' | 'outcome'>;
+type SideSummary = Pick<Side, 'name' | 'outcome'>;
 
 /** One of the two runs. */
 export interface Side {

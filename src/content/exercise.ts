@@ -23,7 +23,7 @@ export interface Exercise {
 }
 
 /** A frame of a run that may solve an exercise. `commands[0]` is the command of step 1. */
-export interface SolutionFrame {
+interface SolutionFrame {
   readonly step: StepNumber;
   readonly event: SimulationEvent;
   readonly before: Situation;

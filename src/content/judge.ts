@@ -14,7 +14,7 @@ export interface Judged {
 }
 
 /** A choice with its words. */
-export interface JudgedChoice {
+interface JudgedChoice {
   readonly answer: ProbeValue;
   readonly label: string;
   readonly ifOnly: string | null;

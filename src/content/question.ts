@@ -10,7 +10,7 @@ export type Verdict = 'right' | 'loose' | 'wrong';
  * A question about the ISR with the answer that learners’ texts give and what is exact for Kafka 4. `claims` are the
  * numbers under which specs/kafka.md 6.1 discusses them: 1 to 14, and a to h for the chapter on MiniKafka.
  */
-export interface AskedQuestion {
+interface AskedQuestion {
   /** Kebab-case, stable: links name it. */
   readonly id: string;
   readonly ask: string;

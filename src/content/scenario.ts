@@ -68,7 +68,7 @@ export interface Beat<Label extends string = string> {
 }
 
 /** One command. A question is asked before it runs and answered by what it does. */
-export interface ScenarioStep<Label extends string = string> {
+interface ScenarioStep<Label extends string = string> {
   readonly command: Command;
   readonly beat?: Beat<Label>;
   readonly question?: Question<NoInfer<Label>>;
@@ -84,7 +84,7 @@ export interface Question<Label extends string = string> {
 }
 
 /** `ifOnly`: what would have to be true for this choice to be right; shown when it is chosen and wrong. */
-export interface Choice {
+interface Choice {
   readonly answer: ProbeValue;
   readonly ifOnly?: string;
 }
@@ -121,13 +121,13 @@ export type Probe<Label extends string = string> =
 export type ProbeValue = number | string | readonly (number | string)[];
 
 /** An invariant that is meant to break first at this beat (at one of its frames). */
-export interface ExpectedBreak<Label extends string = string> {
+interface ExpectedBreak<Label extends string = string> {
   readonly invariant: string;
   readonly at: Label;
 }
 
 /** What must be true after the beat; only the fields given are checked. */
-export interface Check<Label extends string = string> {
+interface Check<Label extends string = string> {
   readonly after: Label;
   readonly expect: Expectation<Label>;
 }

@@ -4,7 +4,7 @@ import type { Exercise } from './exercise';
 import type { Beat, Question, Scenario } from './scenario';
 
 /** A beat in the language that is chosen. */
-export interface ToldBeat extends Beat {
+interface ToldBeat extends Beat {
   /** What is read instead of the label, which names it. */
   readonly name: string;
 }

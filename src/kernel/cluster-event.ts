@@ -195,7 +195,7 @@ export interface RunEnded {
 }
 
 /** Something that happens all the time and changed nothing one would look at; a frame only when asked for. */
-export interface Routine {
+interface Routine {
   readonly type: 'Routine';
   readonly node: NodeId;
   readonly what:

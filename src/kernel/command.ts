@@ -124,14 +124,14 @@ export interface SetLinkCommand {
 export type LinkState = 'open' | 'held' | 'cut';
 
 /** A client's ListOffsets for the latest offset. */
-export interface ListOffsetsCommand {
+interface ListOffsetsCommand {
   readonly type: 'listOffsets';
   readonly broker: BrokerId;
   readonly leaderEpoch?: LeaderEpoch;
 }
 
 /** A client's OffsetForLeaderEpoch: where did `leaderEpoch` end? */
-export interface OffsetForLeaderEpochCommand {
+interface OffsetForLeaderEpochCommand {
   readonly type: 'offsetForLeaderEpoch';
   readonly broker: BrokerId;
   readonly leaderEpoch: LeaderEpoch;

@@ -146,7 +146,7 @@ export interface FetchRejected {
 }
 
 /** With OFFSET_OUT_OF_RANGE: what was asked for and the bounds, `end` inclusive as a position to fetch from. */
-export interface OffsetRange {
+interface OffsetRange {
   readonly requested: Offset;
   readonly start: Offset;
   readonly end: Offset;
@@ -196,7 +196,7 @@ export interface HighWatermarkAdvanced {
 }
 
 /** `leader` leads from now on. */
-export interface LeaderElected {
+interface LeaderElected {
   readonly type: 'LeaderElected';
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;
@@ -206,14 +206,14 @@ export interface LeaderElected {
 }
 
 /** A promotion was refused and nothing changed. */
-export interface PromotionRejected {
+interface PromotionRejected {
   readonly type: 'PromotionRejected';
   readonly broker: BrokerId;
   readonly error: 'NOT_IN_SYNC_REPLICA' | 'INVALID_RECORD';
 }
 
 /** An ordinary consumer's read, answered from `broker`'s log up to the high watermark. */
-export interface RecordsRead {
+interface RecordsRead {
   readonly type: 'RecordsRead';
   readonly broker: BrokerId;
   readonly offset: Offset;
@@ -221,7 +221,7 @@ export interface RecordsRead {
 }
 
 /** A read outside the log. */
-export interface ReadRejected {
+interface ReadRejected {
   readonly type: 'ReadRejected';
   readonly broker: BrokerId;
   readonly error: 'OFFSET_OUT_OF_RANGE';
@@ -229,14 +229,14 @@ export interface ReadRejected {
 }
 
 /** A producer epoch was announced: older ones are refused from now on. */
-export interface ProducerEpochRegistered {
+interface ProducerEpochRegistered {
   readonly type: 'ProducerEpochRegistered';
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
 /** A named idempotent producer got its id and epoch, which are saved at once. */
-export interface ProducerOpened {
+interface ProducerOpened {
   readonly type: 'ProducerOpened';
   readonly name: string;
   readonly producerId: number;
@@ -244,7 +244,7 @@ export interface ProducerOpened {
 }
 
 /** An announced producer epoch is older than a known one. */
-export interface ProducerRejected {
+interface ProducerRejected {
   readonly type: 'ProducerRejected';
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -261,7 +261,7 @@ export interface CommandRejected {
 }
 
 /** The model has no such thing; `reason` says what it has instead. */
-export interface CommandNotApplicable {
+interface CommandNotApplicable {
   readonly type: 'CommandNotApplicable';
   readonly command: CommandType;
   readonly reason: string;

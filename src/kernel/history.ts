@@ -28,13 +28,13 @@ export interface History {
 }
 
 /** Two logs that differ; `offset` is null when their common part is equal. */
-export interface Divergence {
+interface Divergence {
   readonly brokers: readonly [BrokerId, BrokerId];
   readonly offset: Offset | null;
 }
 
 /** The prefix that consumers could read at some frame. */
-export interface Readable {
+interface Readable {
   readonly broker: BrokerId;
   readonly end: Offset;
 }
@@ -43,7 +43,7 @@ export interface Readable {
  * The longest prefix that the high watermark of a legitimate leader ever covered: the first `end` records of `log`,
  * which is that leader's log as it was then.
  */
-export interface Committed {
+interface Committed {
   readonly log: Log;
   readonly end: Offset;
 }

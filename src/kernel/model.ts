@@ -57,7 +57,7 @@ export interface Fact {
  * Why the selected thing is as it is at this state, also why something did not move; null when there is no such
  * thing.
  */
-export type Explainer<State> = (state: State, selection: Selection) => Explanation | null;
+type Explainer<State> = (state: State, selection: Selection) => Explanation | null;
 
 /**
  * A replication protocol as a pure state machine: `decide` applies the rules, writes the state and emits events.

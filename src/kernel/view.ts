@@ -79,7 +79,7 @@ export interface ParkedFetchView {
 }
 
 /** An ISR that a leader asked for and that is not settled yet. */
-export interface ProposalView {
+interface ProposalView {
   readonly change: 'shrink' | 'expand';
   readonly isr: readonly BrokerId[];
 }

@@ -8,7 +8,7 @@ import type { Frame } from './track';
 import type { TrackHandle } from './track-handle';
 
 /** A moment of the run. Steps from frame to frame are even; `at` stands between two where nothing has a frame. */
-export interface Spot {
+interface Spot {
   /** The first frame at which it has happened. */
   readonly frame: FrameIndex;
   readonly at: number;

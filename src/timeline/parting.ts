@@ -7,7 +7,7 @@ import type { Frame } from './track';
 import type { TrackHandle } from './track-handle';
 
 /** What both runs show at one moment of their common virtual time: the last frame of each that is not later. */
-export interface Instant {
+interface Instant {
   readonly nowMs: Ms;
   readonly one: FrameIndex;
   readonly other: FrameIndex;

@@ -51,7 +51,7 @@ export interface SpaceTimeRow {
 }
 
 /** A broker at one frame. */
-export interface ReplicaRow {
+interface ReplicaRow {
   readonly state: BrokerView['state'];
   /** Whether it leads as far as it knows. */
   readonly leads: boolean;

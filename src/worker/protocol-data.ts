@@ -13,7 +13,6 @@ export type { ComparisonSummary } from '../content/comparison';
 export type { Source } from '../content/scenario';
 export type { Gap, Mark, Overview } from '../timeline/overview';
 export type { SpaceTime } from '../timeline/space-time';
-export type { LedgerWindow } from '../timeline/window';
 
 /** What the worker tells: types only, as replies carry them (protocol.ts). */
 

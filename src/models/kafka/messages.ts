@@ -79,9 +79,6 @@ export interface FetchReply {
   readonly diverging: EpochEnd | null;
 }
 
-/** Name of a kind of message: Kafka's API name where it has one. */
-export type MessageKind = Content['kind'];
-
 /** A producer's request (PR-1): it carries no leader epoch. */
 export interface ProduceContent {
   readonly kind: 'Produce';

@@ -4,7 +4,7 @@ import type { Registration } from '../../kernel/controller-view';
 import { sameSet, sorted } from './state';
 
 /** Which candidates an election may take (EL-3). */
-export type ElectionKind = 'online' | 'unclean' | 'preferred';
+type ElectionKind = 'online' | 'unclean' | 'preferred';
 
 /** What a partition change starts from, beside the registration. */
 export interface ChangeWish {

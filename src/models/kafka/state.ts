@@ -107,7 +107,7 @@ export interface ProducerEntry {
 }
 
 /** One remembered batch; sequences inclusive, `nextOffset` exclusive. */
-export interface ProducedBatch {
+interface ProducedBatch {
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly baseOffset: Offset;
@@ -134,7 +134,7 @@ export interface Leading {
 }
 
 /** An ISR change in flight (ST-3): the set that was asked for, and whom it adds. */
-export interface Proposal {
+interface Proposal {
   readonly id: number;
   readonly change: 'shrink' | 'expand';
   readonly isr: readonly BrokerId[];

@@ -58,7 +58,7 @@ export interface ProducerState {
 }
 
 /** The answer that a duplicate of the latest batch gets. */
-export interface StoredResult {
+interface StoredResult {
   readonly baseSequence: number;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;

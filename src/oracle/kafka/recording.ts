@@ -87,14 +87,14 @@ export interface NodeState {
 }
 
 /** All replicas at rest. */
-export interface StateLine {
+interface StateLine {
   readonly t: Ms;
   readonly kind: 'state';
   readonly nodes: Readonly<Record<string, NodeState>>;
 }
 
 /** A line of a broker's own log; a hint for the schedule, never compared. */
-export interface BrokerLogLine {
+interface BrokerLogLine {
   readonly t: Ms;
   readonly kind: 'brokerLog';
   readonly node: BrokerId;
@@ -103,7 +103,7 @@ export interface BrokerLogLine {
 }
 
 /** Registered brokers of a ZooKeeper cluster. */
-export interface LiveLine {
+interface LiveLine {
   readonly t: Ms;
   readonly kind: 'live';
   readonly nodes: readonly BrokerId[];

@@ -31,7 +31,7 @@ export interface MetricLine {
 }
 
 /** One MBean, or one number, with a line for each that has values of its own. */
-export interface MetricEntry {
+interface MetricEntry {
   readonly name: string;
   /** What is counted; empty for numbers whose name says it. */
   readonly meaning: string;

@@ -15,7 +15,7 @@ export interface LineState {
 }
 
 /** A stretch of a node's line. */
-export interface Band {
+interface Band {
   readonly key: string;
   readonly node: BrokerId | 'controller';
   readonly state: LineState;
@@ -29,7 +29,7 @@ export interface Band {
 }
 
 /** A stretch in which a process stands still or is down: a gap with both its ends. */
-export interface Gap {
+interface Gap {
   readonly key: string;
   /** The strokes at its ends, as a path. */
   readonly ends: string;

@@ -13,7 +13,7 @@ export interface OutlineMark {
 }
 
 /** A stretch with one ISR, and its name where that has room. */
-export interface IsrSet {
+interface IsrSet {
   readonly key: string;
   readonly isr: readonly BrokerId[];
   /** The frame it begins with; null: before the page. */

@@ -2,7 +2,7 @@ import type { Box } from '../stage/numbers';
 import { textWidth } from '../stage/text';
 
 /** How words look; every tone is a token of the theme. */
-export type Tone = 'ink' | 'ink2' | 'accent' | 'ok' | 'bad';
+type Tone = 'ink' | 'ink2' | 'accent' | 'ok' | 'bad';
 
 /** Words in their place; y is the baseline. */
 export interface Word {

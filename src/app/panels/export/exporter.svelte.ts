@@ -14,7 +14,7 @@ import { Moments } from './moments';
 import { widthOf } from './plan';
 
 /** A file that is ready, by a blob: address that lives as long as the {@link Exporter}. */
-export interface MadeFile {
+interface MadeFile {
   readonly name: string;
   readonly url: string;
   readonly bytes: number;
