@@ -87,6 +87,15 @@ describe('the promise ledger', () => {
     });
   });
 
+  test('gives a value that is too long for its column a line of its own', () => {
+    const narrow = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3], phone: false });
+    const frame = frameWith([promise(1, { values: ['order-1'] }), promise(2)]);
+    expect(promisesMark(frame, narrow, []).rows).toMatchObject([
+      { value: { text: 'order-1', y: 13.5 }, acks: { y: 27.5 }, box: { height: 33 } },
+      { value: { text: 'r2', y: 13.5 }, acks: { y: 13.5 }, box: { height: 19 } },
+    ]);
+  });
+
   test.each<PromiseStatus>(['refused', 'fenced', 'unanswered'])('has words for %s', (status) => {
     expect(rowOf(frameWith([promise(1, { status })]))?.second?.text).not.toBe('');
   });

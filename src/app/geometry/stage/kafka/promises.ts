@@ -1,6 +1,7 @@
 import type { StepNumber } from '../../../../kernel/ids';
 import type { ProducePromise } from '../../../../kernel/view';
 import type { FrameData } from '../../../../worker/protocol';
+import { cutValue } from '../cut-value';
 import { rightOf, type Box, type Point } from '../numbers';
 import { cutText, textWidth } from '../text';
 import type { FocusTarget } from './focus';
@@ -48,8 +49,8 @@ export interface PromiseRow {
   readonly label: string;
 }
 
-/** With the lines under its row. */
-type Written = Told & { readonly lines: readonly string[] };
+/** With the lines under its row; `above` is 1 where the value is too long for its column and has a line of its own. */
+type Written = Told & { readonly lines: readonly string[]; readonly above: 0 | 1 };
 
 const ROW = 19;
 const SECOND = 14;
@@ -67,9 +68,10 @@ export function promisesMark(
   const { promises: place } = layout;
   const told = ledger.promises.map((promise) => ({
     promise,
-    said: written(tell(promise, frame), layout),
+    said: written(tell(promise, frame), valuesOf(promise), layout),
   }));
-  const heightOf = ({ said }: { said: Written }): number => (ROW + said.lines.length * SECOND) * k;
+  const heightOf = ({ said }: { said: Written }): number =>
+    (ROW + (said.above + said.lines.length) * SECOND) * k;
   const room = place.height - (HEAD + 8) * k;
   const all = told.reduce((sum, each) => sum + heightOf(each), 0) <= room;
   const enough = all && told.length === ledger.total;
@@ -77,7 +79,7 @@ export function promisesMark(
   const more = ledger.total - shown.length;
   let y = place.y + HEAD * k + (more > 0 ? MORE * k : 0);
   const rows = shown.map((each) => {
-    const box = { x: place.x + 2 * k, y: 0, width: place.width - 4 * k, height: heightOf(each) };
+    const box = rowBox(place, k, heightOf(each));
     const top = y;
     y += box.height;
     return promiseRow(each.promise, each.said, { top, box, k, frame, focus });
@@ -95,10 +97,7 @@ export function promisesMark(
 
 function headsOf(place: Box, k: number): PromisesMark['heads'] {
   const y = place.y + 34 * k;
-  const { acksX, toX, right } = columns(
-    { ...place, x: place.x + 2 * k, width: place.width - 4 * k },
-    k,
-  );
+  const { acksX, toX, right } = columns(rowBox(place, k), k);
   const last = [t().offset2, t().at].find(
     (text) => right - textWidth(text, { size: 11 * k }) > toX + 15 * k,
   );
@@ -110,8 +109,13 @@ function headsOf(place: Box, k: number): PromisesMark['heads'] {
   ];
 }
 
-function columns(box: Box, k: number): { acksX: number; toX: number; right: number } {
+function rowBox(place: Box, k: number, height = 0): Box {
+  return { x: place.x + 2 * k, y: 0, width: place.width - 4 * k, height };
+}
+
+function columns(box: Box, k: number): { x: number; acksX: number; toX: number; right: number } {
   return {
+    x: box.x + 6 * k,
     acksX: box.x + Math.max(box.width * 0.3, 29 * k),
     toX: box.x + Math.max(box.width * 0.58, 56.5 * k),
     right: rightOf(box) - 6 * k,
@@ -166,12 +170,14 @@ function promiseRow(
     focus,
   }: { top: number; box: Box; k: number; frame: FrameData; focus: readonly FocusTarget[] },
 ): PromiseRow {
-  const y = box.y + 13.5 * k;
-  const { acksX, toX, right } = columns(box, k);
-  const x = box.x + 6 * k;
+  const valueY = box.y + 13.5 * k;
+  const y = valueY + said.above * SECOND * k;
+  const { x, acksX, toX, right } = columns(box, k);
   const mono = { size: 11 * k, mono: true, bold: true };
   const whole = valuesOf(promise);
-  const text = cutText(whole, { room: acksX - x - 2 * k, font: mono });
+  const text = cutValue(whole, { room: right - x, font: mono }, () =>
+    frame.ledger.promises.map(valuesOf),
+  );
   const outcomeLeft = right - textWidth(said.outcome, mono);
   const to = promise.broker === null || outcomeLeft < toX + 10 * k ? null : `${promise.broker}`;
   const [second = null, third = null] = said.lines.map((line, index) => ({
@@ -185,7 +191,7 @@ function promiseRow(
     request,
     top,
     box,
-    value: { x, y, text },
+    value: { x, y: valueY, text },
     whole: text === whole ? null : whole,
     acks: { x: acksX, y, text: promise.acks },
     to: to === null ? null : { x: toX, y, text: to },
@@ -202,7 +208,7 @@ function promiseRow(
   };
 }
 
-function written(said: Told, { promises, scale: k }: KafkaLayout): Written {
+function written(said: Told, value: string, { promises, scale: k }: KafkaLayout): Written {
   const room = promises.width - 14 * k;
   const font = { size: 11 * k };
   const fits = (text: string): boolean => textWidth(text, { ...font, bold: said.red }) <= room;
@@ -210,5 +216,7 @@ function written(said: Told, { promises, scale: k }: KafkaLayout): Written {
   const lines = wishes
     .filter((texts) => texts.length > 0)
     .map((texts) => texts.find(fits) ?? cutText(texts.at(-1) ?? '', { room, font }));
-  return { ...said, lines };
+  const { x, acksX } = columns(rowBox(promises, k), k);
+  const isLong = textWidth(value, { ...font, mono: true }) > acksX - x - 2 * k;
+  return { ...said, lines, above: isLong ? 1 : 0 };
 }
