@@ -19,6 +19,9 @@ const PENDING_SHOWN = 200;
 /** Newest promises of any other status that are drawn. */
 const OTHERS_SHOWN = 4;
 
+/** Offsets of Kafka's logs that are cut at least: five records and the next free one. Cells get narrow for them. */
+export const CLUSTER_COLUMNS = 6;
+
 /** A view with its logs cut to one window; `from` is the first offset of it, the same for every log. */
 export interface WindowedView {
   readonly from: Offset;

@@ -6,7 +6,7 @@ import { WINDOW_RECORDS_MAX } from '../kernel/limits';
 import { causeOfFrame } from '../timeline/cause';
 import type { Frame } from '../timeline/track';
 import type { TrackHandle } from '../timeline/track-handle';
-import { ledgerWindow, windowOf } from '../timeline/window';
+import { CLUSTER_COLUMNS, ledgerWindow, windowOf } from '../timeline/window';
 import type { Answer, FrameData, FrameSentence } from './protocol';
 
 /** The frame in one sentence. */
@@ -19,13 +19,17 @@ export function errorOf(event: SimulationEvent): string | null {
   return 'error' in event ? event.error : null;
 }
 
-/** A frame as the page draws it, with logs cut to the last `columns` offsets, or to those from `heldAt` on. */
+/**
+ * A frame as the page draws it, with logs cut to the last `columns` offsets (Kafka: at least `CLUSTER_COLUMNS`), or to
+ * those from `heldAt` on.
+ */
 export function frameData(
   track: TrackHandle,
   frame: Frame,
-  { columns, heldAt }: { columns: number; heldAt?: Offset | undefined },
+  { columns: asked, heldAt }: { columns: number; heldAt?: Offset | undefined },
 ): FrameData {
   const { view, history } = frame.after;
+  const columns = Math.max(asked, view.controller === null ? 1 : CLUSTER_COLUMNS);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
   const answer = frameAnswer(track, frame);
   return {

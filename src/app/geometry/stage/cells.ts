@@ -57,7 +57,8 @@ function valueText(
   const largest = box.height >= 40 * scale ? 0 : box.height >= 34 * scale ? 1 : 2;
   const font = (size: number): Font => ({ size: size * scale, mono: true });
   const sizes = VALUE_FONTS.slice(largest);
-  const size = sizes.find((each) => textWidth(text, font(each)) <= room) ?? 12;
+  const smallest = box.width < 34 * scale ? 11 : 12;
+  const size = sizes.find((each) => textWidth(text, font(each)) <= room) ?? smallest;
   const others = (): string[] =>
     frame.view.brokers.flatMap(({ log }) => log.records.map((other) => other.value ?? ''));
   return [cutValue(text, { room, font: font(size) }, others), size * scale];
@@ -207,8 +208,11 @@ function endWords(
     const records = texts().recordsAtTheLeft(end);
     return low ? [records] : [text, records];
   }
-  const fits =
-    textWidth(text, { size: layout.font, mono: true }) <= grid.cellWidth - 14 * layout.scale;
+  const column = Math.min(
+    grid.cellWidth,
+    layout.channel.x - cellX(grid, Math.min(end, grid.end - 1)),
+  );
+  const fits = textWidth(text, { size: layout.font, mono: true }) <= column - 14 * layout.scale;
   if (end > grid.beyond && !fits) return low ? ['»'] : ['LEO»', `${end}`];
   return fits || low || end < grid.first ? [text] : ['LEO', `${end}`];
 }

@@ -56,6 +56,16 @@ function columnsIn(layout: StageLayout, cell: number): number {
   return Math.max(2, Math.floor((layout.log.width + gap) / (cell * layout.scale + gap)));
 }
 
+/** Columns with narrow cells in `room`, and the last one. Longer values keep four characters and get a column less. */
+function narrowColumns(
+  { wishedColumns = 0, scale }: StageLayout,
+  room: number,
+  longestValue: number,
+): number {
+  const [cell, most] = longestValue > 2 ? [32.5, wishedColumns - 1] : [24, wishedColumns];
+  return Math.min(most, 1 + Math.floor(room / (cell * scale + cellGap(scale))));
+}
+
 /** Exclusive end of what a frame draws: the longest log, or where the log that was just cut had ended. */
 export function drawnEnd(frame: FrameData): Offset {
   const { event, view } = frame;
@@ -89,11 +99,15 @@ function gridAtRest(frame: FrameData, layout: StageLayout): Still {
     frame.windowFrom,
   );
   const fewest = Math.min(FEWEST_COLUMNS, columnsIn(layout, smallestCell(1)));
-  const fit = Math.max(fewest, columnsIn(layout, smallestCell(longest)));
+  const even = Math.max(fewest, columnsIn(layout, smallestCell(longest)));
+  // Beside narrow cells the last column is as wide as `LEO` and its number need.
+  const forRecords = layout.log.width - (11 + VALUE_CHARACTER * Math.max(3, `${whole}`.length)) * k;
+  const fit = Math.max(even, narrowColumns(layout, forRecords, longest));
   const from = Math.max(frame.windowFrom, Math.min(held?.from ?? whole, whole - fit));
   const end = Math.min(whole, from + fit, held?.to ?? whole);
   const beyond = end < whole ? end - 1 : Infinity;
-  const room = (layout.log.width + gap) / (end - from) - gap;
+  const count = end - from;
+  const room = (count > even ? forRecords / (count - 1) : (layout.log.width + gap) / count) - gap;
   return { from, end, beyond, cellWidth: Math.min(preferredCell(longest) * k, room) };
 }
 

@@ -46,6 +46,8 @@ export interface StageLayout {
   readonly gap: number;
   /** Where cells may stand, from the first offset of the window on. */
   readonly log: { readonly x: number; readonly width: number };
+  /** Cells get narrow to show so many offsets, the next free one included; without it they never do. */
+  readonly wishedColumns?: number;
   /** Right part of every lane that stays free for fetches. */
   readonly channel: { readonly x: number; readonly width: number };
   readonly client: Box;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { openScenario } from '../../../worker/testing/opened';
 import { laneCells, logEnd } from './cells';
 import { logGrid } from './columns';
 import { cutValue } from './cut-value';
@@ -34,10 +35,10 @@ test('a window that is moved back shows older records and points to what lies ri
   expect(
     drawn({ logs: { 1: SIX, 2: 'a0' }, highWatermark: 6, held: { from: 0, to: 5 } }),
   ).toMatchObject({
-    cells: ['a b c', 'a'],
+    cells: ['a b c d', 'a'],
     ends: ['LEO» 6', 'LEO 1'],
     watermark: 'HW 6 »',
-    map: { text: '0–2 of 6', first: 0, latest: 3, records: 3 },
+    map: { text: '0–3 of 6', first: 0, latest: 2, records: 4 },
   });
 });
 
@@ -47,13 +48,13 @@ test('a window that is held after the end shows the end', () => {
 });
 
 test('a log that lies wholly left of the window says what it holds', () => {
-  expect(drawn({ logs: { 1: SIX, 2: 'a0 b0 c0' } }).ends[1]).toBe('LEO 3 « 3 records');
+  expect(drawn({ logs: { 1: `${SIX} g0 h0`, 2: 'a0 b0 c0' } }).ends[1]).toBe('LEO 3 « 3 records');
   expect(drawn({ logs: { 1: SIX, 2: '' } }).ends[1]).toBe('« LEO 0');
 });
 
-test('long values leave two records in the window, which can be told apart', () => {
+test('long values leave several records in the window, which can be told apart', () => {
   const logs = { 1: 'order-one0 order-two0 order-six0', 2: '' };
-  expect(drawn({ logs }).cells[0]).toBe('…-two …-six');
+  expect(drawn({ logs }).cells[0]).toBe('…-one …-two …-six');
 });
 
 test.each([
@@ -77,3 +78,9 @@ test.each([
   const place = { room: 40, font: { size: 12, mono: true } };
   expect(values.map((value) => cutValue(value, place, () => values))).toEqual(cut);
 });
+
+test('the worker cuts enough of Kafka’s logs for narrow cells', async () => {
+  const { tab, frames: to } = await openScenario('always-behind');
+  const { frames } = await tab.ask({ type: 'frames', from: to - 1, to, columns: 5 });
+  expect(frames[0]?.view.brokers[0]?.log.records).toHaveLength(5);
+}, 60_000);

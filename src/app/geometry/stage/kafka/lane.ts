@@ -27,9 +27,24 @@ export interface KafkaHeadMark {
   readonly roleSize: number;
 }
 
-/** Foot of a crown whose middle is at x; `Crown.svelte` draws from its left end, 13.8 units wide. */
-function crownFoot(middle: number, y: number, scale: number): Point {
-  return { x: middle - 6.9 * scale, y };
+/** On the number, or beside one that stands too high for it; `Crown.svelte` draws from its left end, 13.8 units wide. */
+function crownFoot(
+  { circle, box }: LaneLayout,
+  { scale: k, stacked }: KafkaLayout,
+  scale: number,
+): Point {
+  return stacked && circle.y - box.y < 33 * k
+    ? { x: circle.x + circle.r + 4 * k, y: circle.y + 5 * k }
+    : { x: circle.x - 6.9 * scale, y: circle.y - circle.r - 2.5 * k };
+}
+
+/** Where words of this height begin. */
+function wordsTop({ circle, box }: LaneLayout, layout: KafkaLayout, height: number): number {
+  const k = layout.scale;
+  if (layout.stacked) return circle.y + circle.r + 3 * k;
+  return layout.compact
+    ? box.y + Math.max(2 * k, (box.height - height) / 2 - 2 * k)
+    : Math.min(circle.y - 15 * k, bottomOf(box) - height - 6 * k);
 }
 
 /** The left part of a broker's lane. */
@@ -38,35 +53,32 @@ export function kafkaHead(
   layout: KafkaLayout,
   lane: LaneLayout,
 ): KafkaHeadMark {
-  const k = layout.scale;
+  const { scale: k, stacked } = layout;
   const { partition } = view;
   const broker = brokerOf(view, lane.brokerId);
   const word = broker === undefined ? 'stopped' : brokerWord(view, broker);
   const registered = partition.leader === lane.brokerId;
   const believes = broker?.believes ?? null;
   const believesItLeads = believes?.leader === lane.brokerId;
-  const { nameX: x, circle, box } = lane;
-  const room = layout.log.x - x - 4 * k;
-  const size = layout.titleFont;
+  const { nameX: x } = lane;
+  const room = layout.log.x - x - (stacked ? 2 : 4) * k;
+  const size = stacked ? layout.font : layout.titleFont;
   const bold = { size, bold: true };
   const text = [t().broker(lane.brokerId), `b ${lane.brokerId}`].find(
     (each) => textWidth(each, bold) <= room,
   );
   const crownScale = (layout.compact ? 0.9 : 1.15) * k;
   const small = 11 * k;
-  const step = (layout.compact ? 12.5 : 15) * k;
+  const step = (layout.compact || stacked ? 12.5 : 15) * k;
   const lines = roleLines(
     roleText({ registered, believesItLeads, follows: believes?.leader ?? null, word }),
     { room, size: small, most: layout.compact ? 1 : 2 },
   );
   const height = 12 * k + step * (1 + lines.length);
-  const top = layout.compact
-    ? box.y + Math.max(2 * k, (box.height - height) / 2 - 2 * k)
-    : Math.min(circle.y - 15 * k, bottomOf(box) - height - 6 * k);
-  const nameY = top + 11 * k;
+  const nameY = wordsTop(lane, layout, height) + 11 * k;
   return {
     crown: registered ? 'registered' : believesItLeads ? 'believed' : null,
-    crownFoot: crownFoot(circle.x, circle.y - circle.r - 2.5 * k, crownScale),
+    crownFoot: crownFoot(lane, layout, crownScale),
     crownScale,
     word,
     down: broker?.state === 'crashed' || broker?.state === 'stopped',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { logGrid } from '../columns';
+import { cellX, logGrid } from '../columns';
 import { phoneStageHeight } from '../layout';
 import { bottomOf, rightOf } from '../numbers';
 import { kafkaMoment } from '../testing/kafka-frames';
@@ -64,10 +64,19 @@ describe('kafkaLayout', () => {
     }
   });
 
-  test('shows three records and the next offset beside the open list', () => {
-    const layout = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3], phone: false });
+  test.each([704, 800, 900, 944])('shows five records and the next offset in %i px', (width) => {
+    const layout = kafkaLayout({ width, height: 398, brokers: [1, 2, 3], phone: false });
     const logs = { 1: 'a0 b0 c0 d0 e0', 2: '', 3: '' };
-    expect(logGrid(kafkaMoment({ logs }), layout)).toMatchObject({ first: 2, end: 6 });
+    const grid = logGrid(kafkaMoment({ logs }), layout);
+    expect(grid).toMatchObject({ first: 0, end: 6 });
+    expect(grid.cellWidth).toBeGreaterThanOrEqual(24);
+    expect(layout.channel.x - cellX(grid, 5)).toBeGreaterThan(32);
+  });
+
+  test('shows four longer values beside the open list', () => {
+    const layout = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3], phone: false });
+    const logs = { 1: 'first0 second0 third0 fourth0 fifth0', 2: '', 3: '' };
+    expect(logGrid(kafkaMoment({ logs }), layout)).toMatchObject({ first: 1, end: 6 });
   });
 
   test('makes everything smaller where five brokers do not fit', () => {

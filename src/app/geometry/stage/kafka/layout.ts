@@ -1,3 +1,4 @@
+import { CLUSTER_COLUMNS } from '../../../../timeline/window';
 import { stageScale, type LaneLayout, type StageLayout, type StageSize } from '../layout';
 import { bottomOf, clamp, rightOf, type Box } from '../numbers';
 
@@ -9,6 +10,8 @@ export interface KafkaLayout extends StageLayout {
   readonly corridor: { readonly from: number; readonly to: number };
   /** The controller's panel; on a phone a strip under the lanes. */
   readonly controller: Box;
+  /** The words about a broker stand under its number, not beside it: the log needs the width. */
+  readonly stacked: boolean;
   /** Baseline of the words about messages on a phone; null where each message has its own. */
   readonly messagesY: number | null;
 }
@@ -18,6 +21,9 @@ const FULL_LANE = 88;
 const LOW_LANE = 48;
 const LOW_GAP = 7;
 const TOP = 28;
+/** Widths, unscaled, of a log of five narrow cells and its end, and of words that stand under a number. */
+const NARROW_LOG = 174;
+const STACKED_NAME = 66;
 
 /** Places everything of a Kafka frame for one size. */
 export function kafkaLayout(
@@ -74,13 +80,16 @@ function deskLayout(size: StageSize): KafkaLayout {
   const corridorFrom = panelX - grows(60, 0.15, 130);
   const x = doorTo + pad;
   const laneWidth = Math.max(corridorFrom - pad - x, 180 * k);
-  const name = grows(98, 0.11, 140);
+  const beside = grows(98, 0.11, 140);
   const book = grows(70, 0.13, 108);
+  const stacked = !rows.compact && laneWidth - beside - book < NARROW_LOG * k;
+  const name = stacked ? STACKED_NAME * k : beside;
   const lanes = brokers.map((brokerId, index) => {
     const y = rows.top + index * (rows.lane + rows.gap);
     const box = { x, y, width: laneWidth, height: rows.lane };
     const roomy = name > 120 * k;
-    return makeLane({ box, index, brokerId, k, compact: rows.compact, roomy });
+    const lane = makeLane({ box, index, brokerId, k, compact: rows.compact, roomy });
+    return stacked ? stack(lane, k) : lane;
   });
   const y = rows.top - pad;
   const rest = Math.max(height - 8 * k - y, 60 * k);
@@ -105,6 +114,7 @@ function deskLayout(size: StageSize): KafkaLayout {
     door: { from: rightOf({ ...promises, y: 0, height: 0 }), to: doorTo },
     corridor: { from: corridorFrom, to: panelX },
     controller: { x: panelX, y, width: panel, height: rest },
+    stacked,
     messagesY: null,
   };
 }
@@ -145,6 +155,7 @@ function phoneLayout(size: StageSize): KafkaLayout {
     door: { from: 0, to: x - pad },
     corridor: { from: x + laneWidth + pad, to: width },
     controller: strip,
+    stacked: false,
     messagesY: 44 * k,
   };
 }
@@ -162,6 +173,7 @@ type Sizes =
   | 'phone'
   | 'compact'
   | 'low'
+  | 'wishedColumns'
   | 'font'
   | 'titleFont'
   | 'pillHeight'
@@ -179,6 +191,7 @@ function sizesOf(
     phone,
     compact,
     low: false,
+    wishedColumns: CLUSTER_COLUMNS,
     font: 12 * k,
     titleFont: (compact || phone || width / k < 800 ? 12.5 : 14) * k,
     pillHeight: (compact ? 15 : 17) * k,
@@ -219,4 +232,11 @@ function makeLane(given: {
     nameX: box.x + (roomy ? 46 : 34) * k,
     offsetsY: compact ? null : box.y + (cellTop + cellHeight + 13) * k,
   };
+}
+
+/** The lane with its number above four lines of words. */
+function stack(lane: LaneLayout, k: number): LaneLayout {
+  const { x, y, height } = lane.box;
+  const circle = { x: x + 19 * k, y: y + Math.min(height - 67 * k, 42 * k), r: 11 * k };
+  return { ...lane, circle, nameX: x + 6 * k };
 }

@@ -3,7 +3,7 @@ import type { Moment } from '../../moment';
 import { ghostsFrom } from '../cells';
 import { edgeX, type LogGrid } from '../columns';
 import type { LaneLayout } from '../layout';
-import { between, clamp, phase, type Box } from '../numbers';
+import { between, bottomOf, clamp, phase, type Box } from '../numbers';
 import { isOutside, pointingTo } from '../outside';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
@@ -45,8 +45,9 @@ export function watermark(given: {
   const width = textWidth(text, { size: 11 * k, mono: true }) + (leads ? 10 : 2) * k;
   const height = 14 * k;
   const foot = lane.cellTop + lane.cellHeight;
-  const y = lane.offsetsY === null ? foot + 3 * k : lane.offsetsY + 3 * k;
   const cut = ghostsFrom(moment, lane);
+  const isLow = cut !== null && layout.stacked;
+  const y = isLow ? bottomOf(lane.box) - height : (lane.offsetsY ?? foot) + 3 * k;
   // Records that were cut off lie at the right of the mark.
   const shift = cut === null ? width / 2 : width;
   // The words about the broker end before the log; in a high lane also above this label.
