@@ -34,6 +34,8 @@ describe('the overview', () => {
       frames: 10,
       gaps: [],
       brokers: [1, 2],
+      pauses: [],
+      beliefs: [],
       isrBands: [
         { broker: 1, from: 0, to: 9 },
         { broker: 2, from: 0, to: 3 },

@@ -1,7 +1,5 @@
-import type { BrokerRegistrationChanged } from '../kernel/controller-event';
-import type { NodeChanged } from '../kernel/cluster-event';
-import type { EventType } from '../kernel/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../kernel/ids';
+import { eventMarks, type Mark } from './event-marks';
 import type { Rows } from './rows';
 
 /**
@@ -11,19 +9,14 @@ import type { Rows } from './rows';
 export interface Overview {
   readonly frames: number;
   readonly brokers: readonly BrokerId[];
-  /** Stretches in which a broker was in the ISR; `from` inclusive, `to` exclusive. */
-  readonly isrBands: readonly {
-    readonly broker: BrokerId;
-    readonly from: FrameIndex;
-    readonly to: FrameIndex;
-  }[];
+  /** Stretches in which a broker was in the ISR. */
+  readonly isrBands: readonly BrokerBand[];
   /** Stretches in which a broker led in one epoch. */
-  readonly leaderBands: readonly {
-    readonly broker: BrokerId;
-    readonly leaderEpoch: LeaderEpoch;
-    readonly from: FrameIndex;
-    readonly to: FrameIndex;
-  }[];
+  readonly leaderBands: readonly (BrokerBand & { readonly leaderEpoch: LeaderEpoch })[];
+  /** Stretches in which a broker was paused; `ms` is null where the pause has not ended or the run is sampled. */
+  readonly pauses: readonly (BrokerBand & { readonly ms: Ms | null })[];
+  /** Stretches in which a running broker believed that it led, and was not the registered leader. */
+  readonly beliefs: readonly BrokerBand[];
   /** Steps of the leader's LEO and of the high watermark: value from `frame` on. */
   readonly logEndOffset: readonly Level[];
   readonly highWatermark: readonly Level[];
@@ -31,6 +24,13 @@ export interface Overview {
   readonly marks: readonly { readonly frame: FrameIndex; readonly mark: Mark }[];
   /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
   readonly gaps: readonly Gap[];
+}
+
+/** A stretch of a broker's row; `from` inclusive, `to` exclusive. */
+interface BrokerBand {
+  readonly broker: BrokerId;
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
 }
 
 /** So many virtual ms pass between the frame before and `frame`, and nothing in them has a frame. */
@@ -45,127 +45,19 @@ interface Level {
   readonly value: Offset | null;
 }
 
-/** Kinds of event marks on the timeline, the most telling first: it stands for its column. */
-const MARKS = [
-  'leaderless',
-  'elected',
-  'truncated',
-  'crashed',
-  'isrShrank',
-  'unknown',
-  'refused',
-  'paused',
-  'fetchFailed',
-  'controllerRefused',
-  'isrGrew',
-  'started',
-  'fenced',
-  'open',
-  'closed',
-  'rejoined',
-  'link',
-  'rejected',
-  'proposed',
-  'unfenced',
-  'registered',
-  'configured',
-  'learned',
-  'waiting',
-  'acknowledged',
-  'highWatermark',
-  'append',
-  'sent',
-  'read',
-  'producer',
-  'settled',
-  'isrKept',
-  'answered',
-  'progressed',
-  'clock',
-  'fetch',
-  'routine',
-] as const;
-
-/** Kind of an event mark on the timeline. */
-export type Mark = (typeof MARKS)[number];
-
-/** Kinds whose mark says what changed: a row's leader, ISR or change. */
-type ToldByRow = 'IsrChanged' | 'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationChanged';
-
-const MARK_OF: Readonly<Record<Exclude<EventType, ToldByRow>, Mark>> = {
-  ClusterOpened: 'open',
-  ClusterClosed: 'closed',
-  RecordsAppended: 'append',
-  ProduceWaiting: 'waiting',
-  ProduceAcknowledged: 'acknowledged',
-  ProduceRejected: 'refused',
-  ProduceFailed: 'unknown',
-  ProduceAbandoned: 'unknown',
-  FollowerFetched: 'fetch',
-  FetchRejected: 'fetchFailed',
-  LogTruncated: 'truncated',
-  IsrUnchanged: 'isrKept',
-  HighWatermarkAdvanced: 'highWatermark',
-  LeaderElected: 'elected',
-  PromotionRejected: 'rejected',
-  ReplicaRejoined: 'rejoined',
-  ClockAdvanced: 'clock',
-  RecordsRead: 'read',
-  ReadRejected: 'rejected',
-  ProducerEpochRegistered: 'producer',
-  ProducerOpened: 'producer',
-  ProducerRejected: 'rejected',
-  CommandRejected: 'rejected',
-  CommandNotApplicable: 'rejected',
-  ProduceSent: 'sent',
-  FetchAnswered: 'fetch',
-  FollowerProgressed: 'progressed',
-  FollowerHighWatermarkMoved: 'progressed',
-  FetchFailed: 'fetchFailed',
-  IsrChangeProposed: 'proposed',
-  AlterPartitionAnswered: 'controllerRefused',
-  AlterPartitionFailed: 'controllerRefused',
-  IsrCommitted: 'settled',
-  RegistrationRefused: 'controllerRefused',
-  BecameLeader: 'learned',
-  BecameFollower: 'learned',
-  ConfigChanged: 'configured',
-  ElectionAnswered: 'answered',
-  LinkChanged: 'link',
-  MessageChanged: 'link',
-  ClientAnswered: 'read',
-  RunEnded: 'clock',
-  Routine: 'routine',
-};
-
-/** Marks of a process and of a broker's registration, by what changed. */
-const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
-  crashed: 'crashed',
-  logLost: 'crashed',
-  cleanFileLost: 'crashed',
-  paused: 'paused',
-  stopping: 'paused',
-  stopped: 'paused',
-  resumed: 'started',
-  started: 'started',
-  fenced: 'fenced',
-  shuttingDown: 'fenced',
-  unregistered: 'fenced',
-  registered: 'unfenced',
-  unfenced: 'unfenced',
-} satisfies Record<(NodeChanged | BrokerRegistrationChanged)['change'], Mark>;
-
 /** Samples a run to `columns` (at least 1) columns; reads rows only. */
 export function overviewOf(rows: Rows, columns: number): Overview {
   const samples = sampledFrames(rows.kinds.length, 2 * columns);
   return {
     frames: rows.kinds.length,
     brokers: rows.brokers,
-    isrBands: isrBands(rows, samples),
+    isrBands: maskBands(rows, samples, rows.isrMasks),
     leaderBands: leaderBands(rows, samples),
+    pauses: pauses(rows, samples),
+    beliefs: maskBands(rows, samples, rows.believerMasks),
     logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
     highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
-    marks: marks(rows, columns),
+    marks: eventMarks(rows, columns),
     gaps: gaps(rows, columns),
   };
 }
@@ -227,15 +119,28 @@ function bands<Key>(
   return found;
 }
 
-function isrBands(rows: Rows, samples: readonly FrameIndex[]): Overview['isrBands'] {
+function maskBands(
+  rows: Rows,
+  samples: readonly FrameIndex[],
+  masks: readonly number[],
+): readonly BrokerBand[] {
   return rows.brokers.flatMap((broker, column) => {
     const memberAt = (at: FrameIndex): true | null =>
-      ((rows.isrMasks[at] ?? 0) & (1 << column)) === 0 ? null : true;
+      ((masks[at] ?? 0) & (1 << column)) === 0 ? null : true;
     return bands(samples, rows.kinds.length, memberAt).map(({ from, to }) => ({
       broker,
       from,
       to,
     }));
+  });
+}
+
+function pauses(rows: Rows, samples: readonly FrameIndex[]): Overview['pauses'] {
+  const { nowMs } = rows;
+  return maskBands(rows, samples, rows.pausedMasks).map((band) => {
+    const end = nowMs[band.to];
+    const isKnown = end !== undefined && samples.length === nowMs.length;
+    return { ...band, ms: isKnown ? end - (nowMs[band.from] ?? 0) : null };
   });
 }
 
@@ -262,55 +167,4 @@ function levels(
     if (found.at(-1)?.value !== value) found.push({ frame, value });
   }
   return found;
-}
-
-/** The mark of frame `at`. */
-function markAt(rows: Rows, at: FrameIndex): Mark {
-  const kind = rows.kinds[at] ?? 'CommandNotApplicable';
-  switch (kind) {
-    case 'IsrChanged':
-      return isrMark(rows, at) ?? 'isrGrew';
-    case 'PartitionChanged':
-      return leaderMark(rows, at) ?? isrMark(rows, at) ?? 'registered';
-    case 'NodeChanged':
-    case 'BrokerRegistrationChanged':
-      return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
-    default:
-      return MARK_OF[kind];
-  }
-}
-
-/** Somebody else leads, or nobody does; null when leader and epoch stayed. */
-function leaderMark({ leaders, leaderEpochs }: Rows, at: FrameIndex): Mark | null {
-  const leader = leaders[at] ?? null;
-  if (leader === (leaders[at - 1] ?? null) && leaderEpochs[at] === leaderEpochs[at - 1])
-    return null;
-  return leader === null ? 'leaderless' : 'elected';
-}
-
-/** Whether the ISR lost somebody or only grew; null when it stayed. */
-function isrMark({ isrMasks }: Rows, at: FrameIndex): Mark | null {
-  const was = isrMasks[at - 1] ?? 0;
-  const is = isrMasks[at] ?? 0;
-  if (was === is) return null;
-  return (was & ~is) === 0 ? 'isrGrew' : 'isrShrank';
-}
-
-const PRIORITY = new Map<Mark, number>(MARKS.map((mark, index) => [mark, index]));
-
-function marks(rows: Rows, columns: number): Overview['marks'] {
-  const frames = rows.kinds.length;
-  if (frames <= columns) {
-    return Array.from({ length: frames }, (_, frame) => ({ frame, mark: markAt(rows, frame) }));
-  }
-  return Array.from({ length: columns }, (_, column) => {
-    const to = Math.floor(((column + 1) * frames) / columns);
-    let best = { frame: 0, mark: 'fetch' as Mark, priority: Infinity };
-    for (let frame = Math.floor((column * frames) / columns); frame < to; frame += 1) {
-      const mark = markAt(rows, frame);
-      const priority = PRIORITY.get(mark) ?? 0;
-      if (priority < best.priority) best = { frame, mark, priority };
-    }
-    return { frame: best.frame, mark: best.mark };
-  });
 }

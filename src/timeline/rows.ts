@@ -21,6 +21,9 @@ export interface Rows {
   readonly highWatermarks: Offset[];
   /** Bit i is set when `brokers[i]` is in the ISR. */
   readonly isrMasks: number[];
+  /** Likewise: it is paused; it runs and believes that it leads, and is not the registered leader. */
+  readonly pausedMasks: number[];
+  readonly believerMasks: number[];
   /** Frames whose ISR is another than before, ascending: it may stay for a whole run, too far to search back. */
   readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
@@ -41,6 +44,8 @@ export function emptyRows(view: ClusterView): Rows {
     leaderEpochs: [],
     highWatermarks: [],
     isrMasks: [],
+    pausedMasks: [],
+    believerMasks: [],
     isrChanges: [],
     logEndOffsets: brokers.map(() => []),
   };
@@ -60,7 +65,16 @@ export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): v
   for (const member of partition.isr) mask |= 1 << rows.brokers.indexOf(member);
   if (mask !== (rows.isrMasks.at(-1) ?? 0)) rows.isrChanges.push(rows.isrMasks.length);
   rows.isrMasks.push(mask);
-  view.brokers.forEach((broker, index) => rows.logEndOffsets[index]?.push(broker.log.endOffset));
+  let paused = 0;
+  let believers = 0;
+  view.brokers.forEach(({ brokerId, state, believes, log }, index) => {
+    rows.logEndOffsets[index]?.push(log.endOffset);
+    if (state === 'paused') paused |= 1 << index;
+    if (state === 'running' && believes?.leader === brokerId && partition.leader !== brokerId)
+      believers |= 1 << index;
+  });
+  rows.pausedMasks.push(paused);
+  rows.believerMasks.push(believers);
 }
 
 /** The fields by which events name whom they are about. */
@@ -97,6 +111,8 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     leaderEpochs: rows.leaderEpochs.slice(0, frames),
     highWatermarks: rows.highWatermarks.slice(0, frames),
     isrMasks: rows.isrMasks.slice(0, frames),
+    pausedMasks: rows.pausedMasks.slice(0, frames),
+    believerMasks: rows.believerMasks.slice(0, frames),
     isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
   };

@@ -11,7 +11,8 @@ import type { LedgerWindow } from '../timeline/window';
 
 export type { ComparisonSummary } from '../content/comparison';
 export type { Source } from '../content/scenario';
-export type { Gap, Mark, Overview } from '../timeline/overview';
+export type { Mark } from '../timeline/event-marks';
+export type { Gap, Overview } from '../timeline/overview';
 export type { SpaceTime } from '../timeline/space-time';
 
 /** What the worker tells: types only, as replies carry them (protocol.ts). */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { timeline as t } from '../../texts/en/timeline';
   import type { Overview } from '../../worker/protocol';
   import { bandRows, memberWords, wordPlace, wordsWidth } from '../geometry/timeline/bands';
@@ -12,6 +13,7 @@
     scale,
     until,
     playhead,
+    children,
   }: {
     overview: Overview;
     layout: Layout;
@@ -19,6 +21,8 @@
     until: number;
     /** At rest: words make way for it. */
     playhead: { readonly x: number; readonly width: number };
+    /** What lies over the bands and under their chips and words. */
+    children: Snippet;
   } = $props();
 
   const HUES = 6;
@@ -45,6 +49,26 @@
     />
   {/each}
   {#each row.leads as lead (lead.from)}
+    <rect
+      class="lead"
+      style:--hue="var(--e{lead.leaderEpoch % HUES})"
+      class:out={!lead.isMember}
+      x={lead.x}
+      y={lead.y}
+      width={lead.width}
+      height={lead.height}
+      rx={Math.min(4, lead.width / 2)}
+    />
+  {/each}
+{/each}
+{@render children()}
+{#if overview.pauses.length + overview.beliefs.length > 0}
+  {#await import('./Spells.svelte') then { default: Spells }}
+    <Spells {overview} {rows} {scale} {until} />
+  {/await}
+{/if}
+{#each rows as row (row.broker)}
+  {#each row.leads as lead (lead.from)}
     {@const hue = lead.leaderEpoch % HUES}
     {@const middle = lead.y + lead.height / 2}
     <g
@@ -53,15 +77,6 @@
       role="img"
       aria-label={t().brokerLeadsInEpoch(row.broker, lead.leaderEpoch, lead.from)}
     >
-      <rect
-        class="lead"
-        class:out={!lead.isMember}
-        x={lead.x}
-        y={lead.y}
-        width={lead.width}
-        height={lead.height}
-        rx={Math.min(4, lead.width / 2)}
-      />
       <rect
         class="chip"
         x={lead.x}

@@ -12,6 +12,7 @@
   import { stepLines } from '../geometry/timeline/steps';
   import Bands from './Bands.svelte';
   import Folds from './Folds.svelte';
+  import FoldStrokes from './FoldStrokes.svelte';
   import Marks from './Marks.svelte';
   import Names from './Names.svelte';
   import NowLayer from './NowLayer.svelte';
@@ -119,8 +120,17 @@
       <Names {brokers} {layout} {view} />
     </svg>
     <svg {width} height={layout.height} {viewBox} role="presentation">
-      <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead} />
-      <Folds gaps={overview.gaps} {folds} {layout} {scale} {until} />
+      <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead}>
+        <Folds {folds} {layout} {scale} />
+      </Bands>
+      <FoldStrokes
+        gaps={overview.gaps}
+        {folds}
+        {layout}
+        {scale}
+        {until}
+        playhead={restingPlayhead}
+      />
     </svg>
     <svg {width} height={layout.height} {viewBox} class="layer" aria-hidden="true"
       ><StepLines {steps} /></svg

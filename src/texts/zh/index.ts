@@ -39,6 +39,7 @@ import { judge } from './judge';
 import { linkStates } from './link-state';
 import { messageLabels } from './message-label';
 import { processStates } from './process-state';
+import { spells } from './spells';
 import { refusals } from './refusals';
 import { worker } from './worker';
 import { sentence } from './sentence';
@@ -111,6 +112,7 @@ export const zh: Readonly<Record<string, Area>> = {
   'command-sentence': commandSentences,
   'cluster-command': clusterCommands,
   'process-state': processStates,
+  spells,
   refusals,
   words,
   sentence,

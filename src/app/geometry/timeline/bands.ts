@@ -6,7 +6,7 @@ import { textWidth } from './text-width';
 import { timeline as t } from '../../../texts/en/timeline';
 
 /** A rectangle of a band, inset so that its frame stays inside its columns. */
-interface Box {
+export interface Box {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -75,9 +75,17 @@ export function bandRows(
         isMember: mine.some((band) => band.from < to && from < band.to),
         chip: chipOf(leaderEpoch, scale.start(to) - scale.start(from)),
       }));
+    const spells = [...overview.pauses, ...overview.beliefs]
+      .filter((band) => band.broker === broker)
+      .map(({ from, to }) => box(from, to, 0));
+    const taken = leads.flatMap(({ x, width, chip }) => [
+      { x, width: chip.width },
+      { x: x + width, width: 0 },
+    ]);
+    const inTheWay = [...taken, ...spells].sort((one, other) => one.x - other.x);
     const members = mine.map(({ from, to }) => {
       const outer = box(from, to, 0.8);
-      return { ...outer, from, gaps: wordGaps(outer, leads) };
+      return { ...outer, from, gaps: freeParts(outer, inTheWay, wordsWidth() + 2 * PAD) };
     });
     return [{ broker, whole: box(0, until, 0.5), members, leads }];
   });
@@ -94,20 +102,21 @@ function chipOf(leaderEpoch: LeaderEpoch, room: number): LeaderBand['chip'] {
   return { width: Math.max(1, Math.min(6, room - 2)), text: '', hasCrown: false };
 }
 
-/** The stretches of a band between chips and ends of leadership in which the words fit. */
-function wordGaps(band: Box, leads: readonly LeaderBand[]): readonly Gap[] {
+/** The parts of a band, at least `least` px wide, that nothing of `taken` (from left to right) lies in. */
+export function freeParts(
+  band: Box,
+  taken: readonly Pick<Box, 'x' | 'width'>[],
+  least: number,
+): readonly Gap[] {
   const end = band.x + band.width;
   const gaps: Gap[] = [];
   let from = band.x;
-  for (const lead of leads) {
-    const leadEnd = lead.x + lead.width;
-    if (leadEnd <= band.x || lead.x >= end) continue;
-    gaps.push({ from, to: Math.min(end, lead.x) });
-    gaps.push({ from: Math.max(band.x, lead.x + lead.chip.width), to: Math.min(end, leadEnd) });
-    from = Math.max(from, leadEnd);
+  for (const { x, width } of [...taken, { x: end, width: 0 }]) {
+    const to = Math.min(end, x);
+    if (to - from >= least) gaps.push({ from, to });
+    from = Math.max(from, x + width);
   }
-  gaps.push({ from, to: end });
-  return gaps.filter((gap) => gap.to - gap.from >= wordsWidth() + 2 * PAD);
+  return gaps;
 }
 
 /**

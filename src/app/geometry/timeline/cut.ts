@@ -14,6 +14,8 @@ export function cutOverview(overview: Overview, until: number): Overview {
     ...overview,
     isrBands: cut(overview.isrBands),
     leaderBands: cut(overview.leaderBands),
+    pauses: cut(overview.pauses),
+    beliefs: cut(overview.beliefs),
     logEndOffset: before(overview.logEndOffset),
     highWatermark: before(overview.highWatermark),
     marks: before(overview.marks),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { durationText, foldsOf, strokesOf } from './folds';
+import { durationText, foldsOf, lengthPlace, strokesOf } from './folds';
 import { frameScale } from './scale';
 import { textWidth } from './text-width';
 
@@ -47,6 +47,15 @@ describe('folded time', () => {
       ({ textX }) => textX ?? [],
     );
     expect(Math.min(b - a, c - b)).toBeGreaterThan(textWidth('1.5 s', { size: 11 }));
+  });
+
+  it('moves a length from under the playhead to the side of its stroke', () => {
+    const scale = frameScale({ left: 0, width: 1_000, frames: 100 });
+    const lengths = strokesOf([{ frame: 50, ms: 1_500 }], [], scale, 100);
+    const at = (x: number) => lengthPlace(lengths, 0, { x, width: 10 }, scale);
+    expect(at(100)).toBe(lengths[0]?.textX);
+    expect(at(490)).toBeGreaterThan(502);
+    expect(at(500)).toBeCloseTo(496 - textWidth('1.5 s', { size: 11 }));
   });
 
   it('leaves the marks of all frames their room: the longest stretches are folded, the others get a stroke', () => {

@@ -1,5 +1,6 @@
 import type { FrameIndex, Ms } from '../../../kernel/ids';
 import type { Gap } from '../../../worker/protocol';
+import type { Layout } from './layout';
 import { MARK_SPACING } from './marks';
 import type { FrameScale } from './scale';
 import { textWidth } from './text-width';
@@ -16,12 +17,18 @@ export interface Fold {
 const SHARE = 0.36;
 const DENSE_SHARE = 0.14;
 const PADDING = 6;
+const FOLD_PADDING = 10;
 
 /** A length of virtual time in few characters: 4.3 s, 45 s. */
 export function durationText(ms: Ms): string {
   const tenths = Math.round(ms / 100);
   if (ms < 1_000) return `${ms} ms`;
   return tenths < 100 ? `${tenths / 10} s` : `${Math.round(ms / 1_000)} s`;
+}
+
+/** Where folds and strokes begin: just above the first band. */
+export function foldTop({ bands, playhead }: Layout): number {
+  return (bands[0]?.y ?? playhead.top) - 2;
 }
 
 /** Room for folds in px: what the marks of all frames leave over. */
@@ -35,7 +42,7 @@ export function foldsOf(gaps: readonly Gap[], width: number, until: number): rea
   const taken: Fold[] = [];
   let room = roomFor(width, until);
   // Marks that are wider than their frames stand out into the fold beside them.
-  const padding = PADDING + Math.max(0, MARK_SPACING - width / until);
+  const padding = FOLD_PADDING + Math.max(0, MARK_SPACING - width / until);
   const inOrder = gaps
     .filter(({ frame }) => frame < until)
     .toSorted((one, other) => other.ms - one.ms || one.frame - other.frame);
@@ -56,6 +63,8 @@ const STROKE_SPACING = 8;
 interface Stroke extends Gap {
   readonly x: number;
   readonly textX: number | null;
+  /** Of its length. */
+  readonly width: number;
 }
 
 /** Places of the stretches that are not folded: a stroke each, thinned so that none touch, under its length. */
@@ -81,6 +90,27 @@ export function strokesOf(
     const textX = Math.max(free, x - (isCrowded ? width : width / 2));
     const fits = textX <= x + STROKE_SPACING && textX + width <= scale.right;
     if (fits) free = textX + width + PADDING;
-    return { ...stroke, textX: fits ? textX : null };
+    return { ...stroke, width, textX: fits ? textX : null };
   });
+}
+
+/**
+ * Start of one of the written `lengths`: beside the playhead where that would cover it, on the side of its stroke if it
+ * can; null where its neighbours leave it no room there.
+ */
+export function lengthPlace(
+  lengths: readonly Stroke[],
+  index: number,
+  playhead: { readonly x: number; readonly width: number },
+  scale: FrameScale,
+): number | null {
+  const { x = 0, textX = null, width = 0 } = lengths[index] ?? {};
+  const left = playhead.x - 4 - width;
+  const right = playhead.x + playhead.width + 4;
+  if (textX === null || textX <= left || textX >= right) return textX;
+  const before = lengths[index - 1];
+  const from = (before?.textX ?? 0) + (before?.width ?? 0) + PADDING;
+  const to = (lengths[index + 1]?.textX ?? scale.right) - width - PADDING;
+  const sides = x < playhead.x + playhead.width / 2 ? [left, right] : [right, left];
+  return sides.find((side) => (side < textX ? side >= from : side <= to)) ?? null;
 }

@@ -18,6 +18,8 @@ const MARKS: readonly Mark[] = [
 export const chapterOverview: Overview = {
   frames: 11,
   brokers: [1, 2],
+  pauses: [],
+  beliefs: [],
   isrBands: [
     { broker: 1, from: 0, to: 9 },
     { broker: 2, from: 0, to: 3 },
