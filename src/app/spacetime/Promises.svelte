@@ -49,7 +49,7 @@
         y={y + 4 * k}
         font-size={11 * k}
         stroke="var(--bg)"
-        stroke-width={4 * k}
+        stroke-width={6 * k}
         fill="var(--ink)">{name.text}</text
       >
     {/if}
@@ -59,7 +59,8 @@
         y={y + 4 * k}
         font-size={11 * k}
         font-weight={isOpen ? 400 : 600}
-        stroke="none"
+        stroke="var(--bg)"
+        stroke-width={4 * k}
         fill="var(--{isOpen ? 'ink2' : isLost ? 'bad' : outcome.tone})"
         >{isLost ? outcome.lostText : outcome.text}</text
       >

@@ -86,19 +86,6 @@
       opacity="0.6"
     />
   {/if}
-  {#each scene.lines.bands as { key, state, name } (key)}
-    {#if name !== null}
-      <text
-        x={name.x}
-        y={name.y}
-        font-size={name.size}
-        font-weight="600"
-        fill={state.look === 'believes' || name.x > past
-          ? 'var(--ink2)'
-          : epochLook(Math.max(0, state.epoch ?? 0)).onFill}>{name.text}</text
-      >
-    {/if}
-  {/each}
   <Axis axis={scene.axis} scale={k} playhead={isHere ? clock : null} />
   {#if isHere}
     <path
@@ -108,6 +95,29 @@
       stroke-width={1.6 * k}
     />
   {/if}
+  {#each scene.lines.bands as { key, state, name } (key)}
+    {#if name !== null}
+      {@const look = epochLook(Math.max(0, state.epoch ?? 0))}
+      {#if name.x <= past}
+        <!-- The playhead passes behind the name. -->
+        <rect
+          x={name.box.x}
+          y={name.box.y}
+          width={name.box.width}
+          height={name.box.height}
+          fill={state.look === 'believes' ? 'var(--surface)' : look.fill}
+        />
+      {/if}
+      <text
+        x={name.x}
+        y={name.y}
+        font-size={name.size}
+        font-weight="600"
+        fill={state.look === 'believes' || name.x > past ? 'var(--ink2)' : look.onFill}
+        >{name.text}</text
+      >
+    {/if}
+  {/each}
   <g clip-path="url(#{patterns}-plot)" fill="none">
     {#each scene.arrows as mark (mark.journey.id)}
       {@const { id, end } = mark.journey}
@@ -194,14 +204,8 @@
 <style>
   .space-time {
     display: block;
-  }
-  .space-time :global(text) {
-    font-family: var(--sans);
     user-select: none;
     -webkit-user-select: none;
-  }
-  .space-time :global(text.mono) {
-    font-family: var(--mono);
   }
   .later,
   .playhead {

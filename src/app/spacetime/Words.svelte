@@ -20,7 +20,7 @@
     font-weight={bold ? 600 : 400}
     class:mono
     stroke={halo}
-    stroke-width={size * 0.28}
+    stroke-width={size * 0.42}
     fill="var(--{tone})">{text}</text
   >
 {/each}

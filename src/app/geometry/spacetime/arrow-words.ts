@@ -1,23 +1,16 @@
 import { sayingKey } from '../../../kernel/message-saying';
 import { messageWords } from '../stage/kafka/message-words';
-import type { Box, Point } from '../stage/numbers';
 import type { ArrowMark } from './arrows';
 import type { SpaceTimeLayout } from './layout';
-import { wordBox, type Place, type Placer, type Word } from './words';
+import type { Place, Placer, Word } from './words';
 
-type Segment = readonly [Point, Point];
-
-/**
- * Words beside the arrows; those that were lost or changed something come first. A place that no arrow runs through is
- * preferred.
- */
+/** Words beside the arrows; those that were lost or changed something come first. */
 export function arrowWords(
   arrows: readonly ArrowMark[],
   layout: SpaceTimeLayout,
   placer: Placer,
 ): readonly Word[] {
   const said = new Set<string>();
-  const lines = arrows.flatMap(segmentsOf);
   const size = 11 * layout.scale;
   return arrows
     .toSorted((one, other) => rank(one) - rank(other))
@@ -33,27 +26,11 @@ export function arrowWords(
         // What is lost after it was held is not lost yet while it waits.
         tone: look === 'refusal' || (look === 'lost' && arrow.wait === null) ? 'bad' : 'ink',
       } as const;
-      const texts = wordsOf(arrow);
-      const clear = (text: string): readonly Place[] =>
-        places.filter((place) => {
-          const box = wordBox({ text, ...place, size, bold: false, mono: false });
-          return !lines.some((line) => crosses(line, box));
-        });
-      for (const text of texts) {
-        const word = placer.write({ ...wish, texts: [text], places: clear(text) });
-        if (word === null) continue;
-        said.add(key);
-        return [word];
-      }
-      const word = placer.write({ ...wish, texts, places });
+      const word = placer.write({ ...wish, texts: wordsOf(arrow), places });
       if (word === null) return [];
       said.add(key);
       return [word];
     });
-}
-
-function segmentsOf({ way, wait }: ArrowMark): readonly Segment[] {
-  return wait === null ? [way] : [way, wait.line];
 }
 
 function wordsOf({ journey }: ArrowMark): readonly string[] {
@@ -77,7 +54,7 @@ function placesOf({ way, wait }: ArrowMark, layout: SpaceTimeLayout): readonly P
     const over = to.y > from.y;
     places.push({ x: start.x + 8 * k, y: start.y + (over ? -4 : 12) * k, anchor: 'start' });
   }
-  for (const part of [0.45, 0.6, 0.3, 0.75, 0.15, 0.9]) {
+  for (const part of [0.45, 0.6, 0.3, 0.75, 0.15, 0.9, 0.52, 0.38, 0.68, 0.22, 0.82]) {
     const x = from.x + (to.x - from.x) * part;
     const y = from.y + (to.y - from.y) * part;
     places.push(
@@ -90,26 +67,4 @@ function placesOf({ way, wait }: ArrowMark, layout: SpaceTimeLayout): readonly P
     );
   }
   return places;
-}
-
-/** Whether a line runs through a box (Liang and Barsky). */
-function crosses([a, b]: Segment, box: Box): boolean {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
-  let from = 0;
-  let to = 1;
-  for (const [delta, room] of [
-    [-dx, a.x - box.x],
-    [dx, box.x + box.width - a.x],
-    [-dy, a.y - box.y],
-    [dy, box.y + box.height - a.y],
-  ] as const) {
-    if (delta === 0) {
-      if (room < 0) return false;
-      continue;
-    }
-    const part = room / delta;
-    if (delta < 0) from = Math.max(from, part);
-    else to = Math.min(to, part);
-  }
-  return from <= to;
 }

@@ -4,7 +4,7 @@ import type { Box, Point } from '../stage/numbers';
 import { secondsText, textWidth } from '../stage/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
-import type { Placer, Word } from './words';
+import { slid, type Placer, type Word } from './words';
 import { spaceTime as t } from '../../../texts/en/space-time';
 
 /** How a node is, for its line. */
@@ -25,7 +25,8 @@ interface Band {
   /** Left end of a crown's foot, where it has room. */
   readonly crown: Point | null;
   /** The epoch, written inside of a thick band. */
-  readonly name: (Point & { readonly text: string; readonly size: number }) | null;
+  readonly name:
+    (Point & { readonly text: string; readonly size: number; readonly box: Box }) | null;
 }
 
 /** A stretch in which a process stands still or is down: a gap with both its ends. */
@@ -130,15 +131,14 @@ function bandName(
   const k = layout.scale;
   const text = t().epoch(epoch ?? '?');
   const size = 11 * k;
-  const x = from + 24 * k;
-  const box = {
-    x,
-    y: across - 6 * k,
-    width: textWidth(text, { size, bold: true }),
-    height: 12 * k,
-  };
-  if (box.x + box.width > to || !placer.take(box)) return null;
-  return { x, y: across + 4 * k, text, size };
+  const width = textWidth(text, { size, bold: true });
+  const first = { x: from + 24 * k, y: across + 4 * k, anchor: 'start' } as const;
+  for (const { x, y } of slid([first], to - first.x - width)) {
+    const box = { x: x - 3 * k, y: across - 5 * k, width: width + 3 * k, height: 10 * k };
+    if (x + width <= to && placer.crossings(box) === 0 && placer.take(box))
+      return { x, y, text, size, box };
+  }
+  return null;
 }
 
 function gapOf(
@@ -189,7 +189,7 @@ function gapWord(
       ? [{ x: middle.x, y: first.y + 10, anchor: 'middle' }]
       : [
           { x: middle.x, y: middle.y + 4 * k, anchor: 'middle' },
-          { x: first.x, y: first.y + 4 * k, anchor: 'start' },
+          ...slid([{ x: first.x, y: first.y + 4 * k, anchor: 'start' }], to - from - 100 * k),
         ],
     size: 11 * k,
     tone: 'ink',
@@ -219,10 +219,13 @@ function epochWords(
       texts: turned ? [short] : to - from < 66 * k ? [short] : [t().epoch(epoch), short],
       places: turned
         ? [{ x: x + 9, y: y + 12, anchor: 'start' }]
-        : [
-            { x: x + 6 * k, y: y - (isThick ? 10 : 7) * k, anchor: 'start' },
-            { x: x + 6 * k, y: y + (isThick ? 18 : 15) * k, anchor: 'start' },
-          ],
+        : slid(
+            [
+              { x: x + 6 * k, y: y - (isThick ? 10 : 7) * k, anchor: 'start' },
+              { x: x + 6 * k, y: y + (isThick ? 18 : 15) * k, anchor: 'start' },
+            ],
+            to - from - 66 * k,
+          ),
       size: 11 * k,
     });
     return word === null ? [] : [word];

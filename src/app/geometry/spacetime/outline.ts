@@ -3,7 +3,7 @@ import type { SpaceTime } from '../../../timeline/space-time';
 import type { Box } from '../stage/numbers';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
-import type { Placer, Word } from './words';
+import { slid, type Placer, type Stroke, type Word } from './words';
 
 /** The committed ISR along time: members lie inside of it, others outside. */
 export interface OutlineMark {
@@ -37,11 +37,13 @@ export function outlineMark(
 ): OutlineMark {
   const segments = segmentsOf(data, layout, ({ isr }) => isr, until);
   const strips = stripsOf(data.brokers, layout);
+  const strokes = edges(segments, strips, { layout, isFirst: data.before === null });
+  placer.avoid(strokes);
   return {
     areas: segments.flatMap(({ value, from, to }) =>
       groups(value, strips).map((group) => boxOf(layout, { from, to }, group)),
     ),
-    path: edges(segments, strips, { layout, isFirst: data.before === null }),
+    path: strokes.map(([a, b]) => `M${a.x},${a.y}L${b.x},${b.y}`).join(''),
     sets: segments.map((segment) => ({
       key: `${segment.from}`,
       isr: segment.value,
@@ -82,11 +84,11 @@ function edges(
   segments: readonly Segment<readonly BrokerId[]>[],
   strips: readonly Strip[],
   { layout, isFirst }: { layout: SpaceTimeLayout; isFirst: boolean },
-): string {
-  const line = (one: [number, number], other: [number, number]): string => {
-    const [a, b] = [pointOf(layout, ...one), pointOf(layout, ...other)];
-    return `M${a.x},${a.y}L${b.x},${b.y}`;
-  };
+): readonly Stroke[] {
+  const line = (one: [number, number], other: [number, number]): Stroke => [
+    pointOf(layout, ...one),
+    pointOf(layout, ...other),
+  ];
   const along = segments.flatMap(({ value, from, to }) =>
     groups(value, strips).flatMap((group) => [
       line([from, group.from], [to, group.from]),
@@ -99,7 +101,7 @@ function edges(
       .filter(({ broker }) => value.includes(broker) !== before.includes(broker))
       .map((strip) => line([from, strip.from], [from, strip.to]));
   });
-  return [...along, ...across].join('');
+  return [...along, ...across];
 }
 
 /** “ISR {1,2,3}” at the start of a stretch, in the first area, and where that is taken in the last. */
@@ -120,10 +122,13 @@ function setWord(
     texts: turned ? [set] : to - from > 70 * k ? [`ISR ${set}`, set] : [set],
     places: turned
       ? [{ x: first.from + 4, y: under + 13, anchor: 'start' }]
-      : [
-          { x: under + 6 * k, y: first.from + 13 * k, anchor: 'start' },
-          { x: under + 6 * k, y: last.to - 5 * k, anchor: 'start' },
-        ],
+      : slid(
+          [
+            { x: under + 6 * k, y: first.from + 13 * k, anchor: 'start' },
+            { x: under + 6 * k, y: last.to - 5 * k, anchor: 'start' },
+          ],
+          to - under - 100 * k,
+        ),
     size: 11 * k,
     tone: 'accent',
     bold: true,

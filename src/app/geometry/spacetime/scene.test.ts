@@ -5,7 +5,7 @@ import { rightOf, bottomOf, type Box } from '../stage/numbers';
 import { alongOf, lineOf } from './layout';
 import { sceneOf, type Scene } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
-import { wordBox, type Word } from './words';
+import { crosses, wordBox, type Stroke, type Word } from './words';
 
 const SCENARIOS = ['slow-follower', 'leader-crash', 'a-late-answer', 'cut-to-high-watermark'];
 
@@ -76,6 +76,25 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
       }
     }
     expect(seen).toBeGreaterThan(5);
+  });
+
+  it('keeps nearly all words clear of arrows, flags and the outline of the ISR', async () => {
+    const pages = await pagesOf(await played(scenarioId), SIZES[0]);
+    const crossed = pages.flatMap(({ data, layout }) => {
+      const { words, arrows, flags, outline } = sceneOf(data, layout);
+      const strokes = [
+        ...arrows.map(({ way }) => way),
+        ...flags.map(({ stem }) => stem),
+        ...outline.areas.flatMap((area) =>
+          [area.y, bottomOf(area)].map((y): Stroke => [
+            { x: area.x, y },
+            { x: rightOf(area), y },
+          ]),
+        ),
+      ];
+      return words.map((word) => strokes.some((stroke) => crosses(stroke, wordBox(word))));
+    });
+    expect(crossed.filter(Boolean).length / crossed.length).toBeLessThan(0.05);
   });
 
   it('is blank after the frame of a question', async () => {

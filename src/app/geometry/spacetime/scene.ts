@@ -4,7 +4,7 @@ import { arrowWords } from './arrow-words';
 import { arrowMarks, type ArrowMark } from './arrows';
 import { axisMark, type AxisMark } from './axis';
 import { lineMarks, type LineMarks } from './bands';
-import { alongOf, type SpaceTimeLayout } from './layout';
+import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
 import {
   chipMarks,
   divergenceMarks,
@@ -19,7 +19,7 @@ import { outlineMark, type OutlineMark } from './outline';
 import { promiseMarks, type PromiseMark } from './promises';
 import { grow } from '../stage/numbers';
 import { knownUntil } from './segments';
-import { Placer, type Word } from './words';
+import { Placer, type Stroke, type Word } from './words';
 
 /** Everything on a page that does not depend on the playhead. */
 export interface Scene {
@@ -39,7 +39,8 @@ export interface Scene {
 
 /**
  * The picture of a page. With `blankAfter` what comes after that frame is not in it: it is asked for in a prediction.
- * Marks are placed first, then their words, so that no word covers a mark or another word.
+ * Marks are placed first, then their words, so that no word covers a mark or another word, and lines run
+ * through as few as can be.
  */
 export function sceneOf(
   whole: SpaceTime,
@@ -64,6 +65,15 @@ export function sceneOf(
   const arrows = arrowMarks(data, layout, until);
   const chips = chipMarks(data, layout, placer);
   const flags = flagMarks(data, layout, placer);
+  const clients = layout.lines.filter(({ node }) => node === 'client');
+  placer.avoid([
+    ...arrows.flatMap(({ way, wait }) => (wait === null ? [way] : [way, wait.line])),
+    ...flags.map(({ stem }) => stem),
+    ...clients.map(({ across }): Stroke => [
+      pointOf(layout, start, across),
+      pointOf(layout, until, across),
+    ]),
+  ]);
   const records = recordMarks(data, layout, placer);
   for (const { cross } of arrows) {
     if (cross !== null) placer.block(grow({ ...cross, width: 0, height: 0 }, 6 * layout.scale));

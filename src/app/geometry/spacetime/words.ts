@@ -1,4 +1,4 @@
-import type { Box } from '../stage/numbers';
+import { clamp, type Box, type Point } from '../stage/numbers';
 import { textWidth } from '../stage/text';
 
 /** How words look; every tone is a token of the theme. */
@@ -48,9 +48,35 @@ function overlap(one: Box, other: Box): boolean {
   );
 }
 
+/** A straight line from one point to another. */
+export type Stroke = readonly [Point, Point];
+
+/** Whether a line runs through a box (Liang and Barsky). */
+export function crosses([a, b]: Stroke, box: Box): boolean {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  let from = 0;
+  let to = 1;
+  for (const [delta, room] of [
+    [-dx, a.x - box.x],
+    [dx, box.x + box.width - a.x],
+    [-dy, a.y - box.y],
+    [dy, box.y + box.height - a.y],
+  ] as const) {
+    if (delta === 0) {
+      if (room < 0) return false;
+      continue;
+    }
+    const part = room / delta;
+    if (delta < 0) from = Math.max(from, part);
+    else to = Math.min(to, part);
+  }
+  return from <= to;
+}
+
 /** Finds places for words and marks so that none covers another; what has no room is left out. */
 export class Placer {
   private readonly taken: Box[] = [];
+  private readonly strokes: Stroke[] = [];
   private readonly bounds: Box;
 
   constructor(bounds: Box) {
@@ -60,6 +86,16 @@ export class Placer {
   /** Keeps a box free of words. */
   block(box: Box): void {
     this.taken.push(box);
+  }
+
+  /** Notes lines that words keep away from where they can. */
+  avoid(strokes: readonly Stroke[]): void {
+    this.strokes.push(...strokes);
+  }
+
+  /** How many of those lines run through a box. */
+  crossings(box: Box): number {
+    return this.strokes.filter((stroke) => crosses(stroke, box)).length;
   }
 
   /** Whether a box is free and inside. */
@@ -80,19 +116,38 @@ export class Placer {
     return true;
   }
 
-  /** The first text at the first place that is free; null where there is none. */
+  /** The first text at the first free place with the fewest lines through it; null where none is free. */
   write(wish: Wish): Word | null {
+    const word = this.clearest(wish);
+    if (word === null) return null;
+    const { x, width, ...rows } = wordBox(word);
+    // Words beside one another stay apart.
+    this.block({ ...rows, x: x - 0.3 * word.size, width: width + 0.6 * word.size });
+    return word;
+  }
+
+  private clearest(wish: Wish): Word | null {
     const { key, size, tone = 'ink2', bold = false, mono = false } = wish;
+    let best: Word | null = null;
+    let fewest = Infinity;
     for (const text of wish.texts) {
       for (const place of wish.places) {
-        const word = { text, ...place, size, bold, mono };
-        if (!this.isFree(wordBox(word))) continue;
-        const { x, width, ...rows } = wordBox(word);
-        // Words beside one another stay apart.
-        this.block({ ...rows, x: x - 0.3 * size, width: width + 0.6 * size });
-        return { key, tone, ...word };
+        const word = { key, tone, text, ...place, size, bold, mono };
+        const box = wordBox(word);
+        const count = this.isFree(box) ? this.crossings(box) : Infinity;
+        if (count === 0) return word;
+        if (count < fewest) [best, fewest] = [word, count];
       }
     }
-    return null;
+    return best;
   }
+}
+
+/** The places, and after them the same further right in steps, by at most `room` px. */
+export function slid(places: readonly Place[], room: number): readonly Place[] {
+  const step = 12;
+  const steps = clamp(Math.floor(room / step), { min: 0, max: 12 });
+  return Array.from({ length: steps + 1 }, (_, index) =>
+    places.map((place) => ({ ...place, x: place.x + index * step })),
+  ).flat();
 }
