@@ -63,6 +63,29 @@ test('a message goes with the next click beside it', async ({ simulator, page })
   await expect(message).toBeEmpty();
 });
 
+test('a message leaves the stage in sight', async ({ simulator, page }) => {
+  await simulator.open(ASKED);
+  await page.getByRole('button', { name: 'Branch here' }).click();
+  const message = page.getByTestId('message').locator('div');
+  for (const width of [1280, 1024]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect
+      .poll(async () => (await boxOf(message)).left - (await boxOf(simulator.stage)).right)
+      .toBeGreaterThanOrEqual(0);
+  }
+});
+
+test('the pages to read stand in two even rows on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('#/questions');
+  const links = page.getByRole('navigation', { name: 'Learn' }).getByRole('link');
+  await expect(links).toHaveCount(6);
+  const tops = await links.evaluateAll((all) =>
+    all.map((link) => link.getBoundingClientRect().top),
+  );
+  expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(3);
+});
+
 test('describe has two lines, which scroll or wrap in the panel', async ({ simulator, page }) => {
   await simulator.open('#/kafka/two-rounds/76');
   await simulator.tab('Client');

@@ -218,14 +218,13 @@
     nav {
       order: 3;
       flex: 1 0 100%;
-      flex-wrap: wrap;
-      justify-content: space-between;
+      display: grid;
+      grid-template-columns: repeat(3, 1fr);
       gap: 0;
     }
     nav a {
       display: grid;
       place-items: center;
-      flex: 1;
       padding: 4px 6px 3px;
       min-height: 44px;
       line-height: 1.25;

@@ -31,9 +31,8 @@
   .message {
     position: fixed;
     z-index: 6;
-    left: 50%;
-    top: 52px;
-    transform: translateX(-50%);
+    inset: auto 8px 72px;
+    margin-inline: auto;
     display: flex;
     align-items: center;
     gap: 10px;
@@ -46,10 +45,12 @@
     font-size: 13px;
     overflow-wrap: anywhere;
   }
-  /* Its place is a banner's too. */
-  :global(.banner) ~ div .message {
-    top: auto;
-    bottom: 72px;
+  /* At the foot of the side panel, above the timeline: clear of the stage and of banners. */
+  @media (width >= 1024px) {
+    .message {
+      inset: auto 8px 188px auto;
+      max-width: 320px;
+    }
   }
   button {
     flex: none;
