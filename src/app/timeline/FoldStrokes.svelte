@@ -1,14 +1,9 @@
 <script lang="ts">
   import { timeline as t } from '../../texts/en/timeline';
-  import {
-    durationText,
-    foldTop,
-    lengthPlace,
-    strokesOf,
-    type Fold,
-  } from '../geometry/timeline/folds';
+  import { durationText, foldTop, type Fold } from '../geometry/timeline/folds';
   import type { Layout } from '../geometry/timeline/layout';
   import type { FrameScale } from '../geometry/timeline/scale';
+  import { lengthPlace, strokesOf } from '../geometry/timeline/strokes';
   import type { Gap } from '../../worker/protocol';
 
   /** Time in which nothing has a frame and that has no room for a fold: a double stroke under its length. */

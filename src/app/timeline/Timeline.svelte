@@ -12,7 +12,6 @@
   import { stepLines } from '../geometry/timeline/steps';
   import Bands from './Bands.svelte';
   import Folds from './Folds.svelte';
-  import FoldStrokes from './FoldStrokes.svelte';
   import Marks from './Marks.svelte';
   import Names from './Names.svelte';
   import NowLayer from './NowLayer.svelte';
@@ -123,14 +122,18 @@
       <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead}>
         <Folds {folds} {layout} {scale} />
       </Bands>
-      <FoldStrokes
-        gaps={overview.gaps}
-        {folds}
-        {layout}
-        {scale}
-        {until}
-        playhead={restingPlayhead}
-      />
+      {#if overview.gaps.length > folds.length}
+        {#await import('./FoldStrokes.svelte') then { default: FoldStrokes }}
+          <FoldStrokes
+            gaps={overview.gaps}
+            {folds}
+            {layout}
+            {scale}
+            {until}
+            playhead={restingPlayhead}
+          />
+        {/await}
+      {/if}
     </svg>
     <svg {width} height={layout.height} {viewBox} class="layer" aria-hidden="true"
       ><StepLines {steps} /></svg

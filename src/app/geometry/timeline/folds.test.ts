@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { durationText, foldsOf, lengthPlace, strokesOf } from './folds';
+import { durationText, foldsOf } from './folds';
 import { frameScale } from './scale';
+import { lengthPlace, strokesOf } from './strokes';
 import { textWidth } from './text-width';
 
 const GAPS = [
