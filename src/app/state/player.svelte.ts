@@ -37,7 +37,8 @@ export class Player {
   /** One frame on (with motion) or back (at once). */
   readonly step = (direction: -1 | 1): void => {
     this.stop();
-    const target = this.session.index + direction;
+    // From where one is going: a press counts even if the frame of the one before is not here yet.
+    const target = Math.ceil(this.session.wanted) + direction;
     if (direction === 1 && target <= this.session.lastFrame) void this.move(target, 1);
     else void this.session.seek(target);
   };
@@ -45,7 +46,7 @@ export class Player {
   /** To the next or previous beat, at once. */
   readonly beat = (direction: -1 | 1): void => {
     this.stop();
-    void this.session.seek(this.beatFrom(this.session.index, direction));
+    void this.session.seek(this.beatFrom(Math.ceil(this.session.wanted), direction));
   };
 
   /** To the first or the last frame. */

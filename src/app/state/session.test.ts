@@ -138,3 +138,17 @@ test('the open run can be deleted: what it came from is opened first', async () 
   expect(session.catalogue?.runs).toEqual([]);
   expect(session.failure).toBeNull();
 });
+
+test('steps count though their frames are still on their way', async () => {
+  const { session, holding, release } = world();
+  await session.start(START);
+  for (let i = 0; i < 20; i += 1) await session.perform({ type: 'refreshIsr' });
+  await session.open({ type: 'openRun', runId: session.run?.runId ?? '', frame: 0 });
+  const player = new Player(session, { reducedMotion: () => true, asks: () => false });
+  holding.add('frames');
+  for (let i = 0; i < 16; i += 1) player.step(1);
+  player.step(-1);
+  holding.clear();
+  release();
+  await expect.poll(() => session.index).toBe(15);
+});
