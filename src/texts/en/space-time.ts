@@ -37,6 +37,8 @@ export const spaceTime = messages('space-time', {
     `${kind} from ${nodeName} to ${nodeName2}, ${label}`,
   times: (count: number) => `, ${count} times`,
   heldSince: (seconds: string) => `, held since ${seconds}`,
+  down: 'down',
+  paused: 'paused',
   waitsAtAPaused: (seconds: string) => `, waits at a paused receiver since ${seconds}`,
   onItsWay: ', on its way',
   lostAt: (seconds: string) => `, lost at ${seconds}`,

@@ -28,6 +28,8 @@ export const spaceTime: Translation<typeof english> = {
   fromTo: (kind, from, to, label) => `从 ${from} 到 ${to} 的 ${kind}，${label}`,
   times: (count) => `，${count} 次`,
   heldSince: (seconds) => `，自 ${seconds} 起被扣住`,
+  down: '已停机',
+  paused: '被冻结',
   waitsAtAPaused: (seconds) => `，自 ${seconds} 起在被冻结的接收方处等待`,
   onItsWay: '，在途',
   lostAt: (seconds) => `，于 ${seconds} 丢失`,

@@ -179,7 +179,7 @@ function gapWord(
   const endMs = data.rows.find(({ frame }) => frame === ends)?.nowMs;
   const length =
     begins === null || endMs === undefined ? null : secondsText(Math.round(endMs - row.nowMs));
-  const word = value.look === 'down' ? 'down' : 'paused';
+  const word = value.look === 'down' ? t().down : t().paused;
   const middle = pointOf(layout, (from + to) / 2, across);
   const first = pointOf(layout, from + 10 * k, across);
   return placer.write({
