@@ -6,7 +6,8 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { chromium } from 'playwright';
-import { build, preview } from 'vite';
+import { preview } from 'vite';
+import { buildAll } from './bench/build.mjs';
 import { crowdedRun } from './bench/crowded-run.mjs';
 import { measureExport } from './bench/export.mjs';
 import * as gestures from './bench/gestures.mjs';
@@ -28,22 +29,7 @@ const MOVES = 400;
 const PICTURE_MS = 1000 / 60;
 const { PROTOCOL_VERSION } = await importTypeScript('src/worker/protocol.ts');
 
-await build({ root, logLevel: 'warn', build: { outDir: join(outDir, 'page'), emptyOutDir: true } });
-await build({
-  root,
-  configFile: false,
-  logLevel: 'warn',
-  build: {
-    outDir: join(outDir, 'model'),
-    emptyOutDir: true,
-    copyPublicDir: false,
-    target: 'es2022',
-    rolldownOptions: {
-      input: join(root, 'src/bench/model-bench.worker.ts'),
-      output: { entryFileNames: 'model.js', codeSplitting: false },
-    },
-  },
-});
+await buildAll(root, outDir);
 const server = await preview({
   root,
   logLevel: 'error',
@@ -117,11 +103,12 @@ async function stageRows(file) {
   console.log('Kafka on the page');
   const run = JSON.parse(file);
   const crowded = await store(JSON.stringify(crowdedRun(run)));
-  timeRows(
-    '5 brokers, 200 records, 40 messages: key to painted',
-    await inRun(crowded, gestures.stepToAndFro),
-    8,
+  const { times, size } = await inRun(crowded, gestures.stepToAndFro);
+  const alone = await inPage(`${url}alone/scripts/bench/stage.html`, (page) =>
+    page.evaluate((given) => window.stepOnStage(given), { runId: crowded.runId, size }),
   );
+  timeRows('stage of 5 brokers, 200 records, 40 messages, painted', alone, 8);
+  timeRows('the whole page around it, key to painted', times);
   const commands = run.commands.slice(0, Math.ceil((run.commands.length * 5_000) / frames));
   const short = await store(JSON.stringify({ ...run, title: 'A shorter run', commands }));
   const { gaps, shown } = await inRun(short, gestures.scrubToTheEnd, MOVES);

@@ -5,37 +5,49 @@
 export function installTools() {
   const slider = () => document.querySelector('footer [role="slider"]');
   const nextPicture = () => new Promise((done) => requestAnimationFrame(done));
+  const pause = (ms) => new Promise((done) => setTimeout(done, ms));
+  // One for all: opening a channel takes time, which would be measured.
+  const { port1, port2 } = new MessageChannel();
   // A task that is queued before a paint runs right after it.
   const afterPaint = () =>
     new Promise((done) => {
-      const { port1, port2 } = new MessageChannel();
       port1.onmessage = done;
       port2.postMessage(null);
     });
-  const moved = () =>
+  const changed = (watched) =>
     new Promise((done, failed) => {
-      const late = setTimeout(() => failed(new Error('the playhead did not move')), 5000);
+      const late = setTimeout(() => failed(new Error('no other frame was shown')), 5000);
       const observer = new MutationObserver(() => {
         clearTimeout(late);
         observer.disconnect();
         done();
       });
-      observer.observe(slider(), { attributeFilter: ['aria-valuenow'] });
+      observer.observe(...watched);
     });
   window.bench = {
     slider,
     nextPicture,
     afterPaint,
-    pause: (ms) => new Promise((done) => setTimeout(done, ms)),
-    /** From `action` until the frame that it leads to is painted. */
-    async untilPainted(action) {
-      const change = moved();
+    pause,
+    /** From `action` until the frame that it leads to is painted; `watched` is what shows that frame. */
+    async untilPainted(action, watched = [slider(), { attributeFilter: ['aria-valuenow'] }]) {
+      const change = changed(watched);
       const start = performance.now();
       action();
       await change;
       await nextPicture();
       await afterPaint();
       return performance.now() - start;
+    },
+    /** The times that `step` answers for -1 and 1 by turns, without the first 20. */
+    async toAndFro(step) {
+      await pause(500);
+      const times = [];
+      while (times.length < 120) {
+        times.push(await step(times.length % 2 === 0 ? -1 : 1));
+        await pause(60);
+      }
+      return times.slice(20);
     },
     /** A function that sends a pointer event at a part (0 to 1) of the timeline. */
     pointer() {
@@ -69,9 +81,9 @@ export async function seekAtRandom(seeks) {
   return times;
 }
 
-/** Steps between neighbours near the end of the run. */
+/** Steps between neighbours near the end of the run: their times, and the size of the stage. */
 export async function stepToAndFro() {
-  const { untilPainted, pause } = window.bench;
+  const { untilPainted, toAndFro } = window.bench;
   const press = (key) =>
     untilPainted(() =>
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })),
@@ -79,13 +91,9 @@ export async function stepToAndFro() {
   await press('End');
   // Not at the very end: there the buttons that continue the run come and go.
   await press('ArrowLeft');
-  await pause(500);
-  const times = [];
-  for (let step = 0; step < 120; step += 1) {
-    times.push(await press(step % 2 === 0 ? 'ArrowLeft' : 'ArrowRight'));
-    await pause(60);
-  }
-  return times.slice(20);
+  const times = await toAndFro((step) => press(step < 0 ? 'ArrowLeft' : 'ArrowRight'));
+  const { width, height } = document.querySelector('svg.stage').getBoundingClientRect();
+  return { times, size: { width, height } };
 }
 
 /** Drags the playhead over the whole run, a move for each picture: the time between pictures, and the frames shown. */

@@ -18,7 +18,8 @@ const WINDOW = 1_000;
 const WINDOWS = 15;
 /** Events before the first measurement, so that compiling is not measured. */
 const WARM_UP = 200_000;
-const RUNS = 3;
+/** A run takes a fraction of a second: the median of few would tell more of the neighbours than of the model. */
+const RUNS = 9;
 
 /** Runs the model, then whole tracks, over a long run of a workload. */
 export function measureModel<State>(
