@@ -1,15 +1,19 @@
 /**
- * Answers the keys for the things that are drawn in a window, in their order. A thing keeps its key while it stays,
- * so focus goes along with it. New things take over the keys of those that left: what is drawn is changed in
- * place, which costs far less than building it anew.
+ * Answers the keys for the things that are drawn in a window, in their order. While `follows`, a thing keeps its key
+ * as long as it stays, so focus goes along with it, and new things take over the keys of those that left. Otherwise
+ * every place keeps its key: a window that slides then changes words, which costs less than moving every mark.
  */
-export function reusedKeys(): (things: readonly (number | string)[]) => readonly number[] {
-  let known: ReadonlyMap<number | string, number> = new Map();
+export function reusedKeys(
+  follows: () => boolean,
+): (things: readonly (number | string)[]) => readonly number[] {
+  let known: readonly (number | string)[] = [];
+  let keys: readonly number[] = [];
   let next = 0;
   return (things) => {
-    const staying = new Set(things);
-    const free = [...known].filter(([thing]) => !staying.has(thing)).map(([, key]) => key);
-    known = new Map(things.map((thing) => [thing, known.get(thing) ?? free.shift() ?? next++]));
-    return [...known.values()];
+    const kept = follows() ? things.map((thing) => keys[known.indexOf(thing)]) : [];
+    const free = keys.filter((key) => !kept.includes(key));
+    keys = things.map((_, place) => kept[place] ?? free.shift() ?? next++);
+    known = things;
+    return keys;
   };
 }

@@ -18,6 +18,7 @@
   import LaneHead from './LaneHead.svelte';
   import LogEnd from './LogEnd.svelte';
   import Selectable from './Selectable.svelte';
+  import { markHasFocus } from './walk';
 
   interface Props {
     readonly moment: Moment;
@@ -49,7 +50,7 @@
   const open = $derived(moment.frame.view.open);
   const head = $derived(keep('head', laneHead(moment, layout, lane)));
   const cells = $derived(keep('cells', laneCells({ moment, layout, lane, grid })));
-  const keysOf = reusedKeys();
+  const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(
     keysOf(cells.map(({ ghost, offset }) => (ghost ? t().cut2(offset) : offset))),
   );

@@ -7,6 +7,7 @@
   import type { LedgerMark } from '../geometry/stage/side';
   import { reusedKeys } from '../geometry/reused-keys';
   import LedgerLine from './LedgerLine.svelte';
+  import { markHasFocus } from './walk';
 
   interface Props {
     readonly mark: LedgerMark;
@@ -17,7 +18,7 @@
   const { mark, layout, selection, onselect }: Props = $props();
 
   const k = $derived(layout.scale);
-  const keysOf = reusedKeys();
+  const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(mark.rows.map(({ request }) => request)));
   const middle = $derived(mark.box.y + mark.box.height / 2 + layout.font * 0.36);
 </script>

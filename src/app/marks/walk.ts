@@ -20,3 +20,8 @@ export function walk(
   const next = buttons[buttons.indexOf(at) + (key === 'ArrowDown' ? 1 : -1)];
   return focusOn(next ?? home);
 }
+
+/** Whether a mark of a drawing has the focus. */
+export function markHasFocus(): boolean {
+  return document.activeElement instanceof SVGElement;
+}

@@ -8,6 +8,7 @@
   import type { StageLayout } from '../../geometry/stage/layout';
   import { grow } from '../../geometry/stage/numbers';
   import Selectable from '../Selectable.svelte';
+  import { markHasFocus } from '../walk';
 
   interface Props {
     readonly mark: PromisesMark;
@@ -26,7 +27,7 @@
   };
   const k = $derived(layout.scale);
   const font = $derived(11 * k);
-  const keysOf = reusedKeys();
+  const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(mark.rows.map(({ request }) => request)));
 
   function fillOf(row: PromiseRow): string {

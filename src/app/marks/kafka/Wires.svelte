@@ -5,7 +5,7 @@
   import type { Selection } from '../../../kernel/model';
   import { reusedKeys } from '../../geometry/reused-keys';
   import type { WireMarks } from '../../geometry/stage/kafka/wires';
-  import { walk } from '../walk';
+  import { markHasFocus, walk } from '../walk';
   import Wire from './Wire.svelte';
   import WireWords from './WireWords.svelte';
 
@@ -22,7 +22,7 @@
     return walk(key, target, { group, home: group?.querySelector('[role="button"]') });
   }
 
-  const keysOf = reusedKeys();
+  const keysOf = reusedKeys(markHasFocus);
   const keys = $derived(keysOf(mark.wires.map(({ key }) => key)));
   const first = $derived(mark.wires.find(({ message }) => message !== null)?.key);
 </script>
