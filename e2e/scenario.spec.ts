@@ -175,6 +175,19 @@ for (const [hash, words] of [
   });
 }
 
+test('a wrong address typed over an open run gives way to that of the run', async ({
+  page,
+  simulator,
+}) => {
+  await simulator.open(`${EXPERIMENT}/3`);
+  const address = page.url();
+  await page.evaluate(() => {
+    location.hash = '#/kafka/nope/0';
+  });
+  await expect(page.getByTestId('failure')).toContainText('nope');
+  await expect(page).toHaveURL(address);
+});
+
 test('why answers for a broker, the high watermark and the ISR, and lets the selection go', async ({
   simulator,
 }) => {

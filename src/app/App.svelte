@@ -44,6 +44,8 @@
   );
   /** Browsers refuse an address that changes too often: one that only names another frame waits. */
   const ADDRESS_MS = 120;
+  /** That of another run waits for one picture: what the browser does for it takes as long as drawing the run. */
+  const PICTURE_MS = 20;
   let addressTimer = 0;
 
   // What must leave the page's own state: the address, the document's theme and title, what was seen.
@@ -79,8 +81,17 @@
       if (location.hash !== hash) history.replaceState(history.state, '', hash);
       address = hash;
     };
-    if (runPart(hash) === runPart(address)) addressTimer = window.setTimeout(write, ADDRESS_MS);
-    else write();
+    const isSameRun = runPart(hash) === runPart(address);
+    addressTimer = window.setTimeout(write, isSameRun ? ADDRESS_MS : PICTURE_MS);
+  }
+
+  async function follow({ newURL }: HashChangeEvent): Promise<void> {
+    const { hash } = new URL(newURL);
+    clearTimeout(addressTimer);
+    address = hash;
+    await page.follow(hash);
+    // A wrong address changes nothing that is shown, and must not stay.
+    if (address === hash && page.hash !== null) writeAddress(page.hash);
   }
 
   /** The address without its frame. */
@@ -105,14 +116,7 @@
   <p role="alert">{t().thisPartOfThe}</p>
 {/snippet}
 
-<svelte:window
-  onkeydown={keydown}
-  onclick={controls.begin}
-  onhashchange={({ newURL }: HashChangeEvent) => {
-    address = new URL(newURL).hash;
-    void page.follow(address);
-  }}
-/>
+<svelte:window onkeydown={keydown} onclick={controls.begin} onhashchange={follow} />
 
 <div
   class="page"
