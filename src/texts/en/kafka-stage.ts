@@ -97,6 +97,7 @@ export const kafkaStage = messages('kafka-stage', {
   acknowledgedAndLost: 'acknowledged and lost',
   ackedAndLost: 'acked and lost',
   acknowledgedAtOffsetAnd: (at: string) => `acknowledged at offset${at} and lost`,
+  refusedWord: 'refused',
   refused2: (error: string) => `refused, ${error}`,
   outcomeUnknown: 'outcome unknown',
   outcomeUnknown2: (value: string) => `outcome unknown${value}`,

@@ -89,6 +89,7 @@ export const kafkaStage: Translation<typeof english> = {
   acknowledgedAndLost: '已确认却丢失',
   ackedAndLost: '确认后丢失',
   acknowledgedAtOffsetAnd: (at) => `已确认，偏移量${at}，却丢失了`,
+  refusedWord: '被拒绝',
   refused2: (error) => `被拒绝，${error}`,
   outcomeUnknown: '结果未知',
   outcomeUnknown2: (value) => `结果未知${value}`,

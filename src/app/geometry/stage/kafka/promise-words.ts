@@ -68,14 +68,16 @@ export function tell(promise: ProducePromise, frame: FrameData): Told {
         label: label(t().acknowledgedAtOffsetAnd(at)),
       };
     case 'refused':
-    case 'fenced':
+    case 'fenced': {
+      const word = status === 'fenced' ? t().fenced : t().refusedWord;
       return {
         ...base,
         outcome: '✗',
         tone: 'bad',
-        second: [error ?? status, status],
-        label: label(t().refused2(error ?? status)),
+        second: [error ?? word, word],
+        label: label(t().refused2(error ?? word)),
       };
+    }
     case 'unknown':
       return {
         ...base,
