@@ -12,8 +12,12 @@ export function endsFrom(track: TrackHandle): FrameIndex {
   const step = track.commands.length;
   const first = track.stepStarts[step] ?? 0;
   if (!runsClock(track, step)) return first;
-  // The last frame only says where the clock stopped: the run is over before it when no time passes until then.
+  // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
   const last = track.frameCount - 1;
   const { nowMs } = track.rows;
-  return last > first && nowMs[last - 1] === nowMs[last] ? last - 1 : last;
+  if (last === first || nowMs[last - 1] !== nowMs[last]) return last;
+  // Routine makes no frame, but it takes a message or a timer.
+  const { before, after } = track.frame(last);
+  const [was, is] = [before, after].map(({ view }) => JSON.stringify([view.messages, view.timers]));
+  return was === is ? last - 1 : last;
 }

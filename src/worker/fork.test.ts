@@ -119,3 +119,15 @@ test('a file in which MiniKafka’s clock is cut short is refused', async () => 
     reason: 'this model has no messages or timers to stop after',
   });
 });
+
+test('a message that routine takes in the last ms of a run can be dropped at the frame before', async () => {
+  const { tab } = await openScenario('a-late-answer');
+  await tab.ask({ type: 'perform', command: { type: 'advanceClock', ms: 506 }, after: 8 });
+  const { frames } = await tab.ask({ type: 'frames', from: 12, to: 99, columns: 8 });
+  const [before = [], last = []] = frames.map(({ view }) => view.messages.map(({ id }) => id));
+  const message = before.find((id) => !last.includes(id)) ?? -1;
+  const command: Command = { type: 'dropMessage', message };
+  const drop = await tab.ask({ type: 'preview', command, after: 12 });
+  expect(frames).toHaveLength(2);
+  expect(drop.sentences[0]).toMatch(/lost|dropped/);
+});
