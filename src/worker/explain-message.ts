@@ -10,7 +10,7 @@ import { frameSentence } from './frame-data';
 
 /**
  * A message that has arrived or was lost by frame `index`, which the model's state knows no more: what it carried, how
- * it ended and what came of it. Null for any other, and for one that no frame shows on its way.
+ * it ended and the frame that tells of it. Null for any other, and for one that no frame shows on its way.
  */
 export async function explainEndedMessage(
   track: TrackHandle,
@@ -35,7 +35,7 @@ export async function explainEndedMessage(
       ended(milliseconds(sent.ms), milliseconds(end.ms)),
     ),
     why: underWay.why,
-    notes: hasEffect ? [t().cameOfIt(end.frame, effect)] : [],
+    notes: hasEffect ? [t().arrivalToldAt(end.frame, effect)] : [],
     facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
 }

@@ -98,7 +98,7 @@ test('an answer that has arrived tells what it carried and what came of it', asy
 });
 
 test.each(['a-late-answer', 'three-histories'])(
-  'every message of %s has an answer when it is gone',
+  'every message that a frame of %s shows has an answer when it is gone',
   async (scenario) => {
     const { track, frames } = await played(scenario);
     for (const { index, before, after } of frames) {

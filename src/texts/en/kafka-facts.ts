@@ -74,7 +74,8 @@ export const kafkaFacts = messages('kafka-facts', {
   arrives: (until: Value) => `it arrives ${until}`,
   hasArrived: (sent: Value, end: Value) => `it was sent at ${sent} and arrived at ${end}`,
   wasLost: (sent: Value, end: Value) => `it was sent at ${sent} and lost at ${end}`,
-  cameOfIt: (frame: Value, sentence: Value) => `What came of it, at frame ${frame}: ${sentence}`,
+  arrivalToldAt: (frame: Value, sentence: Value) =>
+    `Its arrival is told at frame ${frame}: ${sentence}`,
   range: (first: Value, last: Value) => `${first} to ${last}`,
   proposedMember: (broker: Value, epoch: Value) => `${broker} (broker epoch ${epoch})`,
   notKnown: 'not known',

@@ -60,7 +60,7 @@ export const kafkaFacts: Translation<typeof english> = {
   arrives: (until) => `到达时间：${until}`,
   hasArrived: (sent, end) => `它在 ${sent} 发出，已在 ${end} 到达`,
   wasLost: (sent, end) => `它在 ${sent} 发出，已在 ${end} 丢失`,
-  cameOfIt: (frame, sentence) => `它的结果在第 ${frame} 帧：${sentence}`,
+  arrivalToldAt: (frame, sentence) => `它的到达见第 ${frame} 帧：${sentence}`,
   range: (first, last) => `${first} 到 ${last}`,
   proposedMember: (broker, epoch) => `${broker}（broker epoch ${epoch}）`,
   notKnown: '未知',
