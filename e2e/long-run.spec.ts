@@ -35,20 +35,28 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   }
 });
 
-test('the panels catch up with a playhead that is dragged and then held still', async ({
+test('the sentence follows a dragged playhead at a pace, and at once when it is let go', async ({
   page,
   simulator,
 }) => {
+  const spoken = page.getByTestId('spoken');
+  const frameSaid = async (): Promise<RegExp> => new RegExp(`Frame ${await simulator.frame()}\\b`);
+  const dragTo = async (x: number): Promise<RegExp> => {
+    const from = await simulator.frame();
+    await page.mouse.move(x, 600);
+    await expect.poll(() => simulator.frame()).toBeGreaterThan(from);
+    return await frameSaid();
+  };
+  await page.clock.install({ time: 0 });
   await simulator.open('#/kafka/slow-follower/0');
-  await simulator.timeline.hover({ position: { x: 20, y: 20 } });
+  await simulator.timeline.hover({ position: { x: 3, y: 20 } });
+  await page.clock.pauseAt(3_600_000);
   await page.mouse.down();
-  await page.mouse.move(900, 600, { steps: 30 });
-  await simulator.idle();
-  const frame = Number(await simulator.timeline.getAttribute('aria-valuenow'));
-  expect(frame).toBeGreaterThan(5);
-  await expect(page.getByTestId('spoken')).toContainText(new RegExp(`Frame ${frame}\\b`));
-  const why = (await page.getByTestId('why').textContent()) ?? '';
+  const held = await dragTo(500);
+  await expect(spoken).toContainText(/Frame 0\b/);
+  await page.clock.runFor(100);
+  await expect(spoken).toContainText(held);
+  const last = await dragTo(900);
   await page.mouse.up();
-  await page.reload();
-  await expect(page.getByTestId('why')).toHaveText(why);
+  await expect(spoken).toContainText(last);
 });

@@ -108,7 +108,7 @@ async function stageRows(file) {
     page.evaluate((given) => window.stepOnStage(given), { runId: crowded.runId, size }),
   );
   timeRows('stage of 5 brokers, 200 records, 40 messages, painted', alone, 8);
-  timeRows('the whole page around it, key to painted', times);
+  timeRows('the whole page with it, key to painted', times);
   const commands = run.commands.slice(0, Math.ceil((run.commands.length * 5_000) / frames));
   const short = await store(JSON.stringify({ ...run, title: 'A shorter run', commands }));
   const { gaps, shown } = await inRun(short, gestures.scrubToTheEnd, MOVES);

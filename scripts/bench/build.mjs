@@ -13,7 +13,12 @@ export async function buildAll(root, outDir) {
       logLevel: 'warn',
       plugins: [svelte()],
       worker: { format: 'es' },
-      build: { ...into(folder), copyPublicDir: false, target: 'es2022', rolldownOptions },
+      build: {
+        ...into(folder),
+        copyPublicDir: false,
+        target: 'es2022',
+        rolldownOptions: { ...rolldownOptions, checks: { pluginTimings: false } },
+      },
     });
   await build({ root, logLevel: 'warn', build: into('page') });
   await apart('page/alone', { input: join(root, 'scripts/bench/stage.html') });

@@ -166,7 +166,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
         {#await import('../panels/Panel.svelte') then { default: Panel }}
-          <Panel {page} {run} {moment} />
+          <Panel {page} {run} moment={session.told.current ?? moment} />
         {:catch}
           <p role="alert">{pageTexts().thisPartOfThe}</p>
         {/await}

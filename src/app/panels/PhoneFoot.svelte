@@ -15,7 +15,8 @@
     stays: boolean;
   } = $props();
   const { session, narration } = $derived(page);
-  const { run, moment } = $derived(session);
+  const { run } = $derived(session);
+  const moment = $derived(session.told.current);
   /** That the clock moved is said by the timeline; the narration needs the room. */
   const onlyNarrated = $derived(narration !== null && moment?.frame.event.type === 'ClockAdvanced');
 

@@ -33,7 +33,7 @@
   speed={player.speed}
   {label}
   {phone}
-  blankAfter={page.blankAfter}
+  blankAfter={page.blankAfter === session.index ? page.blankAfter : null}
   {shown}
   onseek={player.seek}
   ondrag={player.drag}

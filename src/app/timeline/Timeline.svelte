@@ -120,7 +120,7 @@
     </svg>
     <svg {width} height={layout.height} {viewBox} role="presentation">
       <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead}>
-        <Folds {folds} {layout} {scale} />
+        <Folds folds={folds.filter(({ frame }) => frame < until)} {layout} {scale} />
       </Bands>
       {#if overview.gaps.length > folds.length}
         {#await import('./FoldStrokes.svelte') then { default: FoldStrokes }}

@@ -72,6 +72,7 @@ export function scrub({
     );
     return () => {
       listening.abort();
+      release();
     };
   };
 }

@@ -46,7 +46,8 @@ export const memberWords = (): string => t().inTheIsr;
 const FONT = 11;
 /** How wide that is, in px. */
 export const wordsWidth = (): number => textWidth(memberWords(), { size: FONT });
-const CROWN = 15;
+/** Px that a crown takes before the words of a band. */
+export const CROWN = 15;
 const PAD = 6;
 
 /** Rows of the brokers in `rows` order; `until` (exclusive) is where the known part ends. */

@@ -1,6 +1,6 @@
 import { spells as t } from '../../../texts/en/spells';
 import type { Overview } from '../../../worker/protocol';
-import { freeParts, type BandRow, type Box } from './bands';
+import { CROWN, freeParts, type BandRow, type Box } from './bands';
 import { durationText } from './folds';
 import type { FrameScale } from './scale';
 import { textWidth } from './text-width';
@@ -18,7 +18,6 @@ export interface Spell {
   readonly label: string;
 }
 
-const CROWN = 15;
 const PAD = 4;
 
 /** The spells of all rows. A pause that reaches `until`, where the known part ends, does not tell its length. */

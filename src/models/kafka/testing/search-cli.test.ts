@@ -16,7 +16,7 @@ test.each([
   ['--walks 10,000', '--walks: “10,000” is not a whole number'],
   ['--seeds 0', '--seeds: 0 is less than 1'],
   ['--first x', '--first: “x”'],
-  ['--seed 1', '--seed'],
+  ['--seed 1', "Unknown option '--seed'"],
 ])('“%s” is refused before any walk', (line, reason) => {
   expect(walks(line)).toEqual({ code: 2, lines: [], errors: [expect.stringContaining(reason)] });
 });
