@@ -5,7 +5,7 @@ import { nodeNamed } from '../../kernel/text/words';
 import { brokerOf, type ClusterView, type LogWindow } from '../../kernel/view';
 import { panels as t } from '../../texts/en/panels';
 
-/** Something that will happen if nobody interferes. */
+/** Something that is due; what happens before it may call it off. */
 export interface Upcoming {
   readonly key: string;
   /** Virtual time; null: not before somebody lets it. */

@@ -4,7 +4,7 @@
   import { soonest } from '../geometry/next';
   import { durationText } from '../geometry/timeline/folds';
 
-  /** What happens next if nobody interferes, in one line beside the clock. */
+  /** What is due first as things stand, in one line beside the clock. */
   const { view }: { view: ClusterView<LogWindow> } = $props();
   const next = $derived(soonest(view));
 </script>

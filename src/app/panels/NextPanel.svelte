@@ -5,7 +5,7 @@
   import { upcoming, type Upcoming } from '../geometry/next';
   import { durationText } from '../geometry/timeline/folds';
 
-  /** What happens next if nobody interferes: messages, timers and sessions, with their times. */
+  /** What is due as things stand: messages, timers and sessions, with their times. */
   const {
     view,
     modelTitle,
@@ -68,7 +68,7 @@
   {:else if predicting}
     <p class="note">{t().restOnceYouPredict}</p>
   {:else}
-    <h3>{t().nextIfNobodyInterferes}</h3>
+    <h3>{t().due}</h3>
     {#if told.length === 0}
       <p class="note">{t().nothingButRoutine}</p>
     {:else}

@@ -4,5 +4,5 @@ import { messages, type Value } from '../messages';
 export const nextLine = messages('next-line', {
   now: 'now',
   in: (inMs: Value) => `in ${inMs}`,
-  next: (value: Value, sentence: Value) => `next ${value}: ${sentence}`,
+  next: (value: Value, sentence: Value) => `due ${value}: ${sentence}`,
 });

@@ -19,7 +19,7 @@ export const panels = messages('panels', {
   theClockShows: 'The clock shows',
   hasNoTimersAnd: (modelTitle: Value) =>
     `${modelTitle} has no timers and nothing is ever on its way: what happens next is the next command.`,
-  nextIfNobodyInterferes: 'Next, if nobody interferes',
+  due: 'Due, as things stand',
   nothingButRoutine: 'Nothing but routine.',
   routine: 'Routine',
   heartbeatsEmptyFetchesAnd: 'Heartbeats, empty fetches and checks are frames of this run.',

@@ -7,9 +7,8 @@ export const upcoming = messages('upcoming', {
   heartbeat: (who: Value) => `${who} sends a heartbeat`,
   fetch: (who: Value, leader: Value) => `${who} fetches from broker ${leader}`,
   fetchTimeout: (who: Value) => `${who} gives up its fetch, if no answer has come`,
-  longPoll: (who: Value) => `${who} answers a fetch that waits there, with nothing new`,
-  produceTimeout: (who: Value) =>
-    `${who} answers a produce that waits there with REQUEST_TIMED_OUT`,
+  longPoll: (who: Value) => `if a fetch still waits then, ${who} answers it with nothing new`,
+  produceTimeout: (who: Value) => `if a produce still waits then, ${who} answers REQUEST_TIMED_OUT`,
   alterPartitionRetry: (who: Value) =>
     `${who} asks the controller for its ISR again, if no answer has come`,
   leadsNothing: (broker: Value) =>

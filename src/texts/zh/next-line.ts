@@ -5,5 +5,5 @@ import type { Translation } from '../messages';
 export const nextLine: Translation<typeof english> = {
   now: '现在',
   in: (inMs) => `${inMs} 后`,
-  next: (value, sentence) => `接下来 ${value}：${sentence}`,
+  next: (value, sentence) => `预定 ${value}：${sentence}`,
 };

@@ -18,7 +18,7 @@ export const panels: Translation<typeof english> = {
   in: (duration) => `${duration} 后`,
   theClockShows: '时钟显示',
   hasNoTimersAnd: (title) => `${title} 没有定时器，也没有在途的消息：接下来发生的就是下一条命令。`,
-  nextIfNobodyInterferes: '若无人干预，接下来',
+  due: '照目前看，预定发生',
   nothingButRoutine: '只有例行事件。',
   routine: '例行事件',
   heartbeatsEmptyFetchesAnd: '心跳、空拉取和检查在这次运行中也是帧。',
