@@ -52,3 +52,15 @@ test('the answer that a frame is about is drawn, and each answer names its recor
   const moment = kafkaMoment({ logs, nowMs: 10, messages: [c], event }, { logs, messages: [b, c] });
   expect(wireMarks(moment, layout).wires.map(({ words }) => words?.text)).toEqual(['b ✓ 1', 'c ✗']);
 });
+
+test('writes that are held up at one place each show their record', () => {
+  const messages = ['b', 'c'].map((value) => ({
+    kind: 'Produce',
+    from: 'client' as const,
+    to: 1,
+    dueMs: null,
+    records: [{ value, offset: null, leaderEpoch: null }],
+  }));
+  const { wires } = wireMarks(kafkaMoment({ logs, messages }), layout);
+  expect(wires.map(({ cells }) => cells[0]?.text)).toEqual(['b', 'c']);
+});

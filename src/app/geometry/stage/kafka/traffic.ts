@@ -131,7 +131,8 @@ function merge(all: readonly Traffic[]): readonly Traffic[] {
   const merged = new Map<string, Traffic>();
   for (const one of all) {
     const { kind, from, to } = one.message;
-    const joins = kind === 'Metadata' || one.state !== 'moving';
+    // Each write is a promise of its own, and one arrow would show only the newest.
+    const joins = kind === 'Metadata' || (one.state !== 'moving' && kind !== 'Produce');
     const key = joins ? `${kind} ${from} ${to} ${one.state}` : one.key;
     const known = merged.get(key);
     // The newest tells what they say together, the oldest how far they are.
