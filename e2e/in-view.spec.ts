@@ -105,3 +105,10 @@ test('broken invariants leave the title its room', async ({ simulator, page }) =
     await expect.poll(() => cutOff(simulator.title)).toBe(0);
   }
 });
+
+test('the notes keep the beat of the playhead in view', async ({ page, simulator }) => {
+  await simulator.open('#/kafka/frozen-leader/0');
+  await page.getByRole('tab', { name: 'Notes' }).click();
+  await simulator.press('End');
+  await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
+});

@@ -3,6 +3,7 @@
   import { milliseconds } from '../../kernel/text/words';
   import type { FrameSentence } from '../../worker/protocol';
   import { durationText } from '../geometry/timeline/folds';
+  import { revealLine } from './reveal-line';
 
   const {
     sentences: all,
@@ -28,15 +29,6 @@
 
   /** Where the clock moves, each line that begins another moment says which. */
   const isTimed = $derived(sentences[0]?.nowMs !== sentences.at(-1)?.nowMs);
-
-  /** Keeps the line of the playhead in the panel, without moving the page. */
-  function reveal(node: HTMLElement): void {
-    const panel = node.closest('#side-panel');
-    if (panel === null) return;
-    const [line, shown] = [node.getBoundingClientRect(), panel.getBoundingClientRect()];
-    if (line.top >= shown.top && line.bottom <= shown.bottom) return;
-    panel.scrollTop += line.top - shown.top - shown.height / 2;
-  }
 </script>
 
 <div class="events" data-testid="events">
@@ -64,7 +56,7 @@
             type="button"
             aria-current={line.index === index ? 'step' : undefined}
             class:bad={line.error !== null}
-            {@attach line.index === index ? reveal : null}
+            {@attach line.index === index ? revealLine : null}
             onclick={() => {
               onseek(line.index);
             }}

@@ -3,6 +3,7 @@
   import { foreign } from '../../texts/format';
   import { reachedBeat } from '../../timeline/reached-beat';
   import type { RunInfo } from '../../worker/protocol';
+  import { revealLine } from './reveal-line';
   import Terms from './Terms.svelte';
 
   const {
@@ -33,7 +34,10 @@
   {:else}
     <ol lang={foreign(run.language)}>
       {#each told as beat (beat.step)}
-        <li aria-current={beat === here ? 'step' : undefined}>
+        <li
+          aria-current={beat === here ? 'step' : undefined}
+          {@attach beat === here ? revealLine : null}
+        >
           <button
             type="button"
             onclick={() => {

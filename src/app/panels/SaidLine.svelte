@@ -68,7 +68,10 @@
     pointed?.type === 'advanceClock' && page.runsOn ? page.session.lastFrame : undefined,
   );
   const would = $derived(pointed === null ? null : page.preview(pointed, at));
-  const did = $derived(step === null || step === 0 ? null : page.outcome(step));
+  /** Asked anew with the run, which is another one in another language. */
+  const did = $derived(
+    page.session.run === null || step === null || step === 0 ? null : page.outcome(step),
+  );
 </script>
 
 <div class="room">
