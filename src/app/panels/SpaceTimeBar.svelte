@@ -56,8 +56,7 @@
   </span>
   {#if !phone}
     <p>
-      {#if !isCluster}{t().minikafkasCallsAreAtomic}{/if}
-      {t().secondsStepsAreEven}
+      {isCluster ? t().secondsStepsAreEven : t().minikafkasCallsAreAtomic}
     </p>
   {/if}
 </div>

@@ -76,8 +76,8 @@ const TOLD: readonly Told[] = [
   plain({ says: 'brokerEpoch', epoch: 12 }, 'broker epoch 12'),
   {
     saying: { says: 'metadata', end: 5 },
-    en: ['up to 5', 'to 5'],
-    zh: ['到 5 为止', '到 5'],
+    en: ['up to 4', 'to 4'],
+    zh: ['到 4 为止', '到 4'],
   },
   { saying: { says: 'readFrom', offset: 7 }, en: ['from 7', '7'], zh: ['从 7 起', '7'] },
   plain({ says: 'ask', api: 'ListOffsets' }, 'ListOffsets'),

@@ -28,7 +28,7 @@ export function labelText(saying: MessageSaying): string {
     case 'brokerEpoch':
       return `broker epoch ${saying.epoch}`;
     case 'metadata':
-      return t().upTo(saying.end);
+      return t().upTo(saying.end - 1);
     case 'readFrom':
       return t().from(saying.offset);
     case 'ask':
@@ -62,7 +62,7 @@ export function shortLabelText(saying: MessageSaying): string {
     case 'registeredIsr':
       return `ISR {${saying.isr.join()}}`;
     case 'metadata':
-      return t().to(saying.end);
+      return t().to(saying.end - 1);
     case 'readFrom':
       return `${saying.offset}`;
     default:

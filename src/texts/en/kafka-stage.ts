@@ -31,7 +31,7 @@ export const kafkaStage = messages('kafka-stage', {
   leader: 'leader',
   believesItLeads: 'believes it leads',
   recovering: 'recovering',
-  believes: 'believes',
+  believes: 'ex-leader',
   older: 'older',
   notToldYet: 'not told yet',
   followsNobody: 'follows nobody',

@@ -10,7 +10,7 @@ export const spaceTime = messages('space-time', {
     `Runs of more than ${printedMax} frames print their window only.`,
   printTheRun: 'Print the run',
   minikafkasCallsAreAtomic: 'MiniKafka’s calls are atomic: no messages travel.',
-  secondsStepsAreEven: 'seconds; steps are even, a double stroke marks a long wait',
+  secondsStepsAreEven: 'In seconds. Steps are even; a double stroke marks a long wait.',
   framesToOfPlayhead: (fromOf: Value, value: Value, frames: Value, index: Value) =>
     `Frames ${fromOf} to ${value} of ${frames}, playhead at frame ${index}.`,
   drawingSpaceTime: 'Drawing space-time…',

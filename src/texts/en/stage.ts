@@ -3,7 +3,7 @@ import { messages, type Value } from '../messages';
 /** MiniKafka’s stage and what both stages share. */
 export const stage = messages('stage', {
   atOffset: (offset: number) => `at offset ${offset}`,
-  broker: (brokerId: number, where: string) => `≠ broker ${brokerId} ${where}`,
+  broker: (differs: string) => `broker ${differs}`,
   epoch: (requestLeaderEpoch: number) => `epoch ${requestLeaderEpoch}`,
   waitsFor: 'waits for',
   haveIt: 'have it',

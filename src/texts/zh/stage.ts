@@ -4,7 +4,7 @@ import type { Translation } from '../messages';
 /** Chinese of en/stage.ts. */
 export const stage: Translation<typeof english> = {
   atOffset: (offset) => `在偏移量 ${offset}`,
-  broker: (brokerId, where) => `≠ broker ${brokerId} ${where}`,
+  broker: (differs) => `broker ${differs}`,
   epoch: (epoch) => `epoch ${epoch}`,
   waitsFor: '等待',
   haveIt: '已拥有',

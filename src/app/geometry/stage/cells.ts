@@ -208,12 +208,11 @@ function endWords(
     const records = texts().recordsAtTheLeft(end);
     return low ? [records] : [text, records];
   }
-  const column = Math.min(
-    grid.cellWidth,
-    layout.channel.x - cellX(grid, Math.min(end, grid.end - 1)),
-  );
-  const fits = textWidth(text, { size: layout.font, mono: true }) <= column - 14 * layout.scale;
+  const room = layout.channel.x - cellX(grid, Math.min(end, grid.end - 1));
+  const width = textWidth(text, { size: layout.font, mono: true }) + 14 * layout.scale;
+  const fits = width <= Math.min(grid.cellWidth, room);
   if (end > grid.beyond && !fits) return low ? ['»'] : ['LEO»', `${end}`];
+  if (low && width > room) return [`${end}`];
   return fits || low || end < grid.first ? [text] : ['LEO', `${end}`];
 }
 

@@ -39,7 +39,9 @@ function label(logs: Readonly<Record<number, string>>, { broker, offset }: Wish)
 describe('a divergence while a fetch is refused', () => {
   test('is named in another gap than the error', () => {
     const logs = { 1: 'n1 m1', 2: 'n1 m1', 3: 'o0' };
-    expect(label(logs, { broker: 3, offset: 0 }).label?.lines).toEqual(['≠ broker 1 at offset 0']);
+    expect(label(logs, { broker: 3, offset: 0 }).label?.lines).toEqual([
+      'broker 3 ≠ 1 at offset 0',
+    ]);
   });
 
   test('is named beside the error where both share a narrow gap', () => {

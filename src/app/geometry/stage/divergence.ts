@@ -42,9 +42,9 @@ export function divergenceMarks(given: {
     if (host === undefined || upper === undefined) return [];
     const next = Math.abs(lane.index - leader.index) === 1;
     const where = t().atOffset(offset);
-    const texts = next
-      ? [`≠ ${where}`]
-      : [t().broker(leader.brokerId, where), `≠ ${leader.brokerId} ${where}`];
+    // Both are named: the label lies between two lanes, of which only one is meant.
+    const both = `${lane.brokerId} ≠ ${leader.brokerId} ${where}`;
+    const texts = next ? [`≠ ${where}`] : [t().broker(both), both];
     const hidden = isOutside(grid, offset);
     const x =
       cellX(grid, clamp(offset, { min: grid.first, max: grid.beyond })) + grid.cellWidth / 2;

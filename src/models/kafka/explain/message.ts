@@ -163,7 +163,7 @@ function carried(content: Content): readonly Fact[] {
       const { offset, partition, brokers } = content.image;
       const fenced = brokers.filter((broker) => broker.fenced).map(({ brokerId }) => brokerId);
       return [
-        fact('metadata up to', offset),
+        fact('metadata up to', offset - 1),
         ...(partition === null ? [] : registrationFacts(partition)),
         fact('fenced brokers', braces(fenced)),
       ];

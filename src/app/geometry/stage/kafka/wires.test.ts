@@ -247,7 +247,7 @@ describe('messageWords', () => {
       'ISR {1,2}?',
       'alter',
     ]);
-    expect(words('Metadata', { says: 'metadata', end: 5 })).toContain('to 5');
+    expect(words('Metadata', { says: 'metadata', end: 5 })).toContain('to 4');
     expect(words('ElectLeaders', { says: 'unclean' })[0]).toBe('elect unclean');
     expect(words('ListOffsets', { says: 'endOfTheLog' })[0]).toBe('ListOffsets end of the log?');
   });
