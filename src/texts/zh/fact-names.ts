@@ -26,7 +26,7 @@ export const factNames: Readonly<Record<string, string>> = {
   'fetch of broker #': 'broker # 的拉取',
   'fetch offset': '拉取偏移量',
   'fetches from': '拉取自',
-  'has applied metadata up to': '已应用元数据到',
+  'metadata records applied': '已应用的元数据记录数',
   'high watermark': '高水位',
   'in the book of broker #': 'broker # 的账本中',
   incarnation: '实例',

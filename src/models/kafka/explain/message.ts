@@ -140,7 +140,7 @@ function carried(content: Content): readonly Fact[] {
     case 'Heartbeat':
       return [
         fact('broker epoch', content.brokerEpoch),
-        fact('has applied metadata up to', content.metadataOffset),
+        fact('metadata records applied', content.metadataOffset),
         fact('wants to be fenced', content.wantFence ? word('yes') : word('no')),
         fact('wants to stop', content.wantShutdown ? word('yes') : word('no')),
       ];

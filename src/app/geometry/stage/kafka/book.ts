@@ -18,6 +18,9 @@ export interface BookMark {
   readonly font: number;
 }
 
+/** Least height of a lane, unscaled, in which the book has a title. */
+const TITLED_HEIGHT = 76;
+
 /** The leader's book on the follower of a lane; null in the leader's lane and without a leader. */
 export function bookMark(
   { frame: { view } }: Moment,
@@ -36,7 +39,9 @@ export function bookMark(
   const font = 11 * k;
   const middle = middleOf(lane.box);
   const roomy = layout.channel.width > 88 * k;
-  const ringY = layout.compact ? middle - 7 * k : middle - 1 * k;
+  // Without its title, the book's LEO reads as a second one of the follower.
+  const titled = !layout.compact || lane.box.height >= TITLED_HEIGHT * k;
+  const ringY = middle - (titled ? 1 : 7) * k;
   const ageX = roomy ? x + 2 * r + 8 * k : x;
   const room = layout.channel.x + layout.channel.width - ageX - 1 * k;
   const fits = (text: string): boolean => textWidth(text, { size: font }) <= room;
@@ -49,7 +54,7 @@ export function bookMark(
   const end = `${entry.logEndOffset ?? '?'}`;
   const named = endX + textWidth(`LEO ${end}`, { size: font, mono: true }) <= rightOf(lane.box);
   return {
-    title: layout.compact ? null : { x, y: ringY - 15 * k, text: t().inSBook(side.brokerId) },
+    title: titled ? { x, y: ringY - 15 * k, text: t().inSBook(side.brokerId) } : null,
     ring: { x: x + r + 1.5 * k, y: ringY, r },
     fraction: known ? clamp(max === 0 ? 1 : age / max, { min: 0, max: 1 }) : null,
     late: known && age > max,

@@ -100,11 +100,11 @@ function wire(placed: Placed, { layout, nowMs }: { layout: KafkaLayout; nowMs: n
   };
 }
 
-/** Right of the tip, and never over the edge of the stage. */
+/** Right of the tip, below its words, and never over the edge of the stage. */
 function slipsAt(tip: Point, { layout, barred }: { layout: KafkaLayout; barred: boolean }): Point {
   const k = layout.scale;
   const x = Math.min(tip.x + (barred ? 9 : 7) * k, layout.width - (SLIPS_WIDTH + 1) * k);
-  return { x, y: tip.y - 4.5 * k };
+  return { x, y: tip.y - 2.5 * k };
 }
 
 function around({ x, y }: Point, k: number): Box {
