@@ -17,7 +17,7 @@ export async function buildAll(root, outDir) {
         ...into(folder),
         copyPublicDir: false,
         target: 'es2022',
-        rolldownOptions: { ...rolldownOptions, checks: { pluginTimings: false } },
+        rolldownOptions,
       },
     });
   await build({ root, logLevel: 'warn', build: into('page') });
