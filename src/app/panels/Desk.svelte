@@ -171,7 +171,10 @@
     contain: layout paint;
   }
   /* Opaque layers for what changes with every frame: list, bar and strip are then not gone through again. */
-  @media (width >= 1024px) {
+  @media screen and (width >= 1024px) {
+    .stage {
+      background: var(--bg);
+    }
     aside,
     footer,
     .stage {
@@ -188,7 +191,6 @@
     flex: 1;
     min-height: 0;
     overflow: hidden;
-    background: var(--bg);
   }
   .loading {
     padding: 40px;
