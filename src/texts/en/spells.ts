@@ -5,7 +5,7 @@ export const spells = messages('spells', {
   paused: 'paused',
   pausedFor: (length: string) => `paused ${length}`,
   believesItLeads: 'believes it leads',
-  believes: 'believes',
+  believes: 'ex-leader',
   fromFrame: (broker: number, what: string, frame: number) =>
     `Broker ${broker}, from frame ${frame}: ${what}`,
 });

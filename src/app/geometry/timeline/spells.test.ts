@@ -20,7 +20,7 @@ it('shows the pause of a leader, and that it believes that it leads after it', a
   const { rows, spells } = await drawn({});
   expect(spells).toMatchObject([
     { label: 'Broker 1, from frame 15: paused 10 s', members: [{}], crownX: null },
-    { kind: 'belief', words: { text: 'believes' }, members: [] },
+    { kind: 'belief', words: { text: 'ex-leader' }, members: [] },
   ]);
   // “in the ISR” stays out of it.
   expect(rows[0]?.members[0]?.gaps.at(-1)?.to).toBe(scale.start(15));

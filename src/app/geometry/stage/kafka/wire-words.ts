@@ -29,11 +29,11 @@ export function wordsOf(entry: Entry): readonly string[] {
     return word === '' ? times : [...times.map((each) => `${word}${each}`), ...times];
   }
   const { link, both } = entry.state;
-  const name =
-    link.state === 'open' ? t().late(spanText(link.delayMs ?? 0)) : linkStates()[link.state];
+  const delay = spanText(link.delayMs ?? 0);
+  const name = link.state === 'open' ? t().late(delay) : linkStates()[link.state];
   const broker = typeof link.to === 'number' && typeof link.from === 'number';
   const whom = broker ? (both ? ` ${link.from}–${link.to}` : ` ${link.from}→${link.to}`) : '';
-  return [`${name}${whom}`, name];
+  return [`${name}${whom}`, name, ...(link.state === 'open' ? [delay] : [])];
 }
 
 /** An answer to a producer begins with the record that it is about: its arrow points at no row of the ledger. */
@@ -96,7 +96,7 @@ export function phoneLine(
     const short = (end: EndPoint): string =>
       end === 'client' ? t().client : end === 'controller' ? t().ctl : `${end}`;
     // The longer words of a link name its ends too.
-    const [words = ''] = entry.kind === 'link' ? wordsOf(entry).slice(-1) : wordsOf(entry);
+    const [words = ''] = entry.kind === 'link' ? wordsOf(entry).slice(1) : wordsOf(entry);
     return `${short(from)}→${short(to)}: ${words}`;
   });
   const font = { size: 11 * k };
