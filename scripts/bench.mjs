@@ -50,6 +50,7 @@ try {
   console.log(`${model}, ${cpus().length} cores, Node ${process.version}, Chromium ${version}`);
   console.log(`steady load; stored runs of ${frames} frames\n`);
   const models = await measureModels();
+  await firstVisit();
   modelRows('MiniKafka, 3 brokers', models.miniKafka, 500_000);
   await storedRows('MiniKafka, 3 brokers', models.miniKafkaFile, 1000);
   modelRows('Kafka, 3 brokers', models.kafka3, 300_000);
@@ -171,6 +172,11 @@ async function oracleRows() {
   main(['kafka', folder], (line) => lines.push(line));
   console.log(`Kafka oracle: ${lines.at(-1)}`);
   row('whole oracle, s', (performance.now() - start) / 1000, '<=', 20);
+}
+
+/** A first visit stores every file of the page for use offline. Whoever has a stored run is past that. */
+function firstVisit() {
+  return inPage(url, (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => null)));
 }
 
 /** Answers what `use` does in a new page at an address. */
