@@ -6,11 +6,10 @@ import {
   framesBetween,
   framesOfBlock,
   stepOf,
-  trafficOfBlock,
   type Frame,
   type Track,
-  type Traffic,
 } from './track';
+import { trafficOfBlock, type Traffic } from './traffic';
 
 /** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
 const BLOCKS_KEPT = 32;

@@ -20,8 +20,8 @@ import {
   type Break,
   type Frame,
   type Track,
-  type Traffic,
 } from './track';
+import type { Traffic } from './traffic';
 
 /** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
 export interface TrackHandle {
