@@ -126,8 +126,12 @@ test('the pointer scrubs the timeline and the address follows without filling th
     await simulator.page.mouse.move(box.x + box.width * part, y);
   }
   await simulator.page.mouse.move(box.x + box.width - 4, y);
+  // A screen reader is not given a sentence for every frame on the way.
+  const spoken = simulator.page.getByTestId('spoken');
+  await expect(spoken).toHaveText('');
   await simulator.page.mouse.up();
   await simulator.idle();
+  await expect(spoken).toContainText('Frame 10');
   expect(await simulator.frame()).toBe(10);
   await simulator.expectHash(`${EXPERIMENT}/10`);
   expect(await simulator.page.evaluate(() => history.length)).toBe(before);

@@ -6,7 +6,7 @@
   /** What a screen reader says once a frame rests: its sentence, its beat's narration, an open question. */
   const { page }: { page: Page } = $props();
   const { run, told } = $derived(page.session);
-  const rests = $derived(!page.player.moving && page.place === null);
+  const rests = $derived(!page.player.moving && !page.player.dragging && page.place === null);
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">

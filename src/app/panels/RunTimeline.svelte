@@ -19,7 +19,7 @@
     readonly ahead?: Snippet | undefined;
   }
   const { page, run, overview, width, phone, label, shown = null, ahead }: Props = $props();
-  const { session, player } = $derived(page);
+  const { session, player, blankAfter } = $derived(page);
 </script>
 
 <Timeline
@@ -33,7 +33,7 @@
   speed={player.speed}
   {label}
   {phone}
-  blankAfter={page.blankAfter === session.index ? page.blankAfter : null}
+  blankAfter={blankAfter !== null && blankAfter === session.index ? blankAfter : null}
   {shown}
   onseek={player.seek}
   ondrag={player.drag}

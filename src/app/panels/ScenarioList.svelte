@@ -4,7 +4,7 @@
   import { list as t } from '../../texts/en/list';
   import { reachedBeat } from '../../timeline/reached-beat';
   import type { Catalogue, RunInfo } from '../../worker/protocol';
-  import { fetchStages } from '../stage/model-stages';
+  import { fetchStages } from '../stage/fetch-stages';
   import { learnPages } from '../state/learn-pages';
   import type { Progress } from '../state/lessons.svelte';
   import ExerciseList from './ExerciseList.svelte';

@@ -140,6 +140,7 @@
           onhover: () => undefined,
           ondrag: (drags) => {
             held = drags ? untrack(() => shown) : null;
+            player.drag(drags);
           },
         })}
       >

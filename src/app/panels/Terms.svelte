@@ -29,6 +29,7 @@
     color: inherit;
     text-decoration: underline dotted var(--ink3);
     text-decoration-thickness: 1px;
+    text-decoration-skip-ink: none;
     text-underline-offset: 3px;
   }
   a:hover {

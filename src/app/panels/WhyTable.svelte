@@ -9,8 +9,7 @@
 
 {#snippet verdict(cell: WhyCell)}
   <td class={cell.holds ? 'holds' : 'fails'}>
-    <span aria-hidden="true">{cell.holds ? '✓' : '✗'}</span>
-    <span class="visually-hidden">{cell.holds ? t().holds : t().fails}</span>
+    <span role="img" aria-label={cell.holds ? t().holds : t().fails}>{cell.holds ? '✓' : '✗'}</span>
     {cell.text}
   </td>
 {/snippet}

@@ -11,8 +11,3 @@ export async function stageOf({ hasController }: { hasController: boolean }): Pr
   fetched.set(hasController, stage);
   return stage;
 }
-
-/** Fetches every stage ahead of its first frame. Never rejects: a stage that is missing says so when it is wanted. */
-export async function fetchStages(): Promise<void> {
-  await Promise.allSettled([true, false].map((hasController) => stageOf({ hasController })));
-}

@@ -9,7 +9,7 @@ export class Paced<Value> {
 
   constructor(private readonly latest: () => Value) {}
 
-  /** The value has changed, and may do so again soon. The first change after a rest is followed at once. */
+  /** The value is about to change, and may do so again soon. */
   hurry(): void {
     if (this.held !== null) return;
     const shown = this.latest();

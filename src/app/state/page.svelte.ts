@@ -57,8 +57,9 @@ export class Page {
   readonly narration: string | null = $derived.by(() =>
     this.stepBeat?.frame === this.toldIndex ? this.stepBeat.text : null,
   );
-  readonly question: QuestionInfo | null = $derived.by(() =>
-    this.player.questionAt(this.toldIndex),
+  /** Reads the frame only in a run with questions: every mark of the timeline depends on this. */
+  readonly question: QuestionInfo | null = $derived.by(
+    () => this.session.run?.questions.find(({ askedAt }) => askedAt === this.toldIndex) ?? null,
   );
   /** Invariants that break at exactly this frame. */
   readonly breaking: readonly InvariantInfo[] = $derived.by(() => {

@@ -1,4 +1,4 @@
-import type { BeatInfo, QuestionInfo } from '../../worker/protocol';
+import type { BeatInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
 
 /** Playing speeds by number key. */
@@ -21,8 +21,10 @@ export class Player {
   playing = $state(false);
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
-  /** Whether the playhead is held by a pointer. */
-  private dragged = false;
+  /** Whether the playhead is held by a pointer that has moved on. Most presses never become a drag. */
+  dragging = $state(false);
+  /** Frames that a pointer has asked for since it was pressed; null while none is. */
+  private pressSeeks: number | null = null;
   private request = 0;
   private generation = 0;
   private readonly session: Session;
@@ -58,14 +60,17 @@ export class Player {
   /** To a frame, at once. */
   readonly seek = (frame: number): void => {
     this.stop();
-    void this.session.seek(frame).then(() => {
-      if (this.dragged) this.session.told.hurry();
-    });
+    if (this.pressSeeks !== null && this.pressSeeks++ > 0) {
+      this.dragging = true;
+      this.session.told.hurry();
+    }
+    void this.session.seek(frame);
   };
 
-  /** A drag of the playhead begins or ends. */
-  readonly drag = (drags: boolean): void => {
-    this.dragged = drags;
+  /** A pointer takes the playhead or lets it go. */
+  readonly drag = (holds: boolean): void => {
+    this.pressSeeks = holds ? 0 : null;
+    this.dragging = false;
     this.session.told.rest();
   };
 
@@ -96,7 +101,7 @@ export class Player {
     this.playing = false;
     if (this.moving) {
       this.moving = false;
-      this.session.position = this.session.index;
+      this.session.glide(this.session.index);
     }
   };
 
@@ -107,11 +112,6 @@ export class Player {
     this.moving = false;
     this.playing = false;
     return true;
-  }
-
-  /** The question that is asked at a frame, or null. */
-  questionAt(index: number): QuestionInfo | null {
-    return this.session.run?.questions.find((question) => question.askedAt === index) ?? null;
   }
 
   private beatFrom(index: number, direction: -1 | 1): number {
@@ -131,7 +131,8 @@ export class Player {
       const rate = SPEEDS[this.speed - 1] ?? 1;
       await this.move(session.index + 1, rate);
       if (this.isOver(request)) return;
-      if (this.world.asks() && this.questionAt(session.index) !== null) break;
+      const isAsked = session.run?.questions.some(({ askedAt }) => askedAt === session.index);
+      if (isAsked === true && this.world.asks()) break;
       const sentence = session.moment?.frame.sentence ?? '';
       await wait((READ_MS + READ_MS_PER_CHARACTER * sentence.length) / rate);
       if (this.isOver(request)) return;
@@ -146,15 +147,15 @@ export class Player {
     this.moving = true;
     const started = performance.now();
     const from = target - 1;
-    session.position = from + 0.001;
+    session.glide(from + 0.001);
     for (;;) {
       const now = await nextPaint();
       if (this.isOver(request)) return;
       const progress = ((now - started) * rate) / MOVE_MS;
       if (progress >= 1) break;
-      session.position = Math.max(session.position, from + Math.max(progress, 0.001));
+      session.glide(Math.max(session.position, from + Math.max(progress, 0.001)));
     }
-    session.position = target;
+    session.glide(target);
     this.moving = false;
   }
 }

@@ -32,7 +32,6 @@ export class Session {
   catalogue = $state.raw<Catalogue | null>(null);
   run = $state.raw<RunInfo | null>(null);
   overview = $state.raw<Overview | null>(null);
-  position = $state(0);
   selection = $state.raw<Selection>(FRAME);
   /** Answer for the selection at the current frame; null while the frame itself is selected. */
   selectedAnswer = $state.raw<Answer | null>(null);
@@ -42,8 +41,11 @@ export class Session {
   /** Requests on their way; 0 means that what is shown is what was asked for. */
   pending = $state(0);
   private readonly shelf = new FrameShelf((request) => this.ask('frames', request));
-  /** Follows the shelf with the position, so that neighbours that arrive draw nothing anew. */
-  private drawn = $state.raw(this.shelf.frames);
+  /**
+   * The frames follow the shelf with the position, so that neighbours that arrive draw nothing anew. One value: Svelte
+   * goes through all that is drawn once for each way on which a change reaches it.
+   */
+  private drawn = $state.raw({ frames: this.shelf.frames, position: 0 });
   private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   /** The position that was asked for last; {@link position} follows once its frames are here. */
   wanted = 0;
@@ -59,13 +61,15 @@ export class Session {
   /** Raised whenever another run is asked for: what waits to be done to the open one is given up then. */
   departures = 0;
 
+  readonly position = $derived(this.drawn.position);
   /** Index of the frame that is shown or being reached. */
   readonly index = $derived(Math.ceil(this.position));
   readonly moment: Moment | null = $derived.by(() => {
-    const { drawn, index, position } = this;
-    const frame = drawn.get(index);
+    const { frames, position } = this.drawn;
+    const index = Math.ceil(position);
+    const frame = frames.get(index);
     if (frame === undefined) return null;
-    return { before: drawn.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
+    return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
   });
   /** The moment that the panels speak of. Under a dragged playhead they follow at a pace, and leave the time to the stage. */
   readonly told = new Paced(() => this.moment);
@@ -168,9 +172,15 @@ export class Session {
       void this.attempt(() => this.shelf.load(index));
     }
     const moved = index !== this.index;
-    this.drawn = this.shelf.frames;
-    this.position = target;
+    const { frames } = this.shelf;
+    if (frames === this.drawn.frames && target === this.position) return;
+    this.drawn = { frames, position: target };
     if (moved) this.settle();
+  }
+
+  /** Motion: to a position between the frame before and the one that is being reached. */
+  glide(position: number): void {
+    this.drawn = { ...this.drawn, position };
   }
 
   /** How many offsets fit the stage for given brokers; the window of every frame follows. */
@@ -267,9 +277,8 @@ export class Session {
     this.run = run;
     this.overview = overview;
     this.shelf.replace(frames);
-    this.drawn = frames;
+    this.drawn = { frames, position: target };
     this.told.rest();
-    this.position = target;
     this.wanted = target;
     this.failure = null;
     if (other) this.selection = FRAME;

@@ -19,14 +19,10 @@ export function scrub({
   return (element) => {
     const listening = new AbortController();
     const { signal } = listening;
-    let pressed: number | null = null;
+    /** The element is measured once for a drag: measuring waits for the layout of the frame before. */
+    let pressed: { readonly pointerId: number; readonly placeOf: PlaceOf } | null = null;
     let last: number | null = null;
 
-    const placeOf = (event: PointerEvent): { x: number; y: number } => {
-      const box = element.getBoundingClientRect();
-      const zoom = box.width === 0 ? 1 : element.offsetWidth / box.width;
-      return { x: (event.clientX - box.left) * zoom, y: (event.clientY - box.top) * zoom };
-    };
     const seek = (frame: number): void => {
       if (frame === last) return;
       last = frame;
@@ -42,10 +38,10 @@ export function scrub({
       'pointerdown',
       (event) => {
         if (event.button !== 0 || !event.isPrimary || isMark(event.target)) return;
-        pressed = event.pointerId;
+        pressed = { pointerId: event.pointerId, placeOf: placesIn(element) };
         ondrag?.(true);
         element.setPointerCapture(event.pointerId);
-        const { x, y } = placeOf(event);
+        const { x, y } = pressed.placeOf(event);
         onhover(null);
         seek(frameUnder(x, y));
       },
@@ -54,10 +50,12 @@ export function scrub({
     element.addEventListener(
       'pointermove',
       (event) => {
-        const { x, y } = placeOf(event);
         // Once dragging, the height no longer matters: a label far from its beat must not catch the pointer.
-        if (pressed === event.pointerId) seek(frameUnder(x, 0));
-        else if (event.pointerType === 'mouse') onhover(frameUnder(x, y));
+        if (pressed?.pointerId === event.pointerId) seek(frameUnder(pressed.placeOf(event).x, 0));
+        else if (event.pointerType === 'mouse') {
+          const { x, y } = placesIn(element)(event);
+          onhover(frameUnder(x, y));
+        }
       },
       { signal },
     );
@@ -75,6 +73,14 @@ export function scrub({
       release();
     };
   };
+}
+
+type PlaceOf = (event: PointerEvent) => { x: number; y: number };
+
+function placesIn(element: HTMLElement): PlaceOf {
+  const { left, top, width } = element.getBoundingClientRect();
+  const zoom = width === 0 ? 1 : element.offsetWidth / width;
+  return ({ clientX, clientY }) => ({ x: (clientX - left) * zoom, y: (clientY - top) * zoom });
 }
 
 /** Whether an element is, or is in, something that is pressed for itself. */
