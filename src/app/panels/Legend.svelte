@@ -61,10 +61,11 @@
   }
   li {
     display: flex;
-    align-items: center;
+    align-items: baseline;
     gap: 5px;
   }
   i {
+    align-self: center;
     width: 14px;
     height: 11px;
     border-radius: 3px;
