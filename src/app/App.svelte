@@ -146,7 +146,7 @@
         if (sheet.current) controls.sheetShown = !controls.sheetShown;
         else controls.listShown = !controls.listShown;
       }}
-      onbranch={page.branch}
+      onbranch={page.commands.branch}
       onshare={page.share}
       onvideo={page.askVideo}
       onpresent={() => {

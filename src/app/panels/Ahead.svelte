@@ -18,7 +18,7 @@
 
 {#if (held || session.index >= session.lastFrame) && fits}
   <RunUntilButtons
-    onuntil={page.runUntil}
+    onuntil={page.commands.runUntil}
     onheld={(now: boolean) => {
       held = now;
     }}

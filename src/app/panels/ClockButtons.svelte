@@ -30,20 +30,20 @@
     onpoint(null);
   }}
   onclick={() => {
-    page.runClock(1_000);
+    page.commands.runClock(1_000);
   }}>{t().runS}</button
 >
 <button
   type="button"
   onclick={() => {
-    page.runClock(100);
+    page.commands.runClock(100);
   }}>+100 ms</button
 >
 <button
   type="button"
   title="e"
   onclick={() => {
-    page.runClock(null);
+    page.commands.runClock(null);
   }}>{t().nextEvent}</button
 >
 {#if !phone}
@@ -51,7 +51,7 @@
     type="button"
     title="u"
     onclick={() => {
-      page.runUntil(null);
+      page.commands.runUntil(null);
     }}>{t().runUntil3}</button
   >
 {/if}

@@ -4,6 +4,7 @@
   import { commandName } from '../../kernel/text/command-name';
   import type { RunInfo } from '../../worker/protocol';
   import { quickCommands } from '../state/command-groups';
+  import { freshConfig } from '../state/fresh-config';
   import { keepFocus } from '../state/keep-focus';
   import { menuOf, valuesOf, type MenuItem } from '../state/menu';
   import type { Page } from '../state/page.svelte';
@@ -13,7 +14,7 @@
   import SaidLine from './SaidLine.svelte';
 
   const { page, run, phone }: { page: Page; run: RunInfo; phone: boolean } = $props();
-  const { continues } = $derived(page);
+  const { continues } = $derived(page.commands);
   const models = $derived(page.session.catalogue?.models ?? []);
   const frame = $derived(page.session.moment?.frame ?? null);
   const menu = $derived(
@@ -32,7 +33,7 @@
         : t().aCommandHereStartsA,
   );
 
-  const showsNewest = $derived(continues || (page.runsOn && frame?.step === run.steps));
+  const showsNewest = $derived(continues || (page.commands.runsOn && frame?.step === run.steps));
 
   /** The command under the pointer or with the focus. */
   let pointed = $state.raw<Command | null>(null);
@@ -50,8 +51,16 @@
   /** At once where what it does was told before; a finger has no pointer that rests, so its form tells first. */
   function choose({ command, opensForm }: MenuItem, touched: boolean): void {
     pointed = null;
-    if (opensForm || touched) page.chooseCommand(command.type, valuesOf(command));
-    else page.perform(command);
+    if (opensForm || touched) page.commands.choose(command.type, valuesOf(command));
+    else page.commands.perform(command);
+  }
+
+  /** Starts an empty run of a model, with the configuration in which free play begins. */
+  function startFree(modelId: string, name: string): void {
+    page.player.stop();
+    page.controls.sheetShown = false;
+    const of = { scenarioId: null, title: t().freeRunOf(name) };
+    void page.session.create(modelId, freshConfig(modelId), of);
   }
 
   function isTouch(event: MouseEvent): boolean {
@@ -69,7 +78,7 @@
     aria-disabled={name === null}
     title={name === null ? `${word} (${keys})` : `${word}: ${name} (${keys})`}
     onclick={() => {
-      if (name !== null) page.moveBack(which);
+      if (name !== null) page.commands.moveBack(which);
     }}><span aria-hidden="true">{glyph}</span> {word}</button
   >
 {/snippet}
@@ -98,7 +107,7 @@
           class="small"
           title={t().startAnEmptyRun(model.name)}
           onclick={() => {
-            page.startFree(model.id, model.name);
+            startFree(model.id, model.name);
           }}>{model.name}</button
         >
       {/each}
@@ -152,7 +161,7 @@
         <button
           type="button"
           onclick={() => {
-            page.chooseCommand(type);
+            page.commands.choose(type);
           }}>{commandName(type)}</button
         >
       {/each}
@@ -160,12 +169,12 @@
         type="button"
         title="/"
         onclick={() => {
-          page.chooseCommand(null);
+          page.commands.choose(null);
         }}>{t().more}</button
       >
     {/if}
   </div>
-  {#if phone && hasClock}<RunUntilButtons onuntil={page.runUntil} />{/if}
+  {#if phone && hasClock}<RunUntilButtons onuntil={page.commands.runUntil} />{/if}
   {#if menu === null}
     <Legend
       modelId={run.modelId}

@@ -2,6 +2,7 @@
   import { dialogs as t } from '../../texts/en/dialogs';
   import type { Page } from '../state/page.svelte';
   import { offerOf } from '../state/field';
+  import { deleteRun } from '../state/run-files';
   import CommandDialog from './CommandDialog.svelte';
   import Dialog from './Dialog.svelte';
   import ExerciseDialog from './ExerciseDialog.svelte';
@@ -59,9 +60,9 @@
     offer={offerOf(session.run.config.brokers, session.moment?.frame.view ?? null)}
     opened={overlay.type}
     start={overlay.values ?? {}}
-    note={page.continues ? t().itContinuesThisRun : t().itStartsABranch}
-    onpreview={page.preview}
-    onsend={page.perform}
+    note={page.commands.continues ? t().itContinuesThisRun : t().itStartsABranch}
+    onpreview={page.commands.preview}
+    onsend={page.commands.perform}
     onclose={controls.close}
   />
 {:else if exercise !== null}
@@ -95,7 +96,10 @@
         type="button"
         class="primary"
         onclick={() => {
-          page.deleteRun(deleting.runId);
+          const { runId } = deleting;
+          page.player.stop();
+          controls.close();
+          void deleteRun(session, runId);
         }}>{t().delete}</button
       >
       <button type="button" onclick={controls.close}>{t().cancel}</button>

@@ -3,6 +3,7 @@
   import type { RunInfo } from '../../worker/protocol';
   import type { Moment } from '../geometry/moment';
   import type { Page } from '../state/page.svelte';
+  import { showRoutine } from '../state/routine';
   import EventsPanel from './EventsPanel.svelte';
   import NotesPanel from './NotesPanel.svelte';
   import WhyPanel from './WhyPanel.svelte';
@@ -47,9 +48,12 @@
       predicting={page.blankAfter !== null}
       routineShown={run.config.kafka?.showRoutine ?? false}
       onuntil={(atMs: number) => {
-        page.runUntil({ kind: 'time', atMs });
+        page.commands.runUntil({ kind: 'time', atMs });
       }}
-      onroutine={page.showRoutine}
+      onroutine={(shown: boolean) => {
+        player.stop();
+        void showRoutine(session, shown);
+      }}
     />
   {:catch}
     {@render notLoaded()}
@@ -83,7 +87,7 @@
         title={run.title}
         problem={session.failure?.field?.startsWith('config') === true ? session.failure : null}
         onedit={page.forgetFailure}
-        oncreate={page.create}
+        oncreate={page.commands.create}
       />
     {:catch}
       {@render notLoaded()}

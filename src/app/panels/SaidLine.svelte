@@ -65,12 +65,12 @@
   }
 
   const at = $derived(
-    pointed?.type === 'advanceClock' && page.runsOn ? page.session.lastFrame : undefined,
+    pointed?.type === 'advanceClock' && page.commands.runsOn ? page.session.lastFrame : undefined,
   );
-  const would = $derived(pointed === null ? null : page.preview(pointed, at));
+  const would = $derived(pointed === null ? null : page.commands.preview(pointed, at));
   /** Asked anew with the run, which is another one in another language. */
   const did = $derived(
-    page.session.run === null || step === null || step === 0 ? null : page.outcome(step),
+    page.session.run === null || step === null || step === 0 ? null : page.commands.outcome(step),
   );
 </script>
 
@@ -120,7 +120,8 @@
     flex: 1;
     min-width: 0;
     display: flex;
-    align-items: flex-end;
+    align-items: center;
+    min-height: 28px;
     gap: 4px;
   }
   .said {

@@ -21,20 +21,20 @@ export function act(page: Page, action: KeyAction): void {
       player.setSpeed(action.speed);
       return;
     case 'run':
-      page.runClock(1_000);
+      page.commands.runClock(1_000);
       return;
     case 'next':
-      page.runClock(null);
+      page.commands.runClock(null);
       return;
     case 'until':
-      page.runUntil(null);
+      page.commands.runUntil(null);
       return;
     case 'branch':
-      page.branch();
+      page.commands.branch();
       return;
     case 'undo':
     case 'redo':
-      page.moveBack(action.do);
+      page.commands.moveBack(action.do);
       return;
     case 'why':
       controls.presenting = false;

@@ -1,17 +1,9 @@
-import type { Command, CommandType, RunCondition } from '../../kernel/command';
-import type { ClusterConfig, Selection } from '../../kernel/model';
-import type {
-  BeatInfo,
-  FrameSentence,
-  InvariantInfo,
-  Outcome,
-  Preview,
-  QuestionInfo,
-} from '../../worker/protocol';
+import type { Selection } from '../../kernel/model';
+import type { BeatInfo, FrameSentence, InvariantInfo, QuestionInfo } from '../../worker/protocol';
 import { lastUpTo } from '../../timeline/last-up-to';
 import { reachedBeat } from '../../timeline/reached-beat';
+import { Commands } from './commands.svelte';
 import { Controls, type Offer } from './controls.svelte';
-import type { FieldValues } from './form-values';
 import { formatPlace, type LearnPlace } from './learn-place';
 import { pageLanguage } from './language.svelte';
 import { Lessons } from './lessons.svelte';
@@ -20,7 +12,6 @@ import type { PlaylistPlace } from './present/shared';
 import { Player } from './player.svelte';
 import { Session } from './session.svelte';
 import type { Simulator } from './simulator';
-import { turnsIn } from './turns';
 import { page as t } from '../../texts/en/page';
 
 /** Lines of the Events list on each side of the playhead. */
@@ -30,6 +21,7 @@ const EVENTS_AROUND = 150;
 export class Page {
   readonly session: Session;
   readonly player: Player;
+  readonly commands: Commands;
   readonly lessons = new Lessons();
   readonly controls = new Controls();
   /** The page to read that is shown instead of the run; the run stays open behind it. Null: the run. */
@@ -79,18 +71,6 @@ export class Page {
     return withView(place, this.controls.view);
   });
 
-  /** Whether a command would continue this run; otherwise it starts a branch. */
-  readonly continues: boolean = $derived.by(() => {
-    const { run, index } = this.session;
-    if (run === null || run.redo !== null) return false;
-    return run.isOwn && run.role === 'writer' && index >= run.endsFrom;
-  });
-  /** While it plays what one just let happen, more time is wanted at the end, not a branch in the middle. */
-  readonly runsOn: boolean = $derived.by(
-    () => this.player.playing && this.session.run?.isOwn === true,
-  );
-  private readonly inTurn: ReturnType<typeof turnsIn>;
-
   /** `asks`: whether questions can be answered here, so that playing waits and what comes is not shown before. */
   constructor(
     simulator: Simulator,
@@ -99,8 +79,8 @@ export class Page {
     private readonly asks = (): boolean => !this.controls.presenting,
   ) {
     this.session = new Session(simulator);
-    this.inTurn = turnsIn(this.session);
     this.player = new Player(this.session, { reducedMotion, asks });
+    this.commands = new Commands(this.session, this.player, this.controls, this.say);
   }
 
   /** Shows the page in the next language; run, frame and what is open stay. */
@@ -195,128 +175,16 @@ export class Page {
     void this.session.open({ type: 'openRun', runId, frame });
   };
 
-  readonly branch = (): void => {
-    this.player.stop();
-    void this.session.branch().then((done) => {
-      if (done) this.say(t().aBranchStartsAfter(this.session.run?.forkedFrom?.frame ?? 0));
-    });
-  };
-
-  /** Takes the newest command back, or gives the one again that was taken back last. */
-  readonly moveBack = (which: 'undo' | 'redo'): void => {
-    this.inTurn(async () => {
-      const name = this.session.run?.[which] ?? null;
-      this.player.stop();
-      const done = await this.session.open({ type: which });
-      if (done && name !== null) this.say(which === 'undo' ? t().takenBack(name) : t().again(name));
-    });
-  };
-
-  /** A command from the bar: at once when it has no inputs, else its form; null opens the list. */
-  readonly chooseCommand = (type: CommandType | null, values: FieldValues = {}): void => {
-    this.player.stop();
-    if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
-    else this.controls.overlay = { kind: 'command', type, values };
-  };
-
-  readonly perform = (command: Command): void => {
-    this.controls.close();
-    this.inTurn(() => this.give(command));
-  };
-
-  private async give(command: Command): Promise<void> {
-    await this.noteSolved(async () => {
-      // The step is shown from its first frame to its last.
-      if (await this.session.perform(command)) this.player.playOn();
-    });
-  }
-
   /** What was refused is over: the input changed, or something newer is said. */
   readonly forgetFailure = (): void => {
     if (this.session.failure?.kind === 'input') this.session.failure = null;
   };
 
   /** Says something that is over when something newer is said. */
-  say(message: string, offer: Offer | null = null): void {
+  readonly say = (message: string, offer: Offer | null = null): void => {
     this.forgetFailure();
     this.controls.say(message, offer);
-  }
-
-  /** What a command would do now, or at frame `at`, in sentences, with the first error. */
-  readonly preview = async (command: Command, at?: number): Promise<Preview> => {
-    await Promise.resolve();
-    return await this.session.ask('previewed', {
-      type: 'preview',
-      command,
-      after: at ?? this.session.index,
-    });
   };
-
-  /** What the step of a frame did, in short. */
-  readonly outcome = async (at: number): Promise<Outcome> => {
-    await Promise.resolve();
-    return await this.session.ask('outcome', { type: 'outcome', at });
-  };
-
-  /** Gives the commands of this run again, with or without frames for routine, and goes to the same step. */
-  readonly showRoutine = (shown: boolean): void => {
-    this.player.stop();
-    void import('./routine').then(({ showRoutine }) => showRoutine(this.session, shown));
-  };
-
-  readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {
-    this.player.stop();
-    const modelId = this.session.run?.modelId ?? 'minikafka';
-    void this.noteSolved(async () => {
-      await this.session.create(modelId, config, { scenarioId, title });
-    });
-  };
-
-  /** Starts an empty run of a model, with the configuration in which free play begins. */
-  readonly startFree = (modelId: string, name: string): void => {
-    this.player.stop();
-    this.controls.sheetShown = false;
-    void import('./fresh-config').then(({ freshConfig }) =>
-      this.session.create(modelId, freshConfig(modelId), {
-        scenarioId: null,
-        title: t().freePlay3(name),
-      }),
-    );
-  };
-
-  /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
-  readonly runClock = (to: number | RunCondition | null): void => {
-    this.inTurn(async () => {
-      // A moment is chosen from what this frame shows, and may be over at the end.
-      const atEnd = this.runsOn && (typeof to === 'number' || to?.kind !== 'time');
-      this.player.stop();
-      const { clockCommand } = await import('./run-clock');
-      if (atEnd) await this.session.seek(this.session.lastFrame);
-      const command = await clockCommand(this.session, to);
-      if (typeof command === 'string') this.controls.say(command);
-      else await this.give(command);
-    });
-  };
-
-  /** Lets the clock run until something is so; null: as its form will say. */
-  readonly runUntil = (until: RunCondition | null): void => {
-    if (until !== null) this.runClock(until);
-    else if (this.session.run?.commandTypes.includes('runUntil') === true) {
-      this.chooseCommand('runUntil');
-    } else this.say(t().nothingHappensByItself);
-  };
-
-  /** Runs something that may solve an exercise, and says so when it does. */
-  private async noteSolved(action: () => Promise<void>): Promise<void> {
-    const solved = (): string[] =>
-      (this.session.catalogue?.exercises ?? []).flatMap(({ number, solvedBy }) =>
-        solvedBy === null ? [] : [number],
-      );
-    const before = solved();
-    await action();
-    const news = solved().find((number) => !before.includes(number));
-    if (news !== undefined) this.say(t().exerciseIsSolvedBy(news));
-  }
 
   readonly exportRun = (runId: string | null): void => {
     void import('./run-files').then(({ exportRun }) => exportRun(this.session, runId));
@@ -329,12 +197,6 @@ export class Page {
 
   readonly askDelete = (runId: string): void => {
     this.controls.overlay = { kind: 'confirm-delete', runId };
-  };
-
-  readonly deleteRun = (runId: string): void => {
-    this.player.stop();
-    this.controls.close();
-    void import('./run-files').then(({ deleteRun }) => deleteRun(this.session, runId));
   };
 
   /**

@@ -30,7 +30,6 @@ export const page = messages('page', {
     `A branch starts after frame ${frame}. The run it left is kept.`,
   takenBack: (name: string) => `Taken back: ${name}.`,
   again: (name: string) => `Again: ${name}.`,
-  freePlay3: (name: string) => `Free play, ${name}`,
   nothingHappensByItself: 'Nothing happens by itself in this model: there is nothing to wait for.',
   exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
   wasAnsweredWith: (type: string, type2: string) => `${type} was answered with ${type2}`,

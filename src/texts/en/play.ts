@@ -22,6 +22,7 @@ export const play = messages('play', {
   redo: 'Redo',
   freePlay: 'Free play',
   freePlay2: 'Free play:',
+  freeRunOf: (name: string) => `Free play, ${name}`,
   startAnEmptyRun: (name: Value) => `Start an empty run of ${name}`,
   commandsFor: (title: Value) => `Commands for ${title}`,
   letTheSelectionGo: 'Let the selection go',

@@ -30,7 +30,6 @@ export const page: Translation<typeof english> = {
   aBranchStartsAfter: (frame) => `从第 ${frame} 帧之后开出了一个分支。原来的运行保留着。`,
   takenBack: (name) => `已撤销：${name}。`,
   again: (name) => `已重做：${name}。`,
-  freePlay3: (name) => `自由操作，${name}`,
   nothingHappensByItself: '这个模型里没有什么会自行发生：没有可等待的事情。',
   exerciseIsSolvedBy: (news) => `这次运行解出了练习 ${news}。`,
   wasAnsweredWith: (type, type2) => `${type} 得到的应答是 ${type2}`,

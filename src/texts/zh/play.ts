@@ -22,6 +22,7 @@ export const play: Translation<typeof english> = {
   redo: '重做',
   freePlay: '自由操作',
   freePlay2: '自由操作：',
+  freeRunOf: (name) => `自由操作，${name}`,
   startAnEmptyRun: (name) => `新建一次空的 ${name} 运行`,
   commandsFor: (title) => `${title} 的命令`,
   letTheSelectionGo: '取消选中',

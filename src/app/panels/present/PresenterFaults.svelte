@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Command } from '../../../kernel/command';
   import { present as t } from '../../../texts/en/present';
   import type { Preview } from '../../../worker/protocol';
   import type { Page } from '../../state/page.svelte';
@@ -20,13 +21,10 @@
   /** Keys that repeat pass many frames: the model is asked where one stays. */
   const STAY_MS = 250;
 
-  async function outcomeAt(
-    frame: number,
-    command: Parameters<Page['preview']>[0],
-  ): Promise<string> {
+  async function outcomeAt(frame: number, command: Command): Promise<string> {
     await new Promise((resolve) => setTimeout(resolve, STAY_MS));
     if (frame !== page.session.index) return '';
-    return textOf(await page.preview(command));
+    return textOf(await page.commands.preview(command));
   }
 
   function textOf({ error, changes, later }: Preview): string {
