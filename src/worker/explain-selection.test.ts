@@ -110,3 +110,12 @@ test.each(['a-late-answer', 'three-histories'])(
     }
   },
 );
+
+test('a record stays committed when the high watermark falls back', async () => {
+  const at = (frame: number) =>
+    asked('a-setting-elects-nobody', frame, { kind: 'record', broker: 1, offset: 1 });
+  expect((await at(27)).sentence).toContain('is not committed');
+  expect((await at(45)).sentence).toContain(
+    'was committed, but the high watermark of broker 1 is only 1',
+  );
+});

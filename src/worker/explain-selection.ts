@@ -10,6 +10,7 @@ import { because } from '../kernel/why';
 import { requestFacts as t } from '../texts/en/request-facts';
 import { causeOfSelection } from '../timeline/cause';
 import type { TrackHandle } from '../timeline/track-handle';
+import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
 
@@ -34,7 +35,14 @@ export async function explainSelection(
   }
   const { rows, stepStarts } = track;
   const cause = causeOfSelection(rows, selection, { at: index, stepStarts });
-  return { ...explanation, why: toldWhy(explanation.why), cause: causeAt(track, cause) };
+  const earlier =
+    selection.kind === 'record' ? committedBefore(track.frame(index).after, selection) : null;
+  return {
+    ...explanation,
+    sentence: earlier ?? explanation.sentence,
+    why: toldWhy(explanation.why),
+    cause: causeAt(track, cause),
+  };
 }
 
 /** A request that waits no more: the frame that gave it its outcome, caused by its append. */

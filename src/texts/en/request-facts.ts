@@ -1,6 +1,6 @@
 import { messages, type Value } from '../messages';
 
-/** A request that is over, field by field, and how far a preview looks. */
+/** A request that is over, field by field, a record that was committed, and how far a preview looks. */
 export const requestFacts = messages('request-facts', {
   values: 'values',
   sentTo: 'sent to',
@@ -17,6 +17,8 @@ export const requestFacts = messages('request-facts', {
   fenced: 'fenced',
   unanswered: 'unanswered',
   lost: 'lost',
+  wasCommitted: (value: Value, offset: Value, broker: Value, highWatermark: Value) =>
+    `Record ${value} at offset ${offset} was committed, but the high watermark of broker ${broker} is only ${highWatermark} now and does not cover it.`,
   isLost: (values: Value, offset: Value, leader: Value) =>
     `The write of ${values} was acknowledged at offset ${offset} and is lost: the newest leader, broker ${leader}, does not have it.`,
   isBack: (values: Value, offset: Value, leader: Value) =>

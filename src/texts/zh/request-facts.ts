@@ -18,6 +18,8 @@ export const requestFacts: Translation<typeof english> = {
   fenced: '被隔离',
   unanswered: '无应答',
   lost: '已丢失',
+  wasCommitted: (value, offset, broker, highWatermark) =>
+    `偏移量 ${offset} 的记录 ${value} 已经提交过，但 broker ${broker} 现在的高水位只有 ${highWatermark}，没有覆盖它。`,
   isLost: (values, offset, leader) =>
     `${values} 的写入曾在偏移量 ${offset} 处得到确认，现已丢失：最新的 leader（broker ${leader}）没有它。`,
   isBack: (values, offset, leader) =>
