@@ -57,6 +57,7 @@ test('the controller says why it elects nobody', async () => {
   const { rows, notes } = await asked('a-setting-elects-nobody', 43, { kind: 'controller' });
   expect(rows).toHaveLength(6);
   expect(notes).toContain('Broker 2 is in neither ISR nor ELR.');
+  expect(notes).toContain('A broker that comes back from a crash is taken out of the ELR.');
 });
 
 test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id))(
@@ -118,4 +119,20 @@ test('a record stays committed when the high watermark falls back', async () => 
   expect((await at(45)).sentence).toContain(
     'was committed, but the high watermark of broker 1 is only 1',
   );
+});
+
+test.each<[Selection, string]>([
+  [{ kind: 'request', request: 4 }, 'its receiver is paused'],
+  [{ kind: 'parkedFetch', broker: 1, follower: 2 }, 'answered only after the broker resumes'],
+  [{ kind: 'broker', broker: 1 }, 'answered only after the broker resumes'],
+  [{ kind: 'broker', broker: 3 }, 'the controller takes it out'],
+])('%o is promised nothing that a pause prevents', async (selection, words) => {
+  expect(JSON.stringify(await asked('frozen-leader', 32, selection))).toContain(words);
+});
+
+test('a message on a held link is not said to arrive', async () => {
+  const { frames } = await played('a-late-answer');
+  const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
+  const { sentence } = await asked('a-late-answer', 40, { kind: 'message', message });
+  expect(sentence).toContain('until its link is opened');
 });

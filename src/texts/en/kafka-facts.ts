@@ -85,9 +85,9 @@ export const kafkaFacts = messages('kafka-facts', {
     `The high watermark of broker ${broker} itself is ${highWatermark}.`,
   leader: (leader: Value) => `leader ${leader}`,
   noRecordThere: (value: Value, at: Place, whose: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which has no record at this offset: it will be cut off.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which has no record at this offset: it is cut off if that broker goes on leading.`,
   otherRecordThere: (value: Value, at: Place, whose: Value, epoch: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which holds another one, of epoch ${epoch}: it will be cut off.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which holds another one, of epoch ${epoch}: it is cut off if that broker goes on leading.`,
   committed: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
     `Record ${value} at offset ${at.offset} on broker ${at.broker} is below the high watermark ${highWatermark} of ${whose}: it counts as committed.`,
   notCommitted: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
@@ -103,7 +103,7 @@ export const kafkaFacts = messages('kafka-facts', {
   answerUnderWay: (from: Value, to: Value, when: Value) =>
     `The answer to the request is on its way from ${from} to ${to}: ${when}.`,
   theClient: 'the client',
-  heldThere: 'it is held there',
+  heldThere: 'it is held there until its link is opened',
   fetchWaits: (follower: Value, offset: Value, broker: Value, until: Value) =>
     `The fetch of broker ${follower} from offset ${offset} waits at broker ${broker} for a record; without one it is answered ${until}.`,
   fetchAnsweredBy:

@@ -12,7 +12,8 @@ export const kafkaFollower = messages('kafka-follower', {
     `Broker ${broker} is in the ISR still, but out of sync: LEO ${end} of ${leaderEnd}, and last caught up ${ago} ago, more than ${limit}.`,
   inAtEnd: (broker: Value, end: Value) =>
     `Broker ${broker} is in the ISR: its LEO ${end} is that of the leader.`,
-  staysWhileSilent: 'As long as nothing is appended it stays in, however long it is silent.',
+  staysWhileSilent:
+    'As long as nothing is appended the leader keeps it in, even without fetches. If its heartbeats stop, the controller takes it out.',
   inRecently: (broker: Value, ago: Value, limit: Value) =>
     `Broker ${broker} is in the ISR: it was caught up ${ago} ago, at most ${limit}.`,
   endKnown: (end: Value, leaderEnd: Value, until: Value) =>

@@ -38,6 +38,10 @@ export const kafkaWhy = messages('kafka-why', {
   notElected: (broker: Value, reason: Value) => `Broker ${broker} ${reason}.`,
   notElectedBoth: (broker: Value, reason: Value, other: Value) =>
     `Broker ${broker} ${reason} and ${other}.`,
+  afterResume: 'only after the broker resumes',
+  unlessCrashed:
+    'That holds only if its disk has kept everything: a crash may cost what was not flushed.',
+  crashedLeavesElr: 'A broker that comes back from a crash is taken out of the ELR.',
   firstLeads: (set: Value) => `The first of ${set} that is unfenced leads, without loss.`,
   lastKnownAwaited: (leader: Value) =>
     `ISR and ELR are empty: the last known leader, broker ${leader}, is waited for (ELR-5).`,

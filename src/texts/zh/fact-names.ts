@@ -39,7 +39,6 @@ export const factNames: Readonly<Record<string, string>> = {
   'leader recovery state': 'leader 恢复状态',
   'log end offset': '日志末端偏移量',
   'may stop': '可以停止',
-  'metadata applied up to': '元数据已应用到',
   'metadata up to': '元数据到',
   'min.insync.replicas it has': '它所知的 min.insync.replicas',
   'needs a high watermark of': '需要的高水位',

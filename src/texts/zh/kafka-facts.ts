@@ -69,9 +69,9 @@ export const kafkaFacts: Translation<typeof english> = {
   ownMark: (broker, highWatermark) => `broker ${broker} 自己的高水位是 ${highWatermark}。`,
   leader: (leader) => `leader ${leader}`,
   noRecordThere: (value, { offset, broker }, whose) =>
-    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里在这个偏移量处没有记录：它会被截掉。`,
+    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里在这个偏移量处没有记录：若后者继续担任 leader，它会被截掉。`,
   otherRecordThere: (value, { offset, broker }, whose, epoch) =>
-    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里是另一条，来自 epoch ${epoch}：它会被截掉。`,
+    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里是另一条，来自 epoch ${epoch}：若后者继续担任 leader，它会被截掉。`,
   committed: (value, { offset, broker }, whose, highWatermark) =>
     `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 低于 ${whose} 的高水位 ${highWatermark}：算作已提交。`,
   notCommitted: (value, { offset, broker }, whose, highWatermark) =>
@@ -84,7 +84,7 @@ export const kafkaFacts: Translation<typeof english> = {
   requestUnderWay: (from, to, when) => `请求正从 ${from} 前往 ${to}：${when}。`,
   answerUnderWay: (from, to, when) => `对请求的应答正从 ${from} 前往 ${to}：${when}。`,
   theClient: '客户端',
-  heldThere: '它在那里被扣住',
+  heldThere: '它被扣在途中，直到链路恢复',
   fetchWaits: (follower, offset, broker, until) =>
     `broker ${follower} 从偏移量 ${offset} 的拉取在 broker ${broker} 处等待记录；若没有，应答时间：${until}。`,
   fetchAnsweredBy: '新记录、分叉或任期结束会让它立即得到应答；仅有新的高水位则不会。',

@@ -11,7 +11,8 @@ export const kafkaFollower: Translation<typeof english> = {
   inOutOfSync: (broker, end, leaderEnd, ago, limit) =>
     `broker ${broker} 还在 ISR 中，但已不同步：LEO ${end} / ${leaderEnd}，上次追上是在 ${ago} 之前，超过 ${limit}。`,
   inAtEnd: (broker, end) => `broker ${broker} 在 ISR 中：它的 LEO ${end} 与 leader 的相同。`,
-  staysWhileSilent: '只要没有追加，无论它沉默多久都会留下。',
+  staysWhileSilent:
+    '只要没有追加，即使它不拉取，leader 也会留下它。若它的心跳停止，控制器会把它移出。',
   inRecently: (broker, ago, limit) =>
     `broker ${broker} 在 ISR 中：它在 ${ago} 之前追上过，不超过 ${limit}。`,
   endKnown: (end, leaderEnd, until) =>

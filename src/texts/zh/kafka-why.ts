@@ -36,6 +36,9 @@ export const kafkaWhy: Translation<typeof english> = {
   canBeElected: (broker) => `broker ${broker} 可以当选：分区的下一次改动就会选它。`,
   notElected: (broker, reason) => `broker ${broker} ${reason}。`,
   notElectedBoth: (broker, reason, other) => `broker ${broker} ${reason}，而且${other}。`,
+  afterResume: '要等该 broker 恢复运行之后',
+  unlessCrashed: '前提是它的磁盘保留了全部记录：崩溃可能丢掉尚未刷盘的部分。',
+  crashedLeavesElr: '崩溃后重启的 broker 会被移出 ELR。',
   firstLeads: (set) => `${set} 中第一个解除隔离的会成为 leader，不会丢失记录。`,
   lastKnownAwaited: (leader) =>
     `ISR 和 ELR 都为空：要等最后已知的 leader，即 broker ${leader}（ELR-5）。`,

@@ -4,7 +4,7 @@ import type { BrokerId } from '../../../kernel/ids';
 import type { Fact } from '../../../kernel/model';
 import { brokerState, type BrokerState, type KafkaState, type Leading } from '../state';
 import { fact, timeFact, word } from './facts';
-import { untilMs } from './words';
+import { untilTimer } from './words';
 
 /** What a broker holds, believes and waits with, field by field; what a leader keeps of its followers included. */
 export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fact[] {
@@ -15,7 +15,7 @@ export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fac
   return [
     fact('believes in', known ? leaderName(broker) : t().noLeaderYet),
     fact('partition epoch it has', known ? replica.partitionEpoch : null),
-    fact('metadata applied up to', t().of(image.offset, state.controller.image.offset)),
+    fact('metadata records applied', t().of(image.offset, state.controller.image.offset)),
     fact('broker epoch', broker.brokerEpoch < 0 ? word('not registered') : broker.brokerEpoch),
     fact('log end offset', disk.log.endOffset),
     fact('high watermark', replica.highWatermark),
@@ -26,7 +26,7 @@ export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fac
       disk.cleanShutdown === null ? null : t().brokerEpoch(disk.cleanShutdown),
     ),
     fact('min.insync.replicas it has', broker.minInsyncReplicas),
-    ...(leading === null ? followingFacts(state, broker) : leadingFacts(state, leading)),
+    ...(leading === null ? followingFacts(state, broker) : leadingFacts(state, broker, leading)),
     ...bookedFacts(state, broker),
   ];
 }
@@ -53,7 +53,7 @@ function followingFacts(state: KafkaState, { fetcher }: BrokerState): readonly F
   ];
 }
 
-function leadingFacts(state: KafkaState, leading: Leading): readonly Fact[] {
+function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading): readonly Fact[] {
   const { isr, proposal, epochStartOffset, waiters, parked, remotes } = leading;
   const { nowMs } = state;
   return [
@@ -69,7 +69,7 @@ function leadingFacts(state: KafkaState, leading: Leading): readonly Fact[] {
     ...parked.map(({ request, deadlineMs }) =>
       fact(
         `fetch of broker ${request.follower}`,
-        t().parkedFrom(request.fetchOffset, untilMs(deadlineMs, nowMs)),
+        t().parkedFrom(request.fetchOffset, untilTimer(broker, deadlineMs, nowMs)),
       ),
     ),
     ...(waiters.length + parked.length === 0 ? [fact('purgatory', word('empty'))] : []),

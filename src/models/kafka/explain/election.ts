@@ -59,7 +59,8 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
   const waitsFor = isr.length > 0 ? isr : elr;
   const notes = replicas.map((broker) => notElected(state, registration, broker));
   if (waitsFor.length > 0) {
-    notes.push(t().firstLeads(braces(waitsFor)));
+    notes.push(t().firstLeads(braces(waitsFor)), t().unlessCrashed);
+    if (isr.length === 0) notes.push(t().crashedLeavesElr);
   } else if (lastKnownLeader !== null) {
     notes.push(t().lastKnownAwaited(lastKnownLeader));
   }

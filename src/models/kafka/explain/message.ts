@@ -3,6 +3,7 @@ import { labelText } from '../../../kernel/text/message-label';
 import { braces, milliseconds, nodeNamed } from '../../../kernel/text/words';
 import type { Explanation, Fact } from '../../../kernel/model';
 import { because, type Why } from '../../../kernel/why';
+import { linkOf } from '../links';
 import { sayingOf } from '../message-saying';
 import type { Content, FetchReply, FetchRequest, Message } from '../messages';
 import { RULES } from '../rules';
@@ -30,8 +31,10 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
   };
 }
 
-function whenOf(state: KafkaState, { to, dueMs }: Message): string {
+/** When a message arrives, or what keeps it from arriving. */
+export function whenOf(state: KafkaState, { from, to, dueMs }: Message): string {
   if (dueMs === null) return t().isHeld;
+  if (linkOf(state, from, to)?.state === 'held') return t().heldThere;
   const receiver = state.brokers.find(({ brokerId }) => brokerId === to);
   const process = to === 'controller' ? state.controller.process : receiver?.process;
   if (process === 'paused') return t().receiverPaused;

@@ -6,7 +6,7 @@ import { RULES } from '../rules';
 import type { KafkaState } from '../state';
 import { fact, timeFact } from './facts';
 import { fetchFacts } from './message';
-import { untilMs } from './words';
+import { untilTimer } from './words';
 
 /** FF-8: what a follower's fetch waits for at a broker, and until when. Null when none waits there. */
 export function explainParked(
@@ -23,7 +23,7 @@ export function explainParked(
       place.follower,
       request.fetchOffset,
       place.broker,
-      untilMs(deadlineMs, state.nowMs),
+      untilTimer(broker, deadlineMs, state.nowMs),
     ),
     why: because(
       RULES.longPoll,

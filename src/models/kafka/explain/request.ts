@@ -3,14 +3,13 @@ import { nodeNamed } from '../../../kernel/text/words';
 import type { StepNumber } from '../../../kernel/ids';
 import type { Explanation } from '../../../kernel/model';
 import { because, compare } from '../../../kernel/why';
-import { linkOf } from '../links';
 import type { Message } from '../messages';
 import { RULES } from '../rules';
 import type { BrokerState, KafkaState, Waiter } from '../state';
 import { explainLeaderMark } from './high-watermark';
 import { fact, timeFact } from './facts';
-import { explainMessage } from './message';
-import { untilMs } from './words';
+import { explainMessage, whenOf } from './message';
+import { untilTimer } from './words';
 
 /** What a request still waits for. Null when it is over: then the frame of its end answers. */
 export function explainRequest(state: KafkaState, request: StepNumber): Explanation | null {
@@ -49,21 +48,18 @@ function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): 
       mark.sentence,
       ...mark.notes.slice(0, -1),
       ...ends,
-      t().timeOver(untilMs(deadlineMs, state.nowMs)),
+      t().timeOver(untilTimer(broker, deadlineMs, state.nowMs)),
     ],
   };
 }
 
 function explainUnderWay(state: KafkaState, message: Message): Explanation {
-  const { id, from, to, dueMs, content } = message;
+  const { id, from, to, content } = message;
   const answer = content.kind.endsWith('Reply');
-  const link = linkOf(state, from, to);
   const name = (end: Message['to']): string => (end === 'client' ? t().theClient : nodeNamed(end));
   const underWay = answer ? t().answerUnderWay : t().requestUnderWay;
-  const held = dueMs === null || link?.state === 'held';
-  const when = held ? t().heldThere : t().arrives(untilMs(dueMs, state.nowMs));
   return {
-    sentence: underWay(name(from), name(to), when),
+    sentence: underWay(name(from), name(to), whenOf(state, message)),
     why: because(RULES.network),
     notes: [],
     facts: explainMessage(state, id)?.facts ?? [],

@@ -1,8 +1,14 @@
 import { milliseconds } from '../../../kernel/text/words';
 import type { Ms } from '../../../kernel/ids';
 import { kafkaWhy as t } from '../../../texts/en/kafka-why';
+import type { BrokerState } from '../state';
 
 /** `in 300 ms`, or `now`. */
 export function untilMs(dueMs: Ms, nowMs: Ms): string {
   return dueMs > nowMs ? t().inTime(milliseconds(dueMs - nowMs)) : t().now;
+}
+
+/** The same for a timer of a broker: none fires while it is paused. */
+export function untilTimer({ process }: BrokerState, dueMs: Ms, nowMs: Ms): string {
+  return process === 'paused' ? t().afterResume : untilMs(dueMs, nowMs);
 }
