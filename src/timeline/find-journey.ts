@@ -15,7 +15,9 @@ export function findJourney(track: TrackHandle, id: number): Journey | null {
   );
   if (gone === frameCount) return null;
   const range = { from: gone, to: gone + 1 };
-  return journeysIn(track, range, track.frames(range)).find((one) => one.id === id) ?? null;
+  const found = journeysIn(track, range, track.frames(range)).find((one) => one.id === id);
+  // Of a sending before the range only the time is known there.
+  return found === undefined ? null : { ...found, sent: { ...found.sent, frame: sent } };
 }
 
 /** Id of the first message that is not sent yet at a frame; Infinity when none follows. */

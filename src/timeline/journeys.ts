@@ -174,7 +174,7 @@ function journeyOf(
     saying,
     sent,
     due,
-    wait: waitOf(draft, due, { ...world, nowMs: world.track.rows.nowMs }),
+    wait: waitOf(draft, due, world),
     end,
     hasEffect,
     count: 1,
@@ -195,28 +195,27 @@ function dueSpot(
 function waitOf(
   draft: Draft,
   due: Spot | null,
-  { frames, lastMs, nowMs }: { frames: readonly Frame[]; lastMs: Ms; nowMs: readonly Ms[] },
+  { track, frames, lastMs }: { track: TrackHandle; frames: readonly Frame[]; lastMs: Ms },
 ): Journey['wait'] {
   const { held, end, message } = draft;
   if (held !== null) return { from: held.from, to: held.to ?? end, why: 'held' };
   if (due === null) return null;
   if (!isHeldUp({ dueMs: due.ms }, end?.ms ?? lastMs)) return null;
+  const { nowMs } = track.rows;
+  const whenDue = frames.find(({ index }) => index === due.frame) ?? track.frame(due.frame);
   let frame = due.frame;
   while (frame < nowMs.length && !isHeldUp({ dueMs: due.ms }, nowMs[frame] ?? Infinity)) frame += 1;
   return {
     from: { ...due, frame },
     to: end,
-    why: isPaused(frames, due.frame, message) ? 'paused' : 'link',
+    why: isPaused(whenDue.after.view, message) ? 'paused' : 'link',
   };
 }
 
 /** Whether the receiver stands still when a message is due; else its link holds it. */
-function isPaused(frames: readonly Frame[], index: FrameIndex, { to }: MessageView): boolean {
-  const first = frames[0]?.index ?? 0;
-  const frame = frames[Math.min(frames.length - 1, Math.max(0, index - first))];
-  const view: ClusterView | undefined = frame?.after.view;
-  if (to === 'controller') return view?.controller?.state === 'paused';
-  return view?.brokers.find(({ brokerId }) => brokerId === to)?.state === 'paused';
+function isPaused(view: ClusterView, { to }: MessageView): boolean {
+  if (to === 'controller') return view.controller?.state === 'paused';
+  return view.brokers.find(({ brokerId }) => brokerId === to)?.state === 'paused';
 }
 
 /** Those that were lost between the same two frames on the same way are one, with their number. */

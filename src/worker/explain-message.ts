@@ -1,12 +1,15 @@
 import type { FrameIndex } from '../kernel/ids';
-import type { Explanation } from '../kernel/model';
 import { labelText } from '../kernel/text/message-label';
+import { toldWhy } from '../kernel/text/operand-name';
 import { milliseconds, nodeNamed } from '../kernel/text/words';
 import { kafkaFacts as t } from '../texts/en/kafka-facts';
 import { nameIn } from '../texts/messages';
 import { findJourney } from '../timeline/find-journey';
+import { causeOfJourney } from '../timeline/journey-cause';
+import type { Journey } from '../timeline/journeys';
 import type { TrackHandle } from '../timeline/track-handle';
-import { frameSentence } from './frame-data';
+import { causeAt, frameSentence } from './frame-data';
+import type { Answer } from './protocol';
 
 /**
  * A message that has arrived or was lost by frame `index`, which the model's state knows no more: what it carried, how
@@ -16,7 +19,7 @@ export async function explainEndedMessage(
   track: TrackHandle,
   index: FrameIndex,
   message: number,
-): Promise<Explanation | null> {
+): Promise<Answer | null> {
   const journey = findJourney(track, message);
   if (!journey?.end || journey.end.frame > index) return null;
   const { kind, from, to, saying, sent, end, hasEffect } = journey;
@@ -34,8 +37,16 @@ export async function explainEndedMessage(
       labelText(saying),
       ended(milliseconds(sent.ms), milliseconds(end.ms)),
     ),
-    why: underWay.why,
-    notes: hasEffect ? [t().arrivalToldAt(end.frame, effect)] : [],
+    why: toldWhy(underWay.why),
+    cause: causeAt(track, causeOfJourney(track.rows, journey)),
+    notes: [...(hasEffect ? [t().arrivalToldAt(end.frame, effect)] : []), ...waitNotes(journey)],
     facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
+}
+
+function waitNotes({ wait, to }: Journey): readonly string[] {
+  if (!wait?.to) return [];
+  if (wait.why === 'held') return [t().wasHeldUntil(milliseconds(wait.to.ms))];
+  const time = milliseconds(wait.to.ms - wait.from.ms);
+  return [wait.why === 'paused' ? t().waitedAtPaused(time, nodeNamed(to)) : t().waitedAtLink(time)];
 }

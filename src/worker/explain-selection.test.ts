@@ -136,3 +136,11 @@ test('a message on a held link is not said to arrive', async () => {
   const { sentence } = await asked('a-late-answer', 40, { kind: 'message', message });
   expect(sentence).toContain('until its link is opened');
 });
+
+test('a message that has arrived tells its wait, and what sent it', async () => {
+  const { frames } = await played('frozen-leader');
+  const message = frames[32]?.after.view.messages[1]?.id ?? -1;
+  const { notes, cause } = await asked('frozen-leader', 50, { kind: 'message', message });
+  expect(notes).toContain('It waited for 9,998 ms: broker 1 was paused when it was due.');
+  expect(cause?.sentence).toContain('A producer sends “c”');
+});

@@ -21,10 +21,10 @@ export async function explainSelection(
   selection: Selection,
 ): Promise<Answer | null> {
   if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
-  let explanation = await track.explain(index, selection);
+  const explanation = await track.explain(index, selection);
   if (explanation === null && selection.kind === 'message') {
     const { explainEndedMessage } = await import('./explain-message');
-    explanation = await explainEndedMessage(track, index, selection.message);
+    return await explainEndedMessage(track, index, selection.message);
   }
   if (explanation === null) {
     if (selection.kind !== 'request') return null;

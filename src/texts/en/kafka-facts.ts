@@ -74,6 +74,10 @@ export const kafkaFacts = messages('kafka-facts', {
   arrives: (until: Value) => `it arrives ${until}`,
   hasArrived: (sent: Value, end: Value) => `it was sent at ${sent} and arrived at ${end}`,
   wasLost: (sent: Value, end: Value) => `it was sent at ${sent} and lost at ${end}`,
+  waitedAtPaused: (time: Value, receiver: Value) =>
+    `It waited for ${time}: ${receiver} was paused when it was due.`,
+  waitedAtLink: (time: Value) => `It waited for ${time}: its link was held when it was due.`,
+  wasHeldUntil: (until: Value) => `It was held by hand until ${until}.`,
   arrivalToldAt: (frame: Value, sentence: Value) =>
     `Its arrival is told at frame ${frame}: ${sentence}`,
   range: (first: Value, last: Value) => `${first} to ${last}`,

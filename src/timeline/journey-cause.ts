@@ -1,0 +1,30 @@
+import type { EventType } from '../kernel/event';
+import type { FrameIndex } from '../kernel/ids';
+import type { Journey } from './journeys';
+import type { Rows } from './rows';
+
+/** The events at which a kind of message is sent, and the end of the message that they are about. */
+const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'from' | 'to' }>> = {
+  ProduceReply: { kinds: ['RecordsAppended', 'HighWatermarkAdvanced', 'BecameFollower'] },
+  Fetch: {
+    kinds: ['FollowerFetched', 'BecameFollower', 'LogTruncated', 'FollowerHighWatermarkMoved'],
+    about: 'from',
+  },
+  FetchReply: { kinds: ['FetchAnswered'], about: 'to' },
+  AlterPartition: { kinds: ['IsrChangeProposed'] },
+  AlterPartitionReply: { kinds: ['PartitionChanged', 'AlterPartitionAnswered'] },
+  ElectLeadersReply: { kinds: ['PartitionChanged'] },
+  Metadata: { kinds: ['PartitionChanged', 'BrokerRegistrationChanged', 'ConfigChanged'] },
+};
+
+/** The frame that made its sender send a message; null where routine did, which has no frame. */
+export function causeOfJourney(rows: Rows, journey: Journey): FrameIndex | null {
+  const { kind, from, sent } = journey;
+  if (from === 'client') return sent.frame;
+  const { kinds = [], about } = SENT_AT[kind] ?? {};
+  for (let at = sent.frame; (rows.nowMs[at] ?? -1) >= sent.ms; at -= 1) {
+    if (rows.nowMs[at] !== sent.ms || !kinds.some((one) => one === rows.kinds[at])) continue;
+    if (about === undefined || rows.subjects[at] === journey[about]) return at;
+  }
+  return null;
+}
