@@ -215,6 +215,11 @@ describe('the cause of a selected thing', () => {
     expect(causeOfSelected(track, { kind: 'broker', broker: 9 })).toBe(null);
   });
 
+  test('of the leader is its promotion', () => {
+    const promoted = run([{ type: 'promote', broker: 2 }]);
+    expect(causeOfSelected(promoted, { kind: 'broker', broker: 2 })).toBe('1:LeaderElected');
+  });
+
   test('of the ISR is its last change, of the high watermark its last move', () => {
     expect(causeOfSelected(track, { kind: 'isr', broker: null })).toBe('5:IsrChanged');
     expect(causeOfSelected(track, { kind: 'highWatermark' })).toBe('4:HighWatermarkAdvanced');

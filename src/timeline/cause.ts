@@ -117,7 +117,7 @@ export function causeOfSelection(
   const { at, stepStarts } = place;
   switch (selection.kind) {
     case 'broker':
-      return rows.isCluster && rows.leaders[at] === selection.broker
+      return rows.leaders[at] === selection.broker
         ? lastElection(rows, at)
         : lastMember(rows, selection.broker, at);
     case 'isr':

@@ -126,7 +126,7 @@ function markAt(rows: Rows, at: FrameIndex): Mark {
     case 'BrokerRegistrationChanged':
       return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
     default:
-      return MARK_OF[kind];
+      return rows.changes[at] === 'sent' ? 'sent' : MARK_OF[kind];
   }
 }
 

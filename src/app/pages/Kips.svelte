@@ -51,7 +51,7 @@
     <table>
       <thead>
         <tr>
-          <th scope="col">{t().since}</th>
+          <th scope="col">{t().generation}</th>
           <th scope="col">{t().change}</th>
           <th scope="col">{t().whatItChanged}</th>
         </tr>

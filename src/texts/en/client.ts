@@ -23,7 +23,7 @@ export const client = messages('client', {
   leads: ', leads',
   of: (readableEnd: Value, logEnd: Value) => `${readableEnd} of ${logEnd}`,
   whatNoToolShows: 'What no tool shows',
-  nothingAtThisFrame: 'Nothing at this frame: all replicas agree, and nothing is pending.',
+  nothingAtThisFrame: 'Nothing at this frame.',
   minikafkaIsALibrary: (readableEnd: Value, reader: Value) =>
     `MiniKafka is a library in one process: it has no metadata that could be late, no tools and one high watermark. A consumer reads the first ${readableEnd} offsets of broker ${reader}.`,
   produceRequests: 'Produce requests',
@@ -96,6 +96,7 @@ export const client = messages('client', {
     `acknowledged at offset ${baseOffset}${value}`,
   acksNoAnswerComes: 'acks=0: no answer comes',
   noAnswerTheConnection: 'no answer: the connection was lost',
+  waitsWithoutTimeout: 'waits; MiniKafka has no timeout.',
   waitsAfterRequestTimeout: 'waits; after request.timeout.ms it sends the batch again.',
   takesTheRecordAs: 'takes the record as sent.',
   noticesNothing: 'notices nothing.',

@@ -21,7 +21,7 @@ export const glyphs = messages('glyphs', {
   registered: 'the controller registers something else',
   configured: 'a setting changes',
   link: 'a link or a message is interfered with',
-  sent: 'a producer sends a request',
+  sent: 'a client sends a request',
   progressed: 'leader and follower learn how far the other is',
   answered: 'an operator is answered',
   routine: 'something that happens all the time',

@@ -35,7 +35,7 @@ export const pages = messages('pages', {
   versionByVersion: 'Version by version',
   oneRuleAtA:
     'One rule at a time: all others are those of Kafka 4.4 (of 4.0 for the unclean setting).',
-  since: 'Since',
+  generation: 'Generation',
   change: 'Change',
   whatItChanged: 'What it changed',
   whereItBeginsNo:

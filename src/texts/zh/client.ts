@@ -24,7 +24,7 @@ export const client: Translation<typeof english> = {
   leads: '，leader',
   of: (readableEnd, logEnd) => `${readableEnd} / ${logEnd}`,
   whatNoToolShows: '没有工具会显示的',
-  nothingAtThisFrame: '这一帧没有：所有副本一致，也没有悬而未决的事。',
+  nothingAtThisFrame: '这一帧没有。',
   minikafkaIsALibrary: (readableEnd, reader) =>
     `MiniKafka 是单个进程中的库：没有会迟到的元数据，没有工具，也只有一个高水位。消费者读取 broker ${reader} 的前 ${readableEnd} 个偏移量。`,
   produceRequests: '写入请求',
@@ -79,6 +79,7 @@ export const client: Translation<typeof english> = {
   acknowledgedAtOffset: (baseOffset, value) => `已确认，偏移量 ${baseOffset}${value}`,
   acksNoAnswerComes: 'acks=0：不会有应答',
   noAnswerTheConnection: '没有应答：连接断了',
+  waitsWithoutTimeout: '等待；MiniKafka 没有超时。',
   waitsAfterRequestTimeout: '等待；request.timeout.ms 之后重发这一批。',
   takesTheRecordAs: '认为记录已发出。',
   noticesNothing: '什么都没察觉。',

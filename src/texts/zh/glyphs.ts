@@ -22,7 +22,7 @@ export const glyphs: Translation<typeof english> = {
   registered: 'controller 注册了其他内容',
   configured: '一项设置改变',
   link: '链路或消息受到干预',
-  sent: '生产者发出请求',
+  sent: '客户端发出请求',
   progressed: 'leader 和 follower 得知对方的进度',
   answered: '运维人员得到应答',
   routine: '一直在发生的例行事件',

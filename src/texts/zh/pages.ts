@@ -34,7 +34,7 @@ export const pages: Translation<typeof english> = {
   recordedOnClustersOf: '在这些版本的集群上录制，并由模型用同样的命令算出。',
   versionByVersion: '逐个版本',
   oneRuleAtA: '一次一条规则：其余都是 Kafka 4.4 的（unclean 设置一项是 4.0 的）。',
-  since: '始于',
+  generation: '版本代',
   change: '变更',
   whatItChanged: '改变了什么',
   whereItBeginsNo:

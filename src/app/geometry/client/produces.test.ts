@@ -126,3 +126,10 @@ describe('where the record stands', () => {
     expect(line({ baseOffset: 0 }, { ...LOGS, windowFrom: 1 }).stands).toBeNull();
   });
 });
+
+test('a client of MiniKafka waits without a timeout', () => {
+  const { frame } = kafkaMoment(LOGS);
+  const ledger = { ...frame.ledger, promises: [PROMISE] };
+  const [only] = produceLines({ ...frame, ledger, view: { ...frame.view, controller: null } });
+  expect(only?.client).toBe('waits; MiniKafka has no timeout.');
+});

@@ -34,7 +34,7 @@ export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[
       isError: promise.error !== null,
       code: known?.code ?? null,
       message: known?.message ?? null,
-      client: nextOf(promise),
+      client: nextOf(promise, view),
       written: writtenOf(promise),
       stands: standsOf(promise, view),
     };
@@ -60,11 +60,11 @@ function answerOf(promise: ProducePromise): string {
 /** Errors that an idempotent producer tries again although their exceptions are no RetriableException. */
 const RETRIED_IDEMPOTENTLY = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 
-function nextOf({ status, error, acks }: ProducePromise): string {
+function nextOf({ status, error, acks }: ProducePromise, view: FrameData['view']): string {
   if (error === null) {
     switch (status) {
       case 'pending':
-        return t().waitsAfterRequestTimeout;
+        return view.controller === null ? t().waitsWithoutTimeout : t().waitsAfterRequestTimeout;
       case 'unanswered':
         return t().takesTheRecordAs;
       case 'unknown':
