@@ -40,7 +40,9 @@ export function tell(promise: ProducePromise, frame: FrameData): Told {
   switch (status) {
     case 'pending': {
       const words =
-        waiter === undefined ? { second: [t().noAnswerYet, 'open'] } : waitsFor(waiter, view.nowMs);
+        waiter === undefined
+          ? { second: [t().noAnswerYet, t().openWord] }
+          : waitsFor(waiter, view.nowMs);
       return {
         ...base,
         outcome: '…',
@@ -64,7 +66,7 @@ export function tell(promise: ProducePromise, frame: FrameData): Told {
         outcome: `✓${at}`,
         tone: 'bad',
         red: true,
-        second: [t().acknowledgedAndLost, t().ackedAndLost, 'lost'],
+        second: [t().acknowledgedAndLost, t().ackedAndLost, t().lostWord],
         label: label(t().acknowledgedAtOffsetAnd(at)),
       };
     case 'refused':
@@ -84,7 +86,7 @@ export function tell(promise: ProducePromise, frame: FrameData): Told {
         outcome: '?',
         tone: 'ink',
         open: true,
-        second: [t().outcomeUnknown, 'unknown'],
+        second: [t().outcomeUnknown, t().unknownWord],
         label: label(t().outcomeUnknown2(error === null ? '' : `, ${error}`)),
       };
     case 'unanswered':

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { ProducePromise, PromiseStatus, WaiterView } from '../../../../kernel/view';
+import { loadLanguage } from '../../../../texts/load';
+import { choose, ENGLISH } from '../../../../texts/messages';
 import type { FrameData } from '../../../../worker/protocol';
 import { phoneStageHeight } from '../layout';
 import { bottomOf, rightOf } from '../numbers';
 import { kafkaDesk, kafkaMoment } from '../testing/kafka-frames';
 import { kafkaLayout } from './layout';
 import { phonePromises } from './phone-promises';
+import { tell } from './promise-words';
 import { promisesMark } from './promises';
 
 const layout = kafkaDesk([1, 2, 3]);
@@ -128,3 +131,13 @@ test('a phone counts the promises in one line and shows those that need attentio
     expect(rightOf(box)).toBeLessThanOrEqual(rightOf(phone.promises));
   expect(phonePromises(frameWith([]), phone)).toMatchObject({ chips: [] });
 });
+
+test.each(['pending', 'lost', 'unknown'] as const)(
+  '%s is Chinese however short',
+  async (status) => {
+    choose(await loadLanguage('zh'));
+    const { second } = tell(promise(1, { status }), frameWith([]));
+    choose(ENGLISH);
+    expect(second.join()).not.toMatch(/[a-z]/);
+  },
+);
