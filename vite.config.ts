@@ -32,10 +32,14 @@ const startInOneFile = {
   ],
 };
 
+const port = process.env['PORT'];
+
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
   plugins: [svelte(), documents(), contentSecurityPolicy(), offline()],
+  // Who names a port means that one; otherwise the first free one from 4173 on is taken.
+  preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
     rolldownOptions: {
