@@ -16,10 +16,11 @@ export function arrowWords(
     .toSorted((one, other) => rank(one) - rank(other))
     .flatMap((arrow) => {
       const { journey, look } = arrow;
-      // What is sent to all at once is named once.
-      const key = `${journey.kind} ${sayingKey(journey.saying)} ${journey.from} ${journey.sent.at}`;
+      const key = sendingOf(arrow);
       if (said.has(key)) return [];
-      const places = placesOf(arrow, layout);
+      const places = arrows
+        .filter((other) => other.journey.sent.ms === journey.sent.ms && sendingOf(other) === key)
+        .flatMap((other) => placesOf(other, layout));
       const wish = {
         key: `message ${journey.id}`,
         size,
@@ -31,6 +32,11 @@ export function arrowWords(
       said.add(key);
       return [word];
     });
+}
+
+/** What is sent to several at once is named once, beside the arrow with the most room, also over several frames. */
+function sendingOf({ journey: { kind, saying, from, sent }, look }: ArrowMark): string {
+  return `${kind} ${sayingKey(saying)} ${from} ${from === 'client' ? sent.at : sent.ms} ${look}`;
 }
 
 function wordsOf({ journey }: ArrowMark): readonly string[] {

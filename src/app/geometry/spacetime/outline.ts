@@ -1,6 +1,6 @@
 import type { BrokerId, FrameIndex } from '../../../kernel/ids';
 import type { SpaceTime } from '../../../timeline/space-time';
-import type { Box } from '../stage/numbers';
+import { clamp, type Box } from '../stage/numbers';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
 import { slid, type Placer, type Stroke, type Word } from './words';
@@ -117,6 +117,9 @@ function setWord(
   if (first === undefined || last === undefined) return null;
   const set = `{${value.join(',')}}`;
   const under = Math.max(from, layout.start);
+  // Between lines that are close, the name moves up, off the band of a leader.
+  const line = layout.lines.find(({ across }) => across > first.from)?.across ?? Infinity;
+  const top = clamp(line - first.from - 9 * k, { min: 10 * k, max: 13 * k });
   return placer.write({
     key: `isr ${from}`,
     texts: turned ? [set] : to - from > 70 * k ? [`ISR ${set}`, set] : [set],
@@ -124,7 +127,7 @@ function setWord(
       ? [{ x: first.from + 4, y: under + 13, anchor: 'start' }]
       : slid(
           [
-            { x: under + 6 * k, y: first.from + 13 * k, anchor: 'start' },
+            { x: under + 6 * k, y: first.from + top, anchor: 'start' },
             { x: under + 6 * k, y: last.to - 5 * k, anchor: 'start' },
           ],
           to - under - 100 * k,

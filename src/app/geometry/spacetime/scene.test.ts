@@ -136,3 +136,14 @@ it.each([
   expect(said).toContain(answer);
   expect(said).not.toContain(`${answer} ${answer}`);
 });
+
+it('names the answers of a resumed leader to its followers once', async () => {
+  const pages = await pagesOf(await played('frozen-leader'), SIZES[1]);
+  const counts = pages.map(({ data, layout }) => {
+    const keys = data.journeys
+      .filter(({ kind, from, sent }) => kind === 'FetchReply' && from === 1 && sent.ms === 111_000)
+      .map(({ id }) => `message ${id}`);
+    return sceneOf(data, layout).words.filter(({ key }) => keys.includes(key)).length;
+  });
+  expect(Math.max(...counts)).toBe(1);
+});
