@@ -112,3 +112,28 @@ test('the notes keep the beat of the playhead in view', async ({ page, simulator
   await simulator.press('End');
   await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
 });
+
+test('on a phone a message covers neither stage nor timeline', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open(ASKED);
+  await simulator.press('b');
+  const message = await boxOf(page.getByTestId('message').locator('div'));
+  expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
+});
+
+test('playhead and focus ring cross no words of the timeline', async ({ simulator, page }) => {
+  for (const [frame, words] of [
+    [1, 'epoch 0'],
+    [25, 'paused 10 s'],
+    [25, 'start'],
+  ] as const) {
+    await simulator.open(`#/kafka/frozen-leader/${frame}`);
+    const { x, y, width } = await boxOf(page.locator('[data-timeline] text', { hasText: words }));
+    const clip = { x, y: y + 4, width, height: 6 };
+    await simulator.timeline.focus();
+    const crossed = await page.screenshot({ clip });
+    await simulator.press('End');
+    await simulator.timeline.blur();
+    expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
+  }
+});

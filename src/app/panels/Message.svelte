@@ -31,14 +31,15 @@
   .message {
     position: fixed;
     z-index: 6;
-    inset: auto 8px 72px;
+    /* Over the title, between the bar's buttons: clear of stage and timeline. */
+    inset: 2px 58px auto;
     margin-inline: auto;
     display: flex;
     align-items: center;
     gap: 10px;
     width: max-content;
-    max-width: min(640px, calc(100vw - 24px));
-    padding: 6px 8px 6px 14px;
+    max-width: min(640px, calc(100vw - 116px));
+    padding: 3px 4px 3px 10px;
     border: 1px solid var(--accent);
     border-radius: 10px;
     background: var(--surface);

@@ -13,7 +13,14 @@
     rows,
     scale,
     until,
-  }: { overview: Overview; rows: readonly BandRow[]; scale: FrameScale; until: number } = $props();
+    height: allHeight,
+  }: {
+    overview: Overview;
+    rows: readonly BandRow[];
+    scale: FrameScale;
+    until: number;
+    height: number;
+  } = $props();
 
   const id = $props.id();
   const spells = $derived(spellsOf(overview, rows, scale, until));
@@ -32,25 +39,48 @@
   </pattern>
 {/snippet}
 
-<defs>{@render hatch('ink3', 1)}{@render hatch('accent', 3)}</defs>
-{#each spells as { kind, box: { x, y, width, height }, members, crownX, words, label } (label)}
-  {@const middle = y + height / 2}
-  {@const isPause = kind === 'pause'}
-  <g role="img" aria-label={label}>
-    <rect {x} {y} {width} {height} rx="3" fill={isPause ? `url(#${id}-ink3)` : 'var(--surface)'} />
-    {#each members as member (member.x)}
+<svg width="100%" height={allHeight} role="presentation">
+  <defs>{@render hatch('ink3', 1)}{@render hatch('accent', 3)}</defs>
+  {#each spells as { kind, box: { x, y, width, height }, members, crownX, label } (label)}
+    {@const middle = y + height / 2}
+    {@const isPause = kind === 'pause'}
+    <g role="img" aria-label={label}>
       <rect
-        x={member.x}
+        {x}
         {y}
-        width={member.width}
+        {width}
         {height}
-        fill={isPause ? `url(#${id}-accent)` : 'var(--isr)'}
+        rx="3"
+        fill={isPause ? `url(#${id}-ink3)` : 'var(--surface)'}
       />
-    {/each}
-    <rect class="line" {x} {y} {width} {height} rx="3" stroke-dasharray={isPause ? null : '3 2'} />
-    {#if crownX !== null}
-      <path class="line" d={CROWN} transform="translate({crownX},{middle}) scale(0.75)" />
-    {/if}
+      {#each members as member (member.x)}
+        <rect
+          x={member.x}
+          {y}
+          width={member.width}
+          {height}
+          fill={isPause ? `url(#${id}-accent)` : 'var(--isr)'}
+        />
+      {/each}
+      <rect
+        class="line"
+        {x}
+        {y}
+        {width}
+        {height}
+        rx="3"
+        stroke-dasharray={isPause ? null : '3 2'}
+      />
+      {#if crownX !== null}
+        <path class="line" d={CROWN} transform="translate({crownX},{middle}) scale(0.75)" />
+      {/if}
+    </g>
+  {/each}
+</svg>
+<!-- The playhead passes behind the words. -->
+<svg width="100%" height={allHeight} class="over" aria-hidden="true">
+  {#each spells as { box, words, label } (label)}
+    {@const middle = box.y + box.height / 2}
     {#if words !== null}
       <rect
         x={words.x - words.width / 2 - 2}
@@ -61,8 +91,8 @@
       />
       <text x={words.x} y={middle + 3.5}>{words.text}</text>
     {/if}
-  </g>
-{/each}
+  {/each}
+</svg>
 
 <style>
   .line {

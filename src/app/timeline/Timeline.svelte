@@ -114,27 +114,27 @@
     {/if}
   </div>
   <!-- The lines are what is slow to paint, and do not change with the playhead: they have a layer of their own. -->
-  <div role="group" aria-label={t().tracks} style:height="{layout.height}px">
+  <div class="tracks" role="group" aria-label={t().tracks} style:height="{layout.height}px">
     <svg width={layout.left} height={layout.height} role="presentation">
       <Names {brokers} {layout} {view} />
     </svg>
-    <svg {width} height={layout.height} {viewBox} role="presentation">
-      <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead}>
-        <Folds folds={folds.filter(({ frame }) => frame < until)} {layout} {scale} />
-      </Bands>
-      {#if overview.gaps.length > folds.length}
-        {#await import('./FoldStrokes.svelte') then { default: FoldStrokes }}
-          <FoldStrokes
-            gaps={overview.gaps}
-            {folds}
-            {layout}
-            {scale}
-            {until}
-            playhead={restingPlayhead}
-          />
-        {/await}
-      {/if}
-    </svg>
+    <Bands {overview} {layout} {scale} {until} playhead={restingPlayhead}>
+      <Folds folds={folds.filter(({ frame }) => frame < until)} {layout} {scale} />
+      {#snippet over()}
+        {#if overview.gaps.length > folds.length}
+          {#await import('./FoldStrokes.svelte') then { default: FoldStrokes }}
+            <FoldStrokes
+              gaps={overview.gaps}
+              {folds}
+              {layout}
+              {scale}
+              {until}
+              playhead={restingPlayhead}
+            />
+          {/await}
+        {/if}
+      {/snippet}
+    </Bands>
     <svg {width} height={layout.height} {viewBox} class="layer" aria-hidden="true"
       ><StepLines {steps} /></svg
     >
@@ -175,6 +175,7 @@
     style:width="{layout.width}px"
     style:top="{sliderTop}px"
     style:height="{layout.height - sliderTop}px"
+    style:--ring="{layout.playhead.bottom - sliderTop}px"
     {@attach scrub({
       frameUnder: (x, y) => frameUnder(x + layout.left, y + sliderTop),
       onseek: (frame) => {
@@ -211,10 +212,14 @@
     user-select: none;
     -webkit-user-select: none;
   }
-  svg {
+  .tracks > :global(svg) {
     position: absolute;
     inset: 0 auto auto 0;
     contain: layout paint;
+  }
+  .tracks > :global(.over) {
+    z-index: 1;
+    pointer-events: none;
   }
   .layer {
     will-change: transform;
@@ -255,9 +260,16 @@
     position: absolute;
     cursor: ew-resize;
     touch-action: pan-y;
-    border-radius: 6px;
   }
   .slider:focus-visible {
+    outline: none;
+  }
+  /* Around the tracks alone: the outer names of beats reach beyond the slider. */
+  .slider:focus-visible::after {
+    content: '';
+    display: block;
+    height: var(--ring);
+    border-radius: 6px;
     outline: 2px solid var(--accent);
     outline-offset: 1px;
   }
