@@ -5,7 +5,6 @@ import type { Rows } from './rows';
 
 /** The events at which a kind of message is sent, and the end of the message that they are about. */
 const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'from' | 'to' }>> = {
-  ProduceReply: { kinds: ['RecordsAppended', 'HighWatermarkAdvanced', 'BecameFollower'] },
   Fetch: {
     kinds: ['FollowerFetched', 'BecameFollower', 'LogTruncated', 'FollowerHighWatermarkMoved'],
     about: 'from',
@@ -13,11 +12,10 @@ const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'f
   FetchReply: { kinds: ['FetchAnswered'], about: 'to' },
   AlterPartition: { kinds: ['IsrChangeProposed'] },
   AlterPartitionReply: { kinds: ['PartitionChanged', 'AlterPartitionAnswered'] },
-  ElectLeadersReply: { kinds: ['PartitionChanged'] },
   Metadata: { kinds: ['PartitionChanged', 'BrokerRegistrationChanged', 'ConfigChanged'] },
 };
 
-/** The frame that made its sender send a message; null where routine did, which has no frame. */
+/** The frame that made its sender send a message; null for routine, which has no frame, and answers to clients. */
 export function causeOfJourney(rows: Rows, journey: Journey): FrameIndex | null {
   const { kind, from, sent } = journey;
   if (from === 'client') return sent.frame;

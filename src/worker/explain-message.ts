@@ -8,7 +8,7 @@ import { findJourney } from '../timeline/find-journey';
 import { causeOfJourney } from '../timeline/journey-cause';
 import type { Journey } from '../timeline/journeys';
 import type { TrackHandle } from '../timeline/track-handle';
-import { causeAt, frameSentence } from './frame-data';
+import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
 
 /**
@@ -27,7 +27,9 @@ export async function explainEndedMessage(
   if (underWay === null) return null;
   const ends = { from: nodeNamed(from), to: nodeNamed(to) };
   const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
-  const effect = frameSentence(track, track.frame(end.frame)).sentence;
+  const effect = frameAnswer(track, track.frame(end.frame));
+  // An answer to a client has no frame but that of its arrival, which knows the cause.
+  const isAnswer = hasEffect && to === 'client';
   // These two are told as seen from that earlier frame.
   const times = ['sent', 'due'].map((name) => nameIn('fact-names', name));
   return {
@@ -38,8 +40,11 @@ export async function explainEndedMessage(
       ended(milliseconds(sent.ms), milliseconds(end.ms)),
     ),
     why: toldWhy(underWay.why),
-    cause: causeAt(track, causeOfJourney(track.rows, journey)),
-    notes: [...(hasEffect ? [t().arrivalToldAt(end.frame, effect)] : []), ...waitNotes(journey)],
+    cause: isAnswer ? effect.cause : causeAt(track, causeOfJourney(track.rows, journey)),
+    notes: [
+      ...(hasEffect ? [t().arrivalToldAt(end.frame, effect.sentence)] : []),
+      ...waitNotes(journey),
+    ],
     facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
 }
