@@ -3,7 +3,8 @@ import type { Command } from '../kernel/command';
 import type { ClusterConfig, Selection } from '../kernel/model';
 import { miniKafka } from '../models/minikafka/model';
 import { openTrackOf } from './track-handle';
-import { causeOfFrame, causeOfSelection } from './cause';
+import { causeOfFrame } from './cause';
+import { causeOfSelection } from './selection-cause';
 import type { TrackHandle } from './track-handle';
 
 const CONFIG: ClusterConfig = {

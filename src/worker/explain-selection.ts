@@ -8,7 +8,7 @@ import { at, search } from '../kernel/vector';
 import { brokerOf, type ProducePromise } from '../kernel/view';
 import { because } from '../kernel/why';
 import { requestFacts as t } from '../texts/en/request-facts';
-import { causeOfSelection } from '../timeline/cause';
+import { causeOfSelection } from '../timeline/selection-cause';
 import type { TrackHandle } from '../timeline/track-handle';
 import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer } from './frame-data';
