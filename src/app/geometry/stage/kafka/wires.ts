@@ -70,7 +70,6 @@ const NO_LOAD: WireLoad = { cells: [], words: null };
 
 function wire(placed: Placed, { layout, nowMs }: { layout: KafkaLayout; nowMs: number }): WireMark {
   const { entry } = placed;
-  const k = layout.scale;
   const way = wayOf(placed, layout);
   const load = layout.phone ? NO_LOAD : loadOf(placed, layout);
   const base = { ...load, key: entry.key, way, label: sentenceOf(entry, nowMs) };
@@ -80,7 +79,7 @@ function wire(placed: Placed, { layout, nowMs }: { layout: KafkaLayout; nowMs: n
     const look = state === 'cut' ? 'cut' : state === 'held' ? 'heldLink' : 'slow';
     const bars = state === 'held' ? half : null;
     const none = { message: null, done: [], lost: null, slips: null };
-    return { ...base, ...none, look, bars, gap: half, box: around(half, k) };
+    return { ...base, ...none, look, bars, gap: half, box: around(half, layout) };
   }
   const { part, state, message } = entry.traffic;
   const done = along(way, Math.max(part, 0.12));
@@ -96,7 +95,7 @@ function wire(placed: Placed, { layout, nowMs }: { layout: KafkaLayout; nowMs: n
     bars,
     lost: state === 'lost' ? last : null,
     gap: null,
-    box: around(last, k),
+    box: around(last, layout),
   };
 }
 
@@ -107,8 +106,14 @@ function slipsAt(tip: Point, { layout, barred }: { layout: KafkaLayout; barred: 
   return { x, y: tip.y - 2.5 * k };
 }
 
-function around({ x, y }: Point, k: number): Box {
-  return { x: x - 10 * k, y: y - 9 * k, width: 20 * k, height: 18 * k };
+/** The box at a tip, so far inside the stage that its ring is whole. */
+function around({ x, y }: Point, { scale: k, width }: KafkaLayout): Box {
+  return {
+    x: Math.max(4 * k, Math.min(width - 24 * k, x - 10 * k)),
+    y: y - 9 * k,
+    width: 20 * k,
+    height: 18 * k,
+  };
 }
 
 function lookOf(message: Traffic['message']): WireMark['look'] {
