@@ -137,3 +137,16 @@ test('playhead and focus ring cross no words of the timeline', async ({ simulato
     expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
   }
 });
+
+test('on a phone the ring of every message is whole', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open('#/kafka/a-late-answer/24');
+  const messages = page.getByRole('group', { name: 'Messages on their way' }).getByRole('button');
+  await expect(messages).not.toHaveCount(0);
+  for (const message of await messages.all()) {
+    await message.focus();
+    const { left, right } = await boxOf(message.locator('.ring'));
+    expect(left).toBeGreaterThanOrEqual(0);
+    expect(right).toBeLessThanOrEqual(390);
+  }
+});
