@@ -132,12 +132,15 @@ test.describe('client', () => {
   test('after an election the new leader knows no latest offset yet', async ({ simulator }) => {
     await at(simulator, 'leader-crash/36', 'Client');
     const { page } = simulator;
+    await expect(page.getByTestId('client').getByRole('combobox')).toHaveValue('2');
+    await page.getByTestId('client').getByRole('combobox').selectOption('1');
     await expect(page.getByTestId('describe')).toHaveText(
       'Broker 1 is down: the connection is refused.',
     );
     await page.getByTestId('client').getByRole('combobox').selectOption('2');
     await expect(page.getByTestId('describe')).toContainText('Leader: 2');
     const rows = page.getByTestId('client').getByRole('row');
+    await expect(rows.nth(1).getByRole('cell').first()).toHaveText('none');
     await expect(rows.nth(2)).toContainText('OFFSET_NOT_AVAILABLE');
     await expect(rows.nth(3)).toContainText('UNKNOWN_LEADER_EPOCH');
   });

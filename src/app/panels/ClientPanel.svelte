@@ -10,13 +10,18 @@
 
   const { moment }: { moment: Moment } = $props();
 
-  /** The broker that the client asks for metadata; null: the one with the lowest id. */
+  /** The broker that the client asks for metadata; null: the first that answers, as a client with a list of them would. */
   let chosen = $state<number | null>(null);
   let wraps = $state(false);
   const { frame } = $derived(moment);
   const { view } = $derived(frame);
   const brokers = $derived(view.brokers.map(({ brokerId }) => brokerId));
-  const asked = $derived(brokers.find((id) => id === chosen) ?? brokers[0] ?? 0);
+  const asked = $derived(
+    brokers.find((id) => id === chosen) ??
+      brokers.find((id) => describeTopic(view, id).kind === 'answered') ??
+      brokers[0] ??
+      0,
+  );
   const isKafka = $derived(view.controller !== null);
   const described = $derived(describeTopic(view, asked));
   const epoch = $derived(described.kind === 'answered' ? described.description.leaderEpoch : null);
@@ -93,7 +98,8 @@
           {#each lines as line (line.broker)}
             <tr>
               <th scope="row">{line.broker}{line.leads ? t().leads : ''}</th>
-              <td>{t().of(line.readableEnd, line.logEnd)}</td>
+              <td>{line.readableEnd === null ? t().none : t().of(line.readableEnd, line.logEnd)}</td
+              >
               <td><ClientAnswerText answer={line.fetch} /></td>
               <td><ClientAnswerText answer={line.latest} /></td>
             </tr>

@@ -21,8 +21,8 @@ export type ConsumerAnswer =
 export interface ConsumerLine {
   readonly broker: BrokerId;
   readonly leads: boolean;
-  /** Exclusive end of what it serves consumers. */
-  readonly readableEnd: Offset;
+  /** Exclusive end of what it serves consumers; null: it is down. */
+  readonly readableEnd: Offset | null;
   readonly logEnd: Offset;
   readonly fetch: ConsumerAnswer;
   /** ListOffsets, latest. */
@@ -37,17 +37,21 @@ export function consumerLines(
   return view.brokers.map((broker) => ({
     broker: broker.brokerId,
     leads: broker.kafka?.role === 'leader',
-    readableEnd: Math.min(broker.highWatermark, broker.log.endOffset),
+    readableEnd: isDown(broker) ? null : Math.min(broker.highWatermark, broker.log.endOffset),
     logEnd: broker.log.endOffset,
     fetch: fetchAnswer(broker, asks),
     latest: latestAnswer(broker, asks),
   }));
 }
 
+function isDown({ state }: BrokerView<LogEnd>): boolean {
+  return state === 'crashed' || state === 'stopped';
+}
+
 /** What comes before the request itself: is there anybody, and does it agree on the epoch (FF-2 rows 1 to 4, FF-3)? */
 function refusal(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerAnswer | null {
   const { state, kafka, brokerId } = broker;
-  if (state === 'crashed' || state === 'stopped' || kafka === null) {
+  if (isDown(broker) || kafka === null) {
     return { kind: 'none', reason: t().noConnection };
   }
   if (state === 'paused') return { kind: 'none', reason: t().noAnswerYet };
