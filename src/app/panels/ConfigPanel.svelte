@@ -4,6 +4,7 @@
   import type { ClusterConfig } from '../../kernel/model';
   import type { ConfigValues } from '../state/config-field';
   import { configFields, configFrom } from '../state/config-form';
+  import BreakableName from './BreakableName.svelte';
 
   const {
     config,
@@ -60,7 +61,7 @@
       <h3>{field.group}</h3>
     {/if}
     <label>
-      <span>{field.label}</span>
+      <span><BreakableName text={field.label} /></span>
       {#if field.choices.length > 0}
         <select
           value={filled[field.name]}

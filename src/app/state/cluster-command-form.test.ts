@@ -8,6 +8,7 @@ const OFFER: Offer = {
   brokers: [1, 2, 3],
   cluster: {
     nowMs: 100_000,
+    processes: [],
     messages: [
       {
         id: 7,
@@ -119,8 +120,22 @@ describe('the form of a command for a cluster', () => {
     expect(filled('alterConfig', { name, value })).toHaveProperty('command.value', held);
   });
 
+  test.each([
+    ['resume', 1],
+    ['start', 2],
+    ['pause', 3],
+  ] as const)('%s begins with a broker to which it does something', (type, node) => {
+    const states = ['paused', 'crashed', 'running'] as const;
+    const processes = states.map((state, at) => ({ brokerId: at + 1, state }));
+    const offer = { ...OFFER, cluster: { nowMs: 0, processes, messages: [], timers: [] } };
+    expect(filled(type, {}, offer)).toHaveProperty('command.node', node);
+  });
+
   test('says what is missing', () => {
-    const nothing: Offer = { ...OFFER, cluster: { nowMs: 0, messages: [], timers: [] } };
+    const nothing: Offer = {
+      ...OFFER,
+      cluster: { nowMs: 0, processes: [], messages: [], timers: [] },
+    };
     expect(filled('dropMessage', {}, nothing)).toHaveProperty('problem.field', 'message');
     expect(filled('setTimer', {}, nothing)).toHaveProperty('problem.field', 'timer');
     expect(filled('setLink', { to: '1' })).toHaveProperty('problem.field', 'to');

@@ -2,8 +2,15 @@ import { labelText } from '../../kernel/text/message-label';
 import { milliseconds } from '../../kernel/text/words';
 import type { ClusterCommand } from '../../kernel/command';
 import type { EndPoint } from '../../kernel/ids';
+import type { BrokerView } from '../../kernel/view';
 import { field, RUN_LIMIT_MS, type Field, type Offer } from './field';
 import { forms as t } from '../../texts/en/forms';
+
+/** Commands for a process that does not run. A form begins with a broker to which its command does something. */
+const MEANT_FOR: Partial<Record<ClusterCommand['type'], readonly BrokerView['state'][]>> = {
+  resume: ['paused'],
+  start: ['crashed', 'stopped'],
+};
 
 /** The inputs of a command for a cluster of processes. */
 export function clusterFieldsOf(type: ClusterCommand['type'], offer: Offer): readonly Field[] {
@@ -11,7 +18,9 @@ export function clusterFieldsOf(type: ClusterCommand['type'], offer: Offer): rea
   const broker = field('broker', t().broker, 'broker', {
     start: String(offer.brokers.at(-1) ?? ''),
   });
-  const node = field('node', t().process, 'node', { start: String(first) });
+  const states = MEANT_FOR[type] ?? ['running'];
+  const meant = offer.cluster?.processes.find(({ state }) => states.includes(state));
+  const node = field('node', t().process, 'node', { start: String(meant?.brokerId ?? first) });
   switch (type) {
     case 'crash':
       return [

@@ -1,5 +1,5 @@
 import type { BrokerId, Ms } from '../../kernel/ids';
-import type { ClusterView, LogWindow, MessageView, TimerView } from '../../kernel/view';
+import type { BrokerView, ClusterView, LogWindow, MessageView, TimerView } from '../../kernel/view';
 import { forms as t } from '../../texts/en/forms';
 
 /** How long a run of the clock waits for something, in virtual ms, unless it is told otherwise. */
@@ -12,6 +12,7 @@ export interface Offer {
   readonly cluster: {
     /** Virtual ms. */
     readonly nowMs: Ms;
+    readonly processes: readonly Pick<BrokerView, 'brokerId' | 'state'>[];
     readonly messages: readonly Omit<MessageView, 'records'>[];
     readonly timers: readonly TimerView[];
   } | null;
@@ -19,10 +20,16 @@ export interface Offer {
 
 /** What commands may name at a frame: these brokers, and what its view shows. */
 export function offerOf(brokers: readonly BrokerId[], view: ClusterView<LogWindow> | null): Offer {
-  const { controller = null, messages = [], timers = [], nowMs = 0 } = view ?? {};
+  const {
+    controller = null,
+    brokers: processes = [],
+    messages = [],
+    timers = [],
+    nowMs = 0,
+  } = view ?? {};
   return {
     brokers: brokers.toSorted((one, other) => one - other),
-    cluster: controller === null ? null : { nowMs, messages, timers },
+    cluster: controller === null ? null : { nowMs, processes, messages, timers },
   };
 }
 
