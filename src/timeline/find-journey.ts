@@ -9,7 +9,7 @@ import type { TrackHandle } from './track-handle';
  */
 export function findJourney(track: TrackHandle, id: number): Journey | null {
   const { frameCount } = track;
-  const sent = firstIndex(0, frameCount, (frame) => firstSentAfter(track, frame) > id);
+  const sent = sentAt(track, id);
   const gone = firstIndex(sent, frameCount, (frame) =>
     track.frame(frame).after.view.messages.every((message) => message.id !== id),
   );
@@ -18,6 +18,11 @@ export function findJourney(track: TrackHandle, id: number): Journey | null {
   const found = journeysIn(track, range, track.frames(range)).find((one) => one.id === id);
   // Of a sending before the range only the time is known there.
   return found === undefined ? null : { ...found, sent: { ...found.sent, frame: sent } };
+}
+
+/** The first frame by which a message is sent. */
+export function sentAt(track: TrackHandle, id: number): FrameIndex {
+  return firstIndex(0, track.frameCount, (frame) => firstSentAfter(track, frame) > id);
 }
 
 /** Id of the first message that is not sent yet at a frame; Infinity when none follows. */

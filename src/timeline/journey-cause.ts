@@ -1,5 +1,5 @@
 import type { EventType } from '../kernel/event';
-import type { FrameIndex } from '../kernel/ids';
+import type { FrameIndex, Ms } from '../kernel/ids';
 import type { Journey } from './journeys';
 import type { Rows } from './rows';
 
@@ -16,7 +16,10 @@ const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'f
 };
 
 /** The frame that made its sender send a message; null for routine, which has no frame, and answers to clients. */
-export function causeOfJourney(rows: Rows, journey: Journey): FrameIndex | null {
+export function causeOfJourney(
+  rows: Rows,
+  journey: Pick<Journey, 'kind' | 'from' | 'to'> & { sent: { frame: FrameIndex; ms: Ms } },
+): FrameIndex | null {
   const { kind, from, sent } = journey;
   if (from === 'client') return sent.frame;
   const { kinds = [], about } = SENT_AT[kind] ?? {};

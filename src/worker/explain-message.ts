@@ -4,7 +4,7 @@ import { toldWhy } from '../kernel/text/operand-name';
 import { milliseconds, nodeNamed } from '../kernel/text/words';
 import { kafkaFacts as t } from '../texts/en/kafka-facts';
 import { nameIn } from '../texts/messages';
-import { findJourney } from '../timeline/find-journey';
+import { findJourney, sentAt } from '../timeline/find-journey';
 import { causeOfJourney } from '../timeline/journey-cause';
 import type { Journey } from '../timeline/journeys';
 import type { TrackHandle } from '../timeline/track-handle';
@@ -47,6 +47,20 @@ export async function explainEndedMessage(
     ],
     facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
+}
+
+/** The frame that caused a message which is on its way at frame `index`; null where no frame tells of it. */
+export function causeUnderWay(
+  track: TrackHandle,
+  index: FrameIndex,
+  id: number,
+): FrameIndex | null {
+  const message = track.frame(index).after.view.messages.find((one) => one.id === id);
+  if (message === undefined) return null;
+  return causeOfJourney(track.rows, {
+    ...message,
+    sent: { frame: sentAt(track, id), ms: message.sentMs },
+  });
 }
 
 function waitNotes({ wait, to }: Journey): readonly string[] {

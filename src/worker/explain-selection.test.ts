@@ -143,4 +143,5 @@ test('a message that has arrived tells its wait, and what sent it', async () => 
   const { notes, cause } = await asked('frozen-leader', 50, { kind: 'message', message });
   expect(notes).toContain('It waited for 9,998 ms: broker 1 was paused when it was due.');
   expect(cause?.sentence).toContain('A producer sends “c”');
+  expect((await asked('frozen-leader', 32, { kind: 'message', message })).cause).toEqual(cause);
 });

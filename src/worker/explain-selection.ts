@@ -34,7 +34,10 @@ export async function explainSelection(
       : { ...answer, facts: requestFacts(track, index, selection.request) };
   }
   const { rows, stepStarts } = track;
-  const cause = causeOfSelection(rows, selection, { at: index, stepStarts });
+  const cause =
+    selection.kind === 'message'
+      ? (await import('./explain-message')).causeUnderWay(track, index, selection.message)
+      : causeOfSelection(rows, selection, { at: index, stepStarts });
   const earlier =
     selection.kind === 'record' ? committedBefore(track.frame(index).after, selection) : null;
   return {

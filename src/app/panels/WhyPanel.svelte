@@ -172,10 +172,8 @@
   {/each}
   {#if isFrame && beat !== null && beat.text !== null}
     <p class="narration" lang={foreign(language)}>
-      {#if ahead}<span class="ahead">{t().byTheEndOf}</span>{/if}<Terms
-        text={beat.text}
-        onterm={open}
-      />
+      {#if ahead}<span class="ahead">{t().byTheEndOf}</span>{/if}
+      <Terms text={beat.text} onterm={open} />
     </p>
   {/if}
   {#if beat !== null && before > 0}
@@ -195,7 +193,6 @@
 <style>
   .ahead {
     color: var(--ink2);
-    margin-right: 0.3em;
   }
   .why {
     display: flex;

@@ -52,7 +52,7 @@ export const clusterSentence = messages('cluster-sentence', {
   messageLost: (kind: Value, from: Value, to: Value) =>
     `The ${kind} message from ${from} to ${to} is lost.`,
   messageDelayed: (kind: Value, from: Value, to: Value, due: Value) =>
-    `The ${kind} message from ${from} to ${to} arrives at ${due} instead.`,
+    `The ${kind} message from ${from} to ${to} is due at ${due} instead.`,
   messageHeld: (kind: Value, from: Value, to: Value) =>
     `The ${kind} message from ${from} to ${to} is held back.`,
   heartbeat: (name: Value) => `${name} sends a heartbeat.`,

@@ -40,7 +40,8 @@ export const clusterSentence: Translation<typeof english> = {
   messageSent: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息在途。`,
   messageArrives: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息现在到达。`,
   messageLost: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息丢失。`,
-  messageDelayed: (kind, from, to, due) => `从 ${from} 到 ${to} 的 ${kind} 消息改在 ${due} 到达。`,
+  messageDelayed: (kind, from, to, due) =>
+    `从 ${from} 到 ${to} 的 ${kind} 消息改为预定在 ${due} 到达。`,
   messageHeld: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息被扣住。`,
   heartbeat: (name) => `${name} 发送心跳。`,
   heartbeatAnswered: (name) => `${name} 应答心跳。`,

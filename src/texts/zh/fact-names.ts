@@ -3,7 +3,7 @@
  * has no table of them: there they are what the program calls them. What is missing is the same in both.
  */
 export const factNames: Readonly<Record<string, string>> = {
-  'answered at the latest': '最迟应答',
+  'deadline of its wait': '等待期限',
   'answers the fetch from': '应答的拉取起点',
   'applied by': '已应用',
   'back-off': '退避',

@@ -33,7 +33,7 @@ export function explainParked(
     facts: [
       ...fetchFacts(request),
       fact('waits at', t().broker(place.broker)),
-      timeFact('answered at the latest', deadlineMs, state.nowMs),
+      timeFact('deadline of its wait', deadlineMs, state.nowMs),
     ],
   };
 }
