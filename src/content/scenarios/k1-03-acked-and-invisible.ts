@@ -141,7 +141,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'Now a consumer reads “c”. Had broker 1 been lost before, an acknowledged record would be gone that nobody ever saw.',
+        text: 'Now a consumer reads “c”. Had broker 1 been lost before broker 2 had its copy, an acknowledged record would be gone that nobody ever saw.',
       },
     },
   ],

@@ -94,7 +94,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'settled',
-        text: 'The next heartbeat brought the metadata. The leader takes over the ISR {1, 2} and drops its request, which is answered by this. The high watermark moves to 2. Leaders of the ZooKeeper era could stay stuck here until a restart.',
+        text: 'The metadata record has come through. The leader takes over the ISR {1, 2} and drops its request, which is answered by this. The high watermark moves to 2. Leaders of the ZooKeeper era could stay stuck here until a restart.',
       },
       question: {
         ask: 'The leader reads in the metadata that the ISR is {1, 2}, partition epoch 1. It never got an answer to its request. What is the high watermark then?',

@@ -70,7 +70,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9_765 },
       beat: {
         label: 'dead leader',
-        text: 'For nearly 10 s the registered leader is dead, and nobody can write or read. The controller waits for the end of the session.',
+        text: 'For nearly 10 s the registered leader is dead, and nobody can write to it or read from it. The controller waits for the end of the session.',
       },
     },
     {

@@ -112,7 +112,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12 },
       beat: {
         label: 'b is safe',
-        text: 'Broker 3 has copied “b” and fetches from offset 2: the high watermark moves to 2. “b” is committed, by one fetch that came 484 ms too early.',
+        text: 'Broker 3 has copied “b” and fetches from offset 2: the high watermark moves to 2. “b” is committed, by one fetch that had waited for 484 ms.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },

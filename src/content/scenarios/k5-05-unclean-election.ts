@@ -101,7 +101,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_305 },
       beat: {
         label: 'unclean',
-        text: 'The same record that fences broker 1 makes broker 2 leader: nobody in the ISR is alive, so the first that is alive is taken, in assignment order. The partition is marked as recovering.',
+        text: 'The same batch of records that fences broker 1 makes broker 2 leader: nobody in the ISR is alive, so the first that is alive is taken, in assignment order. The partition is marked as recovering.',
       },
       question: {
         ask: 'The ISR {1} is dead, unclean election is on. Broker 2 has “a”, broker 3 has “a” and “b”. Who leads?',

@@ -50,7 +50,7 @@ export const scenario = defineScenario({
       command: { type: 'loseLog', broker: 2 },
       beat: {
         label: 'deleted',
-        text: 'Somebody deletes the folder of the partition on broker 2: a disk replaced, a volume not mounted, a wrong path. The clean-shutdown file lies one folder higher and stays.',
+        text: 'Somebody deletes the folder of the partition on broker 2: to make room, or by a wrong path. The clean-shutdown file lies one folder higher and stays.',
       },
     },
     { command: { type: 'start', node: 2 } },

@@ -82,7 +82,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_740 },
       beat: {
         label: 'elected',
-        text: 'Leader 1 is silent for the controller and is fenced. Broker 3 is in the registered ISR and first in the assignment: it leads, with an empty log. “b” is lost.',
+        text: 'Leader 1 is silent for the controller and is fenced. Broker 3 is in the registered ISR and next in the assignment: it leads, with an empty log. “b” is lost.',
       },
     },
     {

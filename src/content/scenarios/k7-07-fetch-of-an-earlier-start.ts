@@ -86,7 +86,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_270 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 is in the ISR and first in the assignment. It leads with an empty log, and “a” is lost.',
+        text: 'Broker 2 is in the ISR and next in the assignment. It leads with an empty log, and “a” is lost.',
       },
     },
     {

@@ -8,7 +8,7 @@ export const scenario = defineScenario({
   chapter: 'What older Kafkas got wrong',
   title: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND: refused, and read at once',
   summary:
-    'The commands of K6.1 with the rule of before 3.7: the smaller ISR commits the waiting record, its producer is told an error, and consumers read it at that moment.',
+    'The story of K6.1 with the rule of before 3.7: the smaller ISR commits the waiting record, its producer is told an error, and consumers read it at that moment.',
   modelId: 'kafka',
   sources: [
     {
@@ -28,7 +28,7 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. The commands are those of K6.1.',
+    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. It begins as K6.1 does.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
