@@ -43,6 +43,12 @@ describe('what happens next', () => {
     ]);
   });
 
+  test('a message to a broker that is down will be lost', () => {
+    const view = viewOf({ messages: [{ id: 7, kind: 'Fetch', from: 2, to: 1, dueMs: 100_004 }] });
+    const brokers = view.brokers.map((broker) => ({ ...broker, state: 'crashed' as const }));
+    expect(soonest({ ...view, brokers })?.sentence).toContain('is lost: the receiver is down');
+  });
+
   test('an ISR check says whom it will take out, by the limit at the time it comes', () => {
     const leads = { role: 'leader' as const, isr: [1, 2, 3], followers: [follower(95_000)] };
     const at = (dueMs: number) =>

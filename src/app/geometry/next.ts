@@ -56,14 +56,17 @@ const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatRepl
 function messages(view: View): readonly Found[] {
   return view.messages.map(({ id, kind, from, to, dueMs, saying }) => {
     const held = dueMs === null || linkState(view, from, to) === 'held';
-    const waits = isPaused(view, to) ? t().waitsUntilItResumes : held ? t().isHeld : null;
+    const waits =
+      stateOf(view, to) === 'paused' ? t().waitsUntilItResumes : held ? t().isHeld : null;
     return {
       key: `message ${id}`,
       atMs: waits === null ? dueMs : null,
       sentence: () => {
         const what = t().ofArrivesAt(kind, nodeNamed(from), nodeNamed(to));
         const words = t().saying(what, labelText(saying));
-        return waits === null ? words : `${words}; ${waits}`;
+        const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
+        const fate = waits ?? (isDown ? t().findsItDown : null);
+        return fate === null ? words : `${words}; ${fate}`;
       },
       isQuiet: QUIET_MESSAGES.has(kind),
     };
@@ -78,17 +81,16 @@ function linkState(
   return view.links.find((link) => link.from === from && link.to === to)?.state ?? 'open';
 }
 
-function isPaused(view: View, node: NodeId | 'client'): boolean {
-  if (node === 'client') return false;
-  if (node === 'controller') return view.controller?.state === 'paused';
-  return brokerOf(view, node)?.state === 'paused';
+function stateOf(view: View, node: NodeId | 'client'): string {
+  if (node === 'client') return 'running';
+  return (node === 'controller' ? view.controller : brokerOf(view, node))?.state ?? 'running';
 }
 
 function timers(view: View): readonly Found[] {
   return view.timers.map((timer) => {
     const { owner, name, dueMs } = timer;
     const { sentence, isQuiet } = upcomingSentence(timer, view);
-    const paused = isPaused(view, owner);
+    const paused = stateOf(view, owner) === 'paused';
     return {
       key: `timer ${owner} ${name}`,
       atMs: paused ? null : dueMs,

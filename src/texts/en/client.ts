@@ -53,7 +53,7 @@ export const client = messages('client', {
     `Broker ${brokerId} still believes that it leads in epoch ${leaderEpoch}; registered is that ${now} in epoch ${leaderEpoch2}.`,
   aPendingAlterpartition: 'A pending AlterPartition',
   leaderHasAskedFor: (brokerId: number, set: string) =>
-    `Leader ${brokerId} has asked for the ISR ${set} and has no answer yet: until then it asks for no other change.`,
+    `Leader ${brokerId} has asked for the ISR ${set} and has no confirmation yet: until then it asks for no other change.`,
   theMaximalIsr: 'The maximal ISR',
   theHighWatermarkOf: (brokerId: number, set: string, set2: string) =>
     `The high watermark of leader ${brokerId} waits for ${set}; tools and gauges show the committed ISR ${set2}.`,
@@ -109,7 +109,7 @@ export const client = messages('client', {
   failsTheBatch: 'fails the batch.',
   atOffset: (baseOffset: number) => ` at offset ${baseOffset}`,
   writtenAllTheSame: (offset: string) =>
-    `Written all the same${offset}: it stays in the leader’s log and can be read once the high watermark passes it.`,
+    `Written all the same${offset}: it can be read once the high watermark passes it, unless a later leader lacks it.`,
   notWrittenRefusedBefore: 'Not written: refused before the append.',
   writtenByALeader: (offset: string) =>
     `Written${offset} by a leader that was replaced: kept only if the new leader has it.`,

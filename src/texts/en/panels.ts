@@ -48,6 +48,7 @@ export const panels = messages('panels', {
     `${kind} of ${node} arrives at ${node2}`,
   saying: (what: Value, label: Value) => `${what}: ${label}`,
   waitsUntilItResumes: 'waits until it resumes',
+  findsItDown: 'is lost: the receiver is down',
   isHeld: 'is held',
   waitsUntilItResumes2: (sentence: string) => `${sentence}; waits until it resumes`,
   theSessionOfBroker: (brokerId: number) =>

@@ -48,7 +48,7 @@ export const client: Translation<typeof english> = {
     `broker ${brokerId} 仍以为自己在 epoch ${epoch} 中是 leader；注册的却是：epoch ${epoch2}，${now}。`,
   aPendingAlterpartition: '悬而未决的 AlterPartition',
   leaderHasAskedFor: (brokerId, set) =>
-    `leader ${brokerId} 已申请 ISR ${set}，尚无应答：在那之前它不会申请别的改动。`,
+    `leader ${brokerId} 已申请 ISR ${set}，尚未得到确认：在那之前它不会申请别的改动。`,
   theMaximalIsr: '最大 ISR',
   theHighWatermarkOf: (brokerId, set, set2) =>
     `leader ${brokerId} 的高水位要等 ${set}；工具和仪表显示的是已提交的 ISR ${set2}。`,
@@ -92,7 +92,7 @@ export const client: Translation<typeof english> = {
   failsTheBatch: '让这一批失败。',
   atOffset: (baseOffset) => `（偏移量 ${baseOffset}）`,
   writtenAllTheSame: (offset) =>
-    `照样写入了${offset}：它留在 leader 的日志里，高水位越过它之后就能读到。`,
+    `照样写入了${offset}：高水位越过它之后就能读到，除非之后的 leader 没有它。`,
   notWrittenRefusedBefore: '没有写入：追加之前就被拒绝。',
   writtenByALeader: (offset) => `由已被取代的 leader 写入${offset}：只有新 leader 也有它才会保留。`,
   writtenAndFencedAfter: (offset) => `已写入${offset}，追加之后被隔离。`,

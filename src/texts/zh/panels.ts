@@ -44,6 +44,7 @@ export const panels: Translation<typeof english> = {
   ofArrivesAt: (kind, node, node2) => `${node} 的 ${kind} 到达 ${node2}`,
   saying: (what, label) => `${what}：${label}`,
   waitsUntilItResumes: '等它恢复运行',
+  findsItDown: '会丢失：接收方已停机',
   isHeld: '被扣住',
   waitsUntilItResumes2: (sentence) => `${sentence}；等它恢复运行`,
   theSessionOfBroker: (brokerId) => `broker ${brokerId} 的会话到期，除非收到它的心跳`,

@@ -39,13 +39,18 @@ describe('what no tool shows', () => {
     const shrinks = { change: 'shrink', isr: [1, 2] } as const;
     const isr = [1, 2, 3];
     expect(facts({ ...LEVEL, kafka: { 1: { proposal: shrinks, isr, maximalIsr: isr } } })).toEqual([
-      'A pending AlterPartition: Leader 1 has asked for the ISR {1, 2} and has no answer yet: until then it asks for no other change.',
+      'A pending AlterPartition: Leader 1 has asked for the ISR {1, 2} and has no confirmation yet: until then it asks for no other change.',
     ]);
     const grows = { change: 'expand', isr } as const;
     const expanding = { 1: { proposal: grows, isr: [1, 2], maximalIsr: isr } };
     expect(facts({ ...LEVEL, kafka: expanding })[1]).toBe(
       'The maximal ISR: The high watermark of leader 1 waits for {1, 2, 3}; tools and gauges show the committed ISR {1, 2}.',
     );
+  });
+
+  test('no tail above the checkpoint of a broker that does not lead now', () => {
+    const logs = { ...LEVEL.logs, 1: 'a0 b0' };
+    expect(facts({ ...LEVEL, logs, kafka: { 1: { role: 'none' } } })).toEqual([]);
   });
 
   test('the tail above the high watermark, with what is acknowledged of it', () => {

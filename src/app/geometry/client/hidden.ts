@@ -52,7 +52,7 @@ function proposals(view: View): readonly HiddenFact[] {
       fact: t().leaderHasAskedFor(brokerId, set(proposal.isr)),
     };
     const { isr, maximalIsr } = kafka;
-    if (maximalIsr.length === isr.length) return [asked];
+    if (maximalIsr.length <= isr.length) return [asked];
     return [
       asked,
       {
@@ -65,7 +65,8 @@ function proposals(view: View): readonly HiddenFact[] {
 
 function tails({ view, ledger }: FrameData): readonly HiddenFact[] {
   const leader = brokerOf(view, view.partition.leader);
-  if (leader === undefined) return [];
+  // One that is down has only its checkpoint, and what stands above that may well have been read.
+  if (leader?.kafka?.role !== 'leader') return [];
   const { highWatermark, brokerId } = leader;
   const tail = leader.log.endOffset - highWatermark;
   if (tail <= 0) return [];
@@ -124,7 +125,7 @@ function silent(view: View): readonly HiddenFact[] {
     const word = state === 'paused' ? t().paused : t().down;
     const member = view.partition.isr.includes(brokerId) ? t().andInTheIsr : '';
     const ends =
-      known.sessionEndsMs === null
+      known.sessionEndsMs === null || view.controller?.state === 'crashed'
         ? ''
         : t().itsSessionLastsForMore(milliseconds(Math.max(0, known.sessionEndsMs - view.nowMs)));
     return [

@@ -59,7 +59,11 @@ function pendingNotes({ view }: FrameData): readonly string[] {
 
 /** Changes of the ISR that no meter counts. */
 function eventNotes({ event }: FrameData): readonly string[] {
-  if (event.type === 'IsrCommitted' && event.by === 'metadata') {
+  if (
+    event.type === 'IsrCommitted' &&
+    event.by === 'metadata' &&
+    set(event.before) !== set(event.isr)
+  ) {
     return [t().leaderHearsOfThis(event.leader)];
   }
   if (event.type !== 'PartitionChanged' || event.cause === 'alterPartition') return [];
