@@ -7,7 +7,7 @@ import type {
   ProduceWaiting,
   SimulationEvent,
 } from '../event';
-import { brokerOf, type ClusterView } from '../view';
+import type { ClusterView } from '../view';
 import {
   acknowledgedSentence,
   failedSentence,
@@ -47,14 +47,20 @@ export function clusterRejectedSentence(
 }
 
 /** The end of a waiting request by time or by a new leader; others are as in MiniKafka. */
-export function clusterFailedSentence(event: ProduceFailed, before: ClusterView): string {
+export function clusterFailedSentence(
+  event: SimulationEvent & ProduceFailed,
+  before: ClusterView,
+): string {
   const { broker, error, request } = event;
   const pending = pendingRequest(before, { broker, request });
   const { both } = words();
   if (error === 'REQUEST_TIMED_OUT') {
-    const is = brokerOf(before, broker)?.highWatermark ?? '?';
-    const waiter = before.waiters.find((waiting) => waiting.request === request);
-    return both(t().timedOut(broker, pending, is, waiter?.target ?? t().it), t().stays);
+    // The answer has been on its way: the broker may have other numbers by now.
+    const [covered] = event.why.compared;
+    return both(
+      t().timedOut(broker, pending, covered?.left.value ?? '?', covered?.right.value ?? '?'),
+      t().stays,
+    );
   }
   if (error === 'NOT_LEADER_OR_FOLLOWER') {
     return both(t().leadsNoLonger(broker, pending), t().atMercy);

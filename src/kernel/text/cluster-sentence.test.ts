@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterFact } from '../cluster-event';
 import { oneRecord } from '../testing/cluster';
+import { because, compare } from '../why';
 import { PLAIN, told } from './testing/told-cluster';
 
 describe('sentenceOf what is heard between brokers', () => {
@@ -203,9 +204,16 @@ describe('sentenceOf a shared event in a cluster', () => {
   const waiting = { ...PLAIN, waiters, marks: { 1: 1 } };
 
   it('says what a producer cannot know when its request ends without success', () => {
-    expect(
-      told({ type: 'ProduceFailed', request: 7, broker: 1, error: 'REQUEST_TIMED_OUT' }, waiting),
-    ).toBe(
+    const why = because('PR-8', compare('HW', 1, '>=', 'end of the batch', 2));
+    const late = {
+      type: 'ProduceFailed',
+      request: 7,
+      broker: 1,
+      error: 'REQUEST_TIMED_OUT',
+      why,
+    } as const;
+    expect(told(late, { ...PLAIN, marks: { 1: 2 } })).toContain('watermark 1 has not reached 2');
+    expect(told(late, waiting)).toBe(
       'Broker 1 lets the request for “b” time out: its high watermark 1 has not reached 2. The record stays in its log and may yet be committed.',
     );
     expect(

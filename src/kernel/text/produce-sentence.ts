@@ -30,8 +30,8 @@ export function waitingSentence({ values, captured, target }: ProduceWaiting): s
 export function acknowledgedSentence(event: ProduceAcknowledged, before: ClusterView): string {
   const { broker, acks, baseOffset, nextOffset } = event;
   const values = quoted(event.values);
-  if (event.duplicate) return t().repeat(broker, values, baseOffset ?? '?');
   if (baseOffset === null) return t().noAnswer(broker, values);
+  if (event.duplicate) return t().repeat(broker, values, baseOffset);
   const place = offsetsNamed({ from: baseOffset, to: nextOffset });
   if (acks === '1') return t().acknowledgedAcks1(broker, values, place);
   const captured = before.waiters.find((waiter) => waiter.request === event.request)?.captured;
@@ -52,7 +52,7 @@ export function rejectedSentence(
   const values = quoted(event.values);
   switch (event.error) {
     case 'NOT_ENOUGH_REPLICAS': {
-      const { least, size } = isrCount(before, broker);
+      const { least, size } = isrCount(event);
       return t().tooFew(broker, values, least, size);
     }
     case 'FENCED_LEADER_EPOCH': {
@@ -81,24 +81,22 @@ export function rejectedSentence(
 }
 
 /** The end of a waiting request whose record is in a log: the producer is left in doubt. */
-export function failedSentence(event: ProduceFailed, before: ClusterView): string {
+export function failedSentence(
+  event: SimulationEvent & ProduceFailed,
+  before: ClusterView,
+): string {
   const { broker, error, request } = event;
   const pending = pendingRequest(before, { broker, request });
   const { both } = words();
   if (error === 'FENCED_LEADER_EPOCH') return both(t().epochEnded(pending), t().unknown);
-  const { least, size } = isrCount(before, broker);
+  const { least, size } = isrCount(event);
   return both(t().tooFewAfter(broker, pending, size, least), t().unknown);
 }
 
-/** Size of the ISR a broker counts with, and the least it needs: Kafka never asks for more than there are replicas. */
-function isrCount(before: ClusterView, broker: BrokerId): { size: number; least: number } {
-  const { partition, settings } = before;
-  const own = brokerOf(before, broker)?.kafka ?? null;
-  if (own === null) return { size: partition.isr.length, least: settings.minInsyncReplicas };
-  return {
-    size: own.isr.length,
-    least: Math.min(own.minInsyncReplicas, partition.replicas.length),
-  };
+/** Size of the ISR and the least it needs, as compared when the request was decided: an answer arrives later. */
+function isrCount({ why }: SimulationEvent): Record<'size' | 'least', number | string> {
+  const enough = why.compared.find(({ right }) => right.name === 'min.insync.replicas');
+  return { size: enough?.left.value ?? '?', least: enough?.right.value ?? '?' };
 }
 
 /** A request that nobody will answer. */

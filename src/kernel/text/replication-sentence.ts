@@ -7,6 +7,7 @@ import type {
 } from '../cluster-event';
 import type { FollowerFetched, LogTruncated } from '../event';
 import type { BrokerId } from '../ids';
+import { recordsBetween } from '../log';
 import { brokerOf, type ClusterView } from '../view';
 import { removedValues } from './removed-values';
 import { milliseconds, offsetsNamed, quoted } from './words';
@@ -104,6 +105,15 @@ export function fetchFailedSentence({ broker, leader, error, retryMs }: FetchFai
     : t().fetchesAgain(fails, milliseconds(retryMs));
 }
 
+/** Whether the last record that a cut leaves is not the leader's either. */
+function partsEarlier({ broker, leader, to }: LogTruncated, before: ClusterView): boolean {
+  const [own, other] = [broker, leader ?? broker].map((id) => {
+    const log = brokerOf(before, id)?.log;
+    return log && recordsBetween(log, { from: Math.max(0, to - 1), to })[0]?.leaderEpoch;
+  });
+  return own !== other;
+}
+
 /** Records that a broker of a cluster loses, and why. */
 export function clusterTruncatedSentence(event: LogTruncated, before: ClusterView): string {
   const { broker, from, to, cause } = event;
@@ -111,7 +121,9 @@ export function clusterTruncatedSentence(event: LogTruncated, before: ClusterVie
   const name = senderNamed(event, before);
   switch (cause) {
     case 'divergence':
-      return t().cutWhereParts(broker, from, to, name, removed);
+      return partsEarlier(event, before)
+        ? t().cuts(broker, from, to, removed)
+        : t().cutWhereParts(broker, from, to, name, removed);
     case 'highWatermark':
       return t().cutToMark(broker, from, to, removed);
     case 'leaderEnd':

@@ -13,7 +13,6 @@ export const clusterProduce = messages('cluster-produce', {
   timedOut: (broker: Value, request: Value, highWatermark: Value, target: Value) =>
     `Broker ${broker} lets the ${request} time out: its high watermark ${highWatermark} has not reached ${target}.`,
   stays: 'The record stays in its log and may yet be committed.',
-  it: 'it',
   leadsNoLonger: (broker: Value, request: Value) =>
     `Broker ${broker} ends the ${request} because it leads no longer.`,
   atMercy: 'The record stays in its log, and the new leader may have it or not.',

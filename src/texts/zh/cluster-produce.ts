@@ -11,7 +11,6 @@ export const clusterProduce: Translation<typeof english> = {
   timedOut: (broker, request, highWatermark, target) =>
     `broker ${broker} 让${request}超时：它的高水位 ${highWatermark} 没有到达 ${target}。`,
   stays: '记录留在它的日志里，仍可能被提交。',
-  it: '目标',
   leadsNoLonger: (broker, request) => `broker ${broker} 结束${request}，因为它不再是 leader。`,
   atMercy: '记录留在它的日志里，新 leader 可能有它，也可能没有。',
 };
