@@ -47,6 +47,15 @@ describe('explain the high watermark', () => {
     expect(said(run, HW)).toBe('The high watermark is held at 0 by broker 3: LEO 0.');
   });
 
+  it('says when a log was cut below it', () => {
+    const run = new Run().then(produce('1', 'a'), FETCH, {
+      type: 'truncateReplica',
+      broker: 2,
+      to: 0,
+    });
+    expect(said(run, HW)).toMatch('stays at 1 although the log of broker 2 ends at 0');
+  });
+
   it('says when nothing has recomputed it', () => {
     const run = new Run({ brokers: [1, 2, 3] }).then(produce('1', 'a'), fetchOnly(2), rejoin(3));
     expect(said(run, HW)).toMatch('nothing has recomputed it since');

@@ -121,6 +121,9 @@ function explainHighWatermark(state: MiniKafkaState): Explanation {
       notes: [t().recomputed, readable],
     };
   }
+  if (lowest < highWatermark) {
+    return { sentence: t().markAbove(highWatermark, brokersEach(holders), lowest), why, notes: [] };
+  }
   if (leaderEnd > highWatermark) {
     return {
       sentence: t().markHeld(highWatermark, brokersEach(holders), lowest),

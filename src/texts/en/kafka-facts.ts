@@ -89,15 +89,17 @@ export const kafkaFacts = messages('kafka-facts', {
     `The high watermark of broker ${broker} itself is ${highWatermark}.`,
   leader: (leader: Value) => `leader ${leader}`,
   noRecordThere: (value: Value, at: Place, whose: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which has no record at this offset: it is cut off if that broker goes on leading.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which has no record at this offset: it is cut off when a fetch from that leader shows the difference.`,
   otherRecordThere: (value: Value, at: Place, whose: Value, epoch: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which holds another one, of epoch ${epoch}: it is cut off if that broker goes on leading.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which holds another one, of epoch ${epoch}: it is cut off when a fetch from that leader shows the difference.`,
   committed: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
     `Record ${value} at offset ${at.offset} on broker ${at.broker} is below the high watermark ${highWatermark} of ${whose}: it counts as committed.`,
   notCommitted: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
     `Record ${value} at offset ${at.offset} on broker ${at.broker} is not committed: the high watermark of ${whose} is ${highWatermark}.`,
   waitsForEnd: (target: Value, highWatermark: Value) =>
     `The request waits for the high watermark to reach ${target}, the end of its batch; it is ${highWatermark}.`,
+  endReached: (target: Value) =>
+    `The high watermark has reached ${target}, the end of its batch: the request is answered now.`,
   isDeposed: (broker: Value) =>
     `Broker ${broker} is deposed and does not know it: the request ends with NOT_LEADER_OR_FOLLOWER when it learns.`,
   timeOver: (until: Value) =>

@@ -4,9 +4,14 @@ import { messages, type Value } from '../messages';
 export const kafkaFollower = messages('kafka-follower', {
   noCheck: 'The leader does not run its check.',
   nextCheck: (until: Value) => `The leader's next check is ${until}.`,
+  outUnheard: (broker: Value, leader: Value) =>
+    `Broker ${broker} is outside the registered ISR, but leader ${leader} has not heard of that yet.`,
+  inUnheard: (broker: Value, leader: Value) =>
+    `Broker ${broker} is in the registered ISR, but leader ${leader} has not heard of that yet.`,
   inStillAsked: (broker: Value, isr: Value) =>
-    `Broker ${broker} is in the ISR still: the leader has asked for ${isr} and has no answer yet.`,
+    `Broker ${broker} is in the ISR still: the leader has asked for ${isr} and has no confirmation yet.`,
   countsUntilThen: 'Until then it counts for the high watermark.',
+  countsNoMore: 'In this version the leader counts without it as soon as it asks.',
   inFlight: 'While a change is in flight no other is asked for.',
   inOutOfSync: (broker: Value, end: Value, leaderEnd: Value, ago: Value, limit: Value) =>
     `Broker ${broker} is in the ISR still, but out of sync: LEO ${end} of ${leaderEnd}, and last caught up ${ago} ago, more than ${limit}.`,
@@ -16,18 +21,23 @@ export const kafkaFollower = messages('kafka-follower', {
     'As long as nothing is appended the leader keeps it in, even without fetches. If its heartbeats stop, the controller takes it out.',
   inRecently: (broker: Value, ago: Value, limit: Value) =>
     `Broker ${broker} is in the ISR: it was caught up ${ago} ago, at most ${limit}.`,
+  inSinceElection: (broker: Value, ago: Value, limit: Value) =>
+    `Broker ${broker} is in the ISR: it counts as caught up at the start of this term, ${ago} ago, at most ${limit}.`,
   endKnown: (end: Value, leaderEnd: Value, until: Value) =>
-    `Its LEO is ${end}, the leader's ${leaderEnd}. Without catching up it is out of sync ${until}.`,
+    `Its LEO as last fetched is ${end}, the leader's ${leaderEnd}. Without catching up it is out of sync ${until}.`,
   endUnknown: (leaderEnd: Value, until: Value) =>
     `Its LEO is not known in this term, the leader's ${leaderEnd}. Without catching up it is out of sync ${until}.`,
+  bookDiffers: (broker: Value, booked: Value, end: Value) =>
+    `The leader goes by the last fetch of broker ${broker}, from offset ${booked}; its log ends at ${end} by now.`,
   noRegistration: 'the leader finds no registration of it',
   isFenced: 'it is fenced',
+  seemsFenced: 'the leader takes it for fenced still',
   isStopping: 'it is stopping',
   notFetched: 'it has not fetched in this leadership',
   otherEpoch: (fetched: Value, known: Value) =>
     `its last fetch has broker epoch ${fetched}, the leader's metadata ${known}`,
   outAsked: (broker: Value, isr: Value) =>
-    `Broker ${broker} is outside the ISR still: the leader has asked for ${isr} and has no answer yet.`,
+    `Broker ${broker} is outside the ISR still: the leader has asked for ${isr} and has no confirmation yet.`,
   countsAlready: 'It counts for the high watermark already.',
   knowsNewer: 'The controller knows newer: the leader has not read it yet.',
   out: (broker: Value, reasons: Value) => `Broker ${broker} is outside the ISR: ${reasons}.`,
@@ -41,6 +51,8 @@ export const kafkaFollower = messages('kafka-follower', {
   markLeaderless: 'No high watermark moves: nobody leads.',
   nothingReadable: 'Nothing can be read yet.',
   lastReadable: (offset: Value) => `Offset ${offset} is the last readable one.`,
+  servesNobody: (broker: Value) => `Broker ${broker} answers no consumer now.`,
+  fromCheckpoint: 'This is the value of its checkpoint on disk: more may be committed.',
   markStands: (highWatermark: Value) => `The high watermark stands at ${highWatermark}.`,
   notReadYet: (broker: Value) => `Broker ${broker} has not read yet that it leads.`,
   markAtEnd: (highWatermark: Value) =>
@@ -63,7 +75,7 @@ export const kafkaFollower = messages('kafka-follower', {
   markHeld: (highWatermark: Value, holders: Value) =>
     `The high watermark is held at ${highWatermark} by ${holders}.`,
   countsEligible: (broker: Value) =>
-    `Broker ${broker} counts: it is outside the ISR, but caught up in time and eligible, so it is about to rejoin.`,
+    `Broker ${broker} counts: it is outside the ISR, but caught up in time and eligible, so the leader expects it back.`,
   countsAsked: (broker: Value) =>
     `Broker ${broker} counts: the leader has asked to let it into the ISR.`,
   countsLeaving: (broker: Value) =>

@@ -28,6 +28,8 @@ export const miniKafkaWhy = messages('minikafka-why', {
   recomputed: 'An append, a refresh, a removal or a complete fetch round recomputes it.',
   markHeld: (highWatermark: Value, names: Value, lowest: Value) =>
     `The high watermark is held at ${highWatermark} by ${names}: LEO ${lowest}.`,
+  markAbove: (highWatermark: Value, names: Value, lowest: Value) =>
+    `The high watermark stays at ${highWatermark} although the log of ${names} ends at ${lowest}: cutting a log does not lower it.`,
   leaderEnds: (end: Value) => `The leader's log ends at ${end}.`,
   markAtEnd: (highWatermark: Value) =>
     `The high watermark is ${highWatermark}: every in-sync replica reaches the end of the leader's log.`,

@@ -72,15 +72,16 @@ export const kafkaFacts: Translation<typeof english> = {
   ownMark: (broker, highWatermark) => `broker ${broker} 自己的高水位是 ${highWatermark}。`,
   leader: (leader) => `leader ${leader}`,
   noRecordThere: (value, { offset, broker }, whose) =>
-    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里在这个偏移量处没有记录：若后者继续担任 leader，它会被截掉。`,
+    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里在这个偏移量处没有记录：向后者的拉取发现这一差异时，它会被截掉。`,
   otherRecordThere: (value, { offset, broker }, whose, epoch) =>
-    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里是另一条，来自 epoch ${epoch}：若后者继续担任 leader，它会被截掉。`,
+    `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里是另一条，来自 epoch ${epoch}：向后者的拉取发现这一差异时，它会被截掉。`,
   committed: (value, { offset, broker }, whose, highWatermark) =>
     `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 低于 ${whose} 的高水位 ${highWatermark}：算作已提交。`,
   notCommitted: (value, { offset, broker }, whose, highWatermark) =>
     `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 还没有提交：${whose} 的高水位是 ${highWatermark}。`,
   waitsForEnd: (target, highWatermark) =>
     `请求等待高水位到达 ${target}，即它的批次末端；现在是 ${highWatermark}。`,
+  endReached: (target) => `高水位已到达它的批次末端 ${target}：请求现在得到应答。`,
   isDeposed: (broker) =>
     `broker ${broker} 已被取代而不自知：它得知时，请求以 NOT_LEADER_OR_FOLLOWER 结束。`,
   timeOver: (until) => `它到期的时间：${until}；届时以 REQUEST_TIMED_OUT 结束，记录则保留。`,

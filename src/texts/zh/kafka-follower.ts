@@ -5,8 +5,14 @@ import type { Translation } from '../messages';
 export const kafkaFollower: Translation<typeof english> = {
   noCheck: 'leader 没有在做检查。',
   nextCheck: (until) => `leader 的下一次检查：${until}。`,
-  inStillAsked: (broker, isr) => `broker ${broker} 还在 ISR 中：leader 已申请 ${isr}，尚无应答。`,
+  outUnheard: (broker, leader) =>
+    `broker ${broker} 已不在注册的 ISR 中，但 leader ${leader} 还不知道。`,
+  inUnheard: (broker, leader) =>
+    `broker ${broker} 已在注册的 ISR 中，但 leader ${leader} 还不知道。`,
+  inStillAsked: (broker, isr) =>
+    `broker ${broker} 还在 ISR 中：leader 已申请 ${isr}，尚未得到确认。`,
   countsUntilThen: '在那之前，它计入高水位。',
+  countsNoMore: '在这个版本中，leader 一提出申请就不再计入它。',
   inFlight: '一个改动悬而未决时，不会申请别的。',
   inOutOfSync: (broker, end, leaderEnd, ago, limit) =>
     `broker ${broker} 还在 ISR 中，但已不同步：LEO ${end} / ${leaderEnd}，上次追上是在 ${ago} 之前，超过 ${limit}。`,
@@ -15,17 +21,22 @@ export const kafkaFollower: Translation<typeof english> = {
     '只要没有追加，即使它不拉取，leader 也会留下它。若它的心跳停止，控制器会把它移出。',
   inRecently: (broker, ago, limit) =>
     `broker ${broker} 在 ISR 中：它在 ${ago} 之前追上过，不超过 ${limit}。`,
+  inSinceElection: (broker, ago, limit) =>
+    `broker ${broker} 在 ISR 中：它算作在任期开始时（${ago} 之前）追上过，不超过 ${limit}。`,
   endKnown: (end, leaderEnd, until) =>
-    `它的 LEO 是 ${end}，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
+    `按上次拉取，它的 LEO 是 ${end}，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
   endUnknown: (leaderEnd, until) =>
     `它的 LEO 在这个任期内还不知道，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
+  bookDiffers: (broker, booked, end) =>
+    `leader 依据的是 broker ${broker} 上次从偏移量 ${booked} 的拉取；它的日志现在止于 ${end}。`,
   noRegistration: 'leader 找不到它的注册',
   isFenced: '它被隔离',
+  seemsFenced: 'leader 仍以为它被隔离',
   isStopping: '它正在停止',
   notFetched: '它在这个任期内还没有拉取过',
   otherEpoch: (fetched, known) =>
     `它上次拉取的 broker epoch 是 ${fetched}，leader 的元数据里是 ${known}`,
-  outAsked: (broker, isr) => `broker ${broker} 还不在 ISR 中：leader 已申请 ${isr}，尚无应答。`,
+  outAsked: (broker, isr) => `broker ${broker} 还不在 ISR 中：leader 已申请 ${isr}，尚未得到确认。`,
   countsAlready: '它已经计入高水位。',
   knowsNewer: 'controller 所知的更新：leader 还没有读到。',
   out: (broker, reasons) => `broker ${broker} 不在 ISR 中：${reasons}。`,
@@ -39,6 +50,8 @@ export const kafkaFollower: Translation<typeof english> = {
   markLeaderless: '高水位不会移动：没有 leader。',
   nothingReadable: '还没有可读的记录。',
   lastReadable: (offset) => `偏移量 ${offset} 是最后一个可读的。`,
+  servesNobody: (broker) => `broker ${broker} 现在不应答任何消费者。`,
+  fromCheckpoint: '这是它磁盘上检查点的值：已提交的可能更多。',
   markStands: (highWatermark) => `高水位停在 ${highWatermark}。`,
   notReadYet: (broker) => `broker ${broker} 还没有读到自己是 leader。`,
   markAtEnd: (highWatermark) => `高水位为 ${highWatermark}：即 leader 的日志末端。`,
@@ -57,7 +70,7 @@ export const kafkaFollower: Translation<typeof english> = {
   holder: (broker, end) => `broker ${broker}（LEO ${end}）`,
   markHeld: (highWatermark, holders) => `高水位停在 ${highWatermark}，拖住它的是 ${holders}。`,
   countsEligible: (broker) =>
-    `broker ${broker} 计入：它不在 ISR 中，但按时追上且有资格，所以即将重新加入。`,
+    `broker ${broker} 计入：它不在 ISR 中，但按时追上且有资格，所以 leader 预期它会回来。`,
   countsAsked: (broker) => `broker ${broker} 计入：leader 已申请让它加入 ISR。`,
   countsLeaving: (broker) => `broker ${broker} 计入：controller 还没有应答它离开 ISR。`,
   countsMember: (broker) => `broker ${broker} 计入：它在 ISR 中。`,

@@ -25,6 +25,8 @@ export const miniKafkaWhy: Translation<typeof english> = {
   recomputed: '追加、刷新、移出或一轮完整的拉取会重新计算它。',
   markHeld: (highWatermark, names, lowest) =>
     `高水位被 ${names} 拖在 ${highWatermark}：LEO ${lowest}。`,
+  markAbove: (highWatermark, names, lowest) =>
+    `${names} 的日志止于 ${lowest}，高水位却仍是 ${highWatermark}：截断日志不会降低它。`,
   leaderEnds: (end) => `leader 的日志止于 ${end}。`,
   markAtEnd: (highWatermark) =>
     `高水位为 ${highWatermark}：每个同步副本都已到达 leader 的日志末端。`,

@@ -59,7 +59,11 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
   const waitsFor = isr.length > 0 ? isr : elr;
   const notes = replicas.map((broker) => notElected(state, registration, broker));
   if (waitsFor.length > 0) {
-    notes.push(t().firstLeads(braces(waitsFor)), t().unlessCrashed);
+    if (isr.length === 0 && !state.settings.behaviour.strictMinIsr) {
+      notes.push(t().firstMayLack(braces(elr)));
+    } else {
+      notes.push(t().firstLeads(braces(waitsFor)), t().unlessCrashed);
+    }
     if (isr.length === 0) notes.push(t().crashedLeavesElr);
   } else if (lastKnownLeader !== null) {
     notes.push(t().lastKnownAwaited(lastKnownLeader));
@@ -70,9 +74,11 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
       : t().uncleanOff,
   );
   const { leaderEpoch } = registration;
+  const isDue = waitsFor.some((broker) => isActive(state.controller.image, broker));
   return {
-    sentence:
-      isr.length > 0
+    sentence: isDue
+      ? t().nobodyYet(leaderEpoch)
+      : isr.length > 0
         ? t().nobodyOfIsr(leaderEpoch, braces(isr))
         : t().nobodyOfElr(leaderEpoch, braces(elr)),
     why: because(RULES.nobody, ...electionComparisons(state, registration)),

@@ -1,9 +1,11 @@
+import { kafkaFollower } from '../../../texts/en/kafka-follower';
 import { kafkaWhy as t } from '../../../texts/en/kafka-why';
-import type { BrokerId } from '../../../kernel/ids';
+import type { BrokerId, Offset } from '../../../kernel/ids';
+import { isPaused } from '../clock';
 import { linkOf } from '../links';
 import { registrationOf } from '../image';
-import { brokerState, type BrokerState, type KafkaState } from '../state';
-import { untilMs } from './words';
+import { brokerState, type BrokerState, type Fetcher, type KafkaState } from '../state';
+import { untilMs, untilTimer } from './words';
 
 /** Why a process does nothing, or null where it runs. */
 export function idleNote({
@@ -34,8 +36,17 @@ export function sessionNote(state: KafkaState, broker: BrokerState): string | nu
   if (broker.process === 'running' && broker.lifecycle === 'running') return null;
   const session = controller.sessions.find((known) => known.brokerId === brokerId);
   if (session === undefined) return null;
+  if (controller.process !== 'running') return t().sessionUnwatched;
   const endMs = session.contactMs + settings.brokerSessionTimeoutMs;
   return t().sessionEnds(untilMs(endMs, nowMs));
+}
+
+/** Where a follower's log does not end where the leader's book has it (-1: not at all): one note, else none. */
+export function bookNotes({ brokerId, disk }: BrokerState, booked: Offset): readonly string[] {
+  const { endOffset } = disk.log;
+  return booked < 0 || booked === endOffset
+    ? []
+    : [kafkaFollower().bookDiffers(brokerId, booked, endOffset)];
 }
 
 /** What a follower's fetching waits for, as one sentence. */
@@ -48,7 +59,11 @@ export function fetchNote(state: KafkaState, follower: BrokerState, leaderId: Br
   if (follower.leading !== null) {
     return t().zombieNoFetch(brokerId, follower.replica.leaderEpoch);
   }
-  if (fetcher === null) return t().leaderlessNoFetch(brokerId);
+  if (fetcher === null) {
+    return follower.lifecycle === 'pendingShutdown'
+      ? t().stoppingNoFetch(brokerId)
+      : t().leaderlessNoFetch(brokerId);
+  }
   if (fetcher.leader !== leaderId) return t().fetchesFromOther(brokerId, fetcher.leader);
   if (fetcher.failed) return t().stoppedFetching(brokerId);
   const { nowMs } = state;
@@ -58,16 +73,17 @@ export function fetchNote(state: KafkaState, follower: BrokerState, leaderId: Br
     return t().backsOff(brokerId, untilMs(due, nowMs));
   }
   const { id } = fetcher.inFlight;
-  const parked = brokerState(state, leaderId).leading?.parked ?? [];
+  const leader = brokerState(state, leaderId);
+  const parked = leader.leading?.parked ?? [];
   const mine = parked.find(({ request }) => request.id === id);
   if (mine !== undefined) {
-    return t().fetchParked(untilMs(mine.deadlineMs, nowMs));
+    return t().fetchParked(untilTimer(leader, mine.deadlineMs, nowMs));
   }
-  return underWayNote(state, follower, leaderId);
+  return linkNote(state, follower, leaderId) ?? underWayNote(state, fetcher.inFlight);
 }
 
-/** A fetch that is neither parked nor answered: what is between the two. */
-function underWayNote(state: KafkaState, { brokerId }: BrokerState, leaderId: BrokerId): string {
+/** A fetch that is neither parked nor answered: the link that is in its way, or null. */
+function linkNote(state: KafkaState, { brokerId }: BrokerState, leaderId: BrokerId): string | null {
   for (const [from, to] of [
     [brokerId, leaderId],
     [leaderId, brokerId],
@@ -77,5 +93,17 @@ function underWayNote(state: KafkaState, { brokerId }: BrokerState, leaderId: Br
       return link.state === 'cut' ? t().linkCut(from, to) : t().linkHeld(from, to);
     }
   }
-  return t().fetchUnderWay;
+  return null;
+}
+
+/** Where a fetch or its answer is while the links are open. */
+function underWayNote(state: KafkaState, { id, sentMs }: NonNullable<Fetcher['inFlight']>): string {
+  const message = state.messages.find(
+    ({ content }) =>
+      'request' in content && typeof content.request === 'object' && content.request.id === id,
+  );
+  if (message === undefined)
+    return t().fetchLost(untilMs(sentMs + state.settings.replicaSocketTimeoutMs, state.nowMs));
+  if (message.dueMs === null) return t().fetchHeld;
+  return isPaused(state, message.to) ? t().fetchAtPaused : t().fetchUnderWay;
 }

@@ -42,7 +42,7 @@ describe('why a follower is not back in the ISR', () => {
     rig.fetch(1, 2, 5);
     rig.fetch(1, 3, 5);
     expect(ask(rig, broker(2)).sentence).toBe(
-      'Broker 2 is outside the ISR still: the leader has asked for {1, 2} and has no answer yet.',
+      'Broker 2 is outside the ISR still: the leader has asked for {1, 2} and has no confirmation yet.',
     );
     const other = ask(rig, broker(3));
     expect(other.sentence).toMatch('the change to {1, 2} is in flight, and no other is asked for');
@@ -75,7 +75,7 @@ describe('why a follower is still in the ISR', () => {
     const rig = leaderWith({ records: 5, isr: [1, 2], replicas: [1, 2], lagMs: 1_000 });
     rig.at(400);
     expect(ask(rig, broker(2)).sentence).toBe(
-      'Broker 2 is in the ISR: it was caught up 400 ms ago, at most 1,000 ms.',
+      'Broker 2 is in the ISR: it counts as caught up at the start of this term, 400 ms ago, at most 1,000 ms.',
     );
     rig.fetch(1, 2, 4);
     expect(ask(rig, broker(2)).notes).toMatch('Without catching up it is out of sync in 601 ms.');

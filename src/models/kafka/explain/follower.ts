@@ -2,14 +2,14 @@ import { kafkaFollower as t } from '../../../texts/en/kafka-follower';
 import { failedComparison } from '../../../kernel/text/why-words';
 import { braces, milliseconds } from '../../../kernel/text/words';
 import type { Explanation } from '../../../kernel/model';
-import { because, type Comparison } from '../../../kernel/why';
+import { because, compare, type Comparison } from '../../../kernel/why';
 import { eligibility } from '../isr-eligible';
 import { inSyncComparisons } from '../isr-expand';
 import { outOfSyncComparisons } from '../isr-shrink';
 import { RULES } from '../rules';
 import { registrationOf } from '../image';
 import { type BrokerState, type KafkaState, type Leading, type Remote } from '../state';
-import { fetchNote, idleNote, sessionNote } from './fetching';
+import { bookNotes, fetchNote, idleNote, sessionNote } from './fetching';
 import { untilMs } from './words';
 
 /** A follower as the leader sees it. */
@@ -23,16 +23,34 @@ export interface Followed {
 
 /** Why a follower is in the ISR, or not. */
 export function explainFollower(followed: Followed): Explanation {
-  const { leading, follower } = followed;
-  return leading.isr.includes(follower.brokerId)
-    ? explainMember(followed)
-    : explainOutsider(followed);
+  const { state, leader, leading } = followed;
+  const { brokerId } = followed.follower;
+  const isMember = leading.isr.includes(brokerId);
+  const said = isMember ? explainMember(followed) : explainOutsider(followed);
+  const { partition } = state.controller.image;
+  if (partition === null || partition.isr.includes(brokerId) === isMember) return said;
+  const sentence = (isMember ? t().outUnheard : t().inUnheard)(brokerId, leader.brokerId);
+  // A change that the leader has asked for has the leader's reasons; any other is the controller's.
+  if (said.why.rule === RULES.inFlight) return { ...said, sentence };
+  const newer = compare(
+    'partition epoch',
+    partition.partitionEpoch,
+    '>',
+    'own',
+    leader.replica.partitionEpoch,
+  );
+  return { sentence, why: because(RULES.leaderLearns, newer), notes: stateNotes(followed) };
 }
 
-function stateNotes({ state, leader, follower }: Followed): readonly string[] {
+function stateNotes({ state, leader, follower, remote }: Followed): readonly string[] {
   const fetching = fetchNote(state, follower, leader.brokerId);
   const idle = follower.process === 'running' ? idleNote(follower) : null;
-  return [fetching, idle, sessionNote(state, follower)].filter((note) => note !== null);
+  return [
+    ...bookNotes(follower, remote.logEndOffset),
+    fetching,
+    idle,
+    sessionNote(state, follower),
+  ].filter((note) => note !== null);
 }
 
 function checkNote({ state, leader }: Followed): string {
@@ -60,7 +78,10 @@ function explainMember(followed: Followed): Explanation {
     return {
       sentence: t().inStillAsked(brokerId, braces(proposal.isr)),
       why: because(RULES.inFlight, ...compared),
-      notes: [t().countsUntilThen, ...notes],
+      notes: [
+        state.settings.behaviour.maximalIsr ? t().countsUntilThen : t().countsNoMore,
+        ...notes,
+      ],
     };
   }
   if (end?.holds === true && time?.holds === true) {
@@ -83,7 +104,7 @@ function explainMember(followed: Followed): Explanation {
   const leaderEnd = leader.disk.log.endOffset;
   const until = untilMs(leavesMs, state.nowMs);
   return {
-    sentence: t().inRecently(
+    sentence: (remote.logEndOffset < 0 ? t().inSinceElection : t().inRecently)(
       brokerId,
       milliseconds(state.nowMs - remote.lastCaughtUpMs),
       milliseconds(state.config.replicaLagTimeMaxMs),
@@ -105,11 +126,13 @@ function ineligible({ state, leader, follower, remote }: Followed): readonly str
   const known = registrationOf(leader.image, follower.brokerId);
   if (known === undefined) return [t().noRegistration];
   const said: string[] = [];
-  if (eligibilityCheck && known.fenced) said.push(t().isFenced);
+  if (eligibilityCheck && known.fenced) {
+    const registered = registrationOf(state.controller.image, follower.brokerId);
+    said.push(registered?.fenced === false ? t().seemsFenced : t().isFenced);
+  }
   if (eligibilityCheck && known.shuttingDown) said.push(t().isStopping);
-  if (!brokerEpochCheck) return said;
   if (remote.brokerEpoch === null) said.push(t().notFetched);
-  else if (remote.brokerEpoch !== known.brokerEpoch) {
+  else if (brokerEpochCheck && remote.brokerEpoch !== known.brokerEpoch) {
     said.push(t().otherEpoch(remote.brokerEpoch, known.brokerEpoch));
   }
   return said;

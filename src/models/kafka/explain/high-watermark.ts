@@ -11,7 +11,7 @@ import { highWatermarkFinding, type HighWatermarkFinding } from '../high-waterma
 import { RULES } from '../rules';
 import { brokerState, maximalIsr, type BrokerState, type KafkaState, type Leading } from '../state';
 import { explainLeaderless } from './election';
-import { fetchNote, idleNote, sessionNote } from './fetching';
+import { bookNotes, fetchNote, idleNote, sessionNote } from './fetching';
 
 /** Why the high watermark of the registered leader stands where it stands. */
 export function explainHighWatermark(state: KafkaState, registration: Registration): Explanation {
@@ -26,11 +26,13 @@ export function explainHighWatermark(state: KafkaState, registration: Registrati
 export function explainLeaderMark(state: KafkaState, leader: BrokerState): Explanation {
   const { leading, replica, disk, brokerId } = leader;
   const { highWatermark } = replica;
-  const readable = highWatermark === 0 ? t().nothingReadable : t().lastReadable(highWatermark - 1);
+  const served = highWatermark === 0 ? t().nothingReadable : t().lastReadable(highWatermark - 1);
+  const readable = leader.process === 'running' ? served : t().servesNobody(brokerId);
   const idle = idleNote(leader);
   if (leading === null) {
     const reason = idle ?? t().notReadYet(brokerId);
-    const notes = [sessionNote(state, leader), readable].filter((note) => note !== null);
+    const saved = replica.leaderEpoch < 0 ? t().fromCheckpoint : null;
+    const notes = [saved, sessionNote(state, leader), readable].filter((note) => note !== null);
     return {
       sentence: words().both(t().markStands(highWatermark), reason),
       why: because(RULES.becomeLeader),
@@ -123,8 +125,9 @@ function held(
   const holders = finding.counted.filter(({ logEndOffset }) => logEndOffset <= highWatermark);
   const unknown = holders.filter(({ logEndOffset }) => logEndOffset < 0);
   const ids = (list: typeof holders): readonly BrokerId[] => list.map(({ brokerId }) => brokerId);
-  const notes = ids(holders).flatMap((holder) => [
+  const notes = holders.flatMap(({ brokerId: holder, logEndOffset }) => [
     countsNote(state, leading, holder),
+    ...bookNotes(brokerState(state, holder), logEndOffset),
     fetchNote(state, brokerState(state, holder), leader.brokerId),
   ]);
   if (unknown.length > 0) {

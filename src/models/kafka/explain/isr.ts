@@ -27,15 +27,18 @@ export function explainIsr(state: KafkaState, registration: Registration): Expla
       : minIsrOf(broker);
   const known = leading?.isr ?? isr;
   const enough = compare('ISR size', known.length, '>=', 'min.insync.replicas', min);
+  const { maximalIsr, strictMinIsr } = state.settings.behaviour;
   const notes: string[] = [];
   if (leading !== null && !sameSet(leading.isr, isr)) {
     notes.push(t().stillCounts(leader, braces(leading.isr)));
   }
   const proposal = leading?.proposal;
   if (proposal !== undefined && proposal !== null) {
-    notes.push(t().asksSafe(leader, braces(proposal.isr)));
+    notes.push((maximalIsr ? t().asksSafe : t().asksEarly)(leader, braces(proposal.isr)));
   }
-  notes.push(enough.holds ? t().enough(known.length, min) : t().tooFew(known.length, min));
+  if (leading === null || broker.process !== 'running') notes.push(t().takesNoWrite(leader));
+  else if (enough.holds) notes.push(t().enough(known.length, min));
+  else notes.push((strictMinIsr ? t().tooFew : t().tooFewMoves)(known.length, min));
   if (elr.length > 0) {
     notes.push(t().elr(braces(elr)));
   }

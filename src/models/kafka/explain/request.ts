@@ -25,11 +25,12 @@ export function explainRequest(state: KafkaState, request: StepNumber): Explanat
 
 /** PR-8: the high watermark must cover the batch. */
 function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): Explanation {
-  const { highWatermark, leaderEpoch } = broker.replica;
+  const { highWatermark } = broker.replica;
   const { requiredOffset, deadlineMs } = waiter;
   const mark = explainLeaderMark(state, broker);
   const { partition } = state.controller.image;
-  const deposed = partition !== null && partition.leaderEpoch > leaderEpoch;
+  const deposed = partition !== null && partition.leader !== broker.brokerId;
+  const isCovered = highWatermark >= requiredOffset;
   const ends = deposed ? [t().isDeposed(broker.brokerId)] : [];
   return {
     facts: [
@@ -38,18 +39,22 @@ function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): 
       fact('needs a high watermark of', requiredOffset),
       timeFact('times out', deadlineMs, state.nowMs),
     ],
-    sentence: t().waitsForEnd(requiredOffset, highWatermark),
+    sentence: isCovered
+      ? t().endReached(requiredOffset)
+      : t().waitsForEnd(requiredOffset, highWatermark),
     why: because(
       RULES.complete,
       compare('HW', highWatermark, '>=', 'end of the batch', requiredOffset),
       ...mark.why.compared,
     ),
-    notes: [
-      mark.sentence,
-      ...mark.notes.slice(0, -1),
-      ...ends,
-      t().timeOver(untilTimer(broker, deadlineMs, state.nowMs)),
-    ],
+    notes: isCovered
+      ? []
+      : [
+          mark.sentence,
+          ...mark.notes.slice(0, -1),
+          ...ends,
+          t().timeOver(untilTimer(broker, deadlineMs, state.nowMs)),
+        ],
   };
 }
 

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import type { Selection } from '../kernel/model';
+import { takeStep } from '../kernel/step';
+import { explain } from '../models/kafka/explain';
+import { kafka } from '../models/kafka/model';
+import { scenarios } from './index';
+
+const ISR: Selection = { kind: 'isr', broker: null };
+const HW: Selection = { kind: 'highWatermark' };
+const broker = (id: number): Selection => ({ kind: 'broker', broker: id });
+
+/** All that is said of one thing through a scenario, a line for each frame. */
+function saidIn(number: string, selection: Selection): string {
+  const scenario = scenarios.find((known) => known.number === number);
+  if (scenario === undefined) throw new Error(`there is no scenario ${number}`);
+  let state = kafka.create(scenario.config);
+  const lines: string[] = [];
+  for (const [step, given] of [null, ...scenario.steps].entries()) {
+    for (const frame of takeStep(kafka, state, step, given?.command ?? null)) {
+      ({ state } = frame);
+      const said = explain(state, selection);
+      if (said !== null) lines.push([said.sentence, ...said.notes].join(' '));
+    }
+  }
+  return lines.join('\n');
+}
+
+describe('why, where the usual answer would be false', () => {
+  it.each<[string, string, Selection]>([
+    ['K1.1', 'from offset 0; its log ends at 1 by now', HW],
+    ['K1.1', 'Broker 2 is in the ISR: it was caught up 61 ms ago, at most 30,000 ms.', broker(2)],
+    ['K1.1', 'the request is answered now', { kind: 'request', request: 1 }],
+    ['K2.1', 'outside the registered ISR, but leader 1 has not heard', broker(3)],
+    ['K2.1', 'in the registered ISR, but leader 1 has not heard', broker(3)],
+    ['K2.1', 'the leader takes it for fenced still', broker(3)],
+    ['K2.2', 'without one it gives up in 12,020 ms', broker(3)],
+    ['K2.4', 'The controller does not run', broker(3)],
+    ['K3.7', 'does not fetch: it is stopping', broker(1)],
+    ['K4.1', 'it takes no write', ISR],
+    ['K4.1', 'counts as caught up at the start of this term', broker(3)],
+    ['K4.5', 'checkpoint on disk: more may be committed', HW],
+    ['K4.8', 'Broker 1 answers no consumer now', HW],
+    ['K4.8', 'answered only after the broker resumes', broker(2)],
+    ['K5.3', 'a replica can be elected now', ISR],
+    ['K5.8', 'What the next leader lacks is lost', broker(1)],
+    ['K7.5', 'counts with it at once', ISR],
+    ['K7.5', 'counts without it as soon as it asks', broker(3)],
+    ['K7.8', 'may lack what a too small ISR has committed', ISR],
+    ['K7.12', 'the high watermark moves on', ISR],
+    ['K8.2', 'Its fetch has no answer: the leader is paused', broker(1)],
+  ])('%s: %s', (number, words, selection) => {
+    expect(saidIn(number, selection)).toContain(words);
+  });
+});
