@@ -87,7 +87,9 @@ describe('why a follower is still in the ISR', () => {
     expect(out.rule).toBe('SH-2');
     expect(out.notes).toMatch("The leader's next check is");
     rig.checkIsr(1);
-    expect(ask(rig, broker(2)).sentence).toMatch('the leader has asked for {1} and has no answer');
+    expect(ask(rig, broker(2)).sentence).toMatch(
+      'the leader has asked for {1} and has no confirmation',
+    );
     rig.fetch(1, 2, 5);
     expect(ask(leaderAtEnd(), broker(2)).sentence).toBe(
       'Broker 2 is in the ISR: its LEO 5 is that of the leader.',
