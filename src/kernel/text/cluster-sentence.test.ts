@@ -205,13 +205,8 @@ describe('sentenceOf a shared event in a cluster', () => {
 
   it('says what a producer cannot know when its request ends without success', () => {
     const why = because('PR-8', compare('HW', 1, '>=', 'end of the batch', 2));
-    const late = {
-      type: 'ProduceFailed',
-      request: 7,
-      broker: 1,
-      error: 'REQUEST_TIMED_OUT',
-      why,
-    } as const;
+    const failed = { type: 'ProduceFailed', request: 7, broker: 1, why } as const;
+    const late = { ...failed, error: 'REQUEST_TIMED_OUT' } as const;
     expect(told(late, { ...PLAIN, marks: { 1: 2 } })).toContain('watermark 1 has not reached 2');
     expect(told(late, waiting)).toBe(
       'Broker 1 lets the request for “b” time out: its high watermark 1 has not reached 2. The record stays in its log and may yet be committed.',
@@ -227,7 +222,7 @@ describe('sentenceOf a shared event in a cluster', () => {
   });
 
   it('says what the high watermark waited for', () => {
-    const moved = { ...PLAIN, marks: { 1: 2 } };
+    const moved = { logs: { 1: 'a0 b0', 2: 'a0 b0', 3: 'a0 b0' }, marks: { 1: 2 } };
     expect(
       told({ type: 'HighWatermarkAdvanced', from: 1, to: 2 }, { ...PLAIN, marks: { 1: 1 } }, moved),
     ).toBe(

@@ -144,6 +144,9 @@ function highWatermarkSentence(
     return t().markAsked(leader, from, to, braces(own.maximalIsr));
   const maximal = own?.proposal?.change === 'expand' ? own.proposal.isr : isr;
   if (maximal.length === 1) return t().markAlone(leader, from, to, maximal[0] ?? '?');
+  if (after.brokers.some(({ brokerId, log }) => maximal.includes(brokerId) && log.endOffset < to)) {
+    return t().markBelieved(leader, from, to, braces(maximal));
+  }
   const moves = maximal === isr ? t().markIsr : t().markMaximal;
   return moves(leader, from, to, braces(maximal));
 }

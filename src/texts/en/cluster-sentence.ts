@@ -6,6 +6,8 @@ export const clusterSentence = messages('cluster-sentence', {
     `The high watermark of leader ${leader} moves from ${from} to ${to}: its ISR is broker ${broker} alone.`,
   markIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
     `The high watermark of leader ${leader} moves from ${from} to ${to}: every member of its ISR ${isr} has these records.`,
+  markBelieved: (leader: Value, from: Value, to: Value, isr: Value) =>
+    `The high watermark of leader ${leader} moves from ${from} to ${to}: it believes that all of ${isr} have these records.`,
   markAsked: (leader: Value, from: Value, to: Value, isr: Value) =>
     `The high watermark of leader ${leader} moves from ${from} to ${to}: it counts with the ISR ${isr}, which it has only asked for.`,
   markMaximal: (leader: Value, from: Value, to: Value, isr: Value) =>

@@ -7,6 +7,8 @@ export const clusterSentence: Translation<typeof english> = {
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它的 ISR 只有 broker ${broker}。`,
   markIsr: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它的 ISR ${isr} 的每个成员都有这些记录。`,
+  markBelieved: (leader, from, to, isr) =>
+    `leader ${leader} 的高水位从 ${from} 移到 ${to}：它以为 ${isr} 都有这些记录。`,
   markAsked: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它按 ISR ${isr} 计算，而这只是它申请的 ISR。`,
   markMaximal: (leader, from, to, isr) =>
