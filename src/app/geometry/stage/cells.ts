@@ -5,7 +5,7 @@ import type { Moment } from '../moment';
 import { cellX, edgeX, type LogGrid } from './columns';
 import { cutValue } from './cut-value';
 import type { LaneLayout, StageLayout } from './layout';
-import { between, phase, type Box } from './numbers';
+import { between, clamp, phase, type Box } from './numbers';
 import { pointingTo } from './outside';
 import { textWidth, type Font } from './text';
 import { stage as texts } from '../../../texts/en/stage';
@@ -195,7 +195,10 @@ export function logEnd(given: {
       (words.length === 1 ? layout.font * 0.36 : line === 0 ? -2.5 * k : layout.font * 0.9),
     text,
   }));
-  return { x, top, bottom, hidden, textX: x + (hidden ? 0 : 9) * k, lines };
+  // In a full window the words move into the bracket, away from what stands right of the log.
+  const width = textWidth(words[0] ?? '', { size: layout.font, mono: true });
+  const indent = clamp(layout.channel.x - 5 * k - width - x, { min: 3 * k, max: 9 * k });
+  return { x, top, bottom, hidden, textX: hidden ? x : x + indent, lines };
 }
 
 /** One line or two at a log's end. A log that lies wholly left of the window says what it holds. */

@@ -47,7 +47,9 @@ export function watermark(given: {
   const foot = lane.cellTop + lane.cellHeight;
   const cut = ghostsFrom(moment, lane);
   const isLow = cut !== null && layout.stacked;
-  const y = isLow ? bottomOf(lane.box) - height : (lane.offsetsY ?? foot) + 3 * k;
+  // Under a low lane the tags of the next one reach up into it.
+  const under = lane.offsetsY === null ? foot + 1 * k : lane.offsetsY + 3 * k;
+  const y = isLow ? bottomOf(lane.box) - height : under;
   // Records that were cut off lie at the right of the mark.
   const shift = cut === null ? width / 2 : width;
   // The words about the broker end before the log; in a high lane also above this label.
