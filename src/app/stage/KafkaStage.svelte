@@ -76,7 +76,6 @@
   const panel = $derived(keep('panel', phone ? null : controllerMark(moment, layout)));
   const strip = $derived(keep('strip', phone ? controllerStrip(moment, layout) : null));
   const thread = $derived(keep('thread', watermarkThread(moment, layout, grid)));
-  const wires = $derived(keep('wires', wireMarks(moment, layout)));
   /** While an expansion is in flight: the outline of the set that the leader counts with. */
   const maximal = $derived(
     frame.view.partition.maximalIsr === null
@@ -84,6 +83,8 @@
       : enclosurePath(frame.view.partition.maximalIsr, { ...layout, pad: layout.pad + 3.5 * k }),
   );
   const focus = $derived(keep('focus', focusOf(moment)));
+  const ledger = $derived(keep('promises', phone ? null : promisesMark(frame, layout, focus)));
+  const wires = $derived(keep('wires', wireMarks(moment, layout, ledger?.rows)));
   const offsets = $derived(
     keep('offsets', layout.offsetsY === null ? [] : offsetLabels(grid, layout)),
   );
@@ -186,7 +187,7 @@
 {#each keep('divergence', divergenceMarks({ moment, layout, grid, tags })) as mark (mark.key)}
   <Divergence {mark} scale={k} />
 {/each}
-{#if phone}
+{#if ledger === null}
   <PhonePromises
     mark={keep('phone promises', phonePromises(frame, layout))}
     scale={k}
@@ -194,13 +195,7 @@
     {onselect}
   />
 {:else}
-  <Promises
-    mark={keep('promises', promisesMark(frame, layout, focus))}
-    {layout}
-    {patterns}
-    {selection}
-    {onselect}
-  />
+  <Promises mark={ledger} {layout} {patterns} {selection} {onselect} />
 {/if}
 {#if panel !== null}
   <Controller mark={panel} {layout} {patterns} label={registered} {focus} {selection} {onselect} />

@@ -49,11 +49,11 @@ export function lerp(from: Point, to: Point, t: number): Point {
   return { x: between({ from: from.x, to: to.x }, t), y: between({ from: from.y, to: to.y }, t) };
 }
 
-/** The first part of a way, as long as `progress` of the whole. */
-export function along(points: readonly Point[], progress: number): readonly Point[] {
-  if (progress === 0) return [];
+/** The first part of a way, as long as `progress` of the whole and at least `least` px. */
+export function along(points: readonly Point[], progress: number, least = 0): readonly Point[] {
+  if (progress === 0 && least === 0) return [];
   const lengths = points.slice(1).map((point, index) => distance(points[index] ?? point, point));
-  let left = lengths.reduce((sum, length) => sum + length, 0) * progress;
+  let left = Math.max(least, lengths.reduce((sum, length) => sum + length, 0) * progress);
   const way: Point[] = points.slice(0, 1);
   for (const [index, length] of lengths.entries()) {
     const from = points[index];

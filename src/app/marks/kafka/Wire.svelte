@@ -3,9 +3,9 @@
 <script lang="ts">
   import { polyline } from '../../geometry/stage/arrow';
   import type { WireMark } from '../../geometry/stage/kafka/wires';
+  import { middleOf } from '../../geometry/stage/numbers';
   import Arrow from '../Arrow.svelte';
   import Selectable from '../Selectable.svelte';
-  import WireSigns from './WireSigns.svelte';
 
   interface Props {
     readonly mark: WireMark;
@@ -23,15 +23,7 @@
   const colour = $derived(bad ? '--bad' : isLink ? '--ink3' : '--ink2');
 </script>
 
-{#snippet line()}
-  <path
-    d={polyline(mark.way)}
-    fill="none"
-    stroke="var({isLink ? colour : '--line2'})"
-    stroke-width={1.2 * k}
-    stroke-dasharray={isLink || mark.lost !== null ? `${5 * k} ${3 * k}` : null}
-    stroke-linejoin="round"
-  />
+{#snippet arrow()}
   <Arrow
     points={mark.done}
     {colour}
@@ -39,18 +31,25 @@
     hollow={mark.look === 'request'}
     dash={bad ? `${4 * k} ${3 * k}` : null}
   />
-  <WireSigns {mark} scale={k} />
 {/snippet}
 {#if mark.message === null}
   <g role="img" aria-label={mark.label}>
     <title>{mark.label}</title>
-    {@render line()}
+    <path
+      d={polyline(mark.way)}
+      fill="none"
+      stroke="var({colour})"
+      stroke-width={1.2 * k}
+      stroke-dasharray="{5 * k} {3 * k}"
+      stroke-linejoin="round"
+    />
+    {@render arrow()}
   </g>
 {:else}
-  {@const { message } = mark}
+  {@const { message, box } = mark}
   <Selectable
     label={mark.label}
-    box={mark.box}
+    {box}
     rx={8 * k}
     scale={k}
     {tabindex}
@@ -61,8 +60,12 @@
     }}
   >
     <title>{mark.label}</title>
-    <path d={polyline(mark.way)} class="reach" stroke-width={10 * k} />
-    {@render line()}
+    <path
+      d="{polyline(mark.way)}M{box.x},{middleOf(box)}h{box.width}"
+      class="reach"
+      stroke-width={10 * k}
+    />
+    {@render arrow()}
   </Selectable>
 {/if}
 

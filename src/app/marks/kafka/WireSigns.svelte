@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { SIGN } from '../../geometry/stage/kafka/wire-ways';
   import type { WireMark } from '../../geometry/stage/kafka/wires';
 
   /** Slips of metadata, the gap of a cut link, the bars of what is held, the cross where one was lost. */
@@ -29,10 +30,10 @@
 {/if}
 {#if cross !== null}
   <rect
-    x={cross.x - 6 * k}
-    y={cross.y - 5 * k}
-    width={12 * k}
-    height={10 * k}
+    x={cross.x - SIGN * k}
+    y={cross.y - SIGN * k}
+    width={2 * SIGN * k}
+    height={2 * SIGN * k}
     rx={2 * k}
     fill="var(--bg)"
   />
@@ -44,10 +45,10 @@
 {/if}
 {#if mark.bars !== null}
   <rect
-    x={mark.bars.x - 5 * k}
-    y={mark.bars.y - 5.5 * k}
-    width={10 * k}
-    height={11 * k}
+    x={mark.bars.x - SIGN * k}
+    y={mark.bars.y - SIGN * k}
+    width={2 * SIGN * k}
+    height={2 * SIGN * k}
     rx={2.5 * k}
     fill="var(--surface)"
     stroke="var(--ink2)"

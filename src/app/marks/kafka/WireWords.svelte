@@ -2,15 +2,23 @@
 
 <script lang="ts">
   import { epochLook } from '../../geometry/stage/epoch';
+  import type { WireText } from '../../geometry/stage/kafka/wire-load';
   import type { WireMark } from '../../geometry/stage/kafka/wires';
+  import WireSigns from './WireSigns.svelte';
 
-  /** Painted after all lines, so that none runs through the letters. */
+  /** Painted after all lines, so that none runs through a sign. */
   const { mark, scale: k }: { mark: WireMark; scale: number } = $props();
 
   const bad = $derived(mark.look === 'refusal' || mark.look === 'cut' || mark.lost !== null);
 </script>
 
+{#snippet line({ x, y, anchor, text }: WireText)}
+  <text {x} {y} text-anchor={anchor} font-size={11 * k} fill="var({bad ? '--bad' : '--ink'})"
+    >{text}</text
+  >
+{/snippet}
 <g class="words">
+  <WireSigns {mark} scale={k} />
   {#each mark.cells as { box, text, epoch }, index (index)}
     {@const look = epoch === null ? null : epochLook(epoch)}
     <rect
@@ -33,26 +41,12 @@
       fill={look === null ? 'var(--ink)' : look.onFill}>{text}</text
     >
   {/each}
-  {#if mark.words !== null}
-    <text
-      class="halo"
-      x={mark.words.x}
-      y={mark.words.y}
-      text-anchor={mark.words.anchor}
-      font-size={11 * k}
-      stroke-width={3 * k}
-      fill="var({bad ? '--bad' : '--ink'})">{mark.words.text}</text
-    >
-  {/if}
+  {#if mark.words !== null}{@render line(mark.words)}{/if}
+  {#if mark.under !== null}{@render line(mark.under)}{/if}
 </g>
 
 <style>
   .words {
     pointer-events: none;
-  }
-  .halo {
-    stroke: var(--bg);
-    paint-order: stroke;
-    stroke-linejoin: round;
   }
 </style>

@@ -27,6 +27,13 @@
   const first = $derived(mark.wires.find(({ message }) => message !== null)?.key);
 </script>
 
+<path
+  d={mark.ways}
+  fill="none"
+  stroke="var(--line2)"
+  stroke-width={1.2 * k}
+  stroke-linejoin="round"
+/>
 <g role="group" aria-label={t().messagesOnTheirWay} bind:this={group}>
   {#each mark.wires as wire, place (keys[place])}
     <Wire
@@ -42,7 +49,7 @@
   {/each}
 </g>
 {#each mark.wires as wire, place (place)}<WireWords mark={wire} scale={k} />{/each}
-{#each mark.more as { x, y, text } (`${x} ${y}`)}
+{#each mark.more as { x, y, text }, place (place)}
   <text {x} {y} text-anchor="middle" font-size={11 * k} fill="var(--ink2)">{text}</text>
 {/each}
 {#if mark.line !== null}

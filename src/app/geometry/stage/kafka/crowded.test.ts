@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { kafkaFrames } from '../../../../worker/testing/opened';
 import { kafkaMoment } from '../testing/kafka-frames';
 import { bookMark } from './book';
 import { kafkaLayout } from './layout';
+import { promisesMark } from './promises';
 import { wireMarks } from './wires';
 
 const layout = kafkaLayout({ width: 704, height: 398, brokers: [1, 2, 3, 4, 5], phone: false });
@@ -63,4 +65,33 @@ test('writes that are held up at one place each show their record', () => {
   }));
   const { wires } = wireMarks(kafkaMoment({ logs, messages }), layout);
   expect(wires.map(({ cells }) => cells[0]?.text)).toEqual(['b', 'c']);
+});
+
+test('all who ask one broker share a track and its end, and each has a row', () => {
+  const messages = [2, 3, 4, 5].map((from) => ({ from, to: 1 }));
+  const { wires } = wireMarks(kafkaMoment({ logs, messages }), layout);
+  expect(new Set(wires.map(({ way }) => JSON.stringify(way.slice(2)))).size).toBe(1);
+  expect(new Set(wires.map(({ way }) => way[0]?.y)).size).toBe(4);
+});
+
+test('what is lost in a frame is not folded into the count', () => {
+  const messages = Array.from({ length: 9 }, () => ({}));
+  const moment = kafkaMoment({ logs, messages: messages.slice(1) }, { logs, messages });
+  const { wires, more } = wireMarks(moment, layout);
+  expect(wires.filter(({ lost }) => lost !== null)).toHaveLength(1);
+  expect(more[0]?.text).toBe(`+${9 - wires.length}`);
+});
+
+test('an answer leads to the row of its promise', async () => {
+  const reached = (await kafkaFrames('frozen-leader')).flatMap((frame) => {
+    const { rows } = promisesMark(frame, layout, []);
+    const { wires } = wireMarks({ before: null, frame, progress: 1 }, layout, rows);
+    return wires
+      .filter(({ label }) => label.startsWith('ProduceReply'))
+      .map(({ way, words }) => {
+        const row = rows.findLast(({ top }) => top < (way.at(-1)?.y ?? 0));
+        return [words?.text[0], row?.value.text].join(' to ');
+      });
+  });
+  expect(new Set(reached)).toEqual(new Set(['b to b', 'c to c']));
 });

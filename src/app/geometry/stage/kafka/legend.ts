@@ -65,6 +65,7 @@ export function sampleWire(of: Partial<WireMark>): WireMark {
     message: null,
     cells: [],
     words: null,
+    under: null,
     way: WAY,
     done,
     look: 'reply',

@@ -101,7 +101,8 @@ function wayOf(
   const x = layout.corridor.from + 2.5 * k;
   const down = from.index > lane.index;
   const start = down ? from.box.y + 12 * k : bottomOf(from.box) - 12 * k;
-  const y = middleOf(box);
+  // Off the middle of a tall box, where the line of a message would seem to go on into it.
+  const y = down ? bottomOf(box) - (ONE / 2) * k : box.y + (ONE / 2) * k;
   return [
     { x: edge, y: start },
     { x, y: start },

@@ -1,4 +1,4 @@
-import type { BrokerId, EndPoint, Ms } from '../../../../kernel/ids';
+import type { EndPoint, Ms } from '../../../../kernel/ids';
 import { brokerOf, type LinkView, type MessageView } from '../../../../kernel/view';
 import { isHeldUp } from '../../../../timeline/held-up';
 import type { Moment } from '../../moment';
@@ -168,18 +168,4 @@ export function linkStates({ links }: View): readonly LinkState[] {
 function isBack(link: LinkView, other: LinkView): boolean {
   const turned = other.from === link.to && other.to === link.from;
   return turned && other.state === link.state && other.delayMs === link.delayMs;
-}
-
-/**
- * The broker beside whose lane something between two ends stands: the follower's, never the leader's if there is
- * another. Where neither leads, it is who asks.
- */
-export function laneOf(
-  { from, to }: { readonly from: EndPoint; readonly to: EndPoint },
-  leader: BrokerId | null,
-  { answers = false }: { answers?: boolean } = {},
-): BrokerId | null {
-  const both = answers ? [to, from] : [from, to];
-  const ends = both.filter((end) => typeof end === 'number');
-  return ends.find((end) => end !== leader) ?? ends[0] ?? null;
 }

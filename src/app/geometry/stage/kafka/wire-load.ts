@@ -1,14 +1,21 @@
 import type { MessageView } from '../../../../kernel/view';
 import type { Box, Point } from '../numbers';
-import { cutText, textWidth } from '../text';
-import type { KafkaLayout } from './layout';
-import { isClients, isTracked, type Placed } from './wire-places';
+import { cutText, textWidth, wrapWords } from '../text';
+import { isClients, type Placed } from './wire-places';
 import { wordsOf } from './wire-words';
 
-/** What stands above a message's line: the records that it carries, then a few words. */
+/** What stands above a message's line or beside its track: the records that it carries, then a few words. */
 export interface WireLoad {
   readonly cells: readonly CarriedCell[];
-  readonly words: (Point & { readonly text: string; readonly anchor: 'start' | 'middle' }) | null;
+  readonly words: WireText | null;
+  /** Their second line. */
+  readonly under: WireText | null;
+}
+
+/** A line of words, on its baseline. */
+export interface WireText extends Point {
+  readonly text: string;
+  readonly anchor: 'start' | 'middle' | 'end';
 }
 
 /** A record on its way. The epoch is null while only its producer knows it. */
@@ -21,82 +28,38 @@ export interface CarriedCell {
 const FONT = 11;
 const CELL_HEIGHT = 13;
 
-/** Records and words of a placed message; right of its own track when they fit there, else over the tracks. */
-export function loadOf(placed: Placed, layout: KafkaLayout): WireLoad {
-  const { entry, y: line, trackX } = placed;
-  const k = layout.scale;
+/** Records and words of a placed message, within the room of its row. */
+export function loadOf(placed: Placed, k: number): WireLoad {
+  const { entry, lane, port, room } = placed;
   // Above all lanes there is no room over the line.
-  const y = placed.lane === null ? line + 12 * k : line - 5 * k;
-  const rooms = roomsFor(placed, layout, trackX);
-  if (
-    entry.kind === 'message' &&
-    entry.traffic.message.records.length > 0 &&
-    entry.traffic.message.kind !== 'ProduceReply'
-  ) {
-    const carried = withRecords(entry.traffic.message, { rooms, line, k });
+  const y = placed.y + (lane === null ? 14 : port === null ? -8 : 4) * k;
+  if (entry.kind === 'message' && entry.traffic.message.kind !== 'ProduceReply') {
+    const carried = carriedLoad(entry.traffic.message, placed, { y, k });
     if (carried !== null) return carried;
   }
-  const size = FONT * k;
-  const [best = '', good = best] = wordsOf(entry);
-  for (const room of rooms) {
-    const text = [best, good].find((each) => textWidth(each, { size }) <= room.to - room.from);
-    if (text !== undefined) return wordsIn(room, { text, y });
-  }
-  const last = rooms.at(-1);
-  if (last === undefined) return { cells: [], words: null };
-  const room = last.to - last.from;
+  const [first = '', second] = linesOf(placed, k);
+  // The controller's words stand at its side, a broker's at their track.
+  const anchor = isClients(entry) ? 'middle' : port === null ? 'end' : 'start';
+  const x = { start: room.from, middle: (room.from + room.to) / 2, end: room.to - 2.5 * k }[anchor];
+  const line = (text: string, shift: number): WireText => ({ x, y: y + shift * k, text, anchor });
+  return second === undefined
+    ? { cells: [], words: line(first, 0), under: null }
+    : { cells: [], words: line(first, -6), under: line(second, 6) };
+}
+
+/** One of the two best wordings on a line; else the best that fits, beside a track also on two. */
+function linesOf({ entry, room: { from, to }, port, tall }: Placed, k: number): readonly string[] {
+  const within = { room: to - from, font: { size: FONT * k } };
+  const fits = (text: string): boolean => textWidth(text, within.font) <= within.room;
   const texts = wordsOf(entry);
-  const text =
-    texts.find((each) => textWidth(each, { size }) <= room) ??
-    cutText(texts.at(-1) ?? '', { room, font: { size } });
-  return wordsIn(last, { text, y });
-}
-
-function wordsIn({ from, to, centred }: Room, { text, y }: { text: string; y: number }): WireLoad {
-  const words = centred
-    ? ({ x: (from + to) / 2, y, text, anchor: 'middle' } as const)
-    : ({ x: from, y, text, anchor: 'start' } as const);
-  return { cells: [], words };
-}
-
-/** The records with what else the message brings, in the first room that has all of it; else the records alone. */
-function withRecords(
-  message: MessageView,
-  { rooms, line, k }: { rooms: readonly Room[]; line: number; k: number },
-): WireLoad | null {
-  const size = FONT * k;
-  for (const all of [true, false]) {
-    for (const { from, to, centred } of rooms) {
-      const carried = cellWidths(message, { room: to - from, k });
-      if (carried.length === 0) continue;
-      const word = all ? restWord(message, carried.length) : '';
-      const taken = carried.reduce((sum, { width }) => sum + width + 1.5 * k, 0);
-      if (taken + 2 * k + textWidth(word, { size }) > to - from) continue;
-      return carriedLoad(carried, { from, to, line, taken, word, k, centred });
+  const whole = texts.findIndex(fits);
+  if (tall && port !== null && whole !== 0 && whole !== 1) {
+    for (const text of texts) {
+      const lines = wrapWords(text.split(' '), within);
+      if (lines.length <= 2 && lines.every(fits)) return lines;
     }
   }
-  return null;
-}
-
-interface Room {
-  readonly from: number;
-  readonly to: number;
-  readonly centred: boolean;
-}
-
-function roomsFor({ entry }: Placed, layout: KafkaLayout, trackX: number): readonly Room[] {
-  const k = layout.scale;
-  if (isClients(entry)) {
-    const { from, to } = layout.door;
-    return [{ from: from + 2 * k, to: to - 2 * k, centred: true }];
-  }
-  const from = layout.corridor.from + 5 * k;
-  const to = layout.corridor.to - 3 * k;
-  if (!isTracked(entry, layout)) return [{ from, to, centred: false }];
-  return [
-    { from: trackX + 5 * k, to, centred: false },
-    { from, to, centred: false },
-  ];
+  return [texts[whole] ?? cutText(texts.at(-1) ?? '', within)];
 }
 
 interface Carried {
@@ -132,31 +95,28 @@ function restWord({ saying }: MessageView, shown: number): string {
   return [...count, ...(brings ? [`HW ${saying.highWatermark}`] : [])].join(' ');
 }
 
+/** The records, with what else the message brings if that fits too; null without records. */
 function carriedLoad(
-  carried: readonly Carried[],
-  place: {
-    from: number;
-    to: number;
-    line: number;
-    taken: number;
-    word: string;
-    k: number;
-    centred: boolean;
-  },
-): WireLoad {
-  const { from, to, line, taken, word, k, centred } = place;
-  const size = FONT * k;
-  const whole = taken + (word === '' ? 0 : 2 * k + textWidth(word, { size }));
-  let x = centred ? (from + to - whole) / 2 : from;
-  const y = line - CELL_HEIGHT * k - 3 * k;
+  message: MessageView,
+  { room: { from, to }, port, tall }: Placed,
+  { y, k }: { y: number; k: number },
+): WireLoad | null {
+  const carried = cellWidths(message, { room: to - from, k });
+  if (carried.length === 0) return null;
+  const taken = carried.reduce((sum, { width }) => sum + width + 1.5 * k, 0);
+  const word = restWord(message, carried.length);
+  const wordWidth = word === '' ? Infinity : textWidth(word, { size: FONT * k });
+  const whole = taken + 2 * k + wordWidth;
+  const beside = whole <= to - from;
+  const below = !beside && tall && port !== null && wordWidth <= to - from;
+  const top = y - (CELL_HEIGHT - 2.5 + (below ? 6 : 0)) * k;
+  let x = port === null ? (from + to - (beside ? whole : taken)) / 2 : from;
   const cells = carried.map(({ text, width, epoch }) => {
-    const box = { x, y, width, height: CELL_HEIGHT * k };
+    const box = { x, y: top, width, height: CELL_HEIGHT * k };
     x += width + 1.5 * k;
     return { box, text, epoch };
   });
-  const words =
-    word === ''
-      ? null
-      : ({ x: x + 2 * k, y: y + CELL_HEIGHT * k - 2.5 * k, text: word, anchor: 'start' } as const);
-  return { cells, words };
+  const at = below ? { x: from, y: y + 7 * k } : { x: x + 2 * k, y };
+  const words = beside || below ? ({ ...at, text: word, anchor: 'start' } as const) : null;
+  return { cells, words, under: null };
 }

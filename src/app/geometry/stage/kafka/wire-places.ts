@@ -1,13 +1,10 @@
 import type { BrokerId, EndPoint } from '../../../../kernel/ids';
 import type { LaneLayout } from '../layout';
-import { bottomOf, middleOf, rightOf, type Point } from '../numbers';
+import { middleOf, type Point } from '../numbers';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
-import { laneOf, type LinkState, type Traffic } from './traffic';
+import type { LinkState, Traffic } from './traffic';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
-
-/** Height of a message's row, unscaled: words above a line. */
-const ROW = 21;
 
 /** Something to draw between two ends. */
 export type Entry =
@@ -19,156 +16,202 @@ export interface MoreMark extends Point {
   readonly text: string;
 }
 
-/** Something in its row: beside which lane, on which side, how high, on which track. */
+/** From left to right. */
+interface Room {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Something in a row of its own, beside the lane of who asks. */
 export interface Placed {
   readonly entry: Entry;
+  /** Null between a client and the controller. */
   readonly lane: LaneLayout | null;
+  /** Height of its line. */
   readonly y: number;
-  readonly trackX: number;
-  /** Where a track ends at the other broker. */
-  readonly farY: number;
+  /** Where its track ends at who is asked: all who ask the same one share it. Null for a straight line. */
+  readonly port: Point | null;
+  /** The part of its row that no track crosses. */
+  readonly room: Room;
+  /** Its row has the height of two lines of words. */
+  readonly tall: boolean;
 }
+
+/** Unscaled heights of rows: words above a line, beside a track in one line and in two, a sign or a count alone. */
+const ROW = { above: 24, beside: 15, tall: 28, bare: 11 };
 
 /** Sender and receiver. */
 export function endsOf(entry: Entry): { readonly from: EndPoint; readonly to: EndPoint } {
   return entry.kind === 'link' ? entry.state.link : entry.traffic.message;
 }
 
-/** Between two brokers: it runs on a track of its own. On a phone the controller's do so too. */
-export function isTracked(entry: Entry, layout: KafkaLayout): boolean {
-  const { from, to } = endsOf(entry);
-  if (from === 'client' || to === 'client') return false;
-  return layout.phone || (from !== 'controller' && to !== 'controller');
-}
-
-/** The broker beside whose lane it stands. */
-function hostOf(entry: Entry, leader: BrokerId | null): BrokerId | null {
-  const answers = entry.kind === 'message' && entry.traffic.message.kind.endsWith('Reply');
-  return laneOf(endsOf(entry), leader, { answers });
-}
-
-/** Whether it travels between a client and a broker. */
+/** Whether it travels between a client and the cluster. */
 export function isClients(entry: Entry): boolean {
   const { from, to } = endsOf(entry);
   return from === 'client' || to === 'client';
 }
 
-/** Gives each its row beside a lane, as far as there is room; the rest is counted. */
+interface Routed {
+  readonly entry: Entry;
+  /** Beside whose lane it stands. */
+  readonly host: BrokerId | null;
+  /** On whose track it runs. */
+  readonly asked: EndPoint | null;
+}
+
+/** Of the ends of a link, the leader counts as asked. The controller has a track only on a phone. */
+function route(entry: Entry, leader: BrokerId | null, phone: boolean): Routed {
+  const { from, to } = endsOf(entry);
+  const answers =
+    entry.kind === 'link' ? from === leader : entry.traffic.message.kind.endsWith('Reply');
+  const [host = null, other] = (answers ? [to, from] : [from, to]).filter(
+    (end) => typeof end === 'number',
+  );
+  return { entry, host, asked: other ?? (phone && !isClients(entry) ? 'controller' : null) };
+}
+
+/** The rows on one side of a lane. */
+interface Side {
+  readonly lane: LaneLayout;
+  readonly rows: readonly { readonly routed: Routed; readonly y: number }[];
+  readonly tall: boolean;
+  readonly folded: number;
+  readonly foldedY: number;
+  readonly portY: number;
+}
+
+/** It is seen in this frame only. */
+function hasEnded({ entry }: Routed): boolean {
+  return entry.kind === 'message' && ['lost', 'arrived'].includes(entry.traffic.state);
+}
+
+/** Those that fit into a height, what has just ended first; if not all do, a row stays for the count. */
+function fitting(
+  all: readonly Routed[],
+  height: number,
+  heightOf: (routed: Routed) => number,
+): readonly Routed[] {
+  if (all.reduce((sum, each) => sum + heightOf(each), 0) <= height) return all;
+  let left = height - ROW.bare;
+  return [...all.filter(hasEnded), ...all.filter((each) => !hasEnded(each))].filter((each) => {
+    if (heightOf(each) > left) return false;
+    left -= heightOf(each);
+    return true;
+  });
+}
+
+/** Stacks rows around a lane's middle. Tracks and the port lie towards the other lanes, so that few lines cross. */
+function sideOf(
+  all: readonly Routed[],
+  { layout, lane, hasPort }: { layout: KafkaLayout; lane: LaneLayout; hasPort: boolean },
+): Side {
+  const { scale: k, phone } = layout;
+  const least = ({ asked }: Routed): number =>
+    phone ? ROW.bare : asked === null ? ROW.above : ROW.beside;
+  const port = hasPort ? ROW.bare : 0;
+  // Rows reach into the gaps between lanes, their lines do not.
+  const height = lane.box.height / k + (phone ? 0 : 7) - port;
+  const shown = fitting(all, height, least);
+  const folded = all.length - shown.length;
+  const count = folded > 0 ? ROW.bare : 0;
+  const tall = !phone && shown.length * ROW.tall + count <= height;
+  const heightOf = (each: Routed): number => (tall ? ROW.tall : least(each));
+  const down = lane.index < layout.lanes.length / 2 ? k : -k;
+  let taken = -shown.reduce((sum, each) => sum + heightOf(each), port + count) / 2;
+  const next = (row: number): number => {
+    taken += row;
+    return middleOf(lane.box) + (taken - row / 2) * down;
+  };
+  const countY = down > 0 ? null : next(count);
+  const straight = shown.filter(({ asked }) => asked === null);
+  const tracked = shown.filter(({ asked }) => asked !== null);
+  const rows = [straight, tracked]
+    .flatMap((group) => (down > 0 ? group : group.toReversed()))
+    .map((routed) => ({
+      routed,
+      y: next(heightOf(routed)) + (routed.asked === null && !phone ? 6.8 * k : 0),
+    }));
+  // The count stands under the rows, whichever way they are stacked.
+  const foldedY = countY ?? next(count);
+  const portY = next(port);
+  return { lane, rows: down > 0 ? rows : rows.toReversed(), tall, folded, foldedY, portY };
+}
+
+interface Track {
+  readonly asked: EndPoint;
+  readonly port: Point;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** One for each who is asked, the shortest next to the lanes. */
+function tracksOf(sides: readonly Side[], layout: KafkaLayout): readonly Track[] {
+  const k = layout.scale;
+  const rows = sides.flatMap((side) => side.rows);
+  const spans = [...new Set(rows.flatMap(({ routed }) => routed.asked ?? []))]
+    .map((asked) => {
+      const y = sides.find(({ lane }) => lane.brokerId === asked)?.portY ?? layout.controller.y;
+      const ends = rows.filter(({ routed }) => routed.asked === asked).map((row) => row.y);
+      return { asked, y, top: Math.min(y, ...ends), bottom: Math.max(y, ...ends) };
+    })
+    .sort((one, other) => one.bottom - one.top - (other.bottom - other.top));
+  const step = Math.min(6, 12 / Math.max(1, spans.length - 1));
+  return spans.map(({ asked, y, top, bottom }, index) => {
+    const x = layout.corridor.from + (asked === 'controller' ? 21.5 : 7 + index * step) * k;
+    return { asked, port: { x, y }, top, bottom };
+  });
+}
+
+/** Right of the tracks that pass a row, and of the heads of their arrows. */
+function roomAt(y: number, tracks: readonly Track[], { corridor, scale: k }: KafkaLayout): Room {
+  const passing = tracks.filter(({ top, bottom }) => top < y + 14 * k && bottom > y - 20 * k);
+  const last = Math.max(corridor.from, ...passing.map(({ port }) => port.x));
+  return { from: last + 4.5 * k, to: corridor.to - 0.5 * k };
+}
+
+function moreMark(count: number, { from, to }: Room, { y, k }: { y: number; k: number }): MoreMark {
+  const words = t().more(count);
+  const text = textWidth(words, { size: 11 * k }) <= to - from ? words : `+${count}`;
+  return { x: (from + to) / 2, y: y + 3.5 * k, text };
+}
+
+/**
+ * Gives each a row beside a lane, as far as there is room; the rest is counted. Nothing shares a row, and words stand
+ * right of all tracks: so nothing covers anything else, however much is under way.
+ */
 export function placeAll(
   entries: readonly Entry[],
   { layout, leader }: { layout: KafkaLayout; leader: BrokerId | null },
 ): { placed: readonly Placed[]; more: readonly MoreMark[] } {
   const k = layout.scale;
-  const tracked = entries.filter((entry) => isTracked(entry, layout));
-  // What stands on the last track is 6 wide to each side; a phone has 29 beside its lanes.
-  const all = (layout.phone ? 19 : 24) * k;
-  const step = Math.min((layout.phone ? 5.5 : 7) * k, all / Math.max(1, tracked.length - 1));
+  const all = entries.map((entry) => route(entry, leader, layout.phone));
+  const sidesOf = (some: readonly Routed[]): readonly Side[] =>
+    layout.lanes.flatMap((lane) => {
+      const own = some.filter(({ host }) => host === lane.brokerId);
+      const hasPort = some.some(({ asked }) => asked === lane.brokerId);
+      return own.length > 0 || hasPort ? [sideOf(own, { layout, lane, hasPort })] : [];
+    });
+  const left = sidesOf(all.filter(({ entry }) => isClients(entry)));
+  const right = sidesOf(all.filter(({ entry }) => !isClients(entry)));
+  const tracks = tracksOf(right, layout);
+  // Along the ledger answers run to their rows.
+  const door = { from: layout.door.from + 5 * k, to: layout.door.to };
   const placed: Placed[] = [];
   const more: MoreMark[] = [];
-  const trackOf = (entry: Entry): Pick<Placed, 'trackX' | 'farY'> => {
-    const index = tracked.indexOf(entry);
-    const first = layout.corridor.from + (layout.phone ? 3 : 7) * k;
-    const { from, to } = endsOf(entry);
-    const near = hostOf(entry, leader);
-    const far = layout.lanes.find(({ brokerId }) => brokerId === (near === from ? to : from));
-    const shift = (index - (tracked.length - 1) / 2) * 6 * k;
-    const farY = far === undefined ? layout.controller.y : middleOf(far.box) + shift;
-    return { trackX: first + Math.max(0, index) * step, farY };
-  };
-  for (const lane of layout.lanes) {
-    for (const clients of [true, false]) {
-      const all = entries.filter(
-        (entry) => isClients(entry) === clients && hostOf(entry, leader) === lane.brokerId,
-      );
-      const fit = Math.max(1, Math.floor((lane.box.height + layout.gap - 4 * k) / (ROW * k)));
-      const shown = all.length <= fit ? all : all.slice(0, fit - 1);
-      const rows = shown.length + (all.length > shown.length ? 1 : 0);
-      const rowY = (index: number): number =>
-        middleOf(lane.box) + (index - (rows - 1) / 2) * ROW * k + 5 * k;
-      shown.forEach((entry, index) => {
-        placed.push({ entry, lane, y: rowY(index), ...trackOf(entry) });
-      });
-      if (all.length > shown.length) {
-        const { from, to } = clients ? layout.door : layout.corridor;
-        const rest = all.length - shown.length;
-        const words = t().more(rest);
-        const text = textWidth(words, { size: 11 * k }) <= to - from ? words : `+${rest}`;
-        more.push({ x: (from + to) / 2, y: rowY(rows - 1) - 4 * k, text });
-      }
+  for (const side of [...left, ...right]) {
+    const { lane, rows, tall, folded, foldedY } = side;
+    const roomOf = (y: number): Room => (left.includes(side) ? door : roomAt(y, tracks, layout));
+    for (const { routed, y } of rows) {
+      const port = tracks.find(({ asked }) => asked === routed.asked)?.port ?? null;
+      placed.push({ entry: routed.entry, lane, y, port, room: roomOf(y), tall });
     }
+    if (folded > 0) more.push(moreMark(folded, roomOf(foldedY), { y: foldedY, k }));
   }
-  for (const entry of entries) {
-    if (hostOf(entry, leader) !== null) continue;
-    placed.push({ entry, lane: null, y: 5 * k, ...trackOf(entry) });
-  }
+  // Above the lanes is one row, for the newest.
+  const [entry, ...older] = all.flatMap((each) => (each.host === null ? each.entry : [])).reverse();
+  if (entry !== undefined)
+    placed.push({ entry, lane: null, y: 5 * k, port: null, room: door, tall: false });
+  if (older.length > 0)
+    more.push(moreMark(older.length, { from: layout.promises.x, to: door.from }, { y: 9 * k, k }));
   return { placed, more: layout.phone ? [] : more };
-}
-
-/** The points of the way from the sender to the receiver. */
-export function wayOf(
-  { entry, lane, y, trackX, farY }: Placed,
-  layout: KafkaLayout,
-): readonly Point[] {
-  const { from, to } = endsOf(entry);
-  const k = layout.scale;
-  const turn = (points: readonly Point[], starts: boolean): readonly Point[] =>
-    starts ? points : points.toReversed();
-  if (lane === null && layout.phone) {
-    // Beside the lanes, where clients' messages go: a line across them would cut their records.
-    const x = 9 * k;
-    const top = bottomOf(layout.promises) + 2 * k;
-    return turn(
-      [
-        { x, y: top },
-        { x, y: layout.controller.y },
-      ],
-      from === 'client',
-    );
-  }
-  if (lane === null) {
-    const left = { x: layout.door.from, y };
-    const right = { x: layout.controller.x + layout.controller.width / 2, y };
-    const down = { x: right.x, y: layout.controller.y };
-    return turn([left, right, down], from === 'client');
-  }
-  if (isClients(entry)) {
-    const edge = lane.box.x - 1 * k;
-    if (layout.phone) {
-      const x = 9 * k;
-      const top = bottomOf(layout.promises) + 2 * k;
-      return turn(
-        [
-          { x, y: top },
-          { x, y },
-          { x: edge, y },
-        ],
-        from === 'client',
-      );
-    }
-    return turn(
-      [
-        { x: layout.door.from + 1 * k, y },
-        { x: edge, y },
-      ],
-      from === 'client',
-    );
-  }
-  const edge = rightOf(lane.box) + 1 * k;
-  if (!isTracked(entry, layout)) {
-    return turn(
-      [
-        { x: layout.corridor.to - 1 * k, y },
-        { x: edge, y },
-      ],
-      from === 'controller',
-    );
-  }
-  const upright = [
-    { x: edge, y },
-    { x: trackX, y },
-    { x: trackX, y: farY },
-  ];
-  const toStrip = from === 'controller' || to === 'controller';
-  const points = toStrip ? upright : [...upright, { x: edge, y: farY }];
-  return turn(points, from === lane.brokerId);
 }

@@ -36,7 +36,7 @@ export function wordsOf(entry: Entry): readonly string[] {
   return [`${name}${whom}`, name, ...(link.state === 'open' ? [delay] : [])];
 }
 
-/** An answer to a producer begins with the record that it is about: its arrow points at no row of the ledger. */
+/** An answer to a producer begins with the record that it is about: its row of the ledger may be folded away. */
 function namedWords(message: MessageView): readonly string[] {
   const words = messageWords(message);
   const [record] = message.records;

@@ -1,11 +1,12 @@
 import type { Moment } from '../../moment';
-import { along } from '../arrow';
+import { along, polyline } from '../arrow';
 import type { Box, Point } from '../numbers';
 import type { KafkaLayout } from './layout';
 import { isRefusal } from './message-words';
 import { linkStates, trafficOf, type Traffic } from './traffic';
 import { loadOf, type WireLoad } from './wire-load';
-import { placeAll, wayOf, type Entry, type MoreMark, type Placed } from './wire-places';
+import { isClients, placeAll, type Entry, type MoreMark, type Placed } from './wire-places';
+import { signAt, slipsAt, wayOf, type Ledger } from './wire-ways';
 import { phoneLine, sentenceOf, type PhoneLine } from './wire-words';
 
 /** A message on its way, or a link that is not open: an arrow with what it carries and a few words. */
@@ -26,7 +27,7 @@ export interface WireMark extends WireLoad {
   readonly lost: Point | null;
   /** Where a link has its gap. */
   readonly gap: Point | null;
-  /** Around its head, for pointer and focus. */
+  /** Around its head, or beside a shared track around its row: for pointer and focus. */
   readonly box: Box;
   /** All about it, as a sentence. */
   readonly label: string;
@@ -35,14 +36,20 @@ export interface WireMark extends WireLoad {
 /** Everything between the lanes, the controller and the clients in one frame. */
 export interface WireMarks {
   readonly wires: readonly WireMark[];
+  /** The ways of all messages as one path, which lies under their arrows. */
+  readonly ways: string;
   /** How many had no room, by lane. */
   readonly more: readonly MoreMark[];
   /** A phone writes one line about all of them. */
   readonly line: PhoneLine | null;
 }
 
-/** Messages and links of a moment, in their places. */
-export function wireMarks(moment: Moment, layout: KafkaLayout): WireMarks {
+/** Messages and links of a moment, in their places; answers lead to the `rows` of the ledger. */
+export function wireMarks(
+  moment: Moment,
+  layout: KafkaLayout,
+  rows: Ledger['rows'] = [],
+): WireMarks {
   const { view } = moment.frame;
   const links = linkStates(view).map((state): Entry => ({ kind: 'link', key: state.key, state }));
   const traffic = trafficOf(moment).map((each): Entry => ({
@@ -54,66 +61,66 @@ export function wireMarks(moment: Moment, layout: KafkaLayout): WireMarks {
     layout,
     leader: view.partition.leader,
   });
-  const wires = placed.map((each) => wire(each, { layout, nowMs: view.nowMs }));
+  const ledger = { promises: moment.frame.ledger.promises, rows };
+  // Links first: the arrow of a message lies over the dashes of its track.
+  const wires = placed
+    .map((each) => wire(each, { layout, ledger, nowMs: view.nowMs }))
+    .sort((one, other) => Number(one.message !== null) - Number(other.message !== null));
+  const ways = wires.map(({ message, way }) => (message === null ? '' : polyline(way))).join('');
   const told = traffic.length === 0 ? links : traffic;
   const line =
     layout.messagesY === null || told.length === 0
       ? null
       : phoneLine(told, { layout, y: layout.messagesY });
-  return { wires, more, line };
+  return { wires, ways, more, line };
 }
 
-/** Width, unscaled, of two slips. */
-const SLIPS_WIDTH = 13;
+/** Unscaled length of an arrow that has just left: it has turned into its track, or has room for its slips. */
+const LEFT = 27;
 
-const NO_LOAD: WireLoad = { cells: [], words: null };
+const NO_LOAD: WireLoad = { cells: [], words: null, under: null };
 
-function wire(placed: Placed, { layout, nowMs }: { layout: KafkaLayout; nowMs: number }): WireMark {
+function wire(
+  placed: Placed,
+  { layout, ledger, nowMs }: { layout: KafkaLayout; ledger: Ledger; nowMs: number },
+): WireMark {
   const { entry } = placed;
-  const way = wayOf(placed, layout);
-  const load = layout.phone ? NO_LOAD : loadOf(placed, layout);
-  const base = { ...load, key: entry.key, way, label: sentenceOf(entry, nowMs) };
+  const k = layout.scale;
+  const way = wayOf(placed, layout, ledger);
+  const load = layout.phone ? NO_LOAD : loadOf(placed, k);
+  const part = entry.kind === 'link' ? 0.5 : entry.traffic.part;
+  const done = along(way, part, (isClients(entry) ? LEFT / 2 : LEFT) * k);
+  const tip = done.at(-1) ?? { x: 0, y: 0 };
+  const sign = signAt(placed, { tip, isThere: part === 1 }, layout);
+  const box = boxOf(placed, tip, layout);
+  const base = { ...load, key: entry.key, way, box, label: sentenceOf(entry, nowMs) };
   if (entry.kind === 'link') {
     const { state } = entry.state.link;
-    const half = along(way, 0.5).at(-1) ?? { x: 0, y: 0 };
     const look = state === 'cut' ? 'cut' : state === 'held' ? 'heldLink' : 'slow';
-    const bars = state === 'held' ? half : null;
     const none = { message: null, done: [], lost: null, slips: null };
-    return { ...base, ...none, look, bars, gap: half, box: around(half, layout) };
+    return { ...base, ...none, look, bars: state === 'held' ? sign : null, gap: sign };
   }
-  const { part, state, message } = entry.traffic;
-  const done = along(way, Math.max(part, 0.12));
-  const last = done.at(-1) ?? { x: 0, y: 0 };
+  const { state, message } = entry.traffic;
   const look = lookOf(message);
-  const bars = state === 'held' || state === 'waits' ? last : null;
   return {
     ...base,
     message: message.id,
     done,
     look,
-    slips: look === 'records' ? slipsAt(last, { layout, barred: bars !== null }) : null,
-    bars,
-    lost: state === 'lost' ? last : null,
+    slips: look === 'records' ? slipsAt(placed, sign, k) : null,
+    bars: state === 'held' || state === 'waits' ? sign : null,
+    lost: state === 'lost' ? sign : null,
     gap: null,
-    box: around(last, layout),
   };
 }
 
-/** Right of the tip, below its words, and never over the edge of the stage. */
-function slipsAt(tip: Point, { layout, barred }: { layout: KafkaLayout; barred: boolean }): Point {
-  const k = layout.scale;
-  const x = Math.min(tip.x + (barred ? 9 : 7) * k, layout.width - (SLIPS_WIDTH + 1) * k);
-  return { x, y: tip.y - 2.5 * k };
-}
-
-/** The box at a tip, so far inside the stage that its ring is whole. */
-function around({ x, y }: Point, { scale: k, width }: KafkaLayout): Box {
-  return {
-    x: Math.max(4 * k, Math.min(width - 24 * k, x - 10 * k)),
-    y: y - 9 * k,
-    width: 20 * k,
-    height: 18 * k,
-  };
+/** So far inside the stage that its ring is whole. */
+function boxOf({ port, y, tall }: Placed, tip: Point, { corridor, scale: k }: KafkaLayout): Box {
+  if (port === null)
+    return { x: Math.max(4 * k, tip.x - 10 * k), y: tip.y - 9 * k, width: 20 * k, height: 18 * k };
+  const height = (tall ? 24 : 13) * k;
+  const x = corridor.from - 4 * k;
+  return { x, y: y - height / 2, width: corridor.to - corridor.from, height };
 }
 
 function lookOf(message: Traffic['message']): WireMark['look'] {
