@@ -27,7 +27,8 @@ async function readRun(page: Page, step: Press): Promise<readonly string[]> {
         const { x, y, width, height } = node.getBoundingClientRect();
         if (!isFirefox || height === 0) return new DOMRect(x, y, width, height);
         const size = parseFloat(getComputedStyle(node).fontSize);
-        const baseline = frame.y + (node.y.baseVal[0]?.value ?? 0);
+        // Rows of the ledger are moved as groups.
+        const baseline = (node.getScreenCTM()?.f ?? frame.y) + (node.y.baseVal[0]?.value ?? 0);
         return new DOMRect(x, baseline - 0.93 * size, width, 1.165 * size);
       };
       const texts = [...stage.querySelectorAll('text')]
