@@ -72,6 +72,12 @@ test('a phone’s strip opens the controller, and a lane the leader’s book', a
   await expect(facts(simulator)).toContainText('in the book of broker 1');
 });
 
+test('the legend’s link opens at the marks', async ({ simulator }) => {
+  await simulator.open('#/kafka/leader-crash/3');
+  await simulator.page.getByRole('button', { name: 'all marks' }).click();
+  await expect(simulator.page.getByTestId('marks').getByRole('listitem').first()).toBeInViewport();
+});
+
 for (const modelId of ['kafka/leader-crash', 'minikafka/shrink-recover-fence']) {
   test(`? lists every mark of ${modelId.split('/')[0] ?? ''}’s stage`, async ({ simulator }) => {
     await simulator.open(`#/${modelId}/3`);

@@ -179,7 +179,7 @@
     <Legend
       modelId={run.modelId}
       onmarks={() => {
-        page.controls.overlay = { kind: 'keys' };
+        page.controls.overlay = { kind: 'marks' };
       }}
     />
   {/if}

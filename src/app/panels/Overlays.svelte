@@ -23,7 +23,15 @@
   );
 </script>
 
-{#if overlay.kind === 'keys'}
+{#if overlay.kind === 'marks' && session.run !== null}
+  <Dialog title={t().readingTheMarks} onclose={controls.close}>
+    {#await import('./MarkList.svelte') then { default: MarkList }}
+      <MarkList modelId={session.run.modelId} />
+    {:catch}
+      <p role="alert">{t().theListOfMarks}</p>
+    {/await}
+  </Dialog>
+{:else if overlay.kind === 'keys'}
   <KeysDialog
     modelId={session.run?.modelId ?? null}
     onclose={controls.close}

@@ -16,7 +16,7 @@
         frames={run.frames}
         modelId={run.modelId}
         onmarks={() => {
-          controls.overlay = { kind: 'keys' };
+          controls.overlay = { kind: 'marks' };
         }}
         ontour={() => {
           controls.tour = 0;

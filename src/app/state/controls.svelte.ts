@@ -13,6 +13,7 @@ export type View = 'stage' | 'space-time';
 export type Overlay =
   | { readonly kind: 'none' }
   | { readonly kind: 'keys' }
+  | { readonly kind: 'marks' }
   /** A video of the open run. */
   | { readonly kind: 'export' }
   /** The scenario in a page of one's own. */

@@ -32,7 +32,7 @@ export const legend = messages('legend', {
   fencedNoSession: 'fenced: no session',
   promiseAcknowledgedAtThis: 'promise: acknowledged at this offset',
   promiseStillOpenOr: 'promise still open, or outcome unknown',
-  acknowledgedNotInThe: 'acknowledged, not in the leader’s log; lost stays red for ever',
+  acknowledgedNotInThe: 'acknowledged, and not in the newest leader’s log',
   whatGoesWrongIn: 'what goes wrong in this frame',
   anInvariantBrokenFrom: 'an invariant; broken from this frame on',
   leader: 'leader',
