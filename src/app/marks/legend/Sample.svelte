@@ -11,6 +11,7 @@
     sampleWire,
     type MarkName,
   } from '../../geometry/stage/kafka/legend';
+  import { polyline } from '../../geometry/stage/arrow';
   import Cell from '../Cell.svelte';
   import Crown from '../Crown.svelte';
   import Divergence from '../Divergence.svelte';
@@ -43,6 +44,7 @@
 {/snippet}
 {#snippet wire(of: Parameters<typeof sampleWire>[0])}
   {@const mark = sampleWire(of)}
+  <path d={polyline(mark.way)} stroke="var(--line2)" stroke-width="1.2" />
   <Wire {mark} scale={1} selected={false} tabindex={-1} onselect={nothing} onkey={unused} />
   <WireWords {mark} scale={1} />
 {/snippet}

@@ -62,7 +62,7 @@ export function sampleWire(of: Partial<WireMark>): WireMark {
   ];
   return {
     key: 'sample',
-    message: null,
+    message: 0,
     cells: [],
     words: null,
     under: null,
