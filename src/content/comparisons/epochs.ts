@@ -92,13 +92,13 @@ export const epochRules: readonly Comparison[] = [
     before: {
       outcome:
         'The fetches of a broker two epochs behind are counted, and the high watermark moves.',
-      expect: { leader: 1, leaderEpoch: 2, highWatermark: 1 },
+      expect: { leader: 2, leaderEpoch: 3, highWatermark: 1 },
     },
     after: {
       outcome: 'They are refused. The high watermark waits for a fetch of this epoch.',
-      expect: { leader: 1, leaderEpoch: 2, highWatermark: 0 },
+      expect: { leader: 2, leaderEpoch: 3, highWatermark: 0 },
     },
-    steps: 12,
+    steps: 14,
   }),
   ruleOf(behindTheEpochStart, {
     id: 'reach-the-epoch-start',

@@ -1,14 +1,14 @@
 import { defineScenario } from '../scenario';
 import { olderKafka } from './_kafka-cluster';
 
-/** KIP-320, specs/kafka.md SC-12, formal-models.md S5: who follows through epoch 0 counts for the leader of epoch 2. */
+/** KIP-320, specs/kafka.md SC-12, formal-models.md S5: who follows through epoch 1 counts for the leader of epoch 3. */
 export const scenario = defineScenario({
   id: 'fetch-without-epoch',
   number: 'K7.4',
   chapter: 'What older Kafkas got wrong',
   title: 'Fetches of a term long past are counted',
   summary:
-    'A follower has missed two elections and fetches as ever. The leader takes it for a follower of its own term and moves the high watermark.',
+    'A follower has missed two elections and fetches as ever. The leader counts it and commits a record, which the follower then cuts.',
   modelId: 'kafka',
   sources: [
     {
@@ -21,12 +21,22 @@ export const scenario = defineScenario({
   ],
   covers: ['SC-12'],
   config: olderKafka('fetchEpochCheck'),
-  opensAt: 'epoch 1',
+  opensAt: 'copied',
   start: {
     label: 'start',
     text: 'All is as in Kafka 4.4 but one rule, which is that of 2.0 and older: a fetch does not say in which leader epoch it is meant, and nobody checks.',
   },
   steps: [
+    { command: { type: 'pause', node: 1 } },
+    { command: { type: 'advanceClock', ms: 11_000 } },
+    { command: { type: 'resume', node: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 2_000 },
+      beat: {
+        label: 'epoch 1',
+        text: 'Broker 1 froze, so that broker 2 leads in epoch 1. Broker 1 is back in the ISR.',
+      },
+    },
     {
       command: { type: 'setLink', from: 'controller', to: 3, state: 'held' },
       beat: {
@@ -34,46 +44,40 @@ export const scenario = defineScenario({
         text: 'From now on broker 3 hears nothing from the controller. Its own heartbeats get through, so it is not fenced.',
       },
     },
+    { command: { type: 'setLink', from: 2, to: 1, state: 'cut' } },
     { command: { type: 'produce', acks: '1', values: ['a'] } },
     {
-      command: { type: 'advanceClock', ms: 5 },
+      command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'copied',
-        text: '“a” is on all three replicas. The fetches that would tell so are on their way, and the high watermark is 0.',
-      },
-    },
-    { command: { type: 'crash', node: 1 } },
-    {
-      command: { type: 'advanceClock', ms: 11_000 },
-      beat: {
-        label: 'epoch 1',
-        text: 'Leader 1 died before they arrived. Broker 2 leads in epoch 1 and waits for broker 3, which knows nothing of it and asks dead broker 1 every second.',
-      },
-    },
-    { command: { type: 'start', node: 1 } },
-    {
-      command: { type: 'advanceClock', ms: 5_000 },
-      beat: {
-        label: 'rejoined',
-        text: 'Broker 1 is back, follows broker 2 and is in the ISR. It refuses broker 3: it does not lead.',
+        text: 'The link from broker 2 to broker 1 is cut. “a” is on brokers 2 and 3, and the high watermark waits for broker 1.',
       },
     },
     { command: { type: 'electLeader', election: 'preferred' } },
     {
-      command: { type: 'advanceClock', ms: 40 },
+      command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'epoch 2',
-        text: 'An operator asks for the preferred leader, and broker 1 leads once more, in epoch 2. Broker 3 is two epochs behind, but fetches from the right broker by chance.',
+        text: 'An operator asks for the preferred leader: broker 1 leads in epoch 2, without “a”. Broker 2 cannot reach it, and broker 3 knows nothing of it: both keep “a”.',
+      },
+    },
+    { command: { type: 'setLink', from: 'controller', to: 1, state: 'cut' } },
+    { command: { type: 'setLink', from: 1, to: 'controller', state: 'cut' } },
+    {
+      command: { type: 'advanceClock', ms: 10_010 },
+      beat: {
+        label: 'epoch 3',
+        text: 'Broker 1 loses the controller and is fenced, unawares. Broker 2 leads in epoch 3. Broker 3 is two epochs behind, but asks the right broker by chance.',
       },
     },
     {
-      command: { type: 'advanceClock', ms: 10 },
+      command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'counted',
-        text: 'Leader 1 takes the fetch, meant in epoch 0, for one of its own term. With broker 2 the ISR seems complete, and the high watermark moves to 1.',
+        text: 'Leader 2 takes the fetch, meant in epoch 1, for one of its own term. The high watermark moves to 1: “a” is committed.',
       },
       question: {
-        ask: 'Leader 1 of epoch 2 has heard of broker 2, and of broker 3 only through fetches of epoch 0. What is the high watermark?',
+        ask: 'Leader 2 of epoch 3 has “a” and the ISR {2, 3}. Broker 3 fetches from offset 1, as in epoch 1. What is the high watermark then?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
@@ -84,40 +88,56 @@ export const scenario = defineScenario({
         ],
       },
     },
-    { command: { type: 'advanceClock', ms: 1_500 } },
+    { command: { type: 'read', offset: 0, max: 0 } },
+    {
+      command: { type: 'advanceClock', ms: 5 },
+      beat: {
+        label: 'read',
+        text: 'A consumer reads “a”.',
+      },
+    },
     { command: { type: 'setLink', from: 'controller', to: 3, state: 'open' } },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
-        label: 'epoch 1 now',
-        text: 'Only now broker 3 hears of epoch 1 and turns to broker 2. Models of older versions show the harm: if broker 2 has less, broker 3 cuts what leader 1 has counted.',
+        label: 'cut',
+        text: 'Only now broker 3 hears of epoch 2. It turns to broker 1, which still believes that it leads and has no “a”. Broker 3 cuts the committed record.',
       },
     },
+    { command: { type: 'crash', node: 2 } },
     {
-      command: { type: 'advanceClock', ms: 3_000 },
+      command: { type: 'advanceClock', ms: 11_000 },
       beat: {
-        label: 'epoch 2 now',
-        text: 'It hears of epoch 2, and all agree: this time it went well by luck. Since 2.1 (KIP-320) a fetch names its epoch and is refused with FENCED_LEADER_EPOCH, or UNKNOWN_LEADER_EPOCH.',
+        label: 'lost',
+        text: 'Leader 2 dies, and broker 3 is elected cleanly: “a” was read and is lost. Since 2.1 (KIP-320) a fetch of an older epoch is refused with FENCED_LEADER_EPOCH and commits nothing.',
       },
     },
   ],
   checks: [
+    { after: 'epoch 1', expect: { leader: 2, leaderEpoch: 1, isr: [1, 2, 3] } },
+    { after: 'copied', expect: { logEndOffset: { 1: 0, 2: 1, 3: 1 }, highWatermark: 0 } },
+    { after: 'epoch 2', expect: { leader: 1, leaderEpoch: 2, beliefs: { 3: { leader: 2 } } } },
     {
-      after: 'copied',
-      expect: { logEndOffset: { 1: 1, 2: 1, 3: 1 }, highWatermark: 0, inFlight: ['Fetch'] },
+      after: 'epoch 3',
+      expect: {
+        leader: 2,
+        leaderEpoch: 3,
+        fenced: [1],
+        highWatermark: 0,
+        beliefs: { 1: { leader: 1 }, 2: { leader: 2 }, 3: { leader: 2 } },
+      },
     },
+    { after: 'counted', expect: { highWatermark: 1, promises: { lost: 0 } } },
+    { after: 'read', expect: { readValues: ['a'] } },
+    { after: 'cut', expect: { beliefs: { 3: { leader: 1 } }, isr: [2, 3], values: { 3: [] } } },
     {
-      after: 'epoch 1',
-      expect: { leader: 2, leaderEpoch: 1, fenced: [1], beliefs: { 3: { leader: 1 } } },
+      after: 'lost',
+      expect: { leader: 3, recovering: false, values: { 3: [] }, promises: { lost: 1 } },
     },
-    { after: 'rejoined', expect: { isr: [1, 2, 3], highWatermark: 0 } },
-    {
-      after: 'epoch 2',
-      expect: { leader: 1, leaderEpoch: 2, highWatermark: 0, beliefs: { 3: { leader: 1 } } },
-    },
-    { after: 'counted', expect: { highWatermark: 1 } },
-    { after: 'epoch 1 now', expect: { beliefs: { 3: { leader: 2 } } } },
-    { after: 'epoch 2 now', expect: { beliefs: { 3: { leader: 1 } }, isr: [1, 2, 3] } },
   ],
-  breaks: [{ invariant: 'countsSameEpochOnly', at: 'counted' }],
+  breaks: [
+    { invariant: 'countsSameEpochOnly', at: 'counted' },
+    { invariant: 'isrHoldsCommitted', at: 'cut' },
+    { invariant: 'noCommittedLoss', at: 'lost' },
+  ],
 });
