@@ -1,6 +1,6 @@
 import { clientAnswer as t } from '../../texts/en/client-answer';
 import type { ClientAnswered, ElectionAnswered, ProduceSent } from '../cluster-event';
-import { braces, offsetsNamed, quoted } from './words';
+import { offsetsNamed, quoted } from './words';
 import type { ClusterView } from '../view';
 
 /** A producer's request sets out. */
@@ -69,18 +69,18 @@ function fetchSentence(event: ClientAnswered): string {
   return mark === null ? t().gives(broker, read) : t().givesUpTo(broker, read, mark);
 }
 
-/** What an operator hears on an election command. */
+/** What an operator hears on an election command. Leader and ISR may have changed while the answer travelled. */
 export function electionAnsweredSentence(event: ElectionAnswered, before: ClusterView): string {
   const { election, error } = event;
   const asked = election === 'preferred' ? t().preferred : t().unclean;
-  const { leader, replicas, isr } = before.partition;
+  const [first = '?'] = before.partition.replicas;
   switch (error) {
     case null:
       return t().electionDone(asked);
     case 'ELECTION_NOT_NEEDED':
-      return t().electionNotNeeded(asked, leader ?? '?');
+      return election === 'preferred' ? t().preferredNotNeeded(first) : t().uncleanNotNeeded;
     case 'PREFERRED_LEADER_NOT_AVAILABLE':
-      return t().preferredNotAvailable(replicas[0] ?? '?', braces(isr));
+      return t().preferredNotAvailable(first);
     case 'ELIGIBLE_LEADERS_NOT_AVAILABLE':
       return t().nobodyAvailable(asked);
     default:

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { kafka } from './model';
 import { leaderWith } from './testing/leader';
 import { clock, produce, Run } from './testing/play';
 import { Rig } from './testing/rig';
@@ -128,5 +129,23 @@ describe('OP-5: min.insync.replicas', () => {
     expect(run.told('ProduceRejected')).toMatchObject([{ error: 'NOT_ENOUGH_REPLICAS' }]);
     expect(run.told('ProduceAcknowledged')).toHaveLength(1);
     expect(run.broker(1).replica.highWatermark).toBe(0);
+  });
+});
+
+describe('the answer to an election', () => {
+  it.each([
+    ['preferred', 'The controller held no preferred election: broker 1 led already.'],
+    ['unclean', 'The controller held no unclean election: there was a leader.'],
+  ] as const)('stays true when the leader changes while it travels: %s', (election, sentence) => {
+    const run = new Run().then({ type: 'electLeader', election }, clock(1), {
+      type: 'shutdown',
+      broker: 1,
+    });
+    run.until(() => run.told('ElectionAnswered').length > 0);
+    const view = kafka.view(run.state);
+    expect(view.partition.leader).toBe(2);
+    expect(
+      run.told('ElectionAnswered').map((event) => kafka.sentenceOf(event, view, view)),
+    ).toEqual([sentence]);
   });
 });

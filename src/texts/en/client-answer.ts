@@ -36,12 +36,13 @@ export const clientAnswer = messages('client-answer', {
   preferred: 'preferred election',
   unclean: 'unclean election',
   electionDone: (election: Value) => `The controller answers that the ${election} is done.`,
-  electionNotNeeded: (election: Value, leader: Value) =>
-    `The controller holds no ${election}: broker ${leader} leads already.`,
-  preferredNotAvailable: (broker: Value, isr: Value) =>
-    `The controller cannot elect broker ${broker}, the first of the assignment: it is not active or not in the ISR ${isr}.`,
+  uncleanNotNeeded: 'The controller held no unclean election: there was a leader.',
+  preferredNotNeeded: (broker: Value) =>
+    `The controller held no preferred election: broker ${broker} led already.`,
+  preferredNotAvailable: (broker: Value) =>
+    `The controller could not elect broker ${broker}, the first of the assignment: it was not active or not in the ISR.`,
   nobodyAvailable: (election: Value) =>
-    `The controller finds nobody for the ${election}: no replica is active.`,
+    `The controller found nobody for the ${election}: no replica was active.`,
   electionRefused: (election: Value, error: Value) =>
     `The controller refuses the ${election}: ${error}.`,
 });

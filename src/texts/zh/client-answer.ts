@@ -34,10 +34,11 @@ export const clientAnswer: Translation<typeof english> = {
   preferred: '首选副本选举',
   unclean: 'unclean 选举',
   electionDone: (election) => `controller 应答：${election}已完成。`,
-  electionNotNeeded: (election, leader) =>
-    `controller 不举行${election}：broker ${leader} 已经是 leader。`,
-  preferredNotAvailable: (broker, isr) =>
-    `controller 不能选举副本列表的第一个，broker ${broker}：它不活跃，或不在 ISR ${isr} 中。`,
-  nobodyAvailable: (election) => `controller 找不到${election}的人选：没有活跃的副本。`,
+  uncleanNotNeeded: 'controller 没有举行 unclean 选举：当时已有 leader。',
+  preferredNotNeeded: (broker) =>
+    `controller 没有举行首选副本选举：broker ${broker} 当时已是 leader。`,
+  preferredNotAvailable: (broker) =>
+    `controller 未能选举副本列表的第一个，broker ${broker}：它当时不活跃，或不在 ISR 中。`,
+  nobodyAvailable: (election) => `controller 找不到${election}的人选：当时没有活跃的副本。`,
   electionRefused: (election, error) => `controller 拒绝${election}：${error}。`,
 };
