@@ -67,7 +67,7 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: '1', values: ['early'], leaderEpoch: 2 },
       beat: {
         label: 'early',
-        text: 'An epoch from the future is rejected with the same error: MiniKafka asks for equality. Kafka, where a request carries an epoch, has another error for this direction, UNKNOWN_LEADER_EPOCH.',
+        text: 'An epoch from the future is rejected with the same error: MiniKafka asks for equality. In Kafka a write carries no leader epoch, and such a fetch gets UNKNOWN_LEADER_EPOCH.',
       },
       question: {
         ask: 'And a request for leader epoch 2, which does not exist yet?',

@@ -114,7 +114,7 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'Consumers read “b” and “c”. In Kafka acks=all is answered from the high watermark, so an acknowledged record is below it on every member that may lead.',
+        text: 'Consumers read “b” and “c”. In Kafka acks=all is answered from the high watermark, so an acknowledged record is on every member that may lead.',
       },
     },
   ],

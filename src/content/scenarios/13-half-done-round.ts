@@ -52,7 +52,7 @@ export const scenario = defineScenario({
         choices: [
           { answer: 0 },
           { answer: 2, ifOnly: 'an error at one follower did not end the round for the others' },
-          { answer: 1, ifOnly: 'batches could be split' },
+          { answer: 1, ifOnly: 'batches were split, and a round moved one record' },
         ],
       },
     },

@@ -83,7 +83,7 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3 },
       beat: {
         label: 'crash',
-        text: 'Broker 3 dies, with nothing in its log. It is in the ISR still: the controller waits for the end of its session, at most 9 s after its last heartbeat, and looks every 1.125 s.',
+        text: 'Broker 3 dies, with nothing in its log. It is in the ISR still: the controller waits for the end of its session, 9 s after its last heartbeat, and looks every 1.125 s.',
       },
     },
     {

@@ -164,7 +164,7 @@ export const scenario = defineScenario({
         text: 'Its fetch from offset 1 brings “b” and “c”. Its next one, from offset 3, shows that it has reached the high watermark: the leader asks the controller to add it, and counts with it at once.',
       },
       question: {
-        ask: 'Broker 3 has fetched what it lacked and fetches again. Is it in the registered ISR at that moment?',
+        ask: 'Broker 3 has fetched what it lacked and fetches again. What is the registered ISR at that moment?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [

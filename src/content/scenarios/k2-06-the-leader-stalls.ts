@@ -111,7 +111,10 @@ export const scenario = defineScenario({
         choices: [
           { answer: [1, 2] },
           { answer: [1, 2, 3], ifOnly: 'the leader could ask for both in one request' },
-          { answer: [1], ifOnly: 'they had to reach the end of the log first, which takes longer' },
+          {
+            answer: [1],
+            ifOnly: 'followers were let in at the leader’s next look, not on a fetch',
+          },
         ],
       },
     },

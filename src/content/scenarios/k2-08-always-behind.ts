@@ -75,7 +75,7 @@ export const scenario = defineScenario({
         text: 'Out, 4 s and more after it last had everything. It has fetched every 1.5 s and got a record each time. The high watermark jumps to 6.',
       },
       question: {
-        ask: 'Broker 3 has fetched every 1.5 s, without a break. 4 s have passed since it had everything. The leader looks. What is the ISR then?',
+        ask: 'Broker 3 has fetched every 1.5 s, without a break. It last had everything over 4 s ago. The leader looks. What is the ISR then?',
         corrects: 'M18',
         about: { of: 'isr' },
         choices: [
@@ -88,7 +88,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'back',
-        text: 'No more records come, so broker 3 gets to the end, and is let in again. How many records it lacked never played a part.',
+        text: 'No more records come, so broker 3 gets to the end, and is let in again. Time had put it out, not a number of records.',
       },
     },
   ],

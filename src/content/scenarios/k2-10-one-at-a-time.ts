@@ -96,7 +96,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_950 },
       beat: {
         label: 'second',
-        text: 'At its next look, at 130,650 ms, the leader asks for the ISR {1} and gets it: 20 s after broker 2 was cut off, where 15 is the most that lag limit and looks would take. Whoever waits for a commit waits for all of it.',
+        text: 'At its next look, at 130,650 ms, the leader asks for the ISR {1} and gets it: 20 s after broker 2 was cut off, where 15 is the most that lag limit and looks would take. Below the minimum, “c” stays uncommitted.',
       },
     },
   ],

@@ -73,7 +73,7 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'a larger ISR counted only when it is granted and known' },
+          { answer: 2, ifOnly: 'the leader waited for nobody outside the ISR {1}' },
         ],
       },
     },

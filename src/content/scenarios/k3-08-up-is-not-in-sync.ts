@@ -8,7 +8,7 @@ export const scenario = defineScenario({
   chapter: 'Coming back',
   title: 'Up is not in sync',
   summary:
-    'A restart goes on to the next broker as soon as the first one is up. It has half a log, and writes are refused.',
+    'A restart goes on to the next broker as soon as the first one is up. It is still copying, and writes are refused.',
   modelId: 'kafka',
   sources: [
     {

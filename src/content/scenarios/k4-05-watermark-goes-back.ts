@@ -52,7 +52,10 @@ export const scenario = defineScenario({
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'every change of the ISR began a new epoch, as before version 3.6' },
+          {
+            answer: 1,
+            ifOnly: 'a shrink by the controller began a new epoch, as before version 3.6',
+          },
         ],
       },
     },

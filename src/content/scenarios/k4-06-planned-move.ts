@@ -90,7 +90,7 @@ export const scenario = defineScenario({
         text: 'Broker 1 has led for 3 ms and ignores replies of epoch 1. Broker 2 does not know: it appends “b”, answers both waiting fetches with it and acknowledges it. Broker 3 takes it, the new leader does not: “b” is lost already.',
       },
       question: {
-        ask: 'Broker 1 is to lead in epoch 2 and hears of it in 1 ms, broker 2 in 5 ms. “b”, with acks=1, reaches broker 2 in between. What becomes of “b”?',
+        ask: 'Broker 1 is to lead in epoch 2 and hears of it in 1 ms, broker 2 in 5 ms. “b”, with acks=1, reaches broker 2 in between. What becomes of it in the end?',
         corrects: 'M14',
         about: { of: 'request', sentAt: 'send b' },
         choices: [

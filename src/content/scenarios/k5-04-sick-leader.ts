@@ -74,7 +74,7 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the high watermark moved over a smaller ISR below min.insync.replicas too',
+            ifOnly: 'all of the ISR were enough, however few they are',
           },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -94,7 +94,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_960 },
       beat: {
         label: '2 leads',
-        text: 'Broker 2 leads in epoch 1, in the very record that fenced broker 1. It comes from the ELR {2, 3}, and the election is clean: nothing was committed after it had been thrown out. Broker 1 takes its place in the ELR.',
+        text: 'Broker 2 leads in epoch 1, in the very batch that fenced broker 1. It comes from the ELR {2, 3}, and the election is clean: nothing was committed after it had been thrown out. Broker 1 takes its place in the ELR.',
       },
       question: {
         ask: 'ISR {1}, ELR {2, 3}, and broker 1 is dead. Unclean election is off. Who leads once its session is over?',

@@ -8,7 +8,7 @@ export const scenario = defineScenario({
   chapter: 'Losing everybody',
   title: 'A setting makes Kafka forget',
   summary:
-    'Nobody leads, the ELR knows who may, and an operator lowers min.insync.replicas to help. The ELR is cleared, and nobody is ever elected cleanly again.',
+    'Nobody leads, the ELR knows who may, and an operator lowers min.insync.replicas to help. The ELR is cleared, and only an unclean election is left.',
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/min-isr-change-leaderless' },

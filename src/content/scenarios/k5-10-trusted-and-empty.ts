@@ -77,14 +77,14 @@ export const scenario = defineScenario({
         text: 'Broker 1 comes back with both records, fetches from offset 2 and is told that epoch 0 ended at 0. It cuts everything.',
       },
       question: {
-        ask: 'One disk of three was lost. Broker 1 has “a” and “b”, acknowledged with acks=all; leader 2 has nothing. What does broker 1 have in the end?',
+        ask: 'One log of three was lost. Broker 1 has “a” and “b”, acknowledged with acks=all; leader 2 has nothing. What does broker 1 have in the end?',
         corrects: 'M38',
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: [] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'three replicas survived the loss of a disk in every case',
+            ifOnly: 'three replicas survived the loss of a log in every case',
           },
         ],
       },

@@ -57,7 +57,7 @@ export const scenario = defineScenario({
         text: 'The power fails. On the disks of brokers 1 and 3 “b” had arrived, on that of broker 2 it had not.',
       },
       question: {
-        ask: '“b” was acknowledged with acks=all by three brokers. All lose power at once. Which records does the disk of broker 2 hold?',
+        ask: '“b” was acknowledged with acks=all by three brokers. All lose power at once. What does the disk of broker 2 hold at worst?',
         corrects: 'M13',
         about: { of: 'values', broker: 2 },
         choices: [

@@ -136,7 +136,7 @@ export const scenario = defineScenario({
           { answer: ['a', 'b'] },
           {
             answer: ['a', 'b', 'c'],
-            ifOnly: 'three replicas kept each acknowledged record through two failures',
+            ifOnly: 'three replicas kept each acknowledged record when one log loses it',
           },
         ],
       },

@@ -51,7 +51,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS: the ISR has 2, the minimum is 3. The producer goes on trying, and after delivery.timeout.ms, 2 min, it gives “b” up.',
+        text: 'NOT_ENOUGH_REPLICAS: the ISR has 2, the minimum is 3. The producer goes on trying, for up to delivery.timeout.ms, 2 min.',
       },
       question: {
         ask: 'One of three brokers is being updated, and min.insync.replicas is 3. What is the producer of “b” told?',
@@ -108,7 +108,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'taken',
-        text: '… and succeeds. With min.insync.replicas 2 nothing would have stopped, and one crash would not have lost anything either: what is acknowledged is on every member of the ISR, three here.',
+        text: '… and succeeds. With min.insync.replicas 2 nothing would have stopped, and one crash would not have lost anything either: what acks=all acknowledges is on the whole ISR, two at least.',
       },
     },
   ],

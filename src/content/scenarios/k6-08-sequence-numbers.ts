@@ -8,7 +8,7 @@ export const scenario = defineScenario({
   chapter: 'Promises to producers',
   title: 'Sequence numbers: what a leader remembers, and what it refuses',
   summary:
-    'A leader remembers the last five batches of each producer. It recognises those, takes the next one, and refuses everything else.',
+    'A leader remembers the last five batches of each producer. It recognises those, takes the next one, and refuses older ones and gaps.',
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/idempotence' },
@@ -160,7 +160,7 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'new epoch',
-        text: 'The producer gives up numbering: it raises its producer epoch to 1 and begins again at sequence 0.',
+        text: 'The producer gives up this count: it raises its producer epoch to 1 and begins again at sequence 0.',
       },
     },
     {

@@ -96,7 +96,7 @@ export const scenario = defineScenario({
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the sequence was looked at before the size of the ISR',
+            ifOnly: 'a known batch was answered at once, as in MiniKafka',
           },
           { answer: 'pending', ifOnly: 'a known batch waited for the high watermark in any ISR' },
         ],

@@ -47,7 +47,7 @@ export const scenario = defineScenario({
         text: 'A rack loses its power, and brokers 2 and 3 with it. What had not been written out is gone: both logs are empty.',
       },
       question: {
-        ask: 'The records were acknowledged with acks=all, 1 s ago. Brokers 2 and 3 lose their power. Where can the log of broker 3 end?',
+        ask: 'The records were acknowledged with acks=all, 1 s ago. Brokers 2 and 3 lose their power. Where does the log of broker 3 end at worst?',
         corrects: 'M13',
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
@@ -60,7 +60,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Their sessions are over: ISR {1}, ELR {3}. The ELR holds who had all committed records when it left. That broker 3 has lost them nobody knows yet.',
+        text: 'Their sessions are over: ISR {1}, ELR {3}. Broker 3 left last and is taken to hold all committed records. That it has lost them nobody knows yet.',
       },
     },
     {
@@ -103,7 +103,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: '… a consumer reads all three records. Safety comes from copies and from distrust after a crash. All replicas at once, or the only one of an ISR {1}, is what it does not survive.',
+        text: '… a consumer reads all three records. Safety comes from copies and from distrust after a crash. It can fail when all of ISR and ELR crash together, as in K5.11.',
       },
       question: {
         ask: 'Each of the three brokers has lost its whole log once, never all at the same time. What does a consumer read?',

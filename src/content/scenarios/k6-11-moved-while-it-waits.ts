@@ -122,7 +122,7 @@ export const scenario = defineScenario({
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'the write that ended in an error had not been there' },
+          { answer: 3, ifOnly: 'the sequence of a write that ended in an error were forgotten' },
         ],
       },
     },

@@ -46,7 +46,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'nothing',
-        text: 'The consumer gets nothing: the followers have not got “a” yet, and the high watermark is 0. How soon a record is read has nothing to do with acks.',
+        text: 'The consumer gets nothing: it was served before the followers had “a”, at high watermark 0. How soon a record is read has nothing to do with acks.',
       },
       question: {
         ask: '“a” was sent with acks=0 and is in the leader’s log. A consumer asks right behind it. What does it read?',
@@ -123,7 +123,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” and “d”. Four records were sent, two are there, and to the producers all four look the same.',
+        text: 'A consumer reads “a” and “d”. Four records were sent, two are there, and none of the four got an answer.',
       },
       question: {
         ask: '“a”, “b”, “c” and “d” were sent with acks=0, and no producer saw an error answer. What does a consumer read?',

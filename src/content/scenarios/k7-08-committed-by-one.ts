@@ -25,7 +25,7 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. There are two brokers, and both must have a record.',
+    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. There are two brokers, and the minimum is 2.',
   },
   steps: [
     { command: { type: 'pause', node: 2 } },
@@ -85,7 +85,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read b',
-        text: 'The consumer reads “b” where it had read “a”. Since 3.7 (KAFKA-15583) the high watermark stands below min.insync.replicas: “a” could not have been read, and the ELR of KIP-966 can rely on it.',
+        text: 'The consumer reads “b” where it had read “a”. Since 3.7 (KAFKA-15583) the high watermark is frozen below min.insync.replicas: “a” could not have been read, and the ELR of KIP-966 can rely on it.',
       },
     },
   ],
