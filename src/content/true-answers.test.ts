@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Selection } from '../kernel/model';
 import { takeStep } from '../kernel/step';
 import { explain } from '../models/kafka/explain';
+import { registrationOf } from '../models/kafka/image';
 import { kafka } from '../models/kafka/model';
 import { scenarios } from './index';
 
@@ -9,21 +10,43 @@ const ISR: Selection = { kind: 'isr', broker: null };
 const HW: Selection = { kind: 'highWatermark' };
 const broker = (id: number): Selection => ({ kind: 'broker', broker: id });
 
+/** The state after each frame of a scenario. */
+function statesOf({ config, steps }: (typeof scenarios)[number]) {
+  let state = kafka.create(config);
+  return [null, ...steps].flatMap((given, step) =>
+    takeStep(kafka, state, step, given?.command ?? null).map((frame) => (state = frame.state)),
+  );
+}
+
 /** All that is said of one thing through a scenario, a line for each frame. */
 function saidIn(number: string, selection: Selection): string {
   const scenario = scenarios.find((known) => known.number === number);
   if (scenario === undefined) throw new Error(`there is no scenario ${number}`);
-  let state = kafka.create(scenario.config);
-  const lines: string[] = [];
-  for (const [step, given] of [null, ...scenario.steps].entries()) {
-    for (const frame of takeStep(kafka, state, step, given?.command ?? null)) {
-      ({ state } = frame);
-      const said = explain(state, selection);
-      if (said !== null) lines.push([said.sentence, ...said.notes].join(' '));
+  return statesOf(scenario)
+    .flatMap((state) => explain(state, selection) ?? [])
+    .map(({ sentence, notes }) => [sentence, ...notes].join(' '))
+    .join('\n');
+}
+
+it('an election or a fencing that is announced comes at that very moment', () => {
+  for (const scenario of scenarios.filter(({ modelId }) => modelId === 'kafka')) {
+    const states = statesOf(scenario);
+    for (const [frame, state] of states.entries()) {
+      const said = JSON.stringify(explain(state, ISR));
+      const images = states
+        .slice(frame)
+        .filter(({ nowMs }) => nowMs === state.nowMs)
+        .map(({ controller }) => controller.image);
+      const elects = images.some(({ partition }) => partition?.leader !== null);
+      const [, leaving] = /Broker (\d) is being fenced/.exec(said) ?? [];
+      const fences = images.some((image) => registrationOf(image, Number(leaving))?.fenced);
+      expect
+        .soft(elects || !said.includes('can be elected now'), `${scenario.id}/${frame}`)
+        .toBe(true);
+      expect.soft(fences || leaving === undefined, `${scenario.id}/${frame} fences`).toBe(true);
     }
   }
-  return lines.join('\n');
-}
+});
 
 describe('why, where the usual answer would be false', () => {
   it.each<[string, string, Selection]>([
@@ -42,6 +65,7 @@ describe('why, where the usual answer would be false', () => {
     ['K4.8', 'Broker 1 answers no consumer now', HW],
     ['K4.8', 'answered only after the broker resumes', broker(2)],
     ['K5.3', 'a replica can be elected now', ISR],
+    ['K5.3', 'is being fenced', ISR],
     ['K5.8', 'What the next leader lacks is lost', broker(1)],
     ['K7.5', 'counts with it at once', ISR],
     ['K7.5', 'counts without it as soon as it asks', broker(3)],

@@ -31,6 +31,7 @@ export const kafkaWhy = messages('kafka-why', {
     `Broker ${broker} is outside the ISR, and leader ${leader} does not run: nobody asks to let it in.`,
   notRegistered: 'is not registered',
   isFenced: 'is fenced',
+  isLeaving: 'is being fenced',
   isStopping: 'is stopping',
   notInIsr: 'is not in the ISR',
   inNeither: 'is in neither ISR nor ELR',

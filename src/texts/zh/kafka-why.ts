@@ -31,6 +31,7 @@ export const kafkaWhy: Translation<typeof english> = {
     `broker ${broker} 不在 ISR 中，leader ${leader} 没有在运行：没有谁申请让它加入。`,
   notRegistered: '没有注册',
   isFenced: '被隔离',
+  isLeaving: '正被隔离',
   isStopping: '正在停止',
   notInIsr: '不在 ISR 中',
   inNeither: '既不在 ISR 中也不在 ELR 中',

@@ -5,7 +5,7 @@ import type { Explanation } from '../../../kernel/model';
 import type { Registration } from '../../../kernel/controller-view';
 import { about, because, condition, type Comparison } from '../../../kernel/why';
 import { RULES } from '../rules';
-import { isActive, registrationOf } from '../image';
+import { registrationOf } from '../image';
 import { type KafkaState } from '../state';
 
 /** EL-2: why a broker is not acceptable, or null where it is. */
@@ -13,7 +13,15 @@ function unacceptable(state: KafkaState, broker: BrokerId): string | null {
   const known = registrationOf(state.controller.image, broker);
   if (known === undefined) return t().notRegistered;
   if (known.fenced) return t().isFenced;
-  return known.shuttingDown ? t().isStopping : null;
+  if (known.shuttingDown) return t().isStopping;
+  return isLeaving(state, broker) ? t().isLeaving : null;
+}
+
+/** A batch changes the partition first: a candidate that this change passed over is whom its next record is about. */
+function isLeaving({ controller }: KafkaState, broker: BrokerId): boolean {
+  const { records, registration, image } = controller;
+  if (image.partition === null || records.at(-1)?.offset !== registration?.offset) return false;
+  return invalid(image.partition, broker) === null;
 }
 
 /** EL-3: why a replica is not valid as leader, or null where it is. */
@@ -42,12 +50,14 @@ export function electionComparisons(
   state: KafkaState,
   { isr, elr, replicas }: Registration,
 ): readonly Comparison[] {
-  const { image } = state.controller;
   return replicas.flatMap((broker) => {
     const subject = `broker ${broker}`;
     const candidate = isr.includes(broker) || (isr.length === 0 && elr.includes(broker));
     return [
-      about(subject, condition('neither fenced nor stopping', isActive(image, broker))),
+      about(
+        subject,
+        condition('neither fenced nor stopping', unacceptable(state, broker) === null),
+      ),
       about(subject, condition('in the ISR, or in the ELR of an empty ISR', candidate)),
     ];
   });
@@ -74,7 +84,7 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
       : t().uncleanOff,
   );
   const { leaderEpoch } = registration;
-  const isDue = waitsFor.some((broker) => isActive(state.controller.image, broker));
+  const isDue = waitsFor.some((broker) => unacceptable(state, broker) === null);
   return {
     sentence: isDue
       ? t().nobodyYet(leaderEpoch)
