@@ -62,10 +62,10 @@ function messages(view: View): readonly Found[] {
       key: `message ${id}`,
       atMs: waits === null ? dueMs : null,
       sentence: () => {
-        const what = t().ofArrivesAt(kind, nodeNamed(from), nodeNamed(to));
-        const words = t().saying(what, labelText(saying));
         const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
         const fate = waits ?? (isDown ? t().findsItDown : null);
+        const goes = isDown ? t().ofIsFor : t().ofArrivesAt;
+        const words = t().saying(goes(kind, nodeNamed(from), nodeNamed(to)), labelText(saying));
         return fate === null ? words : `${words}; ${fate}`;
       },
       isQuiet: QUIET_MESSAGES.has(kind),

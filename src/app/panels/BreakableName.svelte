@@ -3,4 +3,4 @@
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split(/(?<=[_.])/) as part, at (at)}{#if at > 0}<wbr />{/if}{part}{/each}
+{#each text.split(/(?<=_|[a-z][.])/) as part, at (at)}{#if at > 0}<wbr />{/if}{part}{/each}

@@ -33,12 +33,12 @@
     z-index: 6;
     /* Over the title, between the bar's buttons: clear of stage and timeline. */
     inset: 2px 58px auto;
-    margin-inline: auto;
+    margin-inline: 0 auto;
     display: flex;
     align-items: center;
     gap: 10px;
     width: max-content;
-    max-width: min(640px, calc(100vw - 116px));
+    max-width: min(420px, calc(100vw - 116px));
     padding: 3px 4px 3px 10px;
     border: 1px solid var(--accent);
     border-radius: 10px;

@@ -46,6 +46,7 @@ export const panels = messages('panels', {
     'This run is open in another tab. This tab follows it and takes over when the other one closes. A command or Branch here starts a run of its own.',
   ofArrivesAt: (kind: string, node: string, node2: string) =>
     `${kind} of ${node} arrives at ${node2}`,
+  ofIsFor: (kind: string, from: string, to: string) => `${kind} of ${from} for ${to}`,
   saying: (what: Value, label: Value) => `${what}: ${label}`,
   waitsUntilItResumes: 'waits until it resumes',
   findsItDown: 'is lost: the receiver is down',
