@@ -42,7 +42,10 @@ export async function latinWords(
         const walk = document.createTreeWalker(top, NodeFilter.SHOW_TEXT);
         while (walk.nextNode() !== null) {
           const { parentElement, nodeValue } = walk.currentNode;
-          if (parentElement !== null) take(parentElement, nodeValue);
+          if (parentElement === null) continue;
+          // A name with places at which it may break is still one word.
+          const breaks = parentElement.querySelector(':scope > wbr') !== null;
+          take(parentElement, breaks ? parentElement.textContent : nodeValue);
         }
         for (const name of ['aria-label', 'title', 'placeholder', 'alt']) {
           for (const node of top.querySelectorAll(`[${name}]`)) take(node, node.getAttribute(name));

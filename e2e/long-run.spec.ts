@@ -40,23 +40,26 @@ test('the sentence follows a dragged playhead at a pace, and at once when it is 
   simulator,
 }) => {
   const spoken = page.getByTestId('spoken');
-  const frameSaid = async (): Promise<RegExp> => new RegExp(`Frame ${await simulator.frame()}\\b`);
-  const dragTo = async (x: number): Promise<RegExp> => {
+  const dragTo = async (x: number): Promise<void> => {
     const from = await simulator.frame();
     await page.mouse.move(x, 600);
     await expect.poll(() => simulator.frame()).toBeGreaterThan(from);
-    return await frameSaid();
   };
   await page.clock.install({ time: 0 });
   await simulator.open('#/kafka/slow-follower/0');
   await simulator.timeline.hover({ position: { x: 3, y: 20 } });
   await page.clock.pauseAt(3_600_000);
+  const first = await simulator.sentence.innerText();
   await page.mouse.down();
-  const held = await dragTo(500);
-  await expect(spoken).toContainText(/Frame 0\b/);
+  await dragTo(500);
+  await expect(simulator.sentence).toHaveText(first);
   await page.clock.runFor(100);
-  await expect(spoken).toContainText(held);
-  const last = await dragTo(900);
+  await expect(simulator.sentence).not.toHaveText(first);
+  const held = `Frame ${await simulator.frame()}. ${await simulator.sentence.innerText()}`;
+  await dragTo(900);
   await page.mouse.up();
-  await expect(spoken).toContainText(last);
+  await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
+  // What was told on the way was the sentence of that frame.
+  await page.mouse.click(500, 600);
+  await expect(spoken).toContainText(held);
 });
