@@ -180,6 +180,9 @@
     .change {
       width: 7em;
     }
+    td p {
+      overflow-wrap: anywhere;
+    }
     td > a,
     h3 > a {
       display: block;
