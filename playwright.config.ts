@@ -47,9 +47,12 @@ export default defineConfig({
       use: {
         browserName: 'firefox',
         // Debian's Firefox cannot be driven by Playwright's own protocol, only over WebDriver BiDi.
-        ...(firefoxPath
-          ? { channel: 'moz-firefox', launchOptions: { executablePath: firefoxPath } }
-          : {}),
+        ...(firefoxPath ? { channel: 'moz-firefox' } : {}),
+        launchOptions: {
+          ...(firefoxPath ? { executablePath: firefoxPath } : {}),
+          // As in headless Chromium, a scroll bar takes nothing from the width.
+          firefoxUserPrefs: { 'ui.useOverlayScrollbars': 1 },
+        },
       },
     },
   ],

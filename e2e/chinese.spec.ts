@@ -125,9 +125,7 @@ for (const size of [
     const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
     expect(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
     // Nothing is wider than the page.
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(
-      await page.evaluate(() => document.documentElement.clientWidth),
-    );
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
   });
 }
 

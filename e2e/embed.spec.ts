@@ -80,7 +80,11 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
   expect(new URL(whole.url()).search).toBe('');
 });
 
-test('it plays by itself only where that was asked for and motion is wanted', async ({ page }) => {
+test('it plays by itself only where that was asked for and motion is wanted', async ({
+  page,
+  browserName,
+}) => {
+  test.skip(browserName === 'firefox', 'its media cannot be emulated');
   await open(page, '&frame=12');
   await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
   await open(page, '&frame=12&autoplay=1&parts=stage');

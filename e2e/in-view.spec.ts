@@ -121,7 +121,15 @@ test('on a phone a message covers neither stage nor timeline', async ({ simulato
   expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
 });
 
-test('playhead and focus ring cross no words of the timeline', async ({ simulator, page }) => {
+test('playhead and focus ring cross no words of the timeline', async ({
+  simulator,
+  page,
+  browserName,
+}) => {
+  test.skip(
+    browserName === 'firefox',
+    'a screenshot adds a style, which the page’s policy refuses',
+  );
   for (const [frame, words] of [
     [1, 'epoch 0'],
     [25, 'paused 10 s'],

@@ -13,7 +13,9 @@ async function make(simulator: SimulatorPage): Promise<void> {
   const { page } = simulator;
   await simulator.open('#/playlists');
   await page.getByRole('button', { name: 'New playlist' }).click();
-  await page.getByLabel('Title').fill('Monday’s talk');
+  // By keys: for Firefox a value that is filled in is no change.
+  await page.getByLabel('Title').clear();
+  await page.getByLabel('Title').pressSequentially('Monday’s talk');
   await page.getByLabel('Title').blur();
   await add(page, 'shrink-recover-fence', ['append', 'shrink', 'refuse']);
   await add(page, 'slow-follower', ['healthy', 'waits']);
@@ -212,6 +214,7 @@ test('an item that this version does not have is named, and is not presented', a
 }) => {
   const { page } = simulator;
   await page.addInitScript(() => {
+    if (origin === 'null') return;
     const item = { modelId: 'kafka', scenarioId: 'slow-follower' };
     const list = [
       { ...item, beat: 'waits' },

@@ -1,6 +1,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from './simulator-page';
-import { currentBeat, present, presenterOf, sentenceOf } from './talk';
+import { currentBeat, keepFirefoxInItsWindow, present, presenterOf, sentenceOf } from './talk';
+
+test.beforeEach(keepFirefoxInItsWindow);
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
@@ -180,7 +182,7 @@ for (const theme of ['light', 'dark']) {
     test.setTimeout(120_000);
     const { page } = simulator;
     await page.context().addInitScript((chosen) => {
-      localStorage.setItem('isrscope.theme', chosen);
+      if (origin !== 'null') localStorage.setItem('isrscope.theme', chosen);
     }, theme);
     await present(simulator, `${EXPERIMENT}/shrink`);
     const presenter = await presenterOf(simulator);

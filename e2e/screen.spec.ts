@@ -12,6 +12,7 @@ async function isFull(page: Page): Promise<boolean> {
 /** Notes each wake lock that the browser gives. */
 async function noteLocks(page: Page): Promise<void> {
   await page.addInitScript(() => {
+    if (!('wakeLock' in navigator)) return;
     const locks: WakeLockSentinel[] = [];
     const request = navigator.wakeLock.request.bind(navigator.wakeLock);
     navigator.wakeLock.request = async (type) => {

@@ -2,7 +2,9 @@ import AxeBuilder from '@axe-core/playwright';
 import { allScenarios } from './scenario-files';
 import { expect, test } from './simulator-page';
 import { walkScenarios } from './stop-walk';
-import { currentBeat, present, presenterOf } from './talk';
+import { currentBeat, keepFirefoxInItsWindow, present, presenterOf } from './talk';
+
+test.beforeEach(keepFirefoxInItsWindow);
 
 const SIZES = [
   { width: 390, height: 844 },

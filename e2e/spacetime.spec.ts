@@ -166,7 +166,11 @@ for (const colorScheme of ['light', 'dark'] as const) {
       expect(await check(), 'phone').toEqual([]);
     });
 
-    test('prints black on white, the window or the whole run', async ({ simulator }) => {
+    test('prints black on white, the window or the whole run', async ({
+      simulator,
+      browserName,
+    }) => {
+      test.skip(browserName === 'firefox', 'its media cannot be emulated');
       const { page } = simulator;
       await page.addInitScript(() => {
         window.print = () => {

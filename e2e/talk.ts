@@ -21,3 +21,17 @@ export async function presenterOf(simulator: SimulatorPage): Promise<SimulatorPa
   await expect(presenter.page.getByTestId('room-state')).toContainText('room window connected');
   return presenter;
 }
+
+/** Before a test. Even a headless Firefox really fills its screen: that is another size, and takes the first Esc. */
+export async function keepFirefoxInItsWindow({
+  page,
+  browserName,
+}: {
+  page: Page;
+  browserName: string;
+}): Promise<void> {
+  if (browserName !== 'firefox') return;
+  await page.addInitScript(() => {
+    Element.prototype.requestFullscreen = () => Promise.resolve();
+  });
+}

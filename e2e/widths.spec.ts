@@ -103,9 +103,7 @@ test('on a phone a branch has its list of runs in the row, and nothing scrolls s
   const runs = page.getByLabel('Branches of this run');
   await runs.scrollIntoViewIfNeeded();
   await expect(runs).toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(
-    await page.evaluate(() => document.documentElement.clientWidth),
-  );
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
 test('what was compared for several brokers is seen whole in the narrow panel', async ({
