@@ -54,7 +54,7 @@ test('a message is selected by the pointer, and Up and Down go from one to the n
   await simulator.open(BUSY);
   const messages = simulator.stage.getByRole('group', { name: 'Messages on their way' });
   const first = messages.getByRole('button').first();
-  await first.click();
+  await first.locator('path').last().click({ force: true });
   await expect(first).toHaveAttribute('aria-pressed', 'true');
   await first.focus();
   await simulator.press('ArrowDown');
@@ -119,4 +119,17 @@ test('Why answers for an answer that has arrived', async ({ simulator }) => {
   await choose(simulator, /^ProduceReply/);
   await expect(simulator.sentence).toContainText('arrived at 113,004 ms');
   await expect(facts(simulator)).toContainText('base offset');
+});
+
+test('messages on one track are each selected by words and head', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/second-fetch/5');
+  const messages = page.getByRole('group', { name: 'Messages on their way' }).getByRole('button');
+  await expect(messages).toHaveCount(2);
+  const words = simulator.stage.locator('.words').getByText('HW 0');
+  for (const parts of [words, messages.locator('path:last-of-type')]) {
+    for (const index of [0, 1]) {
+      await parts.nth(index).click({ force: true });
+      await expect(messages.nth(index)).toHaveAttribute('aria-pressed', 'true');
+    }
+  }
 });

@@ -65,6 +65,11 @@ export function along(points: readonly Point[], progress: number, least = 0): re
   return way;
 }
 
+/** How long a way is. */
+export function lengthOf(points: readonly Point[]): number {
+  return points.reduce((sum, point, index) => sum + distance(points[index - 1] ?? point, point), 0);
+}
+
 function distance(one: Point, other: Point): number {
   return Math.hypot(one.x - other.x, one.y - other.y);
 }

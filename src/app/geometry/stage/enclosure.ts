@@ -55,7 +55,7 @@ function outline(groups: readonly Box[], layout: StageLayout): string {
   const k = layout.scale;
   const apart = groups.length > 1;
   const laneRight = rightOf(first) - layout.pad;
-  const [innerSpine, outerSpine] = SPINE[layout.phone ? 'phone' : 'desk'];
+  const [innerSpine, outerSpine] = layout.spine ?? SPINE[layout.phone ? 'phone' : 'desk'];
   const right = apart ? laneRight + outerSpine * k : rightOf(first);
   const inner = laneRight + innerSpine * k;
   const points: Point[] = [

@@ -42,6 +42,8 @@ export interface StageLayout {
   readonly lanes: readonly LaneLayout[];
   /** Distance of the ISR's outline from its lanes. */
   readonly pad: number;
+  /** Unscaled inner and outer edge of the ISR's outline beside a lane between two members, where room is short. */
+  readonly spine?: readonly [number, number];
   /** Room between two lanes. */
   readonly gap: number;
   /** Where cells may stand, from the first offset of the window on. */

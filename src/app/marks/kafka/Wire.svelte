@@ -2,8 +2,8 @@
 
 <script lang="ts">
   import { polyline } from '../../geometry/stage/arrow';
+  import { reachPath } from '../../geometry/stage/kafka/wire-reach';
   import type { WireMark } from '../../geometry/stage/kafka/wires';
-  import { middleOf } from '../../geometry/stage/numbers';
   import Arrow from '../Arrow.svelte';
   import Selectable from '../Selectable.svelte';
 
@@ -60,19 +60,17 @@
     }}
   >
     <title>{mark.label}</title>
-    <path
-      d="{polyline(mark.way)}M{box.x},{middleOf(box)}h{box.width}"
-      class="reach"
-      stroke-width={10 * k}
-    />
+    <path d={reachPath(mark.reach, mark.done, k)} class="reach" />
     {@render arrow()}
   </Selectable>
 {/if}
 
 <style>
-  /* A line is thin: what can be pressed is wider. */
   .reach {
-    fill: none;
-    stroke: transparent;
+    fill: transparent;
+  }
+  /* On a shared track its line runs over the heads of others. */
+  .reach ~ :global(path) {
+    pointer-events: none;
   }
 </style>

@@ -3,6 +3,7 @@ import { kafkaFrames, scenarioIds } from '../../../../worker/testing/opened';
 import type { Moment } from '../../moment';
 import { logEnd } from '../cells';
 import { logGrid } from '../columns';
+import { enclosurePath } from '../enclosure';
 import { phoneStageHeight } from '../layout';
 import { bottomOf, grow, rightOf, type Box, type Point } from '../numbers';
 import { textWidth } from '../text';
@@ -10,6 +11,7 @@ import { bookMark } from './book';
 import { kafkaLayout, type KafkaLayout } from './layout';
 import { promisesMark } from './promises';
 import { kafkaTags } from './tags';
+import { linkStates, trafficOf } from './traffic';
 import { watermark } from './watermarks';
 import type { WireText } from './wire-load';
 import { SIGN, SLIPS } from './wire-ways';
@@ -83,7 +85,60 @@ function amongMessages(moment: Moment, layout: KafkaLayout): readonly string[] {
     ['the edge', { x: layout.width, y: 0, width: 100, height: layout.height }],
   ];
   const marks = [...written, ...signsOf(wires, k)];
-  return [...meetings(marks, [...marks, ...panels]), ...meetings(written, lines)];
+  return [
+    ...meetings(marks, [...marks, ...panels]),
+    ...meetings(written, lines),
+    ...mistaken(wires, k),
+    ...folded(moment, wires),
+    ...alongOutline(moment, wires, layout),
+  ];
+}
+
+/** Heads in one place, and words that do not select their own message alone. */
+function mistaken(wires: readonly WireMark[], k: number): readonly string[] {
+  const heads = wires.flatMap(({ done }) =>
+    done.slice(-1).map((tip): Named => ['a head', around(tip, tip, 2 * k)]),
+  );
+  const astray = wires.filter((wire) => {
+    const lines = [wire.words, wire.under].flatMap((line) =>
+      line === null ? [] : [letters(line, k)[1]],
+    );
+    return (
+      wire.message !== null &&
+      [...lines, ...wire.cells.map(({ box }) => box)].some((box) =>
+        wires.some((other) => other.reach.some((part) => meet(part, box)) !== (other === wire)),
+      )
+    );
+  });
+  return [
+    ...meetings(heads, heads),
+    ...astray.map(({ key }) => `the words of ${key} select another`),
+  ];
+}
+
+/** Links, and the one message that a frame sends, without a row. Only other news of the frame may take it. */
+function folded(moment: Moment, wires: readonly WireMark[]): readonly string[] {
+  const traffic = trafficOf(moment);
+  if (traffic.some(({ state }) => state === 'lost' || state === 'arrived')) return [];
+  const sent = traffic.filter(({ message }) =>
+    moment.before?.view.messages.every(({ id }) => id !== message.id),
+  );
+  if (sent.length > 1) return [];
+  return (sent.length === 1 ? sent : linkStates(moment.frame.view))
+    .filter(({ key }) => wires.every((wire) => wire.key !== key))
+    .map(({ key }) => `${key} is folded`);
+}
+
+function alongOutline(
+  { frame }: Moment,
+  wires: readonly WireMark[],
+  layout: KafkaLayout,
+): readonly string[] {
+  const corners = enclosurePath(frame.view.partition.isr, layout).match(/(?<=Q)[\d.]+/g) ?? [];
+  const edge = Math.max(...corners.map(Number));
+  return wires
+    .filter(({ way }) => way.slice(1, -1).some(({ x }) => Math.abs(x - edge) < 3 * layout.scale))
+    .map(() => 'a track / the ISR');
 }
 
 function inLanes(moment: Moment, layout: KafkaLayout): readonly string[] {

@@ -95,3 +95,47 @@ test('an answer leads to the row of its promise', async () => {
   });
   expect(new Set(reached)).toEqual(new Set(['b to b', 'c to c']));
 });
+
+test('answers that are drawn as one lead to no single row', async () => {
+  const bends = (await kafkaFrames('frozen-leader')).flatMap((frame) => {
+    const messages = frame.view.messages
+      .filter(({ kind }) => kind === 'ProduceReply')
+      .flatMap((each) => [each.id, -each.id].map((id) => ({ ...each, id, dueMs: null })));
+    const moment = {
+      before: null,
+      frame: { ...frame, view: { ...frame.view, messages, links: [] } },
+      progress: 1,
+    };
+    return wireMarks(moment, layout, promisesMark(frame, layout, []).rows).wires.map(
+      ({ way }) => way.length - 2,
+    );
+  });
+  expect(new Set(bends)).toEqual(new Set([0]));
+});
+
+async function wiresAt(scenario: string, index: number, brokers = [1, 2, 3]) {
+  const [before = null, frame] = (await kafkaFrames(scenario, brokers)).slice(index - 1);
+  const desk = kafkaLayout({ width: 704, height: 398, brokers, phone: false });
+  return frame === undefined ? [] : wireMarks({ before, frame, progress: 1 }, desk).wires;
+}
+
+test('the write that was just sent is drawn after older ones', async () => {
+  const cells = (await wiresAt('always-behind', 20)).flatMap((wire) => wire.cells);
+  expect(cells.map(({ text }) => text)).toEqual(['b', 'c', 'd', 'f']);
+});
+
+test('a held link keeps its sign beside what is lost', async () => {
+  const wires = await wiresAt('counts-when-sent', 52, [1, 2, 3, 4, 5]);
+  expect(wires.filter(({ look }) => look === 'heldLink')).toHaveLength(2);
+  expect(wires.filter(({ lost }) => lost !== null)).toHaveLength(2);
+});
+
+test('words above the lanes have the whole door', async () => {
+  expect((await wiresAt('min-isr-raised', 28)).map(({ words }) => words?.text)).toContain('config');
+});
+
+test('a reply that leaves a paused broker has its head away from the bars', async () => {
+  const wires = await wiresAt('former-leaders-answer', 33);
+  const tip = wires.find(({ words }) => words?.text === 'cut to 0')?.done.at(-1);
+  expect(tip?.y).toBeLessThan(Math.min(...wires.flatMap(({ bars }) => bars?.y ?? [])) - 12);
+});

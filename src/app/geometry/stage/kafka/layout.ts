@@ -21,6 +21,8 @@ const FULL_LANE = 88;
 const LOW_LANE = 48;
 const LOW_GAP = 7;
 const TOP = 28;
+/** Left of the tracks of messages. */
+const SPINE = [2.5, 6.5] as const;
 /** Widths, unscaled, of a log of five narrow cells and its end, and of words that stand under a number. */
 const NARROW_LOG = 174;
 const STACKED_NAME = 66;
@@ -178,7 +180,8 @@ type Sizes =
   | 'titleFont'
   | 'pillHeight'
   | 'gap'
-  | 'pad';
+  | 'pad'
+  | 'spine';
 
 function sizesOf(
   { width, height, scale: k, phone }: StageSize,
@@ -197,6 +200,7 @@ function sizesOf(
     pillHeight: (compact ? 15 : 17) * k,
     gap,
     pad,
+    spine: SPINE,
   };
 }
 

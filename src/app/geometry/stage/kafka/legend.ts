@@ -62,6 +62,7 @@ export function sampleWire(of: Partial<WireMark>): WireMark {
   ];
   return {
     key: 'sample',
+    reach: [],
     message: 0,
     cells: [],
     words: null,

@@ -1,4 +1,5 @@
 import type { BrokerId, EndPoint } from '../../../../kernel/ids';
+import type { Moment } from '../../moment';
 import type { LaneLayout } from '../layout';
 import { middleOf, type Point } from '../numbers';
 import { textWidth } from '../text';
@@ -35,6 +36,8 @@ export interface Placed {
   readonly room: Room;
   /** Its row has the height of two lines of words. */
   readonly tall: boolean;
+  /** Its row has room for a sign, not for words. */
+  readonly bare: boolean;
 }
 
 /** Unscaled heights of rows: words above a line, beside a track in one line and in two, a sign or a count alone. */
@@ -73,51 +76,69 @@ function route(entry: Entry, leader: BrokerId | null, phone: boolean): Routed {
 /** The rows on one side of a lane. */
 interface Side {
   readonly lane: LaneLayout;
-  readonly rows: readonly { readonly routed: Routed; readonly y: number }[];
+  readonly rows: readonly { readonly routed: Routed; readonly y: number; readonly bare: boolean }[];
   readonly tall: boolean;
   readonly folded: number;
   readonly foldedY: number;
   readonly portY: number;
 }
 
-/** It is seen in this frame only. */
-function hasEnded({ entry }: Routed): boolean {
-  return entry.kind === 'message' && ['lost', 'arrived'].includes(entry.traffic.state);
+/** What this frame ended, sent or held; then links; then what was under way before. */
+function byImportance(all: readonly Routed[], { before }: Moment): readonly Routed[] {
+  const known = new Map(before?.view.messages.map(({ id, dueMs }) => [id, dueMs]));
+  const rank = ({ entry }: Routed): number => {
+    if (entry.kind === 'link') return 2;
+    const { state, message } = entry.traffic;
+    if (state === 'lost' || state === 'arrived') return 0;
+    return known.get(message.id) === message.dueMs ? 3 : 1;
+  };
+  return all.toSorted((one, other) => rank(one) - rank(other));
 }
 
-/** Those that fit into a height, what has just ended first; if not all do, a row stays for the count. */
+type HeightOf = (routed: Routed) => number;
+
+function heightOfAll(all: readonly Routed[], heightOf: HeightOf): number {
+  return all.reduce((sum, each) => sum + heightOf(each), 0);
+}
+
+/** The most important that fit into a height, in their order; if not all do, a row stays for the count. */
 function fitting(
   all: readonly Routed[],
-  height: number,
-  heightOf: (routed: Routed) => number,
+  { height, heightOf, moment }: { height: number; heightOf: HeightOf; moment: Moment },
 ): readonly Routed[] {
-  if (all.reduce((sum, each) => sum + heightOf(each), 0) <= height) return all;
+  if (heightOfAll(all, heightOf) <= height) return all;
   let left = height - ROW.bare;
-  return [...all.filter(hasEnded), ...all.filter((each) => !hasEnded(each))].filter((each) => {
+  const kept = byImportance(all, moment).filter((each) => {
     if (heightOf(each) > left) return false;
     left -= heightOf(each);
     return true;
   });
+  return all.filter((each) => kept.includes(each));
 }
 
 /** Stacks rows around a lane's middle. Tracks and the port lie towards the other lanes, so that few lines cross. */
 function sideOf(
   all: readonly Routed[],
   { layout, lane, hasPort }: { layout: KafkaLayout; lane: LaneLayout; hasPort: boolean },
+  moment: Moment,
 ): Side {
   const { scale: k, phone } = layout;
-  const least = ({ asked }: Routed): number =>
-    phone ? ROW.bare : asked === null ? ROW.above : ROW.beside;
+  const worded: HeightOf = ({ asked }) => (asked === null ? ROW.above : ROW.beside);
   const port = hasPort ? ROW.bare : 0;
   // Rows reach into the gaps between lanes, their lines do not.
   const height = lane.box.height / k + (phone ? 0 : 7) - port;
-  const shown = fitting(all, height, least);
+  const crowded = heightOfAll(all, worded) > height;
+  // The sign of a link that is held or cut says as much as its word.
+  const isBare = ({ entry }: Routed): boolean =>
+    phone || (crowded && entry.kind === 'link' && entry.state.link.state !== 'open');
+  const least: HeightOf = (each) => (isBare(each) ? ROW.bare : worded(each));
+  const shown = fitting(all, { height, heightOf: least, moment });
   const folded = all.length - shown.length;
   const count = folded > 0 ? ROW.bare : 0;
   const tall = !phone && shown.length * ROW.tall + count <= height;
   const heightOf = (each: Routed): number => (tall ? ROW.tall : least(each));
   const down = lane.index < layout.lanes.length / 2 ? k : -k;
-  let taken = -shown.reduce((sum, each) => sum + heightOf(each), port + count) / 2;
+  let taken = -(heightOfAll(shown, heightOf) + port + count) / 2;
   const next = (row: number): number => {
     taken += row;
     return middleOf(lane.box) + (taken - row / 2) * down;
@@ -129,7 +150,8 @@ function sideOf(
     .flatMap((group) => (down > 0 ? group : group.toReversed()))
     .map((routed) => ({
       routed,
-      y: next(heightOf(routed)) + (routed.asked === null && !phone ? 6.8 * k : 0),
+      y: next(heightOf(routed)) + (routed.asked === null && !isBare(routed) ? 6.8 * k : 0),
+      bare: isBare(routed),
     }));
   // The count stands under the rows, whichever way they are stacked.
   const foldedY = countY ?? next(count);
@@ -177,19 +199,21 @@ function moreMark(count: number, { from, to }: Room, { y, k }: { y: number; k: n
 
 /**
  * Gives each a row beside a lane, as far as there is room; the rest is counted. Nothing shares a row, and words stand
- * right of all tracks: so nothing covers anything else, however much is under way.
+ * right of all tracks, so no line runs through them. Lines do share tracks and cross each other.
  */
 export function placeAll(
   entries: readonly Entry[],
-  { layout, leader }: { layout: KafkaLayout; leader: BrokerId | null },
+  moment: Moment,
+  layout: KafkaLayout,
 ): { placed: readonly Placed[]; more: readonly MoreMark[] } {
   const k = layout.scale;
+  const { leader } = moment.frame.view.partition;
   const all = entries.map((entry) => route(entry, leader, layout.phone));
   const sidesOf = (some: readonly Routed[]): readonly Side[] =>
     layout.lanes.flatMap((lane) => {
       const own = some.filter(({ host }) => host === lane.brokerId);
       const hasPort = some.some(({ asked }) => asked === lane.brokerId);
-      return own.length > 0 || hasPort ? [sideOf(own, { layout, lane, hasPort })] : [];
+      return own.length > 0 || hasPort ? [sideOf(own, { layout, lane, hasPort }, moment)] : [];
     });
   const left = sidesOf(all.filter(({ entry }) => isClients(entry)));
   const right = sidesOf(all.filter(({ entry }) => !isClients(entry)));
@@ -201,17 +225,27 @@ export function placeAll(
   for (const side of [...left, ...right]) {
     const { lane, rows, tall, folded, foldedY } = side;
     const roomOf = (y: number): Room => (left.includes(side) ? door : roomAt(y, tracks, layout));
-    for (const { routed, y } of rows) {
+    for (const { routed, y, bare } of rows) {
       const port = tracks.find(({ asked }) => asked === routed.asked)?.port ?? null;
-      placed.push({ entry: routed.entry, lane, y, port, room: roomOf(y), tall });
+      placed.push({ entry: routed.entry, lane, y, port, room: roomOf(y), tall, bare });
     }
     if (folded > 0) more.push(moreMark(folded, roomOf(foldedY), { y: foldedY, k }));
   }
   // Above the lanes is one row, for the newest.
   const [entry, ...older] = all.flatMap((each) => (each.host === null ? each.entry : [])).reverse();
   if (entry !== undefined)
-    placed.push({ entry, lane: null, y: 5 * k, port: null, room: door, tall: false });
+    placed.push({
+      entry,
+      lane: null,
+      y: 5 * k,
+      port: null,
+      room: layout.door,
+      tall: false,
+      bare: layout.phone,
+    });
   if (older.length > 0)
-    more.push(moreMark(older.length, { from: layout.promises.x, to: door.from }, { y: 9 * k, k }));
+    more.push(
+      moreMark(older.length, { from: layout.promises.x, to: layout.door.from }, { y: 9 * k, k }),
+    );
   return { placed, more: layout.phone ? [] : more };
 }

@@ -15,9 +15,10 @@ export const SIGN = 5;
 /** Size of two slips, unscaled. */
 export const SLIPS = { width: 13, height: 10 };
 
-/** The row that an answer is about. An answer names records, not a request: where two could be meant, none is. */
+/** The row that an answer is about. An answer names records, not a request: where several could be meant, none is. */
 function answeredRow(entry: Entry, { promises, rows }: Ledger): PromiseRow | undefined {
   if (entry.kind === 'link' || entry.traffic.message.kind !== 'ProduceReply') return undefined;
+  if (entry.traffic.count > 1) return undefined;
   const { from, records } = entry.traffic.message;
   const [meant, other] = promises.filter(
     ({ broker, values }) => broker === from && values[0] === records[0]?.value,

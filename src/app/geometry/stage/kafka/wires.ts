@@ -4,8 +4,10 @@ import type { Box, Point } from '../numbers';
 import type { KafkaLayout } from './layout';
 import { isRefusal } from './message-words';
 import { linkStates, trafficOf, type Traffic } from './traffic';
+import { headsApart } from './wire-heads';
 import { loadOf, type WireLoad } from './wire-load';
 import { isClients, placeAll, type Entry, type MoreMark, type Placed } from './wire-places';
+import { reachOf } from './wire-reach';
 import { signAt, slipsAt, wayOf, type Ledger } from './wire-ways';
 import { phoneLine, sentenceOf, type PhoneLine } from './wire-words';
 
@@ -27,8 +29,10 @@ export interface WireMark extends WireLoad {
   readonly lost: Point | null;
   /** Where a link has its gap. */
   readonly gap: Point | null;
-  /** Around its head, or beside a shared track around its row: for pointer and focus. */
+  /** Around its head, or beside a shared track in its row: for its ring. */
   readonly box: Box;
+  /** What selects it besides its head: its row with the words, and its sign there. */
+  readonly reach: readonly Box[];
   /** All about it, as a sentence. */
   readonly label: string;
 }
@@ -57,15 +61,13 @@ export function wireMarks(
     key: each.key,
     traffic: each,
   }));
-  const { placed, more } = placeAll([...links, ...traffic], {
-    layout,
-    leader: view.partition.leader,
-  });
+  const { placed, more } = placeAll([...links, ...traffic], moment, layout);
   const ledger = { promises: moment.frame.ledger.promises, rows };
+  const marks = placed.map((each) => wire(each, { layout, ledger, nowMs: view.nowMs }));
   // Links first: the arrow of a message lies over the dashes of its track.
-  const wires = placed
-    .map((each) => wire(each, { layout, ledger, nowMs: view.nowMs }))
-    .sort((one, other) => Number(one.message !== null) - Number(other.message !== null));
+  const wires = headsApart(marks, placed, layout).sort(
+    (one, other) => Number(one.message !== null) - Number(other.message !== null),
+  );
   const ways = wires.map(({ message, way }) => (message === null ? '' : polyline(way))).join('');
   const told = traffic.length === 0 ? links : traffic;
   const line =
@@ -87,17 +89,17 @@ function wire(
   const { entry } = placed;
   const k = layout.scale;
   const way = wayOf(placed, layout, ledger);
-  const load = layout.phone ? NO_LOAD : loadOf(placed, k);
+  const load = placed.bare ? NO_LOAD : loadOf(placed, k);
   const part = entry.kind === 'link' ? 0.5 : entry.traffic.part;
   const done = along(way, part, (isClients(entry) ? LEFT / 2 : LEFT) * k);
   const tip = done.at(-1) ?? { x: 0, y: 0 };
   const sign = signAt(placed, { tip, isThere: part === 1 }, layout);
-  const box = boxOf(placed, tip, layout);
+  const box = boxOf(placed, layout.phone ? sign : tip, layout);
   const base = { ...load, key: entry.key, way, box, label: sentenceOf(entry, nowMs) };
   if (entry.kind === 'link') {
     const { state } = entry.state.link;
     const look = state === 'cut' ? 'cut' : state === 'held' ? 'heldLink' : 'slow';
-    const none = { message: null, done: [], lost: null, slips: null };
+    const none = { message: null, done: [], reach: [], lost: null, slips: null };
     return { ...base, ...none, look, bars: state === 'held' ? sign : null, gap: sign };
   }
   const { state, message } = entry.traffic;
@@ -106,6 +108,7 @@ function wire(
     ...base,
     message: message.id,
     done,
+    reach: reachOf(placed, sign, layout),
     look,
     slips: look === 'records' ? slipsAt(placed, sign, k) : null,
     bars: state === 'held' || state === 'waits' ? sign : null,
