@@ -59,8 +59,8 @@
       onselect(message);
     }}
   >
-    <title>{mark.label}</title>
-    <path d={reachPath(mark.reach, mark.done, k)} class="reach" />
+    <!-- Beside a bare title Svelte would make the path an HTML element. -->
+    <path d={reachPath(mark.reach, mark.done, k)} class="reach"><title>{mark.label}</title></path>
     {@render arrow()}
   </Selectable>
 {/if}
