@@ -27,7 +27,7 @@ const producerStamp = v.strictObject({
   sequence: signed,
 });
 
-const command: Schema<Command> = v.variant('type', [
+const anyCommand = v.variant('type', [
   v.strictObject({
     type: v.literal('produce'),
     acks: text(PRODUCER_NAME_MAX),
@@ -67,8 +67,17 @@ const command: Schema<Command> = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('openProducer'), name: text(PRODUCER_NAME_MAX) }),
   v.strictObject({ type: v.literal('truncateReplica'), broker: signed, to: signed }),
-  clusterCommand,
+  ...clusterCommand.options,
 ]);
+
+const commandsByType = new Map<unknown, Schema<Command>>(
+  anyCommand.options.map((option) => [option.entries.type.literal, option]),
+);
+
+/** A variant words an error for each type that it tries in vain, and a stored run has many thousand commands. */
+const command: Schema<Command> = v.lazy(
+  (input) => commandsByType.get((input as Partial<Command> | null)?.type) ?? anyCommand,
+);
 
 /** Any number of a run's commands. */
 export const commandList: Schema<Command[]> = v.pipe(v.array(command), v.maxLength(RUN_STEPS_MAX));
