@@ -25,3 +25,12 @@ export function delayOf(
   if (settings.jitterMs === 0) return base;
   return base + Math.floor(chance(settings.seed, message.id) * (settings.jitterMs + 1));
 }
+
+/**
+ * The least time that a message takes, in ms. Under older rules a follower may be sent back again and again: on links
+ * without delay the clock would then never get on.
+ */
+export function leastDelayOf(content: Content): Ms {
+  if (content.kind !== 'FetchReply') return 0;
+  return content.reply.error === null && content.reply.diverging === null ? 0 : 1;
+}

@@ -112,6 +112,13 @@ describe('FF-12: records', () => {
     expect(take(false)).toBe(4);
   });
 
+  it('are all taken where a fetch has no epoch (before KIP-320)', () => {
+    const rig = new Rig({ behaviour: { fetchEpochCheck: false } }).records(1, [0, 1, 2]);
+    rig.lead(1, { leaderEpoch: 2 }).register({ leaderEpoch: 1 }).learn(2);
+    round(rig, 2);
+    expect(rig.end(2)).toBe(3);
+  });
+
   it('extend the epoch cache and the producers (ID-8)', () => {
     const stamp = (sequence: number) => ({ producerId: 7, producerEpoch: 0, sequence });
     const rig = new Rig().records(1, [0, 1, 1], stamp).lead(1, { leaderEpoch: 2 }).learn(2);
@@ -173,6 +180,18 @@ describe('FF-13: errors', () => {
     rig.arrives(2, answer, 1);
     expect(rig.end(2)).toBe(1);
     expect(rig.told('LogTruncated')).toMatchObject([{ cause: 'leaderEnd' }]);
+  });
+
+  it.each([
+    { what: 'an error', epochs: [2], ms: 1 },
+    { what: 'a divergence', epochs: [0, 0], ms: 1 },
+    { what: 'records', epochs: [0], ms: 0 },
+  ])('a reply with $what takes $ms ms on a link without delay', ({ epochs, ms }) => {
+    const rig = new Rig().records(1, [0, 1]).records(2, epochs).lead(1, { leaderEpoch: 1 });
+    rig.sim.update({ links: [{ from: 1, to: 2, state: 'open', delayMs: 0 }] });
+    rig.fetch(1, 2, epochs.length, { lastFetchedEpoch: Math.max(...epochs) });
+    const reply = rig.sim.state.messages.find(({ content }) => content.kind === 'FetchReply');
+    expect(reply?.dueMs).toBe(rig.sim.nowMs + ms);
   });
 });
 

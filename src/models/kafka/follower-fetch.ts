@@ -213,9 +213,12 @@ function onceOnly(sim: Sim): Partial<Fetcher> {
   return sim.behaviour.epochInReply ? {} : { sendsEpoch: false };
 }
 
-/** FF-12: batches up to the first that is newer than the epoch of the fetch. */
+/**
+ * FF-12: batches up to the first that is newer than the epoch of the fetch. Before KIP-320 a fetch has no epoch, and
+ * what was skipped would be fetched again without end.
+ */
 function acceptable(sim: Sim, batches: readonly Batch[], request: FetchRequest): readonly Batch[] {
-  if (!sim.behaviour.staleFetchGuard) return batches;
+  if (!sim.behaviour.staleFetchGuard || !sim.behaviour.fetchEpochCheck) return batches;
   const newer = batches.findIndex(({ leaderEpoch }) => leaderEpoch > request.leaderEpoch);
   return newer < 0 ? batches : batches.slice(0, newer);
 }

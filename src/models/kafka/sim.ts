@@ -4,7 +4,7 @@ import type { BrokerId, EndPoint, Ms, NodeId, StepNumber } from '../../kernel/id
 import type { Turn } from '../../kernel/model';
 import type { BrokerMeters } from '../../kernel/view';
 import { because, type Why } from '../../kernel/why';
-import { delayOf } from './delays';
+import { delayOf, leastDelayOf } from './delays';
 import { messageView } from './message-view';
 import type { Content, Message } from './messages';
 import { RULES } from './rules';
@@ -132,7 +132,7 @@ export class Sim {
     const isCut = link?.state === 'cut';
     if (isCut && tell === undefined) return;
     const delay = link?.delayMs ?? delayOf(this.#state, { id, to, content });
-    let dueMs = Math.max(this.nowMs, notBeforeMs) + delay;
+    let dueMs = Math.max(this.nowMs, notBeforeMs) + (delay || leastDelayOf(content));
     for (const other of this.#state.messages) {
       if (other.from !== from || other.to !== to || other.content.kind !== content.kind) continue;
       dueMs = Math.max(dueMs, other.dueMs ?? dueMs);
