@@ -155,7 +155,7 @@ test.describe('client', () => {
     await expect(client).toContainText(
       'Messages are rejected since there are fewer in-sync replicas than required.',
     );
-    await expect(client).toContainText('Not written: refused before the append.');
+    await expect(client).toContainText('Not written by this request: refused before the append.');
   });
 });
 

@@ -56,7 +56,7 @@ export const client = messages('client', {
     `Leader ${brokerId} has asked for the ISR ${set} and has no confirmation yet: until then it asks for no other change.`,
   theMaximalIsr: 'The maximal ISR',
   theHighWatermarkOf: (brokerId: number, set: string, set2: string) =>
-    `The high watermark of leader ${brokerId} waits for ${set}; tools and gauges show the committed ISR ${set2}.`,
+    `The high watermark of leader ${brokerId} waits for ${set}; its gauges show the committed ISR ${set2}.`,
   recordStands: 'record stands',
   recordsStand: 'records stand',
   theTailAboveThe: 'The tail above the high watermark',
@@ -95,6 +95,7 @@ export const client = messages('client', {
   acknowledgedAtOffset: (baseOffset: Value, value: string) =>
     `acknowledged at offset ${baseOffset}${value}`,
   acksNoAnswerComes: 'acks=0: no answer comes',
+  closesTheConnection: 'acks=0: no answer, the broker closes the connection',
   noAnswerTheConnection: 'no answer: the connection was lost',
   waitsWithoutTimeout: 'waits; MiniKafka has no timeout.',
   waitsAfterRequestTimeout: 'waits; after request.timeout.ms it sends the batch again.',
@@ -102,7 +103,7 @@ export const client = messages('client', {
   noticesNothing: 'notices nothing.',
   sendsTheBatchAgain: 'sends the batch again after a back-off.',
   isDone: 'is done.',
-  thisModelsOwnError: 'This model’s own error: Kafka has none like it.',
+  thisModelsOwnError: 'This model’s own error: what a Kafka client would do is not shown.',
   theExceptionIsNot:
     'The exception is not retriable; an idempotent producer tries again all the same, with a new epoch if need be. Another one fails the batch.',
   refreshesMetadataThenSends: 'refreshes metadata, then sends the batch again.',
@@ -110,7 +111,7 @@ export const client = messages('client', {
   atOffset: (baseOffset: number) => ` at offset ${baseOffset}`,
   writtenAllTheSame: (offset: string) =>
     `Written all the same${offset}: it can be read once the high watermark passes it, unless a later leader lacks it.`,
-  notWrittenRefusedBefore: 'Not written: refused before the append.',
+  notWrittenRefusedBefore: 'Not written by this request: refused before the append.',
   writtenByALeader: (offset: string) =>
     `Written${offset} by a leader that was replaced: kept only if the new leader has it.`,
   writtenAndFencedAfter: (offset: string) => `Written${offset}, and fenced after the append.`,

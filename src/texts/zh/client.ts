@@ -51,7 +51,7 @@ export const client: Translation<typeof english> = {
     `leader ${brokerId} 已申请 ISR ${set}，尚未得到确认：在那之前它不会申请别的改动。`,
   theMaximalIsr: '最大 ISR',
   theHighWatermarkOf: (brokerId, set, set2) =>
-    `leader ${brokerId} 的高水位要等 ${set}；工具和仪表显示的是已提交的 ISR ${set2}。`,
+    `leader ${brokerId} 的高水位要等 ${set}；它的仪表显示的是已提交的 ISR ${set2}。`,
   recordStands: '条记录',
   recordsStand: '条记录',
   theTailAboveThe: '高水位之上的尾部',
@@ -78,6 +78,7 @@ export const client: Translation<typeof english> = {
   asAnEarlierOne: '，与先前的一次相同',
   acknowledgedAtOffset: (baseOffset, value) => `已确认，偏移量 ${baseOffset}${value}`,
   acksNoAnswerComes: 'acks=0：不会有应答',
+  closesTheConnection: 'acks=0：没有应答，broker 关闭连接',
   noAnswerTheConnection: '没有应答：连接断了',
   waitsWithoutTimeout: '等待；MiniKafka 没有超时。',
   waitsAfterRequestTimeout: '等待；request.timeout.ms 之后重发这一批。',
@@ -85,7 +86,7 @@ export const client: Translation<typeof english> = {
   noticesNothing: '什么都没察觉。',
   sendsTheBatchAgain: '退避之后重发这一批。',
   isDone: '已完成。',
-  thisModelsOwnError: '这是模型自己的错误：Kafka 没有与之对应的。',
+  thisModelsOwnError: '这是模型自己的错误：这里不显示 Kafka 客户端会怎么做。',
   theExceptionIsNot:
     '这个异常不可重试；幂等生产者仍会再试，必要时换用新的 epoch。其他生产者让这一批失败。',
   refreshesMetadataThenSends: '刷新元数据，然后重发这一批。',
@@ -93,7 +94,7 @@ export const client: Translation<typeof english> = {
   atOffset: (baseOffset) => `（偏移量 ${baseOffset}）`,
   writtenAllTheSame: (offset) =>
     `照样写入了${offset}：高水位越过它之后就能读到，除非之后的 leader 没有它。`,
-  notWrittenRefusedBefore: '没有写入：追加之前就被拒绝。',
+  notWrittenRefusedBefore: '这个请求没有写入：追加之前就被拒绝。',
   writtenByALeader: (offset) => `由已被取代的 leader 写入${offset}：只有新 leader 也有它才会保留。`,
   writtenAndFencedAfter: (offset) => `已写入${offset}，追加之后被隔离。`,
   writtenBeforeByThe: '先前已由第一次尝试写入。',

@@ -44,7 +44,7 @@ describe('what no tool shows', () => {
     const grows = { change: 'expand', isr } as const;
     const expanding = { 1: { proposal: grows, isr: [1, 2], maximalIsr: isr } };
     expect(facts({ ...LEVEL, kafka: expanding })[1]).toBe(
-      'The maximal ISR: The high watermark of leader 1 waits for {1, 2, 3}; tools and gauges show the committed ISR {1, 2}.',
+      'The maximal ISR: The high watermark of leader 1 waits for {1, 2, 3}; its gauges show the committed ISR {1, 2}.',
     );
   });
 

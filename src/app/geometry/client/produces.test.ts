@@ -60,6 +60,18 @@ describe('a produce request as its client sees it', () => {
       'May be written',
     ],
     [{ status: 'unknown', acks: '0' }, 'was lost', 'notices nothing', 'May be written'],
+    [
+      { status: 'pending', acks: '0' },
+      'no answer comes',
+      'takes the record as sent',
+      'May be written',
+    ],
+    [
+      { status: 'refused', acks: '0', error: 'NOT_LEADER_OR_FOLLOWER' },
+      'closes the connection',
+      'takes the record as sent',
+      'Not written by this request',
+    ],
   ] as const)('%o: without an error', (promise, answer, client, written) => {
     const said = line(promise);
     expect(said).toMatchObject({ isError: false, code: null, message: null });

@@ -26,19 +26,33 @@ export interface ProduceLine {
 /** The requests of the frame's ledger, newest first. */
 export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[] {
   return ledger.promises.toReversed().map((promise) => {
-    const known = promise.error === null ? null : clientError(promise.error);
+    // PR-5: Kafka tells a producer with acks=0 of no error, it closes the connection.
+    const isUntold = promise.acks === '0' && view.controller !== null;
+    const error = isUntold ? null : promise.error;
+    const known = error === null ? null : clientError(error);
     return {
       request: promise.request,
       title: `${promise.values.map((value) => (value === null ? 'null' : `“${value}”`)).join(', ')}, acks=${promise.acks}`,
-      answer: answerOf(promise),
-      isError: promise.error !== null,
+      isError: error !== null,
       code: known?.code ?? null,
       message: known?.message ?? null,
-      client: nextOf(promise, view),
+      ...(isUntold
+        ? untold(promise)
+        : { answer: answerOf(promise), client: nextOf(promise, view) }),
       written: writtenOf(promise),
       stands: standsOf(promise, view),
     };
   });
+}
+
+/** A producer with acks=0 waits for nothing and sends nothing again. */
+function untold({ status, error }: ProducePromise): Pick<ProduceLine, 'answer' | 'client'> {
+  if (status === 'unknown')
+    return { answer: t().noAnswerTheConnection, client: t().noticesNothing };
+  return {
+    answer: error === null ? t().acksNoAnswerComes : t().closesTheConnection,
+    client: t().takesTheRecordAs,
+  };
 }
 
 function answerOf(promise: ProducePromise): string {
@@ -60,7 +74,7 @@ function answerOf(promise: ProducePromise): string {
 /** Errors that an idempotent producer tries again although their exceptions are no RetriableException. */
 const RETRIED_IDEMPOTENTLY = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 
-function nextOf({ status, error, acks }: ProducePromise, view: FrameData['view']): string {
+function nextOf({ status, error }: ProducePromise, view: FrameData['view']): string {
   if (error === null) {
     switch (status) {
       case 'pending':
@@ -68,7 +82,7 @@ function nextOf({ status, error, acks }: ProducePromise, view: FrameData['view']
       case 'unanswered':
         return t().takesTheRecordAs;
       case 'unknown':
-        return acks === '0' ? t().noticesNothing : t().sendsTheBatchAgain;
+        return t().sendsTheBatchAgain;
       default:
         return t().isDone;
     }
