@@ -69,7 +69,7 @@ export const scenario = defineScenario({
             ifOnly: 'broker 3 did not reach the high watermark, or lagged by more than 5',
           },
           { answer: [1, 2, 3] },
-          { answer: [2], ifOnly: 'the round compared what is in the logs' },
+          { answer: [2], ifOnly: 'the cap were 0: both followers still lag' },
         ],
       },
     },
@@ -84,7 +84,10 @@ export const scenario = defineScenario({
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'broker 3 were not in the ISR, or had fetched two batches' },
+          {
+            answer: 3,
+            ifOnly: 'the round left broker 3 out of the ISR, or brought it two batches',
+          },
         ],
       },
     },

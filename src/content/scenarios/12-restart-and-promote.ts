@@ -99,7 +99,10 @@ export const scenario = defineScenario({
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
-          { answer: ['paid'], ifOnly: 'one of the two copies had been left alone' },
+          {
+            answer: ['paid'],
+            ifOnly: 'a refresh had raised the high watermark before the promotion',
+          },
         ],
       },
     },

@@ -101,7 +101,8 @@ export const scenario = defineScenario({
           { answer: ['a'] },
           {
             answer: ['a', 'c'],
-            ifOnly: 'this were Kafka before 3.7, or min.insync.replicas were 1',
+            ifOnly:
+              'this were Kafka before 3.7, or min.insync.replicas had been lowered to 1 just before “c”',
           },
         ],
       },

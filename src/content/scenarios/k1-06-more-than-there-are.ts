@@ -82,7 +82,7 @@ export const scenario = defineScenario({
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
           { answer: 'acknowledged', ifOnly: 'n replicas kept writes going through n − 1 failures' },
-          { answer: 'pending', ifOnly: 'it had come before the ISR shrank' },
+          { answer: 'pending', ifOnly: 'broker 2 had crashed, and were in the ISR still' },
         ],
       },
     },

@@ -72,7 +72,10 @@ export const scenario = defineScenario({
         choices: [
           { answer: [1, 2, 3] },
           { answer: [1], ifOnly: 'the leader could ask again, for what it knows now' },
-          { answer: [1, 2], ifOnly: 'the first request had been granted by now' },
+          {
+            answer: [1, 2],
+            ifOnly: 'the first request had been granted, and broker 2 had kept up',
+          },
         ],
       },
     },

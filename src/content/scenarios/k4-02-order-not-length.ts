@@ -93,7 +93,7 @@ export const scenario = defineScenario({
         choices: [
           { answer: 2 },
           { answer: 3, ifOnly: 'the longest log won, as in Raft' },
-          { answer: 'none', ifOnly: 'a leader needed every record that any of them holds' },
+          { answer: 'none', ifOnly: 'an election needed equal logs in the ISR' },
         ],
       },
     },

@@ -75,7 +75,8 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a leader could shrink the ISR without the controller and then commit alone',
+            ifOnly:
+              'a leader could shrink the ISR by itself within 9 s, and the minimum were 1: “c” would be acknowledged and lost',
           },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',

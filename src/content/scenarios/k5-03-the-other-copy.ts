@@ -107,7 +107,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'an acknowledgement meant that the records are on disk, so that a crash loses nothing',
+              'the controller trusted a log after a crash, as it does without eligible leader replicas',
           },
         ],
       },

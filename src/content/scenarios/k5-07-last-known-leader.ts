@@ -65,7 +65,11 @@ export const scenario = defineScenario({
         about: { of: 'elr' },
         choices: [
           { answer: [1] },
-          { answer: [1, 2], ifOnly: 'it had been stopped in order, or its log were looked at' },
+          {
+            answer: [1, 2],
+            ifOnly:
+              'it had been stopped in order and were still fenced: once unfenced, it would be elected',
+          },
         ],
       },
     },

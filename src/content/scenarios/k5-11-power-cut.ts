@@ -101,7 +101,7 @@ export const scenario = defineScenario({
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 1, ifOnly: 'it had been stopped in order' },
+          { answer: 1, ifOnly: 'it had entered the ELR by a stop in order, not by a crash' },
           {
             answer: 3,
             ifOnly: 'the first broker that comes back were elected, or a majority were enough',

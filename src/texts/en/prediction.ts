@@ -6,8 +6,7 @@ export const prediction = messages('prediction', {
   right: 'Right.',
   notSo: 'Not so.',
   theModelSays: (label: Value) => `The model says ${label}.`,
-  itWouldBeSo: (because: Value, value: Value) =>
-    `Your answer would hold only if ${because}${value}`,
+  itWouldBeSo: (because: Value, value: Value) => `Your answer would hold if ${because}${value}`,
   oftenBelieved: 'Often believed:',
   inKafka: 'In Kafka 4.4:',
   seeItHappen: 'See it happen',
