@@ -21,9 +21,10 @@ export const memberRules: readonly Comparison[] = [
     version: '2.7',
     title: 'An ISR change counts when it is confirmed',
     claim:
-      'A leader asks the controller with AlterIsr, today AlterPartition, and until it is answered counts with the larger set. Before, it counted with what it had asked for.',
+      'A leader asks the controller with AlterIsr, today AlterPartition, and until it is answered counts with the larger set. Before, it wrote to ZooKeeper and waited: no release counted with a shrink that it had only asked for.',
     rule: 'maximalIsr',
     before: {
+      name: 'without the maximal ISR',
       outcome:
         'Leader 1 acknowledges without broker 3. The controller never hears of it and elects broker 3: both acknowledged records are lost.',
       expect: { leader: 3, promises: { lost: 2 } },

@@ -25,7 +25,10 @@ export const recorded: readonly Comparison[] = [
     title: 'A record that all three replicas had is lost',
     claim:
       'Two leaders fail in a row. In 0.10 a follower of the second one cuts its log to its own high watermark, which is late, and then becomes the leader.',
-    recordings: ['generations/0.10.2.2/committed-lost-by-hw-truncation'],
+    recordings: [
+      'generations/0.10.2.2/committed-lost-by-hw-truncation',
+      'generations/1.1.1/committed-lost-by-hw-truncation',
+    ],
     scenarioId: lostRecord.id,
     config: lostRecord.config,
     commands: lostRecord.steps.map(({ command }) => command),

@@ -14,7 +14,8 @@ interface RuleWords {
   readonly claim: string;
   /** Kafka 4.4 has this rule otherwise before the change. */
   readonly rule: keyof KafkaBehaviour;
-  readonly before: Pick<Side, 'outcome' | 'expect'>;
+  /** With a name where no release behaved so. */
+  readonly before: Pick<Side, 'outcome' | 'expect'> & Partial<Pick<Side, 'name'>>;
   readonly after: Pick<Side, 'outcome' | 'expect'>;
   /** How many of the scenario's commands are given; all when absent. */
   readonly steps?: number;

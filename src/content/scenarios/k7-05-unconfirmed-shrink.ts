@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   opensAt: 'send b',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: a leader that asks for a smaller ISR counts with it at once, as before 2.7. The assignment is 1, 3, 2.',
+    text: 'All is as in Kafka 4.4 but one rule: a leader that asks for a smaller ISR counts with it at once. No release did that: before 2.7 it wrote to ZooKeeper and waited. The assignment is 1, 3, 2.',
   },
   steps: [
     { command: { type: 'setLink', from: 1, to: 3, state: 'held' } },

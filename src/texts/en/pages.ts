@@ -10,7 +10,7 @@ export const pages = messages('pages', {
   allChanges: '‹ All changes',
   theStoryAtLength: 'The story at length:',
   recordedOnRealClusters: 'Recorded on real clusters:',
-  theCommandsHereAre: 'The commands here are those of the recordings, at round times.',
+  theCommandsHereAre: 'The commands here follow the recordings, some shortened and at other times.',
   allRulesButThis: 'All rules but this one are the same on both sides.',
   thereIsNoSuch: 'There is no such comparison',
   allChanges2: 'All changes',
@@ -31,7 +31,7 @@ export const pages = messages('pages', {
   loadingTheChanges: 'Loading the changes…',
   whatRealClustersDid: 'What real clusters did',
   recordedOnClustersOf:
-    'Recorded on clusters of these versions, and computed by the model from the same commands.',
+    'Seen on clusters of 0.10, 1.1, 3.6, 4.0 and 4.4. Both sides are computed by the model, also those of versions between them.',
   versionByVersion: 'Version by version',
   oneRuleAtA:
     'One rule at a time: all others are those of Kafka 4.4 (of 4.0 for the unclean setting).',
@@ -39,7 +39,7 @@ export const pages = messages('pages', {
   change: 'Change',
   whatItChanged: 'What it changed',
   whereItBeginsNo:
-    'Where it begins: no leader epochs. Followers cut their logs to their own high watermark, and an ISR that the leader asks for counts at once.',
+    'Where it begins: no leader epochs. Followers cut their logs to their own high watermark, and the leader itself writes the ISR to ZooKeeper (in the model, what it asks for counts at once).',
   theChangesCouldNot: 'The changes could not be loaded. Reload the page.',
   right: 'right',
   notTheWholeStory: 'not the whole story',
