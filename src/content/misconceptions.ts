@@ -16,7 +16,7 @@ export const misconceptions = {
   M02: {
     claim: 'acks=all waits for all replicas.',
     right:
-      'It waits for the members of the ISR. A replica outside of it, dead or slow, is not waited for.',
+      'It waits for the members of the ISR, and for a replica that has caught up and is about to join. One outside of it that is fenced or out of sync is not waited for.',
   },
   M03: {
     claim: 'acks=all with min.insync.replicas 1 is the same as acks=1.',
@@ -67,7 +67,7 @@ export const misconceptions = {
   M12: {
     claim: 'A producer has acks=1 by default.',
     right:
-      'Since 3.0 it has acks=all and is idempotent. min.insync.replicas is still 1 by default, so that a lone leader may acknowledge.',
+      'Since 3.0 the Java producer has acks=all and is idempotent. min.insync.replicas is still 1 by default, so that a lone leader may acknowledge.',
   },
   M13: {
     claim: 'An acknowledged record is on disk.',
@@ -87,7 +87,7 @@ export const misconceptions = {
   M16: {
     claim: 'A member of the ISR has exactly what the leader has.',
     right:
-      'It may be behind for as long as replica.lag.time.max.ms. What it has for certain is everything below the high watermark.',
+      'It may be behind for replica.lag.time.max.ms, and on until the leader has looked and the controller has agreed. What it has for certain is everything below the high watermark.',
   },
   M17: {
     claim: 'The ISR counts followers only.',
@@ -101,7 +101,7 @@ export const misconceptions = {
   M19: {
     claim: 'A follower that stops fetching is always dropped after replica.lag.time.max.ms.',
     right:
-      'While its log ends where the leader’s ends, the leader never drops it. After the next write the following check does, at once.',
+      'While its log ends where the leader’s ends, the leader never drops it. If that time is over when the next record comes, the following check does.',
   },
   M20: {
     claim: 'A dead broker stays in the ISR for replica.lag.time.max.ms, 30 s.',
@@ -165,7 +165,7 @@ export const misconceptions = {
   M32: {
     claim: 'When a replica falls out of the ISR, the high watermark jumps.',
     right:
-      'Only when the ISR that is left has min.insync.replicas members, and only when the controller has answered.',
+      'Only when the ISR that is left has at least min.insync.replicas members, and only when the leader has heard it from the controller.',
   },
   M33: {
     claim:
@@ -200,12 +200,13 @@ export const misconceptions = {
   },
   M39: {
     claim: 'The first broker that comes back leads.',
-    right: 'Only members of the ISR or the ELR may lead; others wait for one of them.',
+    right:
+      'Without unclean election only members of the ISR or the ELR may lead, and the last known leader when both are empty. Others wait.',
   },
   M40: {
     claim: 'Unclean election is on by default.',
     right:
-      'It has been off since 0.11, and can be switched on for a topic or done once by hand. Then the ISR is the elected replica alone, and clients see no error.',
+      'It has been off since 0.11, and can be switched on for a topic or done once by hand. Then the ISR is the elected replica alone, and no producer is told of what was lost.',
   },
   M41: {
     claim: 'The old leader leads again as soon as it is back.',
@@ -213,7 +214,7 @@ export const misconceptions = {
   },
   M42: {
     claim: 'When a broker is up again, the next one may be restarted.',
-    right: 'Up is not in sync: wait until it is in the ISR, or acks=all is refused.',
+    right: 'Up is not in sync: wait until it is in the ISR, or acks=all may be refused.',
   },
   M43: {
     claim: 'There is one epoch, and every change of the ISR raises it.',
@@ -224,7 +225,7 @@ export const misconceptions = {
     claim:
       'A leader that was replaced can go on committing; or it asks the controller at each write.',
     right:
-      'It asks nobody and acknowledges acks=1, which is lost. It cannot complete acks=all: the followers have moved on, and it cannot shrink the ISR by itself.',
+      'It asks nobody and acknowledges acks=1, which is lost. It cannot complete acks=all once a follower of its ISR has moved on, nor shrink the ISR by itself. Alone in its ISR, with a minimum of 1, it does go on committing.',
   },
 } as const satisfies Readonly<Record<string, Misconception>>;
 

@@ -2,7 +2,7 @@ import { messages, type Value } from '../messages';
 
 /** Claims that are checked on every frame of MiniKafka, some of Kafka too; with “broken”, what breaks them. */
 export const claims = messages('claims', {
-  logMatching: 'All replicas hold the same records below the high watermark.',
+  logMatching: 'No two replicas differ below the high watermark of both.',
   brokenLogMatching: (one: Value, other: Value, offset: Value, highWatermark: Value) =>
     `Brokers ${one} and ${other} hold different records at offset ${offset}, below the high watermark ${highWatermark}.`,
   noAcknowledgedRecordLost: 'No record acknowledged with acks=all is lost.',

@@ -20,7 +20,7 @@ export const kafkaClaims = messages('kafka-claims', {
     `The registered partition epoch fell from ${was} to ${is}.`,
   brokenEpochFell: (broker: Value) => `An epoch that broker ${broker} knows fell.`,
   registrationShape:
-    'ISR and ELR are disjoint sets of replicas, with the leader and no fenced broker in the ISR.',
+    'ISR and ELR are disjoint sets of replicas; a leader is in the ISR, with no fenced broker.',
   brokenIsrSet: (isr: Value) => `The ISR ${isr} is no set of replicas.`,
   brokenElrSet: (elr: Value) => `The ELR ${elr} is no set of replicas.`,
   brokenInBoth: (broker: Value) => `Broker ${broker} is in ISR and ELR.`,

@@ -6,7 +6,7 @@ export const legend = messages('legend', {
   believesThatItLeads: 'believes that it leads: it has not heard of the change',
   recordBelowThisReplicas:
     'record below this replica’s own high watermark; hue and eN are its leader epoch',
-  recordAboveItOn: 'record above it; on a follower it can be committed already',
+  recordAboveItOn: 'record above it; on a follower or a new leader it can be committed already',
   recordCutOffIn: 'record cut off in this frame',
   aLeaderEpochBegins: 'a leader epoch begins here, by this replica’s epoch cache',
   logEndOffsetLeo: 'log end offset (LEO), in the next, empty place',
@@ -29,7 +29,7 @@ export const legend = messages('legend', {
   thisBrokerHasApplied: 'this broker has applied the metadata log up to here; ×3: three brokers',
   hasNotAppliedThe: 'has not applied the current registration',
   sessionLeftRegisteredTwice: 'session left; ×2: registered twice',
-  fencedNoSession: 'fenced: no session',
+  fencedNoSession: 'fenced by the controller',
   promiseAcknowledgedAtThis: 'promise: acknowledged at this offset',
   promiseStillOpenOr: 'promise still open, or outcome unknown',
   acknowledgedNotInThe: 'acknowledged, and not in the newest leader’s log',

@@ -34,13 +34,13 @@ export const metrics = messages('metrics', {
   countedWhenThisLeaderHandles:
     'Counted when this leader handles the controller’s answer while its expansion is still pending. A change whose metadata record came first is not counted.',
   answersToAlterpartitionThat:
-    'Answers to AlterPartition that did not settle the proposal, each retry included. An answer that comes after the metadata record is none.',
+    'Answers to AlterPartition that did not settle the proposal, each retry included, and proposals not sent because an earlier one is still under way. An answer that comes after the metadata record is none.',
   partitionsLedHereWhose:
     'Partitions led here whose committed ISR is smaller than the assignment. While an expansion is pending the old ISR counts.',
   partitionsLedHereWhoseCommitted:
     'Partitions led here whose committed ISR is smaller than min.insync.replicas, which counts as the replication factor where it is larger.',
   partitionsLedHereWhoseCommittedIsr:
-    'Partitions led here whose committed ISR is exactly min.insync.replicas.',
+    'Partitions led here whose committed ISR is exactly min.insync.replicas, or the replication factor where that is smaller.',
   partitionsThatThisBroker:
     'Partitions that this broker leads as far as it knows. A leader that was replaced and has not heard of it counts as well.',
   replicasThatThisBroker: 'Replicas that this broker hosts, led or not.',
@@ -69,7 +69,7 @@ export const metrics = messages('metrics', {
   firstOffsetOfThe: 'First offset of the log; the model deletes nothing.',
   theOffsetThatThe: 'The offset that the next record gets (LEO). No MBean has the high watermark.',
   onTheControllerThat: '1 on the controller that is active; the model has one.',
-  partitionsWithoutALeader: 'Partitions without a leader. No gauge of a broker counts them.',
+  partitionsWithoutALeader: 'Partitions without a leader. No ISR gauge of a broker counts them.',
   partitionsWhoseLeaderIs:
     'Partitions whose leader is not the first replica of the assignment; one without a leader counts.',
   registeredBrokersThatAre:

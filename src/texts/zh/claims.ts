@@ -3,7 +3,7 @@ import type { Translation } from '../messages';
 
 /** Chinese of en/claims.ts. */
 export const claims: Translation<typeof english> = {
-  logMatching: '所有副本在高水位以下的记录都相同。',
+  logMatching: '任何两个副本在双方高水位以下的记录都相同。',
   brokenLogMatching: (one, other, offset, highWatermark) =>
     `broker ${one} 和 ${other} 在偏移量 ${offset} 处的记录不同，而它低于高水位 ${highWatermark}。`,
   noAcknowledgedRecordLost: '以 acks=all 确认过的记录不会丢失。',

@@ -18,7 +18,7 @@ export const kafkaClaims: Translation<typeof english> = {
   brokenPartitionEpochFell: (was, is) => `已注册的 partition epoch 从 ${was} 降到了 ${is}。`,
   brokenEpochFell: (broker) => `broker ${broker} 所知的一个 epoch 下降了。`,
   registrationShape:
-    'ISR 和 ELR 是互不相交的副本集合，leader 在 ISR 中，被隔离的 broker 不在 ISR 中。',
+    'ISR 和 ELR 是互不相交的副本集合；有 leader 时，它在 ISR 中，被隔离的 broker 不在 ISR 中。',
   brokenIsrSet: (isr) => `ISR ${isr} 不是副本的集合。`,
   brokenElrSet: (elr) => `ELR ${elr} 不是副本的集合。`,
   brokenInBoth: (broker) => `broker ${broker} 同时在 ISR 和 ELR 中。`,

@@ -33,13 +33,13 @@ export const metrics: Translation<typeof english> = {
   countedWhenThisLeaderHandles:
     '当这个 leader 处理 controller 的应答而它的扩张仍悬而未决时计数。若元数据记录先到则不计。',
   answersToAlterpartitionThat:
-    '没有了结提议的 AlterPartition 应答，每次重试都算。在元数据记录之后才到的应答不算。',
+    '没有了结提议的 AlterPartition 应答，每次重试都算；因前一个提议仍在途而没有发出的提议也算。在元数据记录之后才到的应答不算。',
   partitionsLedHereWhose:
     '由本机领导、已提交的 ISR 小于副本列表的分区。扩张悬而未决时按旧 ISR 计算。',
   partitionsLedHereWhoseCommitted:
     '由本机领导、已提交的 ISR 小于 min.insync.replicas 的分区；若该值大于副本因子，则按副本因子计算。',
   partitionsLedHereWhoseCommittedIsr:
-    '由本机领导、已提交的 ISR 恰好等于 min.insync.replicas 的分区。',
+    '由本机领导、已提交的 ISR 恰好等于 min.insync.replicas 的分区；若该值大于副本因子，则按副本因子计算。',
   partitionsThatThisBroker: '就本 broker 所知由它领导的分区。已被取代却还没得知的 leader 也算。',
   replicasThatThisBroker: '本 broker 上的副本，不论是否领导。',
   replicasInFailedLog: '位于故障日志目录中的副本；模型中没有。没有 leader 的分区不算在内。',
@@ -63,7 +63,7 @@ export const metrics: Translation<typeof english> = {
   firstOffsetOfThe: '日志的第一个偏移量；模型不删除任何东西。',
   theOffsetThatThe: '下一条记录将得到的偏移量（LEO）。高水位没有对应的 MBean。',
   onTheControllerThat: '在活跃的 controller 上为 1；模型只有一个 controller。',
-  partitionsWithoutALeader: '没有 leader 的分区。broker 的任何仪表都不计它们。',
+  partitionsWithoutALeader: '没有 leader 的分区。broker 的任何 ISR 仪表都不计它们。',
   partitionsWhoseLeaderIs: 'leader 不是副本列表第一个的分区；没有 leader 的也算。',
   registeredBrokersThatAre: '已注册且未被隔离的 broker，正在受控关闭的也算。',
   registeredBrokersThatAreFenced: '已注册且被隔离的 broker。',

@@ -61,7 +61,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     twice: {
       name: '两份',
-      text: '生产者照理重试，“c”便存了两份。遇到这种错误之后，只有 leader 能认出重试，重试才是安全的：见 6.8。',
+      text: '生产者照理重试，“c”便存了两份。遇到这种错误之后，只有当 leader 能认出重试时，重试才是安全的：见 6.8。',
     },
   },
 };
