@@ -149,7 +149,10 @@ export interface PartitionView {
   readonly partitionEpoch: number | null;
   /** Committed ISR, ascending. */
   readonly isr: readonly BrokerId[];
-  /** The larger ISR the leader counts with while an expansion is in flight; null when the same or not known. */
+  /**
+   * Whom the registered leader counts with while an expansion is in flight or it has not heard of a shrink, ascending.
+   * Null otherwise, and when nobody leads.
+   */
   readonly maximalIsr: readonly BrokerId[] | null;
   /** Null where there is none: MiniKafka, and Kafka with the feature off. */
   readonly eligibleLeaderReplicas: readonly BrokerId[] | null;

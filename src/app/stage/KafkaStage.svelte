@@ -7,7 +7,7 @@
   import { offsetLabels } from '../geometry/stage/cells';
   import { logGrid } from '../geometry/stage/columns';
   import { divergenceMarks } from '../geometry/stage/divergence';
-  import { enclosure, enclosurePath } from '../geometry/stage/enclosure';
+  import { enclosure } from '../geometry/stage/enclosure';
   import { bookMark } from '../geometry/stage/kafka/book';
   import { controllerMark } from '../geometry/stage/kafka/controller';
   import { epochNotches } from '../geometry/stage/kafka/epochs';
@@ -20,6 +20,7 @@
   import { promisesMark } from '../geometry/stage/kafka/promises';
   import { controllerStrip } from '../geometry/stage/kafka/strip';
   import { kafkaLaneSentence, registrationSentence } from '../geometry/stage/kafka/summary';
+  import { maximalOutline } from '../geometry/stage/kafka/maximal-outline';
   import { kafkaTags } from '../geometry/stage/kafka/tags';
   import { watermark, watermarkThread } from '../geometry/stage/kafka/watermarks';
   import { wireMarks } from '../geometry/stage/kafka/wires';
@@ -77,11 +78,7 @@
   const strip = $derived(keep('strip', phone ? controllerStrip(moment, layout) : null));
   const thread = $derived(keep('thread', watermarkThread(moment, layout, grid)));
   /** While an expansion is in flight: the outline of the set that the leader counts with. */
-  const maximal = $derived(
-    frame.view.partition.maximalIsr === null
-      ? null
-      : enclosurePath(frame.view.partition.maximalIsr, { ...layout, pad: layout.pad + 3.5 * k }),
-  );
+  const maximal = $derived(maximalOutline(frame, layout));
   const focus = $derived(keep('focus', focusOf(moment)));
   const ledger = $derived(keep('promises', phone ? null : promisesMark(frame, layout, focus)));
   const wires = $derived(keep('wires', wireMarks(moment, layout, ledger?.rows)));

@@ -119,7 +119,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'granted',
-        text: 'The controller has decided: ISR {1, 2}, partition epoch 1. Its record is being committed, and its answer leaves only then. The leader does not know, so the high watermark stands.',
+        text: 'The controller has decided: ISR {1, 2}, partition epoch 1. Its answer arrives only after the record is committed. Until then the leader counts with broker 3, so the high watermark stands.',
       },
     },
     {

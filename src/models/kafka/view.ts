@@ -193,10 +193,15 @@ function readerOf({ leader, lastKnownLeader, elr, replicas }: Registration): Bro
   return leader ?? lastKnownLeader ?? elr[0] ?? replicas[0] ?? 0;
 }
 
-function uncertain(leading: Leading | null): readonly BrokerId[] | null {
+/** Whom a leader counts with, unless that is the ISR both for itself and for the controller. */
+function uncertain(
+  { settings }: KafkaState,
+  leading: Leading | null,
+  registered: readonly BrokerId[],
+): readonly BrokerId[] | null {
   if (leading === null) return null;
-  const maximal = maximalIsr(leading, { maximal: true });
-  return sameSet(maximal, leading.isr) ? null : maximal;
+  const counted = maximalIsr(leading, { maximal: settings.behaviour.maximalIsr });
+  return sameSet(counted, leading.isr) && sameSet(counted, registered) ? null : counted;
 }
 
 /** The partition as it is shown under this registration: also whose high watermark counts. */
@@ -210,7 +215,7 @@ export function partitionView(registration: Registration, state: KafkaState): Pa
     leaderEpoch,
     partitionEpoch,
     isr,
-    maximalIsr: uncertain(broker?.leading ?? null),
+    maximalIsr: leader === null ? null : uncertain(state, broker?.leading ?? null, isr),
     eligibleLeaderReplicas: state.settings.behaviour.eligibleLeaderReplicas ? elr : null,
     lastKnownLeader,
     recovering,

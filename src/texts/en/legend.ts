@@ -15,7 +15,8 @@ export const legend = messages('legend', {
   theHighWatermarkThat: 'the high watermark that this replica knows',
   firstOffsetAtWhich: 'first offset at which this log and the leader’s differ',
   outlineCommittedIsr: 'outline: committed ISR',
-  dottedOuterOutlineMaximal: 'dotted outer outline: maximal ISR while an expansion is in flight',
+  dottedOuterOutlineMaximal:
+    'dotted outer outline: maximal ISR, while the leader counts with other members',
   assignedNotInThe: 'assigned, not in the ISR',
   leadersBookTimeSince: 'leader’s book: time since caught up; full at replica.lag.time.max.ms',
   hasNotFetchedIn: 'has not fetched in this leader epoch',
