@@ -87,6 +87,7 @@
           width={row.box.width}
           height={row.box.height}
           fill={fillOf(row)}
+          fill-opacity={row.open ? 0.4 : 1}
         />
         {#if row.red}
           <rect
@@ -103,7 +104,7 @@
           font-size={font}
           font-weight="700"
           class="mono"
-          class:lost={row.lost}
+          class:lost={row.lost && row.value.text.length > 1}
           fill="var({row.lost ? '--bad' : '--ink'})">{row.value.text}</text
         >
         <text x={row.acks.x} y={row.acks.y} font-size={font} class="mono" fill="var(--ink2)"
@@ -143,6 +144,7 @@
   text {
     pointer-events: none;
   }
+  /* Not through a single letter: a struck c is an e. */
   .lost {
     text-decoration: line-through;
   }

@@ -182,7 +182,7 @@ describe('kafkaTags', () => {
       ?.pills.map(({ lines }) => lines.join(' '));
 
   test('says who has not applied the current registration, and no more of the metadata', () => {
-    expect(texts(ZOMBIE, 1)).toEqual(['applied 2 of 4']);
+    expect(texts(ZOMBIE, 1)).toEqual(['#2–3 not applied']);
     expect(texts({ ...ZOMBIE, kafka: { 3: { metadataOffset: 3 } } }, 3)).toEqual([]);
   });
 

@@ -88,7 +88,9 @@ function laneTags(frame: FrameData, brokerId: number): readonly Tag[] {
   const behind = metadataBehind(view, brokerId);
   // Who has not applied what is registered; the rest of the log's lag stands at the controller's stack.
   if (behind?.stale === true && word !== 'crashed' && word !== 'stopped') {
-    const lines = [t().appliedOf(behind.applied, behind.end)];
+    // By their numbers in the controller's stack.
+    const [first, last] = [behind.applied, behind.end - 1];
+    const lines = [t().unread(first === last ? `#${first}` : `#${first}–${last}`)];
     tags.push({ lines, tone: 'bad', dashed: true });
   }
   const own = brokerId === view.partition.leader ? null : proposalText(view, brokerId);
