@@ -61,12 +61,28 @@ describe('a command for a cluster as it enters', () => {
     expect(checkCommand(command, 'command')).toEqual(command);
   });
 
+  test.each([
+    ['delayMs', { type: 'setLink', from: 1, to: 2, state: 'open' }],
+    ['ms', { type: 'delayMessage', message: 4 }],
+    ['ms', { type: 'setTimer', node: 1, timer: 'fetch' }],
+    ['registerMs', { type: 'start', node: 2 }],
+    ['unfenceMs', { type: 'start', node: 2 }],
+  ])('is refused with a negative %s: %j', (field, command) => {
+    expect(() => checkCommand({ ...command, [field]: -5 }, 'command')).toThrow(`command.${field}`);
+  });
+
   test('is refused with the field at fault', () => {
     const refused = (command: unknown) => () => checkCommand(command, 'commands[3]');
     expect(refused({ type: 'crash', node: 'client' })).toThrow('commands[3].node');
     expect(refused({ type: 'setLink', from: 1, to: 2, state: 'slow' })).toThrow(
       'commands[3].state',
     );
+    expect(refused({ type: 'alterConfig', name: 'min.insync.replicas', value: 0 })).toThrow(
+      'commands[3].value',
+    );
+    expect(
+      refused({ type: 'alterConfig', name: 'unclean.leader.election.enable', value: 2 }),
+    ).toThrow('commands[3].value');
     expect(refused({ type: 'alterConfig', name: 'retries', value: 1 })).toThrow('commands[3].name');
     expect(refused({ type: 'setTimer', node: 1, timer: 'x'.repeat(41), ms: 1 })).toThrow(
       'commands[3].timer: has more than 40 characters',

@@ -9,7 +9,7 @@ import {
   TIMER_NAME_MAX,
 } from '../kernel/limits';
 import type { Schema } from '../content/checked';
-import { brokerList, signed, text, whole } from './shapes';
+import { brokerList, duration, signed, text, whole } from './shapes';
 
 /** Shapes and limits of what only a cluster of processes (Kafka) has. */
 
@@ -32,17 +32,23 @@ export const clusterCommand = v.variant('type', [
   v.strictObject({
     type: v.literal('start'),
     node,
-    registerMs: v.exactOptional(signed),
-    unfenceMs: v.exactOptional(signed),
+    registerMs: v.exactOptional(duration),
+    unfenceMs: v.exactOptional(duration),
   }),
   v.strictObject({ type: v.literal('shutdown'), broker: signed }),
   v.strictObject({ type: v.literal('loseLog'), broker: signed }),
   v.strictObject({ type: v.literal('loseCleanShutdownFile'), broker: signed }),
-  v.strictObject({
-    type: v.literal('alterConfig'),
-    name: v.picklist(['min.insync.replicas', 'unclean.leader.election.enable']),
-    value: signed,
-  }),
+  v.pipe(
+    v.strictObject({
+      type: v.literal('alterConfig'),
+      name: v.picklist(['min.insync.replicas', 'unclean.leader.election.enable']),
+      value: whole(0),
+    }),
+    v.forward(
+      v.check(({ name, value }) => (name === 'min.insync.replicas' ? value >= 1 : value <= 1)),
+      ['value'],
+    ),
+  ),
   v.strictObject({
     type: v.literal('electLeader'),
     election: v.picklist(['preferred', 'unclean']),
@@ -53,17 +59,17 @@ export const clusterCommand = v.variant('type', [
     from: end,
     to: end,
     state: v.picklist(['open', 'held', 'cut']),
-    delayMs: v.exactOptional(v.nullable(signed)),
+    delayMs: v.exactOptional(v.nullable(duration)),
   }),
   v.strictObject({ type: v.literal('dropMessage'), message: signed }),
-  v.strictObject({ type: v.literal('delayMessage'), message: signed, ms: v.nullable(signed) }),
+  v.strictObject({ type: v.literal('delayMessage'), message: signed, ms: v.nullable(duration) }),
   v.strictObject({ type: v.literal('deliverMessage'), message: signed }),
   v.strictObject({
     type: v.literal('runUntil'),
     until: runCondition,
     limitMs: whole(1, CLUSTER_STEP_MS_MAX),
   }),
-  v.strictObject({ type: v.literal('setTimer'), node, timer: text(TIMER_NAME_MAX), ms: signed }),
+  v.strictObject({ type: v.literal('setTimer'), node, timer: text(TIMER_NAME_MAX), ms: duration }),
   v.strictObject({ type: v.literal('listOffsets'), broker: signed, leaderEpoch: epoch }),
   v.strictObject({
     type: v.literal('offsetForLeaderEpoch'),

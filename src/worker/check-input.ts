@@ -15,7 +15,7 @@ import { brokerList, signed, text, whole } from './shapes';
 
 /**
  * Shapes and limits of what enters from the page, a file or the store. Only what is malformed is refused here: an
- * unknown broker or a negative time is the model's to refuse, since its answer is part of what is recorded.
+ * unknown broker or a clock that is set back is the model's to refuse, since its answer is part of what is recorded.
  */
 
 /** Values of a batch or a record. */

@@ -16,5 +16,8 @@ export function text(max: number, min = 0) {
 /** A whole number; what it means is the model's to check. */
 export const signed = whole(-NUMBER_MAX);
 
+/** A length of time that a command names, in ms. */
+export const duration = whole(0);
+
 /** Brokers by id. */
 export const brokerList = v.pipe(v.array(signed), v.maxLength(BROKERS_MAX));
