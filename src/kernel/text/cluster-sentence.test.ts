@@ -274,23 +274,15 @@ describe('sentenceOf a shared event in a cluster', () => {
     expect(told({ type: 'ProduceSent', request: 1, broker: 2, acks: 'all', values: ['x'] })).toBe(
       'A producer sends “x” to broker 2 with acks=all.',
     );
-    expect(
-      told(
-        { type: 'CommandRejected', command: 'crash', broker: 2, error: 'VALUE_ERROR', range: null },
-        {
-          ...PLAIN,
-          states: { 2: 'crashed' },
-        },
-      ),
-    ).toBe('Broker 2 is crashed: the command does not fit.');
-    expect(
-      told({
-        type: 'CommandRejected',
-        command: 'dropMessage',
-        broker: null,
-        error: 'KEY_ERROR',
-        range: null,
-      }),
-    ).toBe('No such message is on its way.');
+    const refused = { type: 'CommandRejected', broker: 7, range: null } as const;
+    expect(told({ ...refused, command: 'crash', error: 'KEY_ERROR' })).toBe(
+      'Broker 7 is not in this cluster.',
+    );
+    expect(told({ ...refused, command: 'runUntil', broker: null, error: 'VALUE_ERROR' })).toBe(
+      'The clock cannot move back.',
+    );
+    expect(told({ ...refused, command: 'produce', broker: 1, error: 'INVALID_RECORD' })).toBe(
+      'The produce request is refused: a batch needs at least one record.',
+    );
   });
 });

@@ -111,7 +111,7 @@ export function clusterSentenceOf(
     case 'ClockAdvanced':
       return clockSentence(event);
     case 'CommandRejected':
-      return refusedClusterCommandSentence(event, before);
+      return refusedClusterCommandSentence(event);
     default:
       return sentenceOf(event, before, after);
   }

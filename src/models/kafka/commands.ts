@@ -1,7 +1,7 @@
 import { kafkaRefusal as t } from '../../texts/en/kafka-refusal';
 import { nodeNamed } from '../../kernel/text/words';
 import type { Command, CommandType, ProduceCommand } from '../../kernel/command';
-import type { BrokerId, NodeId } from '../../kernel/ids';
+import type { BrokerId, EndPoint, NodeId } from '../../kernel/ids';
 import { because } from '../../kernel/why';
 import { arrive, isPaused, passTime } from './clock';
 import { beginShutdown } from './lifecycle';
@@ -55,20 +55,21 @@ export function decide(sim: Sim, command: Command): void {
       });
       return;
     case 'alterConfig':
-      toController(sim, command.type, { kind: 'AlterConfig', command });
+      toController(sim, { kind: 'AlterConfig', command });
       return;
     case 'electLeader':
-      toController(sim, command.type, {
+      toController(sim, {
         kind: 'ElectLeaders',
         request: sim.step,
         election: command.election,
       });
       return;
     case 'unregisterBroker':
-      toController(sim, command.type, { kind: 'UnregisterBroker', broker: command.broker });
+      toController(sim, { kind: 'UnregisterBroker', broker: command.broker });
       return;
     case 'setLink':
-      setLink(sim, command);
+      if (known(sim, command.type, command.from) && known(sim, command.type, command.to))
+        setLink(sim, command);
       return;
     case 'dropMessage':
     case 'delayMessage':
@@ -234,29 +235,31 @@ function ask(
   sent(sim, to, question.api);
 }
 
-function toController(sim: Sim, _type: CommandType, content: Parameters<Sim['send']>[2]): void {
+function toController(sim: Sim, content: Parameters<Sim['send']>[2]): void {
   sim.send('client', 'controller', content);
   sent(sim, 'controller', content.kind);
 }
 
+/** Tells of the request that was sent last; on a cut link it is lost already. */
 function sent(sim: Sim, to: NodeId, kind: string): void {
-  const message = sim.state.messages.at(-1);
+  const id = sim.state.nextMessageId - 1;
+  const message = sim.state.messages.find((candidate) => candidate.id === id);
   sim.emit(
     {
       type: 'MessageChanged',
-      message: message?.id ?? -1,
+      message: id,
       kind,
       from: 'client',
       to,
-      change: 'sent',
+      change: message === undefined ? 'dropped' : 'sent',
       dueMs: message?.dueMs ?? null,
     },
     because(RULES.network),
   );
 }
 
-function known(sim: Sim, command: CommandType, node: NodeId): boolean {
-  if (node === 'controller' || sim.state.brokers.some(({ brokerId }) => brokerId === node)) {
+function known(sim: Sim, command: CommandType, node: EndPoint): boolean {
+  if (typeof node === 'string' || sim.state.brokers.some(({ brokerId }) => brokerId === node)) {
     return true;
   }
   reject(sim, command, node, 'KEY_ERROR');

@@ -13,7 +13,20 @@ describe('a link that is held', () => {
   });
 });
 
+it('a link to a broker that does not exist is refused', () => {
+  const run = new Run().then({ type: 'setLink', from: 1, to: 7, state: 'cut' });
+  expect(run.told('CommandRejected')).toMatchObject([{ broker: 7, error: 'KEY_ERROR' }]);
+  expect(run.state.links).toEqual([]);
+});
+
 describe('a link that is cut', () => {
+  it('loses a request of a client, which is not taken for another message', () => {
+    const run = new Run().then({ type: 'setLink', from: 'client', to: 2, state: 'cut' });
+    const message = run.then(produce('1', 'a')).state.nextMessageId;
+    run.then({ type: 'listOffsets', broker: 2 });
+    expect(run.told('MessageChanged')).toMatchObject([{ message, change: 'dropped', dueMs: null }]);
+  });
+
   it('loses what is on its way and what is sent, and only in its direction', () => {
     const run = new Run().then(produce('1', 'a'), clock(3));
     expect(run.underWay('FetchReply')).toHaveLength(2);

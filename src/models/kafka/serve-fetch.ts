@@ -1,12 +1,5 @@
 import type { BrokerId } from '../../kernel/ids';
-import {
-  because,
-  compare,
-  compareKnown,
-  knownOrNull,
-  type Comparison,
-  type Why,
-} from '../../kernel/why';
+import { because, compare, type Comparison, type Why } from '../../kernel/why';
 import { answerFetch, failed, readForFollower } from './fetch-read';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import { maybeExpandIsr } from './isr-expand';
@@ -99,12 +92,12 @@ function caughtUp(
 ): { remote: Remote; compared: readonly Comparison[] } {
   const { fetchOffset, brokerEpoch, leaderEpoch } = request;
   const atEnd = compare('fetch offset', fetchOffset, '>=', 'LEO of the leader', leaderEnd);
-  const atEarlier = compareKnown(
+  const atEarlier = compare(
     'fetch offset',
     fetchOffset,
     '>=',
     'LEO of the leader at its last fetch',
-    knownOrNull(before.lastFetchLeaderLogEndOffset),
+    before.lastFetchLeaderLogEndOffset,
   );
   let { lastCaughtUpMs } = before;
   if (atEnd.holds) lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
@@ -118,5 +111,7 @@ function caughtUp(
     brokerEpoch,
     leaderEpoch,
   };
-  return { remote, compared: atEnd.holds ? [atEnd] : [atEnd, atEarlier] };
+  // Before a follower's first fetch there is no earlier end to reach.
+  const isDecided = atEnd.holds || before.lastFetchLeaderLogEndOffset < 0;
+  return { remote, compared: isDecided ? [atEnd] : [atEnd, atEarlier] };
 }

@@ -21,6 +21,7 @@ export const kafkaFacts = messages('kafka-facts', {
   noFetch: 'no fetch in this epoch',
   neverCaughtUp: 'never caught up',
   caughtUp: (ago: Value) => `caught up ${ago} ago`,
+  fetched: (ago: Value) => `fetched ${ago} ago`,
   unknown: 'unknown',
   book: (
     end: Value,
@@ -28,7 +29,7 @@ export const kafkaFacts = messages('kafka-facts', {
     fetched: Value,
     epochs: { readonly broker: Value; readonly leader: Value },
   ) =>
-    `LEO ${end}, ${level}, fetched ${fetched} ago, broker epoch ${epochs.broker}, leader epoch ${epochs.leader}`,
+    `LEO ${end}, ${level}, ${fetched}, broker epoch ${epochs.broker}, leader epoch ${epochs.leader}`,
   broker: (broker: Value) => `broker ${broker}`,
   registeredLeader: (leader: Value, epoch: Value, partitionEpoch: Value) =>
     `The controller has registered broker ${leader} as leader in epoch ${epoch}, with partition epoch ${partitionEpoch}.`,

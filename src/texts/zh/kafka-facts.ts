@@ -18,9 +18,10 @@ export const kafkaFacts: Translation<typeof english> = {
   noFetch: '在这个 epoch 中没有拉取过',
   neverCaughtUp: '从未追上',
   caughtUp: (ago) => `${ago} 前追上`,
+  fetched: (ago) => `${ago} 前拉取`,
   unknown: '未知',
   book: (end, level, fetched, { broker, leader }) =>
-    `LEO ${end}，${level}，${fetched} 前拉取，broker epoch ${broker}，leader epoch ${leader}`,
+    `LEO ${end}，${level}，${fetched}，broker epoch ${broker}，leader epoch ${leader}`,
   broker: (broker) => `broker ${broker}`,
   registeredLeader: (leader, epoch, partitionEpoch) =>
     `controller 注册的是：epoch ${epoch} 的 leader 为 broker ${leader}，partition epoch ${partitionEpoch}。`,

@@ -83,7 +83,8 @@ function bookOf({ nowMs }: KafkaState, remote: Leading['remotes'][number]): stri
     lastCaughtUpMs <= 0 ? t().neverCaughtUp : t().caughtUp(left(nowMs - lastCaughtUpMs));
   const { unknown } = t();
   const epochs = { broker: brokerEpoch ?? unknown, leader: leaderEpoch ?? unknown };
-  return t().book(logEndOffset, level, left(nowMs - lastFetchMs), epochs);
+  const fetched = lastFetchMs <= 0 ? t().noFetch : t().fetched(left(nowMs - lastFetchMs));
+  return t().book(logEndOffset, level, fetched, epochs);
 }
 
 function left(ms: number): string {

@@ -3,6 +3,7 @@ import { kafkaClaims as t } from '../../../texts/en/kafka-claims';
 import type { Invariant } from '../../../kernel/invariant';
 import { leaderInOffice } from '../../../kernel/leader-term';
 import type { Registration } from '../../../kernel/controller-view';
+import { braces } from '../../../kernel/text/words';
 import { brokerOf, type ClusterView } from '../../../kernel/view';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
@@ -22,7 +23,7 @@ export const quorumSuperset: Invariant = {
     const { maximalIsr } = leader.kafka;
     const missing = view.partition.isr.find((member) => !maximalIsr.includes(member));
     if (missing === undefined) return null;
-    return t().brokenQuorum(missing, leader.brokerId, maximalIsr.join(','));
+    return t().brokenQuorum(missing, leader.brokerId, braces(maximalIsr));
   },
 };
 
