@@ -1,13 +1,7 @@
-import { path } from 'd3';
 import { between, type Point } from './numbers';
 
 function draw(points: readonly Point[]): string {
-  const drawn = path();
-  points.forEach(({ x, y }, index) => {
-    if (index === 0) drawn.moveTo(x, y);
-    else drawn.lineTo(x, y);
-  });
-  return drawn.toString();
+  return `M${points.map(({ x, y }) => `${x},${y}`).join('L')}`;
 }
 
 /** The path through points, its last end `shorten` earlier. */
@@ -52,13 +46,13 @@ export function lerp(from: Point, to: Point, t: number): Point {
 /** The first part of a way, as long as `progress` of the whole and at least `least` px. */
 export function along(points: readonly Point[], progress: number, least = 0): readonly Point[] {
   if (progress === 0 && least === 0) return [];
-  const lengths = points.slice(1).map((point, index) => distance(points[index] ?? point, point));
-  let left = Math.max(least, lengths.reduce((sum, length) => sum + length, 0) * progress);
+  let left = progress === 0 ? least : Math.max(least, lengthOf(points) * progress);
   const way: Point[] = points.slice(0, 1);
-  for (const [index, length] of lengths.entries()) {
-    const from = points[index];
-    const to = points[index + 1];
-    if (from === undefined || to === undefined || left <= 0) break;
+  while (left > 0) {
+    const from = points[way.length - 1];
+    const to = points[way.length];
+    if (from === undefined || to === undefined) break;
+    const length = distance(from, to);
     way.push(lerp(from, to, length === 0 ? 1 : Math.min(1, left / length)));
     left -= length;
   }
@@ -67,7 +61,7 @@ export function along(points: readonly Point[], progress: number, least = 0): re
 
 /** How long a way is. */
 export function lengthOf(points: readonly Point[]): number {
-  return points.reduce((sum, point, index) => sum + distance(points[index - 1] ?? point, point), 0);
+  return points.reduce((sum, point, index) => sum + distance(point, points[index + 1] ?? point), 0);
 }
 
 function distance(one: Point, other: Point): number {

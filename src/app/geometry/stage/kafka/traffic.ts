@@ -37,47 +37,44 @@ function nowOf({ before, frame, progress }: Moment): Ms {
 export function trafficOf(moment: Moment): readonly Traffic[] {
   const { before, frame, progress } = moment;
   const now = nowOf(moment);
-  const messages = new Map<number, MessageView>();
-  const stay = new Set(frame.view.messages);
-  if (progress < 1) for (const each of before?.view.messages ?? []) messages.set(each.id, each);
-  for (const each of frame.view.messages) messages.set(each.id, each);
-  // What arrives in this frame may be late in the middle of its motion, but nothing holds it up.
-  const holdsUp = (message: MessageView): boolean =>
-    (message.dueMs === null || stay.has(message)) && isHeldUp(message, now);
-  const ended = [...lostIn(moment), ...answerIn(moment)];
-  for (const { message } of ended) messages.delete(message.id);
-  const single = [...messages.values()]
-    .filter(({ sentMs }) => sentMs <= now)
-    .filter((message) => isShown(message, holdsUp(message)))
-    .map((message) => traffic(message, { now, view: frame.view, heldUp: holdsUp(message) }));
-  return merge([...single, ...ended]).toSorted((one, other) => one.message.id - other.message.id);
+  const { view } = frame;
+  const stay = new Set(view.messages.map(({ id }) => id));
+  const gone = before?.view.messages.filter(({ id }) => !stay.has(id)) ?? [];
+  const ended = [...lostOf(gone, view), ...answerOf(gone, moment)];
+  const arriving =
+    progress < 1 ? gone.filter((each) => ended.every(({ message }) => message !== each)) : [];
+  const single: Traffic[] = [];
+  for (const message of arriving.concat(view.messages).sort((one, other) => one.id - other.id)) {
+    // What arrives in this frame may be late in the middle of its motion, but nothing holds it up.
+    const heldUp = (message.dueMs === null || stay.has(message.id)) && isHeldUp(message, now);
+    if (message.sentMs <= now && isShown(message, heldUp))
+      single.push(traffic(message, { now, view, heldUp }));
+  }
+  return merge(single.concat(ended)).sort((one, other) => one.message.id - other.message.id);
 }
 
 /** Messages that vanished in this frame before their time, or at the door of a process that is down. */
-function lostIn({ before, frame }: Moment): readonly Traffic[] {
-  const { nowMs, messages } = frame.view;
-  const left = new Set(messages.map(({ id }) => id));
-  return (before?.view.messages ?? []).flatMap((message) => {
-    const { id, sentMs, dueMs, to } = message;
-    if (left.has(id) || isRoutine(message)) return [];
+function lostOf(gone: readonly MessageView[], view: View): readonly Traffic[] {
+  const { nowMs } = view;
+  return gone.flatMap((message) => {
+    const { id, dueMs, to } = message;
+    if (isRoutine(message)) return [];
     const early = dueMs === null || dueMs > nowMs;
-    if (!early && !isDown(frame.view, to)) return [];
-    const part = dueMs === null ? 0.5 : dueMs <= sentMs ? 1 : (nowMs - sentMs) / (dueMs - sentMs);
-    const at = clamp(part, { min: 0.15, max: 1 });
-    const words = metadataWords(message, frame.view);
-    return [{ key: `${id}`, message, count: 1, part: at, state: 'lost' as const, words }];
+    if (!early && !isDown(view, to)) return [];
+    const part = Math.max(0.15, partAt(message, nowMs));
+    const words = metadataWords(message, view);
+    return [{ key: `${id}`, message, count: 1, part, state: 'lost' as const, words }];
   });
 }
 
 /** The answer that reaches a producer in this frame: it stays in the picture while the sentence speaks of it. */
-function answerIn({ before, frame: { event, view }, progress }: Moment): readonly Traffic[] {
+function answerOf(
+  gone: readonly MessageView[],
+  { frame: { event, view }, progress }: Moment,
+): readonly Traffic[] {
   if (progress < 1 || !ANSWERS.has(event.type)) return [];
-  const message = before?.view.messages.find(
-    ({ id, kind, dueMs }) =>
-      kind === 'ProduceReply' &&
-      dueMs !== null &&
-      dueMs <= view.nowMs &&
-      view.messages.every((other) => other.id !== id),
+  const message = gone.find(
+    ({ kind, dueMs }) => kind === 'ProduceReply' && dueMs !== null && dueMs <= view.nowMs,
   );
   if (message === undefined) return [];
   return [{ key: `${message.id}`, message, count: 1, part: 1, state: 'arrived', words: null }];
@@ -104,16 +101,19 @@ function traffic(
   message: MessageView,
   { now, view, heldUp }: { now: Ms; view: View; heldUp: boolean },
 ): Traffic {
-  const { id, from, to, sentMs, dueMs } = message;
-  const key = `${id}`;
-  const base = { key, message, count: 1, words: metadataWords(message, view) };
-  if (dueMs === null) return { ...base, part: 0.5, state: 'held' };
-  const part = dueMs <= sentMs ? 1 : clamp((now - sentMs) / (dueMs - sentMs), { min: 0, max: 1 });
-  const isDue = dueMs <= now;
-  if (isDue && isLinkHeld(view, { from, to })) return { ...base, part, state: 'held' };
+  const { id, to, dueMs } = message;
+  const isDue = dueMs !== null && dueMs <= now;
+  const isHeld = dueMs === null || (isDue && isLinkHeld(view, message));
   // Just resumed, its receiver has not taken it yet.
   const waits = heldUp || (isDue && isPaused(view, to));
-  return { ...base, part, state: waits ? 'waits' : 'moving' };
+  const state = isHeld ? 'held' : waits ? 'waits' : 'moving';
+  const words = metadataWords(message, view);
+  return { key: `${id}`, message, count: 1, part: partAt(message, now), state, words };
+}
+
+function partAt({ sentMs, dueMs }: MessageView, now: Ms): number {
+  if (dueMs === null) return 0.5;
+  return dueMs <= sentMs ? 1 : clamp((now - sentMs) / (dueMs - sentMs), { min: 0, max: 1 });
 }
 
 function isLinkHeld({ links }: View, { from, to }: Pick<LinkView, 'from' | 'to'>): boolean {
@@ -127,13 +127,18 @@ function isPaused(view: View, node: EndPoint): boolean {
 }
 
 /** Metadata for one broker is one stack; what is held up at one place in one kind is one arrow with a count. */
-function merge(all: readonly Traffic[]): readonly Traffic[] {
+function merge(all: readonly Traffic[]): Traffic[] {
+  const alone: Traffic[] = [];
   const merged = new Map<string, Traffic>();
   for (const one of all) {
     const { kind, from, to } = one.message;
     // Each write is a promise of its own, and one arrow would show only the newest.
     const joins = kind === 'Metadata' || (one.state !== 'moving' && kind !== 'Produce');
-    const key = joins ? `${kind} ${from} ${to} ${one.state}` : one.key;
+    if (!joins) {
+      alone.push(one);
+      continue;
+    }
+    const key = `${kind} ${from} ${to} ${one.state}`;
     const known = merged.get(key);
     // The newest tells what they say together, the oldest how far they are.
     merged.set(
@@ -143,7 +148,7 @@ function merge(all: readonly Traffic[]): readonly Traffic[] {
         : { ...known, message: one.message, words: one.words, count: known.count + 1 },
     );
   }
-  return [...merged.values()];
+  return [...alone, ...merged.values()];
 }
 
 /** A link that is not simply open, both directions in one where they are the same. */

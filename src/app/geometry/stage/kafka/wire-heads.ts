@@ -25,24 +25,26 @@ export function headsApart<Mark extends Headed>(
   placed: readonly Placed[],
   { scale: k, phone }: KafkaLayout,
 ): Mark[] {
-  const signs = marks.flatMap(({ bars, lost, gap }) => bars ?? lost ?? gap ?? []);
   // On a phone clients share a track too.
   const onTrack = placed.map(({ port, lane }) => port !== null || (phone && lane !== null));
-  const tips = marks.flatMap(({ done }, index) => (onTrack[index] === true ? [] : done.slice(-1)));
+  const signs = marks.map(({ bars, lost, gap }) => bars ?? lost ?? gap).filter((at) => at !== null);
+  const tips = marks
+    .filter((_, index) => onTrack[index] !== true)
+    .flatMap(({ done }) => done.slice(-1));
+  const isNear = (others: readonly Point[], tip: Point): boolean =>
+    others.some(({ x, y }) => Math.abs(y - tip.y) < FREE.y * k && Math.abs(x - tip.x) < FREE.x * k);
   return marks.map((mark, index) => {
     const row = placed[index];
     if (row?.entry.kind !== 'message' || onTrack[index] !== true) return mark;
     const moves = row.entry.traffic.state === 'moving';
-    const isTaken = (tip: Point | undefined): boolean => {
-      const isNear = ({ x, y }: Point): boolean =>
-        tip !== undefined && Math.abs(x - tip.x) < FREE.x * k && Math.abs(y - tip.y) < FREE.y * k;
-      return tips.some(isNear) || (moves && signs.some(isNear));
-    };
+    const isTaken = (tip: Point | undefined): boolean =>
+      tip !== undefined && (isNear(tips, tip) || (moves && isNear(signs, tip)));
     const step = (mark.way[0]?.y === row.y ? -STEP : STEP) * k;
+    const longest = lengthOf(mark.way);
     let { done } = mark;
     while (isTaken(done.at(-1))) {
       const length = lengthOf(done) + step;
-      if (length < SHORTEST * k || length > lengthOf(mark.way)) break;
+      if (length < SHORTEST * k || length > longest) break;
       done = along(mark.way, 0, length);
     }
     tips.push(...done.slice(-1));

@@ -1,7 +1,7 @@
 import type { MessageView } from '../../../../kernel/view';
 import type { Box, Point } from '../numbers';
 import { cutText, textWidth, wrapWords } from '../text';
-import { isClients, type Placed } from './wire-places';
+import type { Placed } from './wire-places';
 import { wordsOf } from './wire-words';
 
 /** What stands above a message's line or beside its track: the records that it carries, then a few words. */
@@ -27,10 +27,12 @@ export interface CarriedCell {
 
 const FONT = 11;
 const CELL_HEIGHT = 13;
+const NO_LOAD: WireLoad = { cells: [], words: null, under: null };
 
 /** Records and words of a placed message, within the room of its row. */
 export function loadOf(placed: Placed, k: number): WireLoad {
-  const { entry, lane, port, room } = placed;
+  const { entry, lane, port, room, form } = placed;
+  if (form === 'bare') return NO_LOAD;
   // Above all lanes there is no room over the line.
   const y = placed.y + (lane === null ? 14 : port === null ? -8 : 4) * k;
   if (entry.kind === 'message' && entry.traffic.message.kind !== 'ProduceReply') {
@@ -39,7 +41,7 @@ export function loadOf(placed: Placed, k: number): WireLoad {
   }
   const [first = '', second] = linesOf(placed, k);
   // The controller's words stand at its side, a broker's at their track.
-  const anchor = isClients(entry) ? 'middle' : port === null ? 'end' : 'start';
+  const anchor = entry.route.isClients ? 'middle' : port === null ? 'end' : 'start';
   const x = { start: room.from, middle: (room.from + room.to) / 2, end: room.to - 2.5 * k }[anchor];
   const line = (text: string, shift: number): WireText => ({ x, y: y + shift * k, text, anchor });
   return second === undefined
@@ -48,12 +50,12 @@ export function loadOf(placed: Placed, k: number): WireLoad {
 }
 
 /** One of the two best wordings on a line; else the best that fits, beside a track also on two. */
-function linesOf({ entry, room: { from, to }, port, tall }: Placed, k: number): readonly string[] {
+function linesOf({ entry, room: { from, to }, form }: Placed, k: number): readonly string[] {
   const within = { room: to - from, font: { size: FONT * k } };
   const fits = (text: string): boolean => textWidth(text, within.font) <= within.room;
   const texts = wordsOf(entry);
   const whole = texts.findIndex(fits);
-  if (tall && port !== null && whole !== 0 && whole !== 1) {
+  if (form === 'tall' && whole !== 0 && whole !== 1) {
     for (const text of texts) {
       const lines = wrapWords(text.split(' '), within);
       if (lines.length <= 2 && lines.every(fits)) return lines;
@@ -90,15 +92,15 @@ function cellWidths(
 function restWord({ saying }: MessageView, shown: number): string {
   if (saying.says !== 'records' && saying.says !== 'reply') return '';
   const more = saying.count - shown;
-  const count = more > 0 ? [`+${more}`] : [];
+  const count = more > 0 ? `+${more}` : '';
   const brings = saying.says === 'reply' && saying.highWatermark >= 0;
-  return [...count, ...(brings ? [`HW ${saying.highWatermark}`] : [])].join(' ');
+  return brings ? `${count} HW ${saying.highWatermark}`.trimStart() : count;
 }
 
 /** The records, with what else the message brings if that fits too; null without records. */
 function carriedLoad(
   message: MessageView,
-  { room: { from, to }, port, tall }: Placed,
+  { room: { from, to }, port, form }: Placed,
   { y, k }: { y: number; k: number },
 ): WireLoad | null {
   const carried = cellWidths(message, { room: to - from, k });
@@ -108,7 +110,7 @@ function carriedLoad(
   const wordWidth = word === '' ? Infinity : textWidth(word, { size: FONT * k });
   const whole = taken + 2 * k + wordWidth;
   const beside = whole <= to - from;
-  const below = !beside && tall && port !== null && wordWidth <= to - from;
+  const below = !beside && form === 'tall' && wordWidth <= to - from;
   const top = y - (CELL_HEIGHT - 2.5 + (below ? 6 : 0)) * k;
   let x = port === null ? (from + to - (beside ? whole : taken)) / 2 : from;
   const cells = carried.map(({ text, width, epoch }) => {
@@ -117,6 +119,7 @@ function carriedLoad(
     return { box, text, epoch };
   });
   const at = below ? { x: from, y: y + 7 * k } : { x: x + 2 * k, y };
-  const words = beside || below ? ({ ...at, text: word, anchor: 'start' } as const) : null;
+  const words =
+    beside || below ? ({ x: at.x, y: at.y, text: word, anchor: 'start' } as const) : null;
   return { cells, words, under: null };
 }

@@ -2,7 +2,8 @@ import type { ProducePromise } from '../../../../kernel/view';
 import { bottomOf, clamp, rightOf, type Point } from '../numbers';
 import type { KafkaLayout } from './layout';
 import type { PromiseRow } from './promises';
-import { endsOf, isClients, type Entry, type Placed } from './wire-places';
+import type { Entry } from './wire-entries';
+import type { Placed } from './wire-places';
 
 /** The promises of a frame, and the rows of those that are drawn. */
 export interface Ledger {
@@ -29,8 +30,10 @@ function answeredRow(entry: Entry, { promises, rows }: Ledger): PromiseRow | und
 /** The points of the way from the sender to the receiver. */
 export function wayOf(placed: Placed, layout: KafkaLayout, ledger: Ledger): readonly Point[] {
   const { entry, lane } = placed;
-  const points = isClients(entry) ? toClient(placed, layout, ledger) : toCluster(placed, layout);
-  return endsOf(entry).from === (lane?.brokerId ?? 'controller') ? points : points.toReversed();
+  const points = entry.route.isClients
+    ? toClient(placed, layout, ledger)
+    : toCluster(placed, layout);
+  return entry.route.from === (lane?.brokerId ?? 'controller') ? points : points.toReversed();
 }
 
 function toClient({ entry, lane, y }: Placed, layout: KafkaLayout, ledger: Ledger): Point[] {
@@ -72,13 +75,13 @@ export function signAt(
 ): Point {
   const half = (SIGN + 1) * k;
   if (lane === null) return tip;
-  if (isClients(entry)) {
+  if (entry.route.isClients) {
     const max = lane.box.x - half - (phone ? 0 : 3 * k);
     return { x: phone ? max : clamp(tip.x, { min: door.from + half + 4 * k, max }), y };
   }
   const min = rightOf(lane.box) + half;
   if (port === null) return { x: clamp(tip.x, { min, max: corridor.to - half }), y };
-  if (isThere && endsOf(entry).to === 'controller') return { x: port.x, y: controller.y - half };
+  if (isThere && entry.route.to === 'controller') return { x: port.x, y: controller.y - half };
   return { x: min, y: isThere ? tip.y : y };
 }
 

@@ -7,7 +7,7 @@ import { cutText, textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { isRefusal, messageWords } from './message-words';
 import { spanText } from './registered';
-import { endsOf, type Entry } from './wire-places';
+import type { Entry } from './wire-entries';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
 
 /** What a phone writes of all that is under way. */
@@ -85,26 +85,28 @@ export function sentenceOf(entry: Entry, nowMs: number): string {
   return t().fromTo(times, kind, nameOf(from), nameOf(to), labelText(saying), where);
 }
 
+function shortNameOf(end: EndPoint): string {
+  return end === 'client' ? t().client : end === 'controller' ? t().ctl : `${end}`;
+}
+
 /** One line about all that is under way: as many as fit, and how many more. */
 export function phoneLine(
   entries: readonly Entry[],
   { layout, y }: { layout: KafkaLayout; y: number },
 ): PhoneLine {
   const k = layout.scale;
-  const parts = entries.map((entry) => {
-    const { from, to } = endsOf(entry);
-    const short = (end: EndPoint): string =>
-      end === 'client' ? t().client : end === 'controller' ? t().ctl : `${end}`;
-    // The longer words of a link name its ends too.
-    const [words = ''] = entry.kind === 'link' ? wordsOf(entry).slice(1) : wordsOf(entry);
-    return `${short(from)}→${short(to)}: ${words}`;
-  });
   const font = { size: 11 * k };
   const room = layout.width - 24 * k;
-  for (let count = parts.length; count > 0; count -= 1) {
-    const rest = parts.length - count;
-    const text = [...parts.slice(0, count), ...(rest > 0 ? [`+ ${rest}`] : [])].join(' · ');
-    if (textWidth(text, font) <= room) return { x: 17 * k, y, text };
+  const parts: string[] = [];
+  let text = '';
+  for (const entry of entries) {
+    // The longer words of a link name its ends too.
+    const words = wordsOf(entry)[entry.kind === 'link' ? 1 : 0] ?? '';
+    parts.push(`${shortNameOf(entry.route.from)}→${shortNameOf(entry.route.to)}: ${words}`);
+    const rest = entries.length - parts.length;
+    const longer = parts.join(' · ') + (rest > 0 ? ` · + ${rest}` : '');
+    if (textWidth(longer, font) > room) break;
+    text = longer;
   }
-  return { x: 17 * k, y, text: cutText(parts[0] ?? '', { room, font }) };
+  return { x: 17 * k, y, text: text === '' ? cutText(parts[0] ?? '', { room, font }) : text };
 }

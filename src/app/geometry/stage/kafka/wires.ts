@@ -3,10 +3,10 @@ import { along, polyline } from '../arrow';
 import type { Box, Point } from '../numbers';
 import type { KafkaLayout } from './layout';
 import { isRefusal } from './message-words';
-import { linkStates, trafficOf, type Traffic } from './traffic';
+import { entriesOf, type Entry } from './wire-entries';
 import { headsApart } from './wire-heads';
 import { loadOf, type WireLoad } from './wire-load';
-import { isClients, placeAll, type Entry, type MoreMark, type Placed } from './wire-places';
+import { placeAll, type MoreMark, type Placed } from './wire-places';
 import { reachOf } from './wire-reach';
 import { signAt, slipsAt, wayOf, type Ledger } from './wire-ways';
 import { phoneLine, sentenceOf, type PhoneLine } from './wire-words';
@@ -55,13 +55,8 @@ export function wireMarks(
   rows: Ledger['rows'] = [],
 ): WireMarks {
   const { view } = moment.frame;
-  const links = linkStates(view).map((state): Entry => ({ kind: 'link', key: state.key, state }));
-  const traffic = trafficOf(moment).map((each): Entry => ({
-    kind: 'message',
-    key: each.key,
-    traffic: each,
-  }));
-  const { placed, more } = placeAll([...links, ...traffic], moment, layout);
+  const entries = entriesOf(moment, layout.phone);
+  const { placed, more } = placeAll(entries, layout);
   const ledger = { promises: moment.frame.ledger.promises, rows };
   const marks = placed.map((each) => wire(each, { layout, ledger, nowMs: view.nowMs }));
   // Links first: the arrow of a message lies over the dashes of its track.
@@ -69,7 +64,8 @@ export function wireMarks(
     (one, other) => Number(one.message !== null) - Number(other.message !== null),
   );
   const ways = wires.map(({ message, way }) => (message === null ? '' : polyline(way))).join('');
-  const told = traffic.length === 0 ? links : traffic;
+  const traffic = entries.filter(({ kind }) => kind === 'message');
+  const told = traffic.length === 0 ? entries : traffic;
   const line =
     layout.messagesY === null || told.length === 0
       ? null
@@ -80,8 +76,6 @@ export function wireMarks(
 /** Unscaled length of an arrow that has just left: it has turned into its track, or has room for its slips. */
 const LEFT = 27;
 
-const NO_LOAD: WireLoad = { cells: [], words: null, under: null };
-
 function wire(
   placed: Placed,
   { layout, ledger, nowMs }: { layout: KafkaLayout; ledger: Ledger; nowMs: number },
@@ -89,44 +83,47 @@ function wire(
   const { entry } = placed;
   const k = layout.scale;
   const way = wayOf(placed, layout, ledger);
-  const load = placed.bare ? NO_LOAD : loadOf(placed, k);
-  const part = entry.kind === 'link' ? 0.5 : entry.traffic.part;
-  const done = along(way, part, (isClients(entry) ? LEFT / 2 : LEFT) * k);
+  const { cells, words, under } = loadOf(placed, k);
+  const traffic = entry.kind === 'message' ? entry.traffic : null;
+  const part = traffic?.part ?? 0.5;
+  const done = along(way, part, (entry.route.isClients ? LEFT / 2 : LEFT) * k);
   const tip = done.at(-1) ?? { x: 0, y: 0 };
   const sign = signAt(placed, { tip, isThere: part === 1 }, layout);
-  const box = boxOf(placed, layout.phone ? sign : tip, layout);
-  const base = { ...load, key: entry.key, way, box, label: sentenceOf(entry, nowMs) };
-  if (entry.kind === 'link') {
-    const { state } = entry.state.link;
-    const look = state === 'cut' ? 'cut' : state === 'held' ? 'heldLink' : 'slow';
-    const none = { message: null, done: [], reach: [], lost: null, slips: null };
-    return { ...base, ...none, look, bars: state === 'held' ? sign : null, gap: sign };
-  }
-  const { state, message } = entry.traffic;
-  const look = lookOf(message);
+  const look = lookOf(entry);
+  const stands = look === 'heldLink' || traffic?.state === 'held' || traffic?.state === 'waits';
   return {
-    ...base,
-    message: message.id,
-    done,
-    reach: reachOf(placed, sign, layout),
+    key: entry.key,
+    message: traffic?.message.id ?? null,
+    way,
+    done: traffic === null ? [] : done,
     look,
+    cells,
+    words,
+    under,
     slips: look === 'records' ? slipsAt(placed, sign, k) : null,
-    bars: state === 'held' || state === 'waits' ? sign : null,
-    lost: state === 'lost' ? sign : null,
-    gap: null,
+    bars: stands ? sign : null,
+    lost: traffic?.state === 'lost' ? sign : null,
+    gap: traffic === null ? sign : null,
+    box: boxOf(placed, layout.phone ? sign : tip, layout),
+    reach: traffic === null ? [] : reachOf(placed, sign, layout),
+    label: sentenceOf(entry, nowMs),
   };
 }
 
 /** So far inside the stage that its ring is whole. */
-function boxOf({ port, y, tall }: Placed, tip: Point, { corridor, scale: k }: KafkaLayout): Box {
+function boxOf({ port, y, form }: Placed, tip: Point, { corridor, scale: k }: KafkaLayout): Box {
   if (port === null)
     return { x: Math.max(4 * k, tip.x - 10 * k), y: tip.y - 9 * k, width: 20 * k, height: 18 * k };
-  const height = (tall ? 24 : 13) * k;
+  const height = (form === 'tall' ? 24 : 13) * k;
   const x = corridor.from - 4 * k;
   return { x, y: y - height / 2, width: corridor.to - corridor.from, height };
 }
 
-function lookOf(message: Traffic['message']): WireMark['look'] {
+const LINK_LOOKS = { cut: 'cut', held: 'heldLink', open: 'slow' } as const;
+
+function lookOf(entry: Entry): WireMark['look'] {
+  if (entry.kind === 'link') return LINK_LOOKS[entry.state.link.state];
+  const { message } = entry.traffic;
   if (message.kind === 'Metadata') return 'records';
   if (isRefusal(message)) return 'refusal';
   return message.kind.endsWith('Reply') ? 'reply' : 'request';
