@@ -116,15 +116,17 @@ function mistaken(wires: readonly WireMark[], k: number): readonly string[] {
   ];
 }
 
-/** Links, and the one message that a frame sends, without a row. Only other news of the frame may take it. */
+/** Links, and messages that a frame sends, holds or ends, without a row. */
 function folded(moment: Moment, wires: readonly WireMark[]): readonly string[] {
-  const traffic = trafficOf(moment);
-  if (traffic.some(({ state }) => state === 'lost' || state === 'arrived')) return [];
-  const sent = traffic.filter(({ message }) =>
-    moment.before?.view.messages.every(({ id }) => id !== message.id),
+  const news = trafficOf(moment).filter(
+    ({ message, state }) =>
+      state === 'lost' ||
+      state === 'arrived' ||
+      moment.before?.view.messages.every(
+        ({ id, dueMs }) => id !== message.id || dueMs !== message.dueMs,
+      ),
   );
-  if (sent.length > 1) return [];
-  return (sent.length === 1 ? sent : linkStates(moment.frame.view))
+  return [...news, ...linkStates(moment.frame.view)]
     .filter(({ key }) => wires.every((wire) => wire.key !== key))
     .map(({ key }) => `${key} is folded`);
 }

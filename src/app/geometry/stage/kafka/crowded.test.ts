@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { LinkView } from '../../../../kernel/view';
 import { kafkaFrames } from '../../../../worker/testing/opened';
-import { kafkaMoment } from '../testing/kafka-frames';
+import { kafkaMoment, type KafkaPicture } from '../testing/kafka-frames';
 import { bookMark } from './book';
 import { kafkaLayout } from './layout';
 import { promisesMark } from './promises';
@@ -80,6 +81,32 @@ test('what is lost in a frame is not folded into the count', () => {
   const { wires, more } = wireMarks(moment, layout);
   expect(wires.filter(({ lost }) => lost !== null)).toHaveLength(1);
   expect(more[0]?.text).toBe(`+${9 - wires.length}`);
+});
+
+test('of more links than rows, the one that was just set is drawn', () => {
+  const links = ([1, 3, 4, 5, 'controller'] as const).map((to): LinkView => ({
+    from: 2,
+    to,
+    state: 'cut',
+    delayMs: null,
+  }));
+  const low = kafkaLayout({ width: 704, height: 320, brokers: [1, 2, 3, 4, 5], phone: false });
+  const messages = [{}];
+  const moment = kafkaMoment(
+    { logs, messages, links },
+    { logs, messages, links: links.slice(0, -1) },
+  );
+  expect(wireMarks(moment, low).wires.map(({ key }) => key)).toContain('link 2 controller');
+});
+
+test('a phone’s line begins with what its frame did', () => {
+  const phone = kafkaLayout({ width: 390, height: 500, brokers: [1, 2, 3, 4, 5], phone: true });
+  const messages = [2, 3, 4].map((from) => ({ id: from, from }));
+  const line = (change: Partial<KafkaPicture>) =>
+    wireMarks(kafkaMoment({ logs, messages, ...change }, { logs, messages }), phone).line?.text;
+  expect(line({ messages: [...messages, { id: 5, from: 5 }] })).toMatch(/^5→1: fetch/);
+  expect(line({ messages: messages.toSpliced(1, 1) })).toMatch(/^3→1: lost/);
+  expect(line({ links: [{ from: 1, to: 5, state: 'cut', delayMs: null }] })).toMatch(/^1→5: cut/);
 });
 
 test('an answer leads to the row of its promise', async () => {

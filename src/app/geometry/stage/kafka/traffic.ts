@@ -163,14 +163,24 @@ export function linkStates({ links }: View): readonly LinkState[] {
   const seen = new Set<LinkView>();
   return links.flatMap((link) => {
     if (seen.has(link)) return [];
-    const back = links.find((other) => isBack(link, other));
+    const back = links.find((other) => isLike(other, turned(link)));
     if (back !== undefined) seen.add(back);
     const key = `link ${link.from} ${link.to}`;
     return [{ key, link, both: back !== undefined }];
   });
 }
 
-function isBack(link: LinkView, other: LinkView): boolean {
-  const turned = other.from === link.to && other.to === link.from;
-  return turned && other.state === link.state && other.delayMs === link.delayMs;
+/** Whether a link was as it is now in an earlier view, in each of its directions. */
+export function stoodIn({ links }: View, { link, both }: LinkState): boolean {
+  const has = (one: LinkView): boolean => links.some((other) => isLike(one, other));
+  return has(link) && (!both || has(turned(link)));
+}
+
+function turned({ from, to, state, delayMs }: LinkView): LinkView {
+  return { from: to, to: from, state, delayMs };
+}
+
+function isLike(one: LinkView, other: LinkView): boolean {
+  const sameEnds = one.from === other.from && one.to === other.to;
+  return sameEnds && one.state === other.state && one.delayMs === other.delayMs;
 }

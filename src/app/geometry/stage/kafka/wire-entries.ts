@@ -1,9 +1,9 @@
 import type { BrokerId, EndPoint } from '../../../../kernel/ids';
 import type { Moment } from '../../moment';
-import { linkStates, trafficOf, type LinkState, type Traffic } from './traffic';
+import { linkStates, stoodIn, trafficOf, type LinkState, type Traffic } from './traffic';
 
-/** What comes first where room is short: what this frame ended, what it sent or held, links, older messages. */
-const RANK = { ended: 0, sent: 1, link: 2, older: 3 };
+/** What comes first where room is short: the link that this frame set, what it ended, what it sent or held. */
+const RANK = { set: 0, ended: 1, sent: 2, link: 3, older: 4 };
 
 /** Between whom something runs, and where. */
 interface Route {
@@ -39,12 +39,14 @@ function routeOf(
 /** The links of a moment that are not simply open, then its messages, oldest first. */
 export function entriesOf(moment: Moment, phone: boolean): readonly Entry[] {
   const { view } = moment.frame;
+  const before = moment.before?.view ?? view;
   const links = linkStates(view).map((state): Entry => {
     // Of the ends of a link, the leader counts as asked.
     const route = routeOf(state.link, state.link.from === view.partition.leader, phone);
-    return { kind: 'link', key: state.key, route, rank: RANK.link, state };
+    const rank = stoodIn(before, state) ? RANK.link : RANK.set;
+    return { kind: 'link', key: state.key, route, rank, state };
   });
-  const wasDue = new Map(moment.before?.view.messages.map(({ id, dueMs }) => [id, dueMs]));
+  const wasDue = new Map(before.messages.map(({ id, dueMs }) => [id, dueMs]));
   const messages = trafficOf(moment).map((traffic): Entry => {
     const { key, message, state } = traffic;
     const route = routeOf(message, message.kind.endsWith('Reply'), phone);
@@ -53,6 +55,11 @@ export function entriesOf(moment: Moment, phone: boolean): readonly Entry[] {
     return { kind: 'message', key, route, rank, traffic };
   });
   return links.concat(messages);
+}
+
+/** Whether its frame has set, sent, held or ended it. */
+export function isNews({ rank }: Entry): boolean {
+  return rank < RANK.link;
 }
 
 /** The most important first; equals keep their order. */

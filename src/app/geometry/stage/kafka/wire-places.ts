@@ -3,7 +3,7 @@ import type { LaneLayout } from '../layout';
 import type { Point } from '../numbers';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
-import type { Entry } from './wire-entries';
+import { isNews, type Entry } from './wire-entries';
 import { sideOf, type Row, type Side } from './wire-rows';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
 
@@ -109,13 +109,18 @@ export function placeAll(
   for (const side of left) place(side, () => door);
   for (const side of right) place(side, (y) => roomAt(y, tracks, layout));
   // Above the lanes is one row, for the newest.
-  const [entry, ...older] = entries.filter(({ route }) => route.host === null).reverse();
+  const above = entries.filter(({ route }) => route.host === null);
+  const entry = above.findLast(isNews) ?? above.at(-1);
   const form = layout.phone ? 'bare' : 'above';
   if (entry !== undefined)
     placed.push({ entry, y: 5 * k, form, lane: null, port: null, room: layout.door });
-  if (older.length > 0)
+  if (above.length > 1)
     more.push(
-      moreMark(older.length, { from: layout.promises.x, to: layout.door.from }, { y: 9 * k, k }),
+      moreMark(
+        above.length - 1,
+        { from: layout.promises.x, to: layout.door.from },
+        { y: 9 * k, k },
+      ),
     );
   return { placed, more: layout.phone ? [] : more };
 }

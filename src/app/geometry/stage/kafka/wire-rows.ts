@@ -1,7 +1,7 @@
 import type { LaneLayout } from '../layout';
 import { middleOf } from '../numbers';
 import type { KafkaLayout } from './layout';
-import { byRank, type Entry } from './wire-entries';
+import { byRank, isNews, type Entry } from './wire-entries';
 
 /** Unscaled heights of rows: words above a line, beside a track in one line and in two, a sign or a count alone. */
 export const ROW = { above: 24, beside: 15, tall: 28, bare: 11 };
@@ -43,9 +43,11 @@ function fitting(all: readonly Entry[], height: number, phone: boolean): Forms {
       : worded(entry);
   const ranked = byRank(all);
   const forms = share(ranked, height, wished);
-  return forms.size === all.length ? forms : share(ranked, height - ROW.bare, wished);
+  // A phone counts in its line.
+  return phone || forms.size === all.length ? forms : share(ranked, height - ROW.bare, wished);
 }
 
+/** Words give way before a link or news does: these get a bare row first, and what is left goes by rank. */
 function share(
   ranked: readonly Entry[],
   height: number,
@@ -53,12 +55,17 @@ function share(
 ): Forms {
   const forms = new Map<Entry, Row['form']>();
   let left = height;
-  for (const entry of ranked) {
-    const form = wished(entry);
-    if (ROW[form] > left) continue;
-    left -= ROW[form];
+  const give = (entry: Entry, form: Row['form']): void => {
+    const more = ROW[form] - (forms.has(entry) ? ROW.bare : 0);
+    if (more > left) return;
+    left -= more;
     forms.set(entry, form);
-  }
+  };
+  const news = ranked.filter(isNews);
+  const links = ranked.filter(({ kind }) => kind === 'link');
+  // Neither many links nor much news may crowd the other out.
+  for (const entry of news.slice(0, 1).concat(links, news)) give(entry, 'bare');
+  for (const entry of ranked) give(entry, wished(entry));
   return forms;
 }
 
@@ -73,7 +80,7 @@ export function sideOf(
   const height = lane.box.height / k + (phone ? 0 : 7) - port;
   const forms = fitting(all, height, phone);
   const folded = all.length - forms.size;
-  const count = folded > 0 ? ROW.bare : 0;
+  const count = folded > 0 && !phone ? ROW.bare : 0;
   const tall = !phone && forms.size * ROW.tall + count <= height;
   const heightOf = (form: Row['form']): number => ROW[tall ? 'tall' : form];
   const down = lane.index < lanes.length / 2 ? 1 : -1;

@@ -7,7 +7,7 @@ import { cutText, textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { isRefusal, messageWords } from './message-words';
 import { spanText } from './registered';
-import type { Entry } from './wire-entries';
+import { byRank, isNews, type Entry } from './wire-entries';
 import { kafkaStage as t } from '../../../../texts/en/kafka-stage';
 
 /** What a phone writes of all that is under way. */
@@ -89,7 +89,7 @@ function shortNameOf(end: EndPoint): string {
   return end === 'client' ? t().client : end === 'controller' ? t().ctl : `${end}`;
 }
 
-/** One line about all that is under way: as many as fit, and how many more. */
+/** One line about all that is under way, the frame’s own and then the newest first: as many as fit, and how many more. */
 export function phoneLine(
   entries: readonly Entry[],
   { layout, y }: { layout: KafkaLayout; y: number },
@@ -97,13 +97,16 @@ export function phoneLine(
   const k = layout.scale;
   const font = { size: 11 * k };
   const room = layout.width - 24 * k;
+  // Links that stand as they stood are told when nothing else is.
+  const moving = entries.filter((entry) => entry.kind === 'message' || isNews(entry));
+  const told = moving.length === 0 ? entries : byRank(moving.reverse());
   const parts: string[] = [];
   let text = '';
-  for (const entry of entries) {
+  for (const entry of told) {
     // The longer words of a link name its ends too.
     const words = wordsOf(entry)[entry.kind === 'link' ? 1 : 0] ?? '';
     parts.push(`${shortNameOf(entry.route.from)}→${shortNameOf(entry.route.to)}: ${words}`);
-    const rest = entries.length - parts.length;
+    const rest = told.length - parts.length;
     const longer = parts.join(' · ') + (rest > 0 ? ` · + ${rest}` : '');
     if (textWidth(longer, font) > room) break;
     text = longer;

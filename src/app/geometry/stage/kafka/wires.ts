@@ -64,12 +64,10 @@ export function wireMarks(
     (one, other) => Number(one.message !== null) - Number(other.message !== null),
   );
   const ways = wires.map(({ message, way }) => (message === null ? '' : polyline(way))).join('');
-  const traffic = entries.filter(({ kind }) => kind === 'message');
-  const told = traffic.length === 0 ? entries : traffic;
   const line =
-    layout.messagesY === null || told.length === 0
+    layout.messagesY === null || entries.length === 0
       ? null
-      : phoneLine(told, { layout, y: layout.messagesY });
+      : phoneLine(entries, { layout, y: layout.messagesY });
   return { wires, ways, more, line };
 }
 
