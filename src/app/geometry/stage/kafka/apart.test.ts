@@ -69,12 +69,13 @@ function signsOf(wires: readonly WireMark[], k: number): readonly Named[] {
 function amongMessages(moment: Moment, layout: KafkaLayout): readonly string[] {
   const k = layout.scale;
   const { wires, more } = wireMarks(moment, layout, promisesMark(moment.frame, layout, []).rows);
+  const records = wires.flatMap(({ cells }) => cells.map(({ text, box }): Named => [text, box]));
   const written = [
     ...wires.flatMap(({ words, under }) => [words, under].filter((line) => line !== null)),
     ...more.map((count) => ({ ...count, anchor: 'middle' as const })),
   ]
     .map((line) => letters(line, k))
-    .concat(wires.flatMap(({ cells }) => cells.map(({ text, box }): Named => [text, box])));
+    .concat(records);
   const lines = wires.flatMap(({ way }) =>
     way.slice(1).map((to, index): Named => ['a line', around(way[index] ?? to, to, k)]),
   );
@@ -82,16 +83,27 @@ function amongMessages(moment: Moment, layout: KafkaLayout): readonly string[] {
     ...layout.lanes.map(({ box }): Named => ['a lane', box]),
     ['the ledger', layout.promises],
     ['the controller', layout.controller],
-    ['the edge', { x: layout.width, y: 0, width: 100, height: layout.height }],
+    ['the edge', { x: layout.width - 2 * k, y: 0, width: 100, height: layout.height }],
   ];
   const marks = [...written, ...signsOf(wires, k)];
   return [
     ...meetings(marks, [...marks, ...panels]),
     ...meetings(written, lines),
+    ...meetings(records, headsOnTracks(wires, k)),
     ...mistaken(wires, k),
     ...folded(moment, wires),
     ...alongOutline(moment, wires, layout),
   ];
+}
+
+/** The broad ends of heads that point up or down, with their outline and a little air. */
+function headsOnTracks(wires: readonly WireMark[], k: number): readonly Named[] {
+  return wires.flatMap(({ done, label }): Named[] => {
+    const [before, tip] = done.slice(-2);
+    if (tip === undefined || before?.x !== tip.x || label.includes('client')) return [];
+    const base = { x: tip.x, y: tip.y - Math.sign(tip.y - before.y) * 7 * k };
+    return [['a head', around(base, base, 6 * k)]];
+  });
 }
 
 /** Heads in one place, and words that do not select their own message alone. */

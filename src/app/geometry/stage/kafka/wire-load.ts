@@ -27,6 +27,8 @@ export interface CarriedCell {
 
 const FONT = 11;
 const CELL_HEIGHT = 13;
+/** A record fills its box, letters do not: it stands so much farther from the heads on a track. */
+const CELL_INSET = 2;
 const NO_LOAD: WireLoad = { cells: [], words: null, under: null };
 
 /** Records and words of a placed message, within the room of its row. */
@@ -100,15 +102,17 @@ function restWord({ saying }: MessageView, shown: number): string {
 /** The records, with what else the message brings if that fits too; null without records. */
 function carriedLoad(
   message: MessageView,
-  { room: { from, to }, port, form }: Placed,
+  { room, port, form }: Placed,
   { y, k }: { y: number; k: number },
 ): WireLoad | null {
+  const from = room.from + (port === null ? 0 : CELL_INSET * k);
+  const { to } = room;
   const carried = cellWidths(message, { room: to - from, k });
   if (carried.length === 0) return null;
   const taken = carried.reduce((sum, { width }) => sum + width + 1.5 * k, 0);
   const word = restWord(message, carried.length);
   const wordWidth = word === '' ? Infinity : textWidth(word, { size: FONT * k });
-  const whole = taken + 2 * k + wordWidth;
+  const whole = taken + k + wordWidth;
   const beside = whole <= to - from;
   const below = !beside && form === 'tall' && wordWidth <= to - from;
   const top = y - (CELL_HEIGHT - 2.5 + (below ? 6 : 0)) * k;
@@ -118,7 +122,7 @@ function carriedLoad(
     x += width + 1.5 * k;
     return { box, text, epoch };
   });
-  const at = below ? { x: from, y: y + 7 * k } : { x: x + 2 * k, y };
+  const at = below ? { x: from, y: y + 7 * k } : { x: x + k, y };
   const words =
     beside || below ? ({ x: at.x, y: at.y, text: word, anchor: 'start' } as const) : null;
   return { cells, words, under: null };

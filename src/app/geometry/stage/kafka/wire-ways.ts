@@ -88,6 +88,7 @@ export function signAt(
 /** Top left corner of the slips behind a tip or sign, in their own row. */
 export function slipsAt({ y, port, room }: Placed, tip: Point, k: number): Point {
   const top = y - (SLIPS.height / 2) * k;
-  const x = port === null ? Math.max(tip.x + 8 * k, room.from) : port.x - (SLIPS.width / 2) * k;
+  // The controller's track runs close to the edge of a phone.
+  const x = port === null ? Math.max(tip.x + 8 * k, room.from) : port.x - (SLIPS.width - 3.5) * k;
   return { x, y: top };
 }
