@@ -67,7 +67,7 @@
   .phone {
     flex: 0 100 170px;
     height: 24px;
-    margin-right: 4px;
+    margin: 0 4px 0 12px;
     border: 0;
     background: none;
     color: var(--accent);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { foldTop } from './folds';
 import { HEIGHT, layoutOf, PHONE_HEIGHT } from './layout';
 
 describe('layoutOf', () => {
@@ -33,6 +34,11 @@ describe('layoutOf', () => {
     expect(layout.steps.bottom - layout.steps.top).toBeGreaterThanOrEqual(20);
     expect(layout.left + layout.width).toBeLessThanOrEqual(390);
     for (const band of layout.bands) expect(band.height).toBeGreaterThanOrEqual(10);
+  });
+
+  it('leaves the lengths of folds a line under the 24 px of a phone’s list of branches', () => {
+    const layout = layoutOf({ brokers: 3, branches: 1, width: 390, phone: true });
+    expect(foldTop(layout) - 24).toBeGreaterThanOrEqual(10);
   });
 
   it('keeps the tracks on the screen at twice the zoom', () => {

@@ -75,18 +75,18 @@ function phoneLayout(size: { width: number; brokers: number }): Layout {
   const count = Math.min(5, size.brokers);
   const pitch = count <= 2 ? 23 : count === 3 ? 17 : count === 4 ? 14 : 12.5;
   const height = count <= 2 ? 19 : pitch - 2;
-  const events = count <= 3 ? 124 : 130;
-  const bandsEnd = 31 + Math.max(0, count - 1) * pitch + height;
+  const events = count <= 3 ? 129 : 132;
+  const bandsEnd = 36 + Math.max(0, count - 1) * pitch + height;
   return {
     height: PHONE_HEIGHT,
     names: 12,
     left: 70,
     width: Math.max(1, size.width - 82),
-    bands: Array.from({ length: count }, (_, row) => ({ y: 31 + row * pitch, height })),
+    bands: Array.from({ length: count }, (_, row) => ({ y: 36 + row * pitch, height })),
     bandFont: count <= 2 ? 12 : 11,
     steps: { top: bandsEnd + 3, bottom: events - 12 },
     events,
-    playhead: { top: 26, bottom: 143 },
+    playhead: { top: 31, bottom: 143 },
     sidings: [],
     rail: null,
   };
