@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { passed, type ArrowMark, type ArrowState } from '../geometry/spacetime/arrows';
+  import { legsOf, passed, type ArrowMark, type ArrowState } from '../geometry/spacetime/arrows';
   import type { SpaceTimeLayout } from '../geometry/spacetime/layout';
   import type { Point } from '../geometry/stage/numbers';
 
@@ -24,7 +24,11 @@
     pale ? '--ink3' : bad ? '--bad' : isCause || selected ? '--ink' : '--ink2',
   );
   const width = $derived((isCause || selected ? 2.2 : 1.4) * k);
-  const done = $derived(state === 'underWay' ? passed(mark.way, layout, playhead) : null);
+  const legs = $derived(legsOf(mark));
+  const way = $derived(legs.map(line).join(''));
+  const done = $derived(
+    state === 'underWay' ? legs.map((leg) => line(passed(leg, layout, playhead))).join('') : null,
+  );
   const waited = $derived(
     state === 'underWay' && mark.wait !== null && along(mark.wait.line[0]) <= playhead
       ? passed(mark.wait.line, layout, playhead)
@@ -48,20 +52,20 @@
   const headPath = $derived(
     tip === null || mark.cross !== null
       ? null
-      : head(mark.wait === null ? mark.way[0] : mark.wait.line[1], tip),
+      : head(mark.wait === null ? (mark.knee ?? mark.way[0]) : mark.wait.line[1], tip),
   );
 </script>
 
-<path class="reach" d={line(mark.way)} />
+<path class="reach" d={way} />
 <path
-  d={line(mark.way)}
+  d={way}
   stroke="var({colour})"
   stroke-width={pale ? 1.3 * k : width}
   stroke-dasharray={pale ? `${4 * k} ${3 * k}` : null}
 />
 {#if done !== null}
   <path
-    d={line(done)}
+    d={done}
     stroke="var({mark.look === 'refusal' ? '--bad' : selected ? '--ink' : '--ink2'})"
     stroke-width={(selected ? 2.4 : 1.7) * k}
   />

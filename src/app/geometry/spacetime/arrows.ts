@@ -13,6 +13,8 @@ export interface ArrowMark {
   readonly journey: Journey;
   /** From the sender to where it arrives, stands or is lost. */
   readonly way: readonly [Point, Point];
+  /** Where its way bends (`withKnees`); null: it is straight. */
+  readonly knee: Point | null;
   /** The dotted line on which it waits at its receiver's door, and the last piece to the line. */
   readonly wait: { readonly line: readonly [Point, Point]; readonly last: Point | null } | null;
   /** Where a cross says that it is lost. */
@@ -93,7 +95,7 @@ function arrowMark(
   const start = place(sent.at, leave);
   const look = end?.how === 'lost' ? 'lost' : isRefusal(journey) ? 'refusal' : 'plain';
   const label = sentenceOf(journey);
-  const base = { journey, look, label } as const;
+  const base = { journey, look, label, knee: null } as const;
   if (wait !== null) {
     const stop = place(wait.from.at, door);
     const rest = wait.to === null ? pointOf(layout, until, door) : place(wait.to.at, door);
@@ -163,6 +165,16 @@ export function sentenceOf({ kind, from, to, saying, sent, wait, end, count }: J
 
 function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`;
+}
+
+/** The straight pieces of an arrow's way. */
+export function legsOf({ way, knee }: ArrowMark): readonly (readonly [Point, Point])[] {
+  return knee === null
+    ? [way]
+    : [
+        [way[0], knee],
+        [knee, way[1]],
+      ];
 }
 
 /** The part of a way that the playhead has passed. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadLanguage } from '../../../texts/load';
 import { choose, ENGLISH } from '../../../texts/messages';
 import { rightOf, bottomOf, type Box } from '../stage/numbers';
+import { legsOf } from './arrows';
 import { alongOf, lineOf } from './layout';
 import { sceneOf, type Scene } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
@@ -83,7 +84,7 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
     const crossed = pages.flatMap(({ data, layout }) => {
       const { words, arrows, flags, outline } = sceneOf(data, layout);
       const strokes = [
-        ...arrows.map(({ way }) => way),
+        ...arrows.flatMap(legsOf),
         ...flags.map(({ stem }) => stem),
         ...outline.areas.flatMap((area) =>
           [area.y, bottomOf(area)].map((y): Stroke => [

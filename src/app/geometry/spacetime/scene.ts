@@ -1,9 +1,10 @@
 import type { FrameIndex } from '../../../kernel/ids';
 import type { SpaceTime } from '../../../timeline/space-time';
 import { arrowWords } from './arrow-words';
-import { arrowMarks, type ArrowMark } from './arrows';
+import { arrowMarks, legsOf, type ArrowMark } from './arrows';
 import { axisMark, type AxisMark } from './axis';
 import { lineMarks, type LineMarks } from './bands';
+import { withKnees } from './knees';
 import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
 import {
   chipMarks,
@@ -62,12 +63,13 @@ export function sceneOf(
       : { x: start, y: 0, width: width - start, height },
   );
   const axis = axisMark(data, layout, turned ? new Placer({ x: 0, y: 0, width, height }) : placer);
-  const arrows = arrowMarks(data, layout, until);
+  const arrows = withKnees(arrowMarks(data, layout, until), layout);
   const chips = chipMarks(data, layout, placer);
   const flags = flagMarks(data, layout, placer);
   const clients = layout.lines.filter(({ node }) => node === 'client');
   placer.avoid([
-    ...arrows.flatMap(({ way, wait }) => (wait === null ? [way] : [way, wait.line])),
+    ...arrows.flatMap(legsOf),
+    ...arrows.flatMap(({ wait }) => (wait === null ? [] : [wait.line])),
     ...flags.map(({ stem }) => stem),
     ...clients.map(({ across }): Stroke => [
       pointOf(layout, start, across),
