@@ -34,7 +34,9 @@ async function readRun(page: Page, step: Press): Promise<readonly string[]> {
       const texts = [...stage.querySelectorAll('text')]
         .map((node) => ({ text: node.textContent.trim(), box: boxOf(node) }))
         .filter(({ text, box }) => text !== '' && box.width > 0);
-      const out: string[] = [];
+      const out = [...stage.querySelectorAll('svg *')]
+        .filter((node) => !(node instanceof SVGElement))
+        .map((node) => `no SVG element: ${node.localName}`);
       texts.forEach(({ text, box }, index) => {
         const outside =
           box.left < frame.left - 1 ||
