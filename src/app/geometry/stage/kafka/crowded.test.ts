@@ -157,6 +157,14 @@ test('a held link keeps its sign beside what is lost', async () => {
   expect(wires.filter(({ lost }) => lost !== null)).toHaveLength(2);
 });
 
+test('a held heartbeat loses its words before the refusal that the frame is about', async () => {
+  const brokers = [1, 2, 3, 4, 5];
+  const [before = null, frame] = (await kafkaFrames('fetch-without-epoch', brokers)).slice(71);
+  const talk = kafkaLayout({ width: 1280, height: 480, scale: 1.6, brokers, phone: false });
+  const wires = frame === undefined ? [] : wireMarks({ before, frame, progress: 1 }, talk).wires;
+  expect(wires.find(({ look }) => look === 'refusal')?.words?.text).toBe('✗ refused');
+});
+
 test('words above the lanes have the whole door', async () => {
   expect((await wiresAt('min-isr-raised', 28)).map(({ words }) => words?.text)).toContain('config');
 });

@@ -1,9 +1,10 @@
 import type { BrokerId, EndPoint } from '../../../../kernel/ids';
 import type { Moment } from '../../moment';
+import { isRoutine } from './message-words';
 import { linkStates, stoodIn, trafficOf, type LinkState, type Traffic } from './traffic';
 
 /** What comes first where room is short: the link that this frame set, what it ended, what it sent or held. */
-const RANK = { set: 0, ended: 1, sent: 2, link: 3, older: 4 };
+const RANK = { set: 0, ended: 1, sent: 2, routine: 3, link: 4, older: 5 };
 
 /** Between whom something runs, and where. */
 interface Route {
@@ -50,7 +51,8 @@ export function entriesOf(moment: Moment, phone: boolean): readonly Entry[] {
   const messages = trafficOf(moment).map((traffic): Entry => {
     const { key, message, state } = traffic;
     const route = routeOf(message, message.kind.endsWith('Reply'), phone);
-    const underWay = wasDue.get(message.id) === message.dueMs ? RANK.older : RANK.sent;
+    const sent = isRoutine(message) ? RANK.routine : RANK.sent;
+    const underWay = wasDue.get(message.id) === message.dueMs ? RANK.older : sent;
     const rank = state === 'lost' || state === 'arrived' ? RANK.ended : underWay;
     return { kind: 'message', key, route, rank, traffic };
   });
