@@ -1,21 +1,13 @@
 import type { Command } from '../../kernel/command';
 import type { BrokerId, Offset } from '../../kernel/ids';
 import type { ClusterConfig, Selection } from '../../kernel/model';
-import type {
-  Answer,
-  Catalogue,
-  Failure,
-  Notice,
-  Overview,
-  Reply,
-  Request,
-  RunInfo,
-} from '../../worker/protocol';
+import type { Answer, Catalogue, Notice, Overview, Request, RunInfo } from '../../worker/protocol';
 import type { Language } from '../../texts/messages';
 import type { Moment } from '../geometry/moment';
+import { Asking } from './asking.svelte';
 import { FrameShelf } from './frame-shelf';
 import { Paced } from './paced.svelte';
-import { askFor, Refused, type Simulator } from './simulator';
+import type { Simulator } from './simulator';
 
 /** Pause after a jump, in ms, before what can wait until the picture stands. */
 const PICTURE_MS = 80;
@@ -28,18 +20,15 @@ const FRAME: Selection = { kind: 'frame' };
  * The open run and where one is in it. The position is a number of frames; its fraction is motion. It changes
  * only when the frames it needs are here, so there is always something to draw. Everything comes from the worker.
  */
-export class Session {
+export class Session extends Asking {
   catalogue = $state.raw<Catalogue | null>(null);
   run = $state.raw<RunInfo | null>(null);
   overview = $state.raw<Overview | null>(null);
   selection = $state.raw<Selection>(FRAME);
   /** Answer for the selection at the current frame; null while the frame itself is selected. */
   selectedAnswer = $state.raw<Answer | null>(null);
-  failure = $state.raw<Failure | null>(null);
   /** Text of the run, offered as a file after the worker broke. */
   rescued = $state.raw<string | null>(null);
-  /** Requests on their way; 0 means that what is shown is what was asked for. */
-  pending = $state(0);
   private readonly shelf = new FrameShelf((request) => this.ask('frames', request));
   /**
    * The frames follow the shelf with the position, so that neighbours that arrive draw nothing anew. One value: Svelte
@@ -53,7 +42,6 @@ export class Session {
   private changes: Promise<unknown> = Promise.resolve();
   /** The timer of a playhead that is not kept yet. */
   private keeping: ReturnType<typeof setTimeout> | undefined;
-  private readonly simulator: Simulator;
   /** Whether the place follows the tab that writes the run; the windows of a talk agree among themselves. */
   followsWriter = true;
   /** Raised whenever a run is shown anew: whoever moves the position gives up then. */
@@ -76,7 +64,7 @@ export class Session {
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
-    this.simulator = simulator;
+    super(simulator);
     simulator.onNotice((notice) => {
       void this.noticed(notice);
     });
@@ -216,31 +204,6 @@ export class Session {
     const same = JSON.stringify(selection) === JSON.stringify(this.selection);
     this.selection = same ? FRAME : selection;
     await this.explainSelection();
-  }
-
-  /** Asks without showing a refusal; for lists and previews. */
-  async ask<Type extends Reply['type']>(
-    type: Type,
-    request: Request,
-  ): Promise<Extract<Reply, { type: Type }>> {
-    this.pending += 1;
-    try {
-      return await askFor(this.simulator, type, request);
-    } finally {
-      this.pending -= 1;
-    }
-  }
-
-  /** Runs something that may be refused; a refusal is shown. Answers whether it went well. */
-  async attempt(action: () => Promise<void>): Promise<boolean> {
-    try {
-      await action();
-      return true;
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      this.failure = error.failure;
-      return false;
-    }
   }
 
   /** Runs a change of the run after those that were asked for before it; a refusal is shown. */
