@@ -24,7 +24,7 @@
   import { kafkaTags } from '../geometry/stage/kafka/tags';
   import { watermark, watermarkThread } from '../geometry/stage/kafka/watermarks';
   import { wireMarks } from '../geometry/stage/kafka/wires';
-  import { miniMap } from '../geometry/stage/mini-map';
+  import { kafkaMiniMap } from '../geometry/stage/kafka/mini-map';
   import { isrSentence, watermarkSentence } from '../geometry/stage/summary';
   import Divergence from '../marks/Divergence.svelte';
   import Hatches from '../marks/Hatches.svelte';
@@ -73,7 +73,7 @@
   const k = $derived(layout.scale);
   const grid = $derived(keep('grid', logGrid(moment, layout)));
   const tags = $derived(keep('tags', kafkaTags(moment, layout)));
-  const map = $derived(keep('map', miniMap(moment, layout, grid)));
+  const map = $derived(keep('map', kafkaMiniMap(moment, layout, grid)));
   const panel = $derived(keep('panel', phone ? null : controllerMark(moment, layout)));
   const strip = $derived(keep('strip', phone ? controllerStrip(moment, layout) : null));
   const thread = $derived(keep('thread', watermarkThread(moment, layout, grid)));
