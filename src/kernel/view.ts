@@ -261,3 +261,11 @@ export function brokerOf<L>(
 ): BrokerView<L> | undefined {
   return view.brokers.find((broker) => broker.brokerId === brokerId);
 }
+
+/** The registered min.insync.replicas as it counts: Kafka never asks for more than there are replicas, MiniKafka does. */
+export function neededIsr({ settings, partition, controller }: ClusterView<unknown>): number {
+  const { minInsyncReplicas } = settings;
+  return controller === null
+    ? minInsyncReplicas
+    : Math.min(minInsyncReplicas, partition.replicas.length);
+}

@@ -1,4 +1,5 @@
 import { readableEnd } from '../history';
+import { neededIsr } from '../view';
 import type { BrokerMetric, ClusterMetric, Reading } from './metric';
 
 /** Group of the numbers that no MBean has: what the model knows of the partition as a whole. */
@@ -12,14 +13,6 @@ export function number(name: string, read: ClusterMetric['read']): ClusterMetric
 /** A number of each broker. */
 export function brokerNumber(name: string, read: BrokerMetric['read']): BrokerMetric {
   return { group: NUMBERS, name, kind: 'number', read };
-}
-
-/** The minimum as it counts: Kafka never asks for more than there are replicas, MiniKafka does. */
-function minimum({ view: { settings, partition, controller } }: Reading): number {
-  const { minInsyncReplicas } = settings;
-  return controller === null
-    ? minInsyncReplicas
-    : Math.min(minInsyncReplicas, partition.replicas.length);
 }
 
 /** Whether any log, or the leader, is another. */
@@ -53,7 +46,7 @@ export const REGISTERED: readonly ClusterMetric[] = [
   ),
   number(
     'in-sync replicas above the minimum',
-    (reading) => reading.view.partition.isr.length - minimum(reading),
+    (reading) => reading.view.partition.isr.length - neededIsr(reading.view),
   ),
 ];
 

@@ -1,3 +1,4 @@
+import { neededIsr } from '../../../../kernel/view';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { setText, type View } from './registered';
@@ -18,7 +19,8 @@ export interface Field {
 }
 
 /** The fields of the current registration, as the open record lists them. */
-export function fieldsOf({ partition, settings }: View, layout: KafkaLayout): readonly Field[] {
+export function fieldsOf(view: View, layout: KafkaLayout): readonly Field[] {
+  const { partition } = view;
   const { leader, leaderEpoch, partitionEpoch, isr, eligibleLeaderReplicas } = partition;
   const field = (id: FieldId, name: string, value: string | number, bad = false): Field => {
     return { id, name, value: `${value}`, bad, crowned: false };
@@ -30,7 +32,7 @@ export function fieldsOf({ partition, settings }: View, layout: KafkaLayout): re
     },
     field('leader epoch', t().leaderEpoch, leaderEpoch),
     field('partition epoch', t().partitionEpoch, partitionEpoch ?? 0),
-    field('ISR', 'ISR', setText(isr), isr.length < settings.minInsyncReplicas),
+    field('ISR', 'ISR', setText(isr), isr.length < neededIsr(view)),
     field(
       'ELR',
       'ELR',

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { kafkaFrames } from '../../../../worker/testing/opened';
 import { edgeX, logGrid } from '../columns';
 import { bottomOf } from '../numbers';
 import { kafkaDesk, kafkaMoment, type KafkaPicture } from '../testing/kafka-frames';
 import { bookMark } from './book';
 import { epochNotches } from './epochs';
+import { fieldsOf } from './fields';
 import { kafkaHead } from './lane';
 import { parkedMarks } from './parked';
 import { kafkaLaneSentence, registrationSentence } from './summary';
@@ -204,4 +206,18 @@ test('sentences tell belief from registration', () => {
   expect(kafkaLaneSentence(moment, 1)).toContain('applied 2 of 4 metadata records');
   expect(kafkaLaneSentence(moment, 3)).toContain('caught up 30 ms ago');
   expect(registrationSentence(moment.frame.view)).toContain('Broker 2 leads in epoch 1');
+});
+
+test('all replicas are enough for any min.insync.replicas', async () => {
+  const frames = (await kafkaFrames('more-than-there-are')).filter(
+    ({ view }) => view.settings.minInsyncReplicas > view.partition.replicas.length,
+  );
+  expect(frames).not.toEqual([]);
+  for (const frame of frames) {
+    const { isr, replicas } = frame.view.partition;
+    const isShort = isr.length < replicas.length;
+    const tags = JSON.stringify(kafkaTags({ before: null, frame, progress: 1 }, layout));
+    expect(/< min (\d+)/.exec(tags)?.[1]).toBe(isShort ? `${replicas.length}` : undefined);
+    expect(fieldsOf(frame.view, layout).find(({ id }) => id === 'ISR')?.bad).toBe(isShort);
+  }
 });
