@@ -20,12 +20,24 @@ describe('judge', () => {
   it('finds the choice that the model confirms, with words and the belief it corrects', () => {
     expect(judge(template, question, frames)).toEqual({
       choices: [
-        { answer: [2], label: '{2}', ifOnly: 'the leader were no member' },
         { answer: [1, 2], label: '{1, 2}', ifOnly: null },
+        { answer: [2], label: '{2}', ifOnly: 'the leader were no member' },
       ],
-      right: 1,
+      right: 0,
       corrects: 'M17',
     });
+  });
+
+  it('puts the choices in their natural order, however they are listed', () => {
+    const choices = ['none', 10, 1, 2].map((answer) => ({ answer }));
+    for (const listed of [choices, choices.toReversed()]) {
+      const judged = judge(
+        template,
+        { ...question, about: { of: 'leader' }, choices: listed },
+        frames,
+      );
+      expect(judged.choices.map(({ answer }) => answer)).toEqual([1, 2, 10, 'none']);
+    }
   });
 
   it('throws when no choice is right', () => {

@@ -6,6 +6,7 @@ import type { Probe, ProbeValue, Question, Scenario } from './scenario';
 
 /** A question with what the model says of it. */
 export interface Judged {
+  /** In the natural order of their answers, whichever is right and however the scenario lists them. */
   readonly choices: readonly JudgedChoice[];
   /** Index of the choice that the model confirms. */
   readonly right: number;
@@ -29,7 +30,10 @@ export function judge(
   question: Question,
   frames: readonly LessonFrame[],
 ): Judged {
-  const { ask, about, choices, corrects } = question;
+  const { ask, about, corrects } = question;
+  const choices = question.choices.toSorted((one, other) =>
+    sortKey(one.answer) < sortKey(other.answer) ? -1 : 1,
+  );
   const value = probeStep(about, frames, stepOfLabel(scenario));
   const right = choices.findIndex(({ answer }) => sameValue(answer, value));
   if (right === -1) throw new Error(`no choice of “${ask}” is ${JSON.stringify(value)}`);
@@ -42,6 +46,13 @@ export function judge(
     right,
     corrects: corrects ?? null,
   };
+}
+
+/** Numbers ascend and stand before words, lists go member by member; no language or locale has a say. */
+function sortKey(answer: ProbeValue): string {
+  return String(answer)
+    .toLowerCase()
+    .replace(/\d+/g, (digits) => digits.padStart(9, '0'));
 }
 
 /** A choice in words: sets in braces, values and offsets plainly, an answer that has not come as such. */

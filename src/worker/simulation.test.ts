@@ -66,16 +66,16 @@ describe('what a run tells about itself', () => {
       ['recover', 4, 6, 7],
     ]);
     expect(run.questions).toMatchObject([
-      { step: 2, askedAt: 2, answeredAt: 4, right: 1 },
-      { step: 3, askedAt: 4, answeredAt: 5, right: 1 },
+      { step: 2, askedAt: 2, answeredAt: 4, right: 0 },
+      { step: 3, askedAt: 4, answeredAt: 5, right: 0 },
     ]);
     expect(run.questions[0]?.choices).toEqual([
-      { answer: [1, 2], label: '{1, 2}', ifOnly: 'the cap were 1' },
       { answer: [1], label: '{1}', ifOnly: null },
+      { answer: [1, 2], label: '{1, 2}', ifOnly: 'the cap were 1' },
     ]);
     expect(run.questions[1]?.choices.map(({ label }) => label)).toEqual([
-      'waits',
       'NOT_ENOUGH_REPLICAS',
+      'waits',
     ]);
   });
 
