@@ -51,7 +51,10 @@ export interface Scenario<Label extends string = string> {
   /** The teaching runs of specs/kafka.md 5.3 that it plays, `SC-1` to `SC-21`; the coverage test counts them. */
   readonly covers?: readonly string[];
   readonly config: ClusterConfig;
-  /** Beat at which the scenario opens; it has a past to go back to and a future to predict. */
+  /**
+   * Beat that the first visit, an exercise and an address without a place show; it has a past to go back to and a future
+   * to predict. From the list a scenario opens at its start.
+   */
   readonly opensAt: NoInfer<Label>;
   /** The beat of the opening itself. */
   readonly start: Beat<Label>;

@@ -80,7 +80,7 @@
       const { id, scenarioId } = exercise;
       controls.close();
       controls.workOn(id);
-      page.openScenario(scenarioId);
+      page.openScenario(scenarioId, null);
     }}
     onshow={page.openRun}
     onclose={controls.close}

@@ -161,10 +161,11 @@ export class Page {
     return this.lessons.choiceOf(run, question) === null ? question.askedAt : null;
   });
 
-  readonly openScenario = (scenarioId: string): void => {
+  /** Opens a scenario at its start, before its premise and every question; `at` null: at its beat `opensAt`. */
+  readonly openScenario = (scenarioId: string, at: 0 | null = 0): void => {
     this.player.stop();
     this.controls.sheetShown = false;
-    void this.session.open({ type: 'openScenario', scenarioId, at: null });
+    void this.session.open({ type: 'openScenario', scenarioId, at });
   };
 
   readonly openRun = (runId: string, frame: number | null = null): void => {

@@ -32,6 +32,24 @@ test.each([
   expect(session.failure?.advice).toContain(`“${lesson.title}” is open instead.`);
 });
 
+test('a scenario that is chosen opens at its start, the first visit further on', async () => {
+  const page = await pageAt('');
+  expect(page.beat?.label).toBe(lesson.opensAt);
+  page.openScenario(lesson.id);
+  await expect.poll(() => page.narration).toBe(lesson.start.text);
+});
+
+test.each([
+  { from: 2, direction: 1, asks: true, to: 4 },
+  { from: 5, direction: -1, asks: true, to: 4 },
+  { from: 2, direction: 1, asks: false, to: 5 },
+] as const)('going by beats stops at a question where it is asked: %o', async (given) => {
+  const { player, session, controls } = await pageAt(`#/minikafka/${lesson.id}/${given.from}`);
+  controls.presenting = !given.asks;
+  player.beat(given.direction);
+  await expect.poll(() => session.index).toBe(given.to);
+});
+
 test('a message does not follow to another page', async () => {
   const page = await pageAt('');
   page.say('Copied.');

@@ -1,4 +1,3 @@
-import type { BeatInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
 
 /** Playing speeds by number key. */
@@ -30,7 +29,7 @@ export class Player {
   private readonly session: Session;
   private readonly world: { reducedMotion: () => boolean; asks: () => boolean };
 
-  /** `asks`: whether playing stops at a question. */
+  /** `asks`: whether playing and going by beats stop at a question. */
   constructor(session: Session, world: { reducedMotion: () => boolean; asks: () => boolean }) {
     this.session = session;
     this.world = world;
@@ -45,7 +44,7 @@ export class Player {
     else void this.session.seek(target);
   };
 
-  /** To the next or previous beat, at once. */
+  /** To the next or previous beat, or to a question on the way there, at once. */
   readonly beat = (direction: -1 | 1): void => {
     this.stop();
     void this.session.seek(this.beatFrom(Math.ceil(this.session.wanted), direction));
@@ -115,8 +114,9 @@ export class Player {
   }
 
   private beatFrom(index: number, direction: -1 | 1): number {
-    const beats: readonly BeatInfo[] = this.session.run?.beats ?? [];
-    const frames = beats.map((beat) => beat.frame);
+    const { beats = [], questions = [] } = this.session.run ?? {};
+    const asked = this.world.asks() ? questions.map(({ askedAt }) => askedAt) : [];
+    const frames = [...beats.map(({ frame }) => frame), ...asked].sort((a, b) => a - b);
     if (direction === 1) return frames.find((frame) => frame > index) ?? this.session.lastFrame;
     return frames.findLast((frame) => frame < index) ?? 0;
   }
