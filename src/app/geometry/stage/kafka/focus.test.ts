@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { SimulationEvent } from '../../../../kernel/event';
 import { because } from '../../../../kernel/why';
+import { kafkaFrames } from '../../../../worker/testing/opened';
 import { logGrid } from '../columns';
 import { kafkaDesk, kafkaMoment } from '../testing/kafka-frames';
 import { fieldsIn } from './fields-in-lane';
@@ -40,6 +41,17 @@ const PROMISE = {
 describe('what a frame is about', () => {
   test('is nothing while all is well', () => {
     expect(focus(ACKED, { promises: [PROMISE] })).toEqual([]);
+  });
+
+  test('is the leader that crashed, also while its followers notice', async () => {
+    const noticed = (await kafkaFrames('leader-crash')).filter(
+      ({ event }) => event.type === 'FetchFailed',
+    );
+    const leader = [{ kind: 'head', broker: 1 }];
+    expect(noticed.map((frame) => focusOf({ before: null, frame, progress: 1 }))).toEqual([
+      leader,
+      leader,
+    ]);
   });
 
   test('is the record and the promise that a deposed leader acknowledges', () => {

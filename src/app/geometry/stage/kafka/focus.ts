@@ -75,8 +75,12 @@ function targetsOf({ before, frame }: Moment): readonly FocusTarget[] {
         return [{ kind: 'field', id: 'leader epoch' }, head(event.leader)];
       return event.error === null ? [] : [head(event.leader)];
     }
-    case 'FetchFailed':
-      return [head(event.broker)];
+    case 'FetchFailed': {
+      // Nothing is wrong with a follower whose leader has crashed.
+      const isDead =
+        event.error === 'CONNECTION_LOST' && brokerOf(view, event.leader)?.state === 'crashed';
+      return [head(isDead ? event.leader : event.broker)];
+    }
     case 'NodeChanged':
       if (event.node === 'controller') return [];
       return ['crashed', 'paused', 'logLost'].includes(event.change) ? [head(event.node)] : [];
