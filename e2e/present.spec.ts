@@ -81,7 +81,8 @@ test('a question fills the lower third and the next press answers it', async ({ 
   expect(box?.height).toBeCloseTo(240, -1);
   await page.keyboard.press('PageDown');
   await expect(question).toBeHidden();
-  await expect(page.getByTestId('answer')).toHaveText('C');
+  await expect(page.getByTestId('answer')).toHaveText('B');
+  await expect(page.getByTestId('lead')).toHaveText('Answer: NOT_ENOUGH_REPLICAS');
   await expect(sentenceOf(page)).toContainText('Broker 1 refuses “two”');
 });
 

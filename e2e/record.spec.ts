@@ -68,6 +68,8 @@ test('a film is the same in two browser starts, byte for byte, and the gallery p
     await page.goto(url);
     const { violations } = await new AxeBuilder({ page }).analyze();
     expect(violations).toEqual([]);
+    // The words are in the picture already: captions would cover them.
+    await expect(page.locator('track[default]')).toHaveCount(0);
     const told = await page.evaluate(async () => {
       const video = document.querySelector('video');
       if (video === null) throw new Error('no video');

@@ -70,7 +70,7 @@ function videoOf(folder, { id, file, width, height }, name) {
   const base = html(id);
   return `<video controls preload="none" width="${width}" height="${height}" poster="${base}.png" aria-label="${name}">
           <source src="${html(file)}" type="video/${file.endsWith('.mp4') ? 'mp4' : 'webm'}" />
-          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="en" label="English" default />
+          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="en" label="English" />
           <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="en" label="Chapters" />
         </video>`;
 }

@@ -59,6 +59,7 @@ export const present = messages('present', {
   lateThisBeatWas: 'late: this beat was to end at',
   thisBeatMayLast: 'this beat may last until',
   beats: 'Beats',
+  rightChoice: (label: Value) => `Answer: ${label}`,
   sentenceAndBeats: 'Sentence and beats',
   questionBeforeBeat: (number: Value) => `Question before beat ${number}`,
   theBrowserOpenedNo: 'The browser opened no second window. Press o again to read the notes here.',

@@ -57,6 +57,7 @@ export const present: Translation<typeof english> = {
   lateThisBeatWas: '超时：这个节拍本应结束于',
   thisBeatMayLast: '这个节拍可以讲到',
   beats: '节拍',
+  rightChoice: (label) => `答案：${label}`,
   sentenceAndBeats: '解说句与节拍',
   questionBeforeBeat: (number) => `节拍 ${number} 之前的提问`,
   theBrowserOpenedNo: '浏览器没有打开第二个窗口。再按一次 o 在这里看备注。',

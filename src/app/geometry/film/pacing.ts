@@ -111,7 +111,7 @@ function sentenceShots(script: FilmScript, { from, to }: Part): readonly Cut[] {
     const isClock = row.kind === 'ClockAdvanced';
     const words: Words = isClock
       ? { kind: 'silent' }
-      : { kind: 'told', text: row.sentence, letter: null };
+      : { kind: 'told', text: row.sentence, at: frame, letter: null };
     const moves = movesTo(script, frame, words);
     const left = isClock ? 0 : readingMs(row.sentence) - sumOf(moves, words);
     shots.push(...moves, { ms: Math.max(0, left), frame, moves: false, words });
@@ -123,7 +123,7 @@ function sentenceShots(script: FilmScript, { from, to }: Part): readonly Cut[] {
 function beatShots(script: FilmScript, { from, to, beat, answers }: Part): readonly Cut[] {
   const text = beat?.text ?? script.frames[to]?.sentence ?? '';
   const letter = answers === null ? null : letterOf(answers.right);
-  const told: Words = { kind: 'told', text, letter };
+  const told: Words = { kind: 'told', text, at: to, letter };
   const words: Words = answers === null ? told : { kind: 'silent' };
   const shots: Cut[] = [];
   for (let frame = from; frame <= to; frame += 1) shots.push(...movesTo(script, frame, words));

@@ -27,8 +27,13 @@ export type Words =
   | { readonly kind: 'title' }
   /** Nothing but the line of the frame: what moves is the answer. */
   | { readonly kind: 'silent' }
-  /** A beat's narration or a frame's sentence; `letter` of the choice that it proves right, or null. */
-  | { readonly kind: 'told'; readonly text: string; readonly letter: string | null }
+  /** A beat's narration or a frame's sentence, true at frame `at`; `letter` of the choice that it proves right, or null. */
+  | {
+      readonly kind: 'told';
+      readonly text: string;
+      readonly at: FrameIndex;
+      readonly letter: string | null;
+    }
   /** `left`: whole seconds of the pause that are left; null while the question is read. */
   | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };
 

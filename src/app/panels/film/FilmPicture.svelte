@@ -15,6 +15,7 @@
   import Rail from '../present/Rail.svelte';
   import RoomQuestion from '../present/RoomQuestion.svelte';
   import Spoken from '../present/Spoken.svelte';
+  import { leadOf } from './lead';
 
   /**
    * One picture of a film: the room's stage, its words and its beats, without anything to press. It follows from
@@ -48,8 +49,9 @@
   );
   const text = $derived(words.kind === 'told' ? words.text : '');
   const letter = $derived(words.kind === 'told' ? words.letter : null);
+  const lead = $derived(leadOf(words, index, run?.questions ?? []));
   const size = $derived(
-    sizeOfText(text.length, { height: 96, width: letter === null ? 1200 : 1120 }),
+    sizeOfText(text.length, { height: 84, width: letter === null ? 1200 : 1120 }),
   );
 </script>
 
@@ -95,7 +97,7 @@
               <p class="fold"><i></i>{t().withoutAnEvent(durationText(foldMs))}<i></i></p>
             {/if}
           </div>
-          <Spoken {text} {letter} {size} tag="p" />
+          <Spoken {text} {letter} {lead} {size} tag="p" />
         {/if}
         <Rail {beats} {at} askedFor={null} onjump={() => undefined} />
       </section>

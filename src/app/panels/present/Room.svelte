@@ -7,7 +7,7 @@
   import type { PresentAction } from '../../state/present/keys';
   import { fillScreen, keepAwake, openPresenter, toggleScreen } from '../../state/present/screen';
   import { SmallRoom } from '../../state/present/small-room.svelte';
-  import { letterOf } from '../../state/present/stops';
+  import { answerLine, letterOf } from '../../state/present/stops';
   import { Talk } from '../../state/present/talk.svelte';
   import Rail from './Rail.svelte';
   import RoomControls from './RoomControls.svelte';
@@ -34,8 +34,9 @@
   const { course } = talk;
   const notes = $derived(talk.notes ? talk.spoken : null);
   const words = $derived(notes ?? talk.sentence);
+  const answered = $derived(notes === null ? course.answered : null);
   const size = $derived(
-    sizeOfText(words.length, { height: 124, width: course.answered ? 1120 : 1200 }),
+    sizeOfText(words.length, answered === null ? { height: 124 } : { height: 108, width: 1120 }),
   );
 
   /** Letters keep a least size, and the parts share the window by what they need. */
@@ -118,9 +119,8 @@
       <section class="words">
         <Spoken
           text={words}
-          letter={course.answered !== null && notes === null
-            ? letterOf(course.answered.right)
-            : null}
+          letter={answered === null ? null : letterOf(answered.right)}
+          lead={answered === null ? null : answerLine(answered)}
           {size}
           tag="h1"
           isQuiet={notes !== null}

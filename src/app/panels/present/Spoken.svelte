@@ -4,23 +4,28 @@
     readonly text: string;
     /** Letter of a choice, or null. */
     readonly letter: string | null;
+    /** A line above the text. An empty one keeps its place, so that the text stays where it is; null: none. */
+    readonly lead: string | null;
     /** Size of the letters, in the room's unit `--u`. */
     readonly size: number;
     readonly tag: 'h1' | 'p';
     /** Notes are not as loud as what is said. */
     readonly isQuiet?: boolean;
   }
-  const { text, letter, size, tag, isQuiet = false }: Props = $props();
+  const { text, letter, lead, size, tag, isQuiet = false }: Props = $props();
 </script>
 
 <div class="say">
   {#if letter !== null}<b class="letter" data-testid="answer">{letter}</b>{/if}
-  <svelte:element
-    this={tag}
-    class={['text', isQuiet && 'quiet']}
-    data-testid="room-sentence"
-    style:font-size={`max(var(--least, 0px), ${size} * var(--u))`}>{text}</svelte:element
-  >
+  <div>
+    {#if lead !== null}<p class="lead" data-testid="lead">{lead}</p>{/if}
+    <svelte:element
+      this={tag}
+      class={['text', isQuiet && 'quiet']}
+      data-testid="room-sentence"
+      style:font-size={`max(var(--least, 0px), ${size} * var(--u))`}>{text}</svelte:element
+    >
+  </div>
 </div>
 
 <style>
@@ -31,6 +36,14 @@
     gap: calc(20 * var(--u));
     min-height: 0;
     padding: 0 calc(40 * var(--u));
+  }
+  .lead {
+    min-height: 1.2em;
+    margin: 0;
+    color: var(--accent);
+    font-size: max(var(--least, 0px), 24 * var(--u));
+    font-weight: 700;
+    line-height: 1.2;
   }
   .text {
     margin: 0;

@@ -69,3 +69,11 @@ test('where only the clock moved, the room reads the first sentence of the narra
   expect(roomSentence({ ...clock, kind: 'IsrChanged' }, said)).toBe('The clock moves.');
   expect([0, 3].map(letterOf)).toEqual(['A', 'D']);
 });
+
+test('at the beat of a crash the room reads of the crash, not of who noticed it last', () => {
+  const said = 'Broker 1 dies. The followers lose the connection.';
+  for (const kind of ['FetchFailed', 'ProduceAbandoned'] as const) {
+    expect(roomSentence({ kind, sentence: 'No answer.' }, said)).toBe(said);
+    expect(roomSentence({ kind, sentence: 'No answer.' }, null)).toBe('No answer.');
+  }
+});

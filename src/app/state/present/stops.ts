@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../../kernel/ids';
+import { present as t } from '../../../texts/en/present';
 import type { BeatInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
 
 /** A place at which a talk stands still: one press leads from one to the next. */
@@ -74,12 +75,22 @@ export function letterOf(choice: number): string {
   return String.fromCharCode(65 + choice);
 }
 
-/** What the room reads at a frame. Where only the clock moved, the narration of its beat says more than the frame. */
+/** The right choice of a question in words: the choices are gone when it is answered. */
+export function answerLine({ choices, right }: QuestionInfo): string {
+  return t().rightChoice(choices[right]?.label ?? '');
+}
+
+/**
+ * What the room reads at a frame. Where only the clock moved, the narration of its beat says more than the frame; so it
+ * does where the frame tells of the last of those who notice a crash, and not of the crash.
+ */
 export function roomSentence(
   { kind, sentence }: Pick<FrameSentence, 'kind' | 'sentence'>,
   narration: string | null,
 ): string {
-  return kind === 'ClockAdvanced' && narration !== null ? firstSentence(narration) : sentence;
+  if (narration === null) return sentence;
+  if (kind === 'FetchFailed' || kind === 'ProduceAbandoned') return narration;
+  return kind === 'ClockAdvanced' ? firstSentence(narration) : sentence;
 }
 
 /** The first sentence of a text; numbers with points in them do not end it. */
