@@ -47,3 +47,20 @@ test('frames as they are asked for', () => {
   expect(rangeOf({ part: 'frames', ...typed }, beat, 7)).toEqual({ from: 3, to: 5 });
   expect(rangeOf({ part: 'frames', from: '1e3', to: '' }, beat, 7)).toEqual({ from: NaN, to: NaN });
 });
+
+test('a beat begins with what was before it', () => {
+  expect(planOf(SCRIPT, { from: 4, to: 5 }, USUAL).shots.slice(0, 2)).toMatchObject([
+    { frame: 3, moves: false },
+    { frame: 4, moves: true },
+  ]);
+});
+
+test.each([
+  { from: 4, to: 5, has: false },
+  { from: 3, to: 4, has: false },
+  { from: 3, to: 5, has: true },
+])('frames $from to $to have question and answer, or neither', ({ has, ...range }) => {
+  const { shots } = planOf(SCRIPT, range, USUAL);
+  expect(shots.some(({ words }) => words.kind === 'question')).toBe(has);
+  expect(shots.some(({ words }) => words.kind === 'told' && words.letter !== null)).toBe(has);
+});

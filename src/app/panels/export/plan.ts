@@ -13,6 +13,9 @@ import type { ExportChoices } from '../../state/export-choices';
 const VIDEO_MS_MAX = 30 * 60_000;
 const GIF_MS_MAX = 60_000;
 
+/** How long the frame before a single beat stands, in ms at pace 1. */
+const BEFORE_MS = 1_500;
+
 /** Frames of the run, both inclusive. */
 export interface FrameRange {
   readonly from: number;
@@ -49,7 +52,7 @@ export interface ExportPlan {
 
 /** Plans a video of frames of a run. */
 export function planOf(script: FilmScript, range: FrameRange, choices: ExportChoices): ExportPlan {
-  const shots = shotsBetween(shotsOf(script, choices.pace), range);
+  const shots = clipOf(script, range, choices.pace);
   const ms = filmMs(shots);
   const bytes = estimatedBytes(shots, { ...choices, width: widthOf(choices) });
   const most = choices.format === 'gif' ? GIF_MS_MAX : VIDEO_MS_MAX;
@@ -67,6 +70,21 @@ export function planOf(script: FilmScript, range: FrameRange, choices: ExportCho
   const minutes = most / 60_000;
   const problem = choices.format === 'gif' ? t().gifTooLong(minutes) : t().videoTooLong(minutes);
   return { shots, ms, bytes, problem };
+}
+
+/**
+ * The shots of some frames. A question belongs to them only with both its asking and its answer. A single beat begins
+ * with the frame before it, or what its first frame changes would have happened already.
+ */
+function clipOf(script: FilmScript, { from, to }: FrameRange, pace: number): readonly Shot[] {
+  const questions = script.questions.filter(
+    ({ askedAt, answeredAt }) => from <= askedAt && answeredAt <= to,
+  );
+  const shots = shotsBetween(shotsOf({ ...script, questions }, pace), { from, to });
+  const [first] = shots;
+  const isBeat = script.beats.some(({ firstFrame, frame }) => firstFrame === from && frame === to);
+  if (first === undefined || from === 0 || !isBeat) return shots;
+  return [{ ...first, ms: BEFORE_MS / pace, frame: from - 1, moves: false }, ...shots];
 }
 
 /** Width in px of a picture, 16 to 9. */
