@@ -30,6 +30,17 @@ test('narration and question are spoken, and in view on a phone', async ({ simul
   await expect(choice).toBeInViewport({ ratio: 1 });
 });
 
+test('the first visit shows its choices whole', async ({ simulator, page }) => {
+  await simulator.open('');
+  await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
+});
+
+test('the list has a pip for each beat', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/leader-crash/elected');
+  await expect(page.locator('.pips')).toHaveText('9 of 19');
+  await expect(page.locator('.pips i')).toHaveCount(19);
+});
+
 test('what comes next is told once one has predicted', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await simulator.tab('Next');

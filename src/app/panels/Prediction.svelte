@@ -97,7 +97,7 @@
   .card {
     border: 1px solid var(--line2);
     border-radius: 8px;
-    padding: 10px 12px;
+    padding: 7px 12px 8px;
   }
   h3 {
     margin: 0 0 4px;
@@ -112,7 +112,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
-    margin-top: 8px;
+    margin-top: 6px;
   }
   .choices button {
     flex: 1 1 auto;

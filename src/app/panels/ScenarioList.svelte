@@ -98,7 +98,7 @@
             >
             {#if beats !== null}
               <span class="pips">
-                {#each beats.slice(0, 14) as beat, place (beat.step)}
+                {#each beats as beat, place (beat.step)}
                   <i class:on={place < passed}></i>
                 {/each}
                 <span class="passed">{t().of(passed, beats.length)}</span>

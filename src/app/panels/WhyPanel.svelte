@@ -197,7 +197,7 @@
   .why {
     display: flex;
     flex-direction: column;
-    gap: 10px;
+    gap: 8px;
   }
   h2 {
     margin: 0;
