@@ -33,6 +33,7 @@ const MARKS = [
   'acknowledged',
   'highWatermark',
   'append',
+  'unanswered',
   'sent',
   'read',
   'producer',
@@ -108,7 +109,7 @@ const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
   resumed: 'started',
   started: 'started',
   fenced: 'fenced',
-  shuttingDown: 'fenced',
+  shuttingDown: 'registered',
   unregistered: 'fenced',
   registered: 'unfenced',
   unfenced: 'unfenced',
@@ -117,6 +118,7 @@ const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
 /** The mark of frame `at`. */
 function markAt(rows: Rows, at: FrameIndex): Mark {
   const kind = rows.kinds[at] ?? 'CommandNotApplicable';
+  const change = rows.changes[at];
   switch (kind) {
     case 'IsrChanged':
       return isrMark(rows, at) ?? 'isrGrew';
@@ -124,17 +126,16 @@ function markAt(rows: Rows, at: FrameIndex): Mark {
       return leaderMark(rows, at) ?? isrMark(rows, at) ?? 'registered';
     case 'NodeChanged':
     case 'BrokerRegistrationChanged':
-      return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
+      return MARK_OF_CHANGE[change ?? ''] ?? 'registered';
     default:
-      return rows.changes[at] === 'sent' ? 'sent' : MARK_OF[kind];
+      return change === 'sent' || change === 'unanswered' ? change : MARK_OF[kind];
   }
 }
 
-/** Somebody else leads, or nobody does; null when leader and epoch stayed. */
-function leaderMark({ leaders, leaderEpochs }: Rows, at: FrameIndex): Mark | null {
+/** Somebody else leads, or nobody does; null when the leader stayed, also where a shrink raised its epoch. */
+function leaderMark({ leaders }: Rows, at: FrameIndex): Mark | null {
   const leader = leaders[at] ?? null;
-  if (leader === (leaders[at - 1] ?? null) && leaderEpochs[at] === leaderEpochs[at - 1])
-    return null;
+  if (leader === (leaders[at - 1] ?? null)) return null;
   return leader === null ? 'leaderless' : 'elected';
 }
 

@@ -85,6 +85,7 @@ interface About {
   readonly broker?: BrokerId | null;
   readonly leader?: BrokerId | null;
   readonly change?: string;
+  readonly acks?: string;
 }
 
 /** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */
@@ -94,8 +95,9 @@ function subjectOf({ follower, node, broker, leader = null }: About): BrokerId |
   return broker === undefined ? leader : broker;
 }
 
-function changeOf({ change }: About): string | null {
-  return change ?? null;
+function changeOf(event: About): string | null {
+  if (event.type === 'ProduceAcknowledged' && event.acks === '0') return 'unanswered';
+  return event.change ?? null;
 }
 
 /** The first `frames` frames of the rows, as rows of their own. */

@@ -29,6 +29,7 @@ export const glyphs = messages('glyphs', {
   isrGrew: 'the ISR grows',
   highWatermark: 'the high watermark moves',
   acknowledged: 'a produce request is acknowledged',
+  unanswered: 'a produce request with acks=0 gets no answer',
   waiting: 'a produce request waits for the ISR',
   append: 'the leader appends records',
   rejoined: 'a replica rejoins',

@@ -30,6 +30,7 @@ export const glyphs: Translation<typeof english> = {
   isrGrew: 'ISR 扩张',
   highWatermark: '高水位移动',
   acknowledged: '一个写入请求得到确认',
+  unanswered: 'acks=0 的写入请求没有应答',
   waiting: '一个写入请求在等待 ISR',
   append: 'leader 追加记录',
   rejoined: '一个副本重新加入',

@@ -137,6 +137,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'line',
     tone: 'good',
   },
+  unanswered: { path: 'M-4,0H4', paint: 'line', tone: 'quiet' },
   waiting: {
     path: 'M-4,-5H4L-4,5H4Z',
     paint: 'line',
@@ -200,7 +201,7 @@ const ORDER: readonly (readonly [Loudness, readonly Mark[]])[] = [
   ['quiet', ['highWatermark']],
   ['quiet', ['acknowledged']],
   ['quiet', ['waiting', 'append', 'learned']],
-  ['quiet', ['read', 'producer', 'sent', 'answered', 'settled']],
+  ['quiet', ['read', 'producer', 'sent', 'unanswered', 'answered', 'settled']],
   ['quiet', ['fetch', 'isrKept', 'progressed']],
   ['quiet', ['clock']],
   ['quiet', ['routine']],
