@@ -239,6 +239,8 @@ export function divergenceMarks(
   return data.rows.flatMap((row) =>
     row.facts.flatMap((fact): DivergenceMark[] => {
       if (fact.fact !== 'diverges') return [];
+      // Of two followers either may be the one that agrees with the leader.
+      if (row.leader !== null && !fact.brokers.includes(row.leader)) return [];
       const [one, other] = fact.brokers;
       const broker = one === row.leader ? other : one;
       // The same log differs from several at the same offset: once is enough.
