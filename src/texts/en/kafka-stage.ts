@@ -34,6 +34,7 @@ export const kafkaStage = messages('kafka-stage', {
   believes: 'ex-leader',
   older: 'older',
   notToldYet: 'not told yet',
+  noReplica: 'no replica',
   followsNobody: 'follows nobody',
   follows: (follows: number) => `follows ${follows}`,
   noEpoch: 'no epoch',
@@ -90,6 +91,7 @@ export const kafkaStage = messages('kafka-stage', {
   toBroker: (broker: number) => `, to broker ${broker}`,
   produceRequestAcks: (valuesOf: string, acks: string, value: string, text: string) =>
     `Produce request ${valuesOf}, acks ${acks}${value}: ${text}`,
+  sent: 'sent',
   noAnswerYet: 'no answer yet',
   notInSLog2: (whose: string) => `not in ${whose}’s log`,
   notInTheLog: (whose: string) => `, not in the log of broker ${whose}`,

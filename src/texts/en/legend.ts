@@ -3,7 +3,8 @@ import { messages } from '../messages';
 /** What the marks of both stages mean. */
 export const legend = messages('legend', {
   leadsByTheControllers: 'leads, by the controller’s registration',
-  believesThatItLeads: 'believes that it leads: it has not heard of the change',
+  believesThatItLeads:
+    'believes that it leads: it has not heard of the change; or is down, and still registered as leader',
   recordBelowThisReplicas:
     'record below this replica’s own high watermark; hue and eN are its leader epoch',
   recordAboveItOn: 'record above it; on a follower or a new leader it can be committed already',
@@ -12,13 +13,14 @@ export const legend = messages('legend', {
   logEndOffsetLeo: 'log end offset (LEO), in the next, empty place',
   theLeadersHighWatermark:
     'the leader’s high watermark; a dotted thread leads to the replica that holds it back',
-  theHighWatermarkThat: 'the high watermark that this replica knows',
+  theHighWatermarkThat:
+    'the high watermark that this replica knows; while it is down, its checkpoint',
   firstOffsetAtWhich: 'first offset at which this log and the leader’s differ',
   outlineCommittedIsr: 'outline: committed ISR',
   dottedOuterOutlineMaximal:
     'dotted outer outline: maximal ISR, while the leader counts with other members',
-  assignedNotInThe: 'assigned, not in the ISR',
-  leadersBookTimeSince: 'leader’s book: time since caught up; full at replica.lag.time.max.ms',
+  leadersBookTimeSince:
+    'leader’s book: time since caught up; full at replica.lag.time.max.ms, then red if it lacks records',
   hasNotFetchedIn: 'has not fetched in this leader epoch',
   fetchThatWaitsAt: 'fetch that waits at the leader, with its leader epoch and its time',
   requestOnItsWay: 'request on its way',

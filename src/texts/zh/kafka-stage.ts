@@ -34,6 +34,7 @@ export const kafkaStage: Translation<typeof english> = {
   believes: '自认',
   older: '更早',
   notToldYet: '尚未得知',
+  noReplica: '没有副本',
   followsNobody: '无所跟随',
   follows: (follows) => `跟随 ${follows}`,
   noEpoch: '无 epoch',
@@ -82,6 +83,7 @@ export const kafkaStage: Translation<typeof english> = {
   toBroker: (broker) => `，发往 broker ${broker}`,
   produceRequestAcks: (values, acks, value, text) =>
     `写入请求 ${values}，acks ${acks}${value}：${text}`,
+  sent: '已发出',
   noAnswerYet: '尚无应答',
   notInSLog2: (whose) => `不在 ${whose} 的日志中`,
   notInTheLog: (whose) => `，不在 broker ${whose} 的日志中`,

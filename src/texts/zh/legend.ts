@@ -4,19 +4,19 @@ import type { Translation } from '../messages';
 /** Chinese of en/legend.ts. */
 export const legend: Translation<typeof english> = {
   leadsByTheControllers: 'leader，以 controller 的注册为准',
-  believesThatItLeads: '自以为是 leader：还没得知变化',
+  believesThatItLeads: '自以为是 leader：还没得知变化；或已宕机，但仍登记为 leader',
   recordBelowThisReplicas: '低于本副本自己的高水位的记录；色调和 eN 表示其 leader epoch',
   recordAboveItOn: '高于它的记录；在 follower 或新 leader 上可能已经提交',
   recordCutOffIn: '这一帧被截掉的记录',
   aLeaderEpochBegins: '一个 leader epoch 从这里开始，以本副本的 epoch 缓存为准',
   logEndOffsetLeo: '日志末端偏移量（LEO），在下一个空位',
   theLeadersHighWatermark: 'leader 的高水位；虚线引向拖住它的副本',
-  theHighWatermarkThat: '本副本所知的高水位',
+  theHighWatermarkThat: '本副本所知的高水位；宕机时为其检查点',
   firstOffsetAtWhich: '本日志与 leader 的日志首个不同的偏移量',
   outlineCommittedIsr: '轮廓：已提交的 ISR',
   dottedOuterOutlineMaximal: '外侧虚线轮廓：最大 ISR，leader 计入的成员与已提交的 ISR 不同时出现',
-  assignedNotInThe: '已分配，但不在 ISR 中',
-  leadersBookTimeSince: 'leader 的账本：距上次追上的时间；到 replica.lag.time.max.ms 时满',
+  leadersBookTimeSince:
+    'leader 的账本：距上次追上的时间；到 replica.lag.time.max.ms 时满，此后若缺记录则变红',
   hasNotFetchedIn: '在这个 leader epoch 中还没有拉取过',
   fetchThatWaitsAt: '在 leader 处等待的拉取，附其 leader epoch 和时间',
   requestOnItsWay: '在途的请求',

@@ -1,3 +1,4 @@
+import { brokerOf } from '../../../../kernel/view';
 import type { Moment } from '../../moment';
 import type { LaneLayout } from '../layout';
 import { clamp, middleOf, rightOf, type Point } from '../numbers';
@@ -12,6 +13,7 @@ export interface BookMark {
   readonly ring: Point & { readonly r: number };
   /** Part of replica.lag.time.max.ms since it was caught up; null: it has not fetched in this epoch. */
   readonly fraction: number | null;
+  /** Out of sync (SH-2): its time is over, and its log does not end where the leader's does. */
   readonly late: boolean;
   readonly end: Point & { readonly text: string };
   readonly age: Point & { readonly text: string };
@@ -36,6 +38,7 @@ export function bookMark(
   const known = entry.logEndOffset !== null;
   const age = Math.max(0, view.nowMs - entry.lastCaughtUpMs);
   const max = view.settings.replicaLagTimeMaxMs;
+  const level = entry.logEndOffset === brokerOf(view, side.brokerId)?.log.endOffset;
   const font = 11 * k;
   const middle = middleOf(lane.box);
   const roomy = layout.channel.width > 88 * k;
@@ -57,7 +60,7 @@ export function bookMark(
     title: titled ? { x, y: ringY - 15 * k, text: t().inSBook(side.brokerId) } : null,
     ring: { x: x + r + 1.5 * k, y: ringY, r },
     fraction: known ? clamp(max === 0 ? 1 : age / max, { min: 0, max: 1 }) : null,
-    late: known && age > max,
+    late: age > max && !level && (known || side.kafka.isr.includes(lane.brokerId)),
     end: {
       x: endX,
       y: ringY + font * 0.36,

@@ -71,7 +71,9 @@ export function kafkaHead(
   const small = 11 * k;
   const step = (layout.compact || stacked ? 12.5 : 15) * k;
   const lines = roleLines(
-    roleText({ registered, believesItLeads, follows: believes?.leader ?? null, word }),
+    partition.replicas.includes(lane.brokerId)
+      ? roleText({ registered, believesItLeads, follows: believes?.leader ?? null, word })
+      : t().noReplica,
     { room, size: small, most: layout.compact ? 1 : 2 },
   );
   const height = 12 * k + step * (1 + lines.length);
@@ -99,6 +101,7 @@ const shortWords = (): Readonly<Record<string, string>> => ({
   [t().notToldYet]: t().notTold,
   [t().believesItLeads]: t().believes,
   [t().followsNobody]: t().noLeader,
+  [t().noReplica]: t().noReplica,
 });
 
 function roleText(given: {

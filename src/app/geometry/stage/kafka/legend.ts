@@ -102,7 +102,7 @@ export const kafkaMarks = () =>
     ['differs', t().firstOffsetAtWhich],
     ['member', t().outlineCommittedIsr],
     ['maximal', t().dottedOuterOutlineMaximal],
-    ['outside', t().assignedNotInThe],
+    ['outside', t().notInTheIsr],
     ['ring', t().leadersBookTimeSince],
     ['unknown', t().hasNotFetchedIn],
     ['parked', t().fetchThatWaitsAt],

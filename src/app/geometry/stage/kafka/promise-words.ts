@@ -41,7 +41,7 @@ export function tell(promise: ProducePromise, frame: FrameData): Told {
     case 'pending': {
       const words =
         waiter === undefined
-          ? { second: [t().noAnswerYet, t().openWord] }
+          ? { second: acks === '0' ? [t().sent] : [t().noAnswerYet, t().openWord] }
           : waitsFor(waiter, view.nowMs);
       return {
         ...base,

@@ -15,14 +15,14 @@ export type View = ClusterView<LogWindow>;
 /** What a broker is doing, as a word. */
 export type BrokerWord = 'running' | 'paused' | 'crashed' | 'stopped' | 'starting' | 'stopping';
 
-/** The state of a broker's process; a started one is starting until it has its replica and may serve. */
+/** The state of a broker's process; a started one is starting until it has applied metadata. */
 export function brokerWord(view: View, broker: BrokerView<LogWindow>): BrokerWord {
   if (broker.state !== 'running') return broker.state;
   const known = view.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
   if (broker.kafka !== null && broker.kafka.brokerEpoch < 0) return 'starting';
   if (known?.shuttingDown === true) return 'stopping';
   const fenced = known === undefined || known.fenced;
-  return fenced && broker.kafka?.role === 'none' ? 'starting' : 'running';
+  return fenced && broker.kafka?.metadataOffset === 0 ? 'starting' : 'running';
 }
 
 /** The registered leader's own side of the partition; null while it does not know that it leads. */
@@ -54,9 +54,10 @@ export function metadataBehind(view: View, brokerId: BrokerId): Behind | null {
   const { metadataOffset: applied, partitionEpoch } = broker.kafka;
   const end = controller.metadataOffset;
   if (applied >= end) return null;
-  const stale =
-    broker.believes?.leaderEpoch !== partition.leaderEpoch ||
-    partitionEpoch !== partition.partitionEpoch;
+  const stale = partition.replicas.includes(brokerId)
+    ? broker.believes?.leaderEpoch !== partition.leaderEpoch ||
+      partitionEpoch !== partition.partitionEpoch
+    : applied <= (controller.registration?.offset ?? -1);
   return { applied, end, stale };
 }
 

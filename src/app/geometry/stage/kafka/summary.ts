@@ -16,7 +16,7 @@ export function registrationSentence(view: View): string {
     t().inEpochPartitionEpoch(who, leaderEpoch, partitionEpoch ?? 0),
     t().isrElrLastKnown(
       setText(isr),
-      setText(eligibleLeaderReplicas ?? []),
+      eligibleLeaderReplicas === null ? t().off : setText(eligibleLeaderReplicas),
       lastKnownLeader ?? t().none,
     ),
     ...(recovering === true ? [t().thePartitionIsRecovering] : []),
@@ -34,7 +34,9 @@ export function kafkaLaneSentence({ frame: { view } }: Moment, brokerId: BrokerI
     ? t().registeredLeader
     : believes?.leader === brokerId
       ? t().believesItLeads
-      : t().follower;
+      : partition.replicas.includes(brokerId)
+        ? t().follower
+        : t().noReplica;
   const member = partition.isr.includes(brokerId) ? t().inTheIsr : t().notInTheIsr;
   const behind = metadataBehind(view, brokerId);
   const late = behind === null ? '' : t().itHasAppliedOf(behind.applied, behind.end);

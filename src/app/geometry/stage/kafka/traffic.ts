@@ -40,7 +40,7 @@ export function trafficOf(moment: Moment): readonly Traffic[] {
   const { view } = frame;
   const stay = new Set(view.messages.map(({ id }) => id));
   const gone = before?.view.messages.filter(({ id }) => !stay.has(id)) ?? [];
-  const ended = [...lostOf(gone, view), ...answerOf(gone, moment)];
+  const ended = [...lostOf(gone, moment), ...answerOf(gone, moment)];
   const arriving =
     progress < 1 ? gone.filter((each) => ended.every(({ message }) => message !== each)) : [];
   const single: Traffic[] = [];
@@ -54,17 +54,25 @@ export function trafficOf(moment: Moment): readonly Traffic[] {
 }
 
 /** Messages that vanished in this frame before their time, or at the door of a process that is down. */
-function lostOf(gone: readonly MessageView[], view: View): readonly Traffic[] {
+function lostOf(gone: readonly MessageView[], { before, frame }: Moment): readonly Traffic[] {
+  const { view } = frame;
   const { nowMs } = view;
   return gone.flatMap((message) => {
     const { id, dueMs, to } = message;
     if (isRoutine(message)) return [];
-    const early = dueMs === null || dueMs > nowMs;
+    const byHand = delivers(before, id) || delivers(frame, id);
+    const early = !byHand && (dueMs === null || dueMs > nowMs);
     if (!early && !isDown(view, to)) return [];
     const part = Math.max(0.15, partAt(message, nowMs));
     const words = metadataWords(message, view);
     return [{ key: `${id}`, message, count: 1, part, state: 'lost' as const, words }];
   });
+}
+
+/** Whether a frame tells that this message is delivered at once, whenever it was due. */
+function delivers(frame: Moment['before'], id: number): boolean {
+  const event = frame?.event;
+  return event?.type === 'MessageChanged' && event.change === 'delivered' && event.message === id;
 }
 
 /** The answer that reaches a producer in this frame: it stays in the picture while the sentence speaks of it. */
@@ -93,6 +101,8 @@ function metadataWords({ to, saying }: MessageView, view: View): readonly string
   const { end } = saying;
   const from = brokerOf(view, to)?.kafka?.metadataOffset ?? end;
   const last = end - 1;
+  // A process that is down has forgotten how far it was.
+  if (isDown(view, to)) return [t().to(last)];
   if (from >= last) return [t().record(last), `${last}`];
   return [t().records3(from, last), `${from}–${last}`, t().to(last)];
 }
