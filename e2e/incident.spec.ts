@@ -222,3 +222,24 @@ test('a button says when its command comes after a later frame', async ({ simula
   await menu.getByRole('button', { name: 'crash', exact: true }).hover();
   await expect(said(simulator)).toContainText('Would, after frame 5:');
 });
+
+test('commands given during a replay continue the run, and a resting pointer is told what they did', async ({
+  simulator,
+  page,
+}) => {
+  await freePlay(simulator);
+  await give(simulator, 'produce');
+  const run = page.getByRole('button', { name: 'Run 1 s' });
+  await run.click();
+  await expect(said(simulator)).toContainText('Playing: HW 0 → 1');
+  await simulator.command('crash');
+  await expect(said(simulator)).toContainText(/Did: .*running → crashed/);
+  await run.click();
+  await expect(said(simulator)).toContainText(/Did: .*to 102,000 ms/);
+  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await page.mouse.move(0, 0);
+  await run.hover();
+  await expect(said(simulator)).toContainText(/Would: .*to 103,000 ms/);
+  await simulator.press('Home');
+  await expect(said(simulator)).toContainText(/Would: .*to 101,000 ms/);
+});

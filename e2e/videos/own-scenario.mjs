@@ -25,7 +25,6 @@ export default {
     await give();
     await tour.say('The request is on its way. Now the clock may run.');
     await tour.click(command('Run 1 s'), '“Run 1 s”');
-    // Away from the button, which tells what it would do next.
     await tour.point({ locator: page.getByTestId('why'), x: 0.5, y: 0.5 });
     await tour.pause(3);
     await tour.press('End');

@@ -16,7 +16,7 @@
   let held = $state(false);
 </script>
 
-{#if (held || session.index >= session.lastFrame) && fits}
+{#if (held || page.commands.frame >= session.lastFrame) && fits}
   <RunUntilButtons
     onuntil={page.commands.runUntil}
     onheld={(now: boolean) => {

@@ -33,19 +33,20 @@
         : t().aCommandHereStartsA,
   );
 
-  const showsNewest = $derived(continues || (page.commands.runsOn && frame?.step === run.steps));
+  /** The command under the pointer or with the focus, and the run as it was then. */
+  let pointed = $state.raw<{ command: Command; run: RunInfo } | null>(null);
 
-  /** The command under the pointer or with the focus. */
-  let pointed = $state.raw<Command | null>(null);
-
-  /** It may be gone without the pointer having left it. */
-  const shown = $derived(
-    pointed?.type === 'advanceClock' ||
-      (menu?.items.some(({ command }) => command === pointed) ?? false),
-  );
+  /** Once a command is given, what it did is told; and a button may be gone without the pointer having left it. */
+  const shown = $derived.by(() => {
+    if (pointed?.run !== run) return null;
+    const { command } = pointed;
+    const isIt = (item: MenuItem): boolean =>
+      JSON.stringify(item.command) === JSON.stringify(command);
+    return command.type === 'advanceClock' || menu?.items.some(isIt) === true ? command : null;
+  });
 
   function ask(command: Command | null): void {
-    pointed = command;
+    pointed = command === null ? null : { command, run };
   }
 
   /** At once where what it does was told before; a finger has no pointer that rests, so its form tells first. */
@@ -93,12 +94,7 @@
   <div class="line">
     {@render back('undo', '↶', 'Ctrl+Z')}
     {@render back('redo', '↷', 'Ctrl+Shift+Z')}
-    <SaidLine
-      {page}
-      pointed={shown ? pointed : null}
-      {note}
-      step={showsNewest ? (frame?.index ?? null) : null}
-    />
+    <SaidLine {page} pointed={shown} {note} step={continues ? page.session.lastFrame : null} />
     <span class="fresh" class:away={menu !== null}>
       {t().freePlay2}
       {#each models as model (model.id)}

@@ -64,10 +64,10 @@
     };
   }
 
-  const at = $derived(
-    pointed?.type === 'advanceClock' && page.commands.runsOn ? page.session.lastFrame : undefined,
+  const isPlayed = $derived(page.player.replaying && page.session.index < page.session.lastFrame);
+  const would = $derived(
+    pointed === null ? null : page.commands.preview(pointed, page.commands.frame),
   );
-  const would = $derived(pointed === null ? null : page.commands.preview(pointed, at));
   /** Asked anew with the run, which is another one in another language. */
   const did = $derived(
     page.session.run === null || step === null || step === 0 ? null : page.commands.outcome(step),
@@ -93,7 +93,7 @@
       {/await}
     {:else if did !== null}
       {#await did then outcome}
-        <b>{t().did}</b>
+        <b>{isPlayed ? t().doing : t().did}</b>
         {#if outcome.error !== null}<code>{outcome.error}</code>{/if}
         <span>{didWords(outcome)}</span>
       {:catch}
@@ -161,6 +161,8 @@
   @media (width >= 1024px) {
     /* Upwards: what can be done next stays in reach. */
     .opened {
+      /* A box without a clamp drops the spaces between its children. */
+      display: block;
       position: absolute;
       z-index: 3;
       inset: auto 56px 0 0;

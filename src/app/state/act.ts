@@ -57,8 +57,7 @@ export function act(page: Page, action: KeyAction): void {
       location.hash = '#/kips';
       return;
     case 'command':
-      page.player.stop();
-      controls.overlay = { kind: 'command', type: null };
+      page.commands.choose(null);
       return;
     case 'export':
       page.askVideo();

@@ -10,16 +10,16 @@ import { turnsIn } from './turns';
 
 /** Free play: what a person does to the open run, and what is said of it before and after. */
 export class Commands {
+  /** The frame at which a command would be given: the playhead's, but the last while the one before is replayed. */
+  readonly frame: number = $derived.by(() =>
+    this.player.replaying ? this.session.lastFrame : this.session.index,
+  );
   /** Whether a command would continue this run; otherwise it starts a branch. */
   readonly continues: boolean = $derived.by(() => {
-    const { run, index } = this.session;
+    const { run } = this.session;
     if (run === null || run.redo !== null) return false;
-    return run.isOwn && run.role === 'writer' && index >= run.endsFrom;
+    return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
   });
-  /** While it plays what one just let happen, more time is wanted at the end, not a branch in the middle. */
-  readonly runsOn: boolean = $derived.by(
-    () => this.player.playing && this.session.run?.isOwn === true,
-  );
   private readonly inTurn: ReturnType<typeof turnsIn>;
 
   constructor(
@@ -28,7 +28,7 @@ export class Commands {
     private readonly controls: Controls,
     private readonly say: (message: string) => void,
   ) {
-    this.inTurn = turnsIn(session);
+    this.inTurn = turnsIn(session, player);
   }
 
   readonly branch = (): void => {
@@ -42,7 +42,6 @@ export class Commands {
   readonly moveBack = (which: 'undo' | 'redo'): void => {
     this.inTurn(async () => {
       const name = this.session.run?.[which] ?? null;
-      this.player.stop();
       const done = await this.session.open({ type: which });
       if (done && name !== null) this.say(which === 'undo' ? t().takenBack(name) : t().again(name));
     });
@@ -50,9 +49,12 @@ export class Commands {
 
   /** A command from the bar: at once when it has no inputs, else its form; null opens the list. */
   readonly choose = (type: CommandType | null, values: FieldValues = {}): void => {
-    this.player.stop();
     if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
-    else this.controls.overlay = { kind: 'command', type, values };
+    else {
+      this.inTurn(() => {
+        this.controls.overlay = { kind: 'command', type, values };
+      });
+    }
   };
 
   readonly perform = (command: Command): void => {
@@ -63,7 +65,7 @@ export class Commands {
   private async give(command: Command): Promise<void> {
     await this.noteSolved(async () => {
       // The step is shown from its first frame to its last.
-      if (await this.session.perform(command)) this.player.playOn();
+      if (await this.session.perform(command)) this.player.replay();
     });
   }
 
@@ -73,7 +75,7 @@ export class Commands {
     return await this.session.ask('previewed', {
       type: 'preview',
       command,
-      after: at ?? this.session.index,
+      after: at ?? this.frame,
     });
   };
 
@@ -94,11 +96,7 @@ export class Commands {
   /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
   readonly runClock = (to: number | RunCondition | null): void => {
     this.inTurn(async () => {
-      // A moment is chosen from what this frame shows, and may be over at the end.
-      const atEnd = this.runsOn && (typeof to === 'number' || to?.kind !== 'time');
-      this.player.stop();
       const { clockCommand } = await import('./run-clock');
-      if (atEnd) await this.session.seek(this.session.lastFrame);
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.controls.say(command);
       else await this.give(command);

@@ -136,8 +136,13 @@ export class Page {
     });
   }
 
+  /** A replay goes on, so that a command of the selection's menu comes after it; a message is caught where it is. */
+  private stopFor({ kind }: Selection): void {
+    if (!this.player.replaying || kind === 'message') this.player.stop();
+  }
+
   readonly select = (selection: Selection): void => {
-    this.player.stop();
+    this.stopFor(selection);
     this.controls.tab = 'Why';
     void this.session.select(selection);
   };
@@ -145,9 +150,9 @@ export class Page {
   /** Selects something as it is at a frame; null: where one is. */
   readonly pick = (selection: Selection, frame: number | null): void => {
     const here = frame === null || frame === this.session.index;
-    this.player.stop();
     this.controls.tab = 'Why';
-    if (!here) void this.session.seek(frame);
+    if (here) this.stopFor(selection);
+    else this.player.seek(frame);
     // What is selected already is let go where it stands, and kept where the frame is another.
     const same = JSON.stringify(selection) === JSON.stringify(this.session.selection);
     if (here || !same) void this.session.select(selection);

@@ -11,6 +11,9 @@ const MOVE_MS = 450;
 /** How long a frame stays at normal speed: long enough to read its sentence. */
 const READ_MS = 700;
 const READ_MS_PER_CHARACTER = 28;
+/** The longest that the frames of one's own command take at normal speed, in ms, and how many of them are shown. */
+const REPLAY_MS = 5_000;
+const REPLAY_FRAMES = 40;
 
 /**
  * Moves the session's position: by steps, beats and playing. Motion is only ever the fraction of the position;
@@ -18,6 +21,8 @@ const READ_MS_PER_CHARACTER = 28;
  */
 export class Player {
   playing = $state(false);
+  /** Whether it plays by itself what a command did: nobody has chosen the frame that is shown. */
+  replaying = $state(false);
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
   /** Whether the playhead is held by a pointer that has moved on. Most presses never become a drag. */
@@ -89,6 +94,16 @@ export class Player {
     if (this.session.index < this.session.lastFrame) void this.play();
   };
 
+  /** Plays the rest of the command that was just given, the faster the more frames it has. */
+  replay(): void {
+    this.stop();
+    const frames = this.session.lastFrame - this.session.index;
+    if (frames === 0) return;
+    const stride = Math.ceil(frames / REPLAY_FRAMES);
+    this.replaying = true;
+    void this.play((REPLAY_MS * stride) / frames / 2, stride);
+  }
+
   readonly setSpeed = (speed: SpeedNumber): void => {
     this.speed = speed;
   };
@@ -98,6 +113,7 @@ export class Player {
     this.request += 1;
     this.generation = this.session.generation;
     this.playing = false;
+    this.replaying = false;
     if (this.moving) {
       this.moving = false;
       this.session.glide(this.session.index);
@@ -110,6 +126,7 @@ export class Player {
     if (this.generation === this.session.generation) return false;
     this.moving = false;
     this.playing = false;
+    this.replaying = false;
     return true;
   }
 
@@ -121,7 +138,8 @@ export class Player {
     return frames.findLast((frame) => frame < index) ?? 0;
   }
 
-  private async play(): Promise<void> {
+  /** Goes `stride` frames at a time; at normal speed neither a move nor the rest after it lasts above `mostMs`. */
+  private async play(mostMs = Infinity, stride = 1): Promise<void> {
     const request = this.request;
     const { session } = this;
     if (session.index >= session.lastFrame) await session.seek(0);
@@ -129,15 +147,17 @@ export class Player {
     this.playing = true;
     while (session.index < session.lastFrame) {
       const rate = SPEEDS[this.speed - 1] ?? 1;
-      await this.move(session.index + 1, rate);
+      const target = Math.min(session.index + stride, session.lastFrame);
+      await this.move(target, rate * Math.max(1, MOVE_MS / mostMs));
       if (this.isOver(request)) return;
       const isAsked = session.run?.questions.some(({ askedAt }) => askedAt === session.index);
       if (isAsked === true && this.world.asks()) break;
       const sentence = session.moment?.frame.sentence ?? '';
-      await wait((READ_MS + READ_MS_PER_CHARACTER * sentence.length) / rate);
+      await wait(Math.min(mostMs, READ_MS + READ_MS_PER_CHARACTER * sentence.length) / rate);
       if (this.isOver(request)) return;
     }
     this.playing = false;
+    this.replaying = false;
   }
 
   private async move(target: number, rate: number): Promise<void> {

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { act } from './act';
 import { freshConfig } from './fresh-config';
 import { Page } from './page.svelte';
 import { realSimulator } from './testing/real-simulator';
@@ -51,4 +52,80 @@ test('a press that still waits does not follow into another run', async () => {
   await expect.poll(() => session.run?.undo, { timeout: 4_000 }).toBe('crash');
   expect(session.run).toMatchObject({ title: 'Other', steps: 1 });
   page.player.stop();
+});
+
+/** Free play at the beginning of the replay of a second in which `writes` writes are committed. */
+async function replaying(writes = 1) {
+  const { page, session, player } = await freePlay();
+  vi.useFakeTimers({ shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  for (let count = 0; count < writes; count += 1) {
+    await session.perform({ type: 'produce', acks: 'all', values: ['a'] });
+  }
+  page.commands.runClock(1_000);
+  await vi.waitUntil(() => player.playing, { timeout: 4_000 });
+  expect(session.index).toBeLessThan(session.lastFrame - 5);
+  return { page, session, player };
+}
+
+test.each<[string, (page: Page) => void, boolean]>([
+  ['nothing', () => undefined, true],
+  [
+    'a form',
+    (page) => {
+      page.commands.choose('crash');
+    },
+    true,
+  ],
+  [
+    'the key for commands',
+    (page) => {
+      act(page, { do: 'command' });
+    },
+    true,
+  ],
+  [
+    'selecting a broker',
+    (page) => {
+      page.select({ kind: 'broker', broker: 1 });
+    },
+    true,
+  ],
+  [
+    'a moment that is over',
+    (page) => {
+      page.commands.runUntil({ kind: 'time', atMs: 100_500 });
+    },
+    true,
+  ],
+  [
+    'a pause',
+    (page) => {
+      page.player.toggle();
+    },
+    false,
+  ],
+  [
+    'a step',
+    (page) => {
+      page.player.step(-1);
+    },
+    false,
+  ],
+])('where a command lands after %s during a replay', async (_, before, continues) => {
+  const { page, session } = await replaying();
+  const crash = { type: 'crash', node: 1 } as const;
+  before(page);
+  await vi.advanceTimersByTimeAsync(0);
+  const { changes } = await page.commands.preview(crash);
+  expect(changes.join().includes('waiting requests')).toBe(!continues);
+  page.commands.perform(crash);
+  await vi.waitUntil(() => session.run?.undo === 'crash', { timeout: 4_000 });
+  expect(session.run).toMatchObject({ title: continues ? 'Mine' : 'Branch 1 of Mine', steps: 3 });
+});
+
+test.each([1, 40])('the replay of %i writes is over within 5 s', async (writes) => {
+  const { session, player } = await replaying(writes);
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
 });

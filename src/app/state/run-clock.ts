@@ -18,6 +18,8 @@ export async function clockCommand(
     return t().nothingIsOnIts(run.modelTitle);
   }
   if (typeof to === 'number') return { type: 'advanceClock', ms: to };
+  // Chosen from a frame of a replay, it may be over at its end.
+  if (to?.kind === 'time' && to.atMs < moment.frame.view.nowMs) return t().momentIsOver;
   if (to !== null) return { type: 'runUntil', until: to, limitMs: RUN_LIMIT_MS };
   const next = await session.ask('nextEvent', { type: 'nextEvent', after: index });
   if (next.ms === null) return t().nothingButRoutineHappens;

@@ -64,6 +64,7 @@ export const panels = messages('panels', {
   address: (field: string) => (field === 'address' ? field : `address, ${field}`),
   routineShown: ', routine shown',
   embed: 'Embed…',
+  momentIsOver: 'Your last command has let the clock run past that moment.',
   noRunIsOpen: 'No run is open.',
   nothingIsOnIts: (modelTitle: string) =>
     `Nothing is on its way in ${modelTitle}: each of its calls is complete at once.`,

@@ -4,6 +4,7 @@ import { messages, type Value } from '../messages';
 export const play = messages('play', {
   would: 'Would:',
   wouldAfterFrame: (frame: Value) => `Would, after frame ${frame}:`,
+  doing: 'Playing:',
   did: 'Did:',
   isrChanges: 'ISR changes',
   leaderChanges: 'leader changes',

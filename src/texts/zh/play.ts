@@ -5,6 +5,7 @@ import type { Translation } from '../messages';
 export const play: Translation<typeof english> = {
   would: '将会：',
   wouldAfterFrame: (frame) => `在第 ${frame} 帧之后将会：`,
+  doing: '正在播放：',
   did: '结果：',
   isrChanges: 'ISR 变化',
   leaderChanges: 'leader 变化',
