@@ -57,8 +57,11 @@ describe('the form of a command for a cluster', () => {
   });
 
   test('names processes, messages and timers by what is there', () => {
-    expect(filled('crash', { node: 'controller', keep: '2' })).toEqual({
-      command: { type: 'crash', node: 'controller', keep: 2 },
+    expect(filled('crash', { node: 'controller' })).toEqual({
+      command: { type: 'crash', node: 'controller' },
+    });
+    expect(filled('crash', { node: '3', keep: '2' })).toEqual({
+      command: { type: 'crash', node: 3, keep: 2 },
     });
     expect(filled('setLink', { from: 'client', to: '2', state: 'held', delayMs: '5' })).toEqual({
       command: { type: 'setLink', from: 'client', to: 2, state: 'held', delayMs: 5 },
@@ -88,6 +91,21 @@ describe('the form of a command for a cluster', () => {
     ['advanceClock', { ms: '700000' }, 'ms', 'is above 600000'],
     ['advanceClock', { ms: '-1' }, 'ms', '-1 is below 0'],
     ['delayMessage', { ms: '-1' }, 'ms', '-1 is below 0'],
+    ['produce', { timeoutMs: '-5' }, 'timeoutMs', '-5 is below 0'],
+    ['produce', { producerId: '-5' }, 'producerId', '-5 is below 0'],
+    ['produce', { producerEpoch: '-5' }, 'producerEpoch', '-5 is below 0'],
+    ['produce', { sequence: '-5' }, 'sequence', '-5 is below 0'],
+    ['read', { offset: '-5' }, 'offset', '-5 is below 0'],
+    ['read', { max: '-5' }, 'max', '-5 is below 0'],
+    ['read', { leaderEpoch: '-5' }, 'leaderEpoch', '-5 is below 0'],
+    ['read', { lastFetchedEpoch: '-5' }, 'lastFetchedEpoch', '-5 is below 0'],
+    ['crash', { keep: '-5' }, 'keep', '-5 is below 0'],
+    ['listOffsets', { leaderEpoch: '-5' }, 'leaderEpoch', '-5 is below 0'],
+    ['offsetForLeaderEpoch', { currentLeaderEpoch: '-5' }, 'currentLeaderEpoch', '-5 is below 0'],
+    ['offsetForLeaderEpoch', { leaderEpoch: '-2' }, 'leaderEpoch', '-2 is below -1'],
+    ['crash', { node: 'controller', keep: '2' }, 'keep', 'only for a broker'],
+    ['start', { node: 'controller', unfenceMs: '2' }, 'unfenceMs', 'only for a broker'],
+    ['runUntil', { atMs: '100500' }, 'atMs', 'choose “a moment”'],
     ['setTimer', { ms: '-5' }, 'ms', '-5 is below 0'],
     ['start', { registerMs: '-1' }, 'registerMs', '-1 is below 0'],
     ['setLink', { delayMs: 'x' }, 'delayMs', '“x” is not a whole number'],

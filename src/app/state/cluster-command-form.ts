@@ -4,14 +4,16 @@ import type { EndPoint, Ms } from '../../kernel/ids';
 import {
   atLeast,
   clusterStepMs,
-  given,
-  givenTimes,
+  givenFromZero,
   nodeOf,
   numberOf,
   optionalNumber,
   Problem,
   type FieldValues,
 } from './form-values';
+
+/** What Kafka's requests carry for no epoch. */
+const UNDEFINED_EPOCH = -1;
 
 /** A command for a cluster of processes, made of what was typed at virtual time `nowMs`; throws a {@link Problem}. */
 export function clusterCommandOf(
@@ -21,16 +23,12 @@ export function clusterCommandOf(
 ): ClusterCommand {
   switch (type) {
     case 'crash':
-      return { type, node: nodeOf(values, 'node'), ...given(values, 'keep') };
+      return { type, ...processWith(values, 'keep') };
     case 'pause':
     case 'resume':
       return { type, node: nodeOf(values, 'node') };
     case 'start':
-      return {
-        type,
-        node: nodeOf(values, 'node'),
-        ...givenTimes(values, 'registerMs', 'unfenceMs'),
-      };
+      return { type, ...processWith(values, 'registerMs', 'unfenceMs') };
     case 'shutdown':
     case 'loseLog':
     case 'loseCleanShutdownFile':
@@ -57,17 +55,28 @@ export function clusterCommandOf(
     case 'setTimer':
       return { type, ...timerOf(values), ms: atLeast(values, 'ms', 0) };
     case 'listOffsets':
-      return { type, broker: numberOf(values, 'broker'), ...given(values, 'leaderEpoch') };
+      return { type, broker: numberOf(values, 'broker'), ...givenFromZero(values, 'leaderEpoch') };
     case 'offsetForLeaderEpoch':
       return {
         type,
         broker: numberOf(values, 'broker'),
-        leaderEpoch: numberOf(values, 'leaderEpoch'),
-        ...given(values, 'currentLeaderEpoch'),
+        leaderEpoch: atLeast(values, 'leaderEpoch', UNDEFINED_EPOCH),
+        ...givenFromZero(values, 'currentLeaderEpoch'),
       };
     default:
       return type satisfies never;
   }
+}
+
+/** The process that was chosen, with inputs that mean something for a broker only. */
+function processWith<Name extends string>(values: FieldValues, ...names: readonly Name[]) {
+  const node = nodeOf(values, 'node');
+  const numbers = givenFromZero(values, ...names);
+  const [field] = Object.keys(numbers);
+  if (node === 'controller' && field !== undefined) {
+    throw new Problem({ field, reason: formProblems().onlyForABroker });
+  }
+  return { node, ...numbers };
 }
 
 /** What may be typed for a switch, and how a command holds it. */
@@ -100,8 +109,12 @@ const CHANGES = ['isrChange', 'leaderChange', 'highWatermark', 'settled'] as con
 
 function conditionOf(values: FieldValues, nowMs: Ms): RunCondition {
   const kind = CHANGES.find((each) => each === values['until']);
-  if (kind !== undefined) return { kind };
-  if ((values['atMs'] ?? '').trim() === '') {
+  const hasMoment = optionalNumber(values, 'atMs') !== null;
+  if (kind !== undefined) {
+    if (hasMoment) throw new Problem({ field: 'atMs', reason: formProblems().momentUnused });
+    return { kind };
+  }
+  if (!hasMoment) {
     throw new Problem({ field: 'atMs', reason: formProblems().momentNeeded });
   }
   return { kind: 'time', atMs: atLeast(values, 'atMs', nowMs) };
@@ -114,7 +127,7 @@ function linkOf(values: FieldValues): ClusterCommand {
   const to = endOf(values, 'to');
   if (from === to) throw new Problem({ field: 'to', reason: formProblems().twoEnds });
   const state = STATES.find((each) => each === values['state']) ?? 'open';
-  return { type: 'setLink', from, to, state, ...givenTimes(values, 'delayMs') };
+  return { type: 'setLink', from, to, state, ...givenFromZero(values, 'delayMs') };
 }
 
 function endOf(values: FieldValues, name: string): EndPoint {

@@ -7,6 +7,7 @@ import {
   atLeast,
   clusterStepMs,
   given,
+  givenFromZero,
   numberOf,
   optionalNumber,
   Problem,
@@ -66,7 +67,14 @@ function produceOf(values: FieldValues): Command {
   };
 }
 
+/** Inputs of requests that no client of Kafka takes below 0. MiniKafka has its own answers to those. */
+const FROM_ZERO: Partial<Record<CommandType, readonly string[]>> = {
+  produce: ['timeoutMs', 'producerId', 'producerEpoch', 'sequence'],
+  read: ['offset', 'max', 'leaderEpoch', 'lastFetchedEpoch'],
+};
+
 function build(type: CommandType, values: FieldValues, cluster: Offer['cluster']): Command {
+  if (cluster !== null) givenFromZero(values, ...(FROM_ZERO[type] ?? []));
   switch (type) {
     case 'produce':
       return produceOf(values);

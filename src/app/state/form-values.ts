@@ -55,14 +55,14 @@ export function nodeOf(values: FieldValues, name: string): NodeId {
   return values[name] === 'controller' ? 'controller' : numberOf(values, name);
 }
 
-/** Times that may stay empty as fields of a command; one below 0 throws a {@link Problem}. */
-export function givenTimes<Name extends string>(
+/** Times, offsets or epochs that may stay empty as fields of a command; one below 0 throws a {@link Problem}. */
+export function givenFromZero<Name extends string>(
   values: FieldValues,
   ...names: readonly Name[]
 ): Partial<Readonly<Record<Name, number>>> {
   const filled = names.filter((name) => optionalNumber(values, name) !== null);
-  const times = filled.map((name) => [name, atLeast(values, name, 0)] as const);
-  return Object.fromEntries(times) as Partial<Readonly<Record<Name, number>>>;
+  const numbers = filled.map((name) => [name, atLeast(values, name, 0)] as const);
+  return Object.fromEntries(numbers) as Partial<Readonly<Record<Name, number>>>;
 }
 
 /** The number in an input as a field of a command, or no field when the input is empty. */

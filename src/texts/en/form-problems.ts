@@ -15,6 +15,8 @@ export const formProblems = messages('form-problems', {
   below: (value: Value, least: Value) => `${value} is below ${least}`,
   neither: (value: Value) => `“${value}” is neither true nor false`,
   momentNeeded: 'a moment is needed',
+  momentUnused: 'choose “a moment” above, or leave this empty',
+  onlyForABroker: 'only for a broker: leave it empty for the controller',
   twoEnds: 'a link has two ends',
   nothingOnItsWay: 'nothing is on its way at this frame',
   noTimer: 'no timer is running at this frame',

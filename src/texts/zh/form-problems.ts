@@ -14,6 +14,8 @@ export const formProblems: Translation<typeof english> = {
   below: (value, least) => `${value} 小于 ${least}`,
   neither: (value) => `“${value}”既不是 true 也不是 false`,
   momentNeeded: '需要一个时刻',
+  momentUnused: '请在上面选择“某个时刻”，或将此处留空',
+  onlyForABroker: '仅用于 broker：选择 controller 时请留空',
   twoEnds: '链路要有两端',
   nothingOnItsWay: '这一帧没有在途的消息',
   noTimer: '这一帧没有运行中的定时器',
