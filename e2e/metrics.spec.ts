@@ -90,6 +90,20 @@ test.describe('metrics', () => {
     await expectLine(simulator, { ...shrinks, of: 'broker 1' }, ['1', '1', '', '42']);
   });
 
+  test('a beat of the clock tells what its step changed, and where that was decided', async ({
+    simulator,
+    page,
+  }) => {
+    await at(simulator, 'slow-follower/44', 'Metrics');
+    await expect(page.getByTestId('changed')).toContainText('With this step, since frame 41:');
+    const shrinks = { group: MANAGER, name: 'name=IsrShrinksPerSec', of: 'broker 1' };
+    await expectLine(simulator, shrinks, ['0', '1', '+1', '42']);
+    await simulator.tab('Why');
+    await page.getByRole('button', { name: 'Decided at frame 43' }).press('Enter');
+    await expect(simulator.why.getByRole('table')).toBeVisible();
+    await expect(page.getByRole('tabpanel')).toBeFocused();
+  });
+
   test('a crashed leader reports nothing; the next one counts when it has heard', async ({
     simulator,
   }) => {

@@ -10,20 +10,26 @@
   const {
     session,
     moment,
+    stepFrom,
     onseek,
   }: {
     session: Session;
     moment: Moment;
+    /** Where the step began that this frame sums up; null: the frame stands for itself. */
+    stepFrom: number | null;
     onseek: (frame: number) => void;
   } = $props();
 
   /** Frame of each metric's last change, as the worker answers it. */
   let last = $state.raw<readonly (number | null)[]>([]);
+  /** A frame that sums its step up, with the one before that step. */
+  let fetched = $state.raw<Pick<Moment, 'before' | 'frame'> | null>(null);
+  const step = $derived(fetched?.frame === moment.frame ? fetched : null);
   let broker = $state<number | null>(null);
   /** Groups that were opened or closed by hand; the others are open while something in them changes. */
   let byHand = $state.raw<Readonly<Record<string, boolean>>>({});
   const brokers = $derived(moment.frame.view.brokers.map(({ brokerId }) => brokerId));
-  const groups = $derived(metricGroups(moment, last, broker));
+  const groups = $derived(metricGroups(step ?? moment, last, broker));
   const changes = $derived(changesOf(groups));
   const beans = $derived(changes.filter(({ isBean }) => isBean).length);
   /** Changes that are named above the groups. */
@@ -40,6 +46,12 @@
       void session.attempt(async () => {
         const answer = await session.ask('metricChanges', request);
         if (moment.frame === frame) last = answer.last;
+      });
+      if (stepFrom === null || step !== null) return;
+      const before = { type: 'frames', from: stepFrom - 1, to: stepFrom, columns: 1 } as const;
+      void session.attempt(async () => {
+        const { frames } = await session.ask('frames', before);
+        fetched = { before: frames[0] ?? null, frame };
       });
     });
   }
@@ -71,9 +83,11 @@
   </label>
   <p class="news" data-testid="changed">
     {#if changes.length === 0}
-      {t().noMetricChangesWith}
+      {step === null ? t().noMetricChangesWith : t().asBeforeThisStep}
     {:else}
-      {beans === 0 ? t().noMbeanChangesWith : t().withThisFrame}
+      {#if step?.before}{t().withThisStep(step.before.index)}{:else}{beans === 0
+          ? t().noMbeanChangesWith
+          : t().withThisFrame}{/if}
       {#each changes.slice(0, MOST) as { name, was, now }, place (name)}
         {place === 0 ? '' : t().newsSeparator}{name} <b>{was} → {now}</b>{/each}{changes.length >
       MOST
@@ -117,6 +131,11 @@
 </div>
 
 <style>
+  /* Apart from the broker's number before it. */
+  .news b {
+    margin-left: 0.4em;
+    white-space: nowrap;
+  }
   .metrics {
     display: flex;
     flex-direction: column;

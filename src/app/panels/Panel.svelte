@@ -1,9 +1,11 @@
 <script lang="ts">
   import { page as t } from '../../texts/en/page';
   import type { RunInfo } from '../../worker/protocol';
+  import { clockStepFrom } from '../geometry/clock-step';
   import type { Moment } from '../geometry/moment';
   import type { Page } from '../state/page.svelte';
   import { showRoutine } from '../state/routine';
+  import DecidingFrames from './DecidingFrames.svelte';
   import EventsPanel from './EventsPanel.svelte';
   import NotesPanel from './NotesPanel.svelte';
   import WhyPanel from './WhyPanel.svelte';
@@ -12,6 +14,8 @@
   const { page, run, moment }: { page: Page; run: RunInfo; moment: Moment } = $props();
   const { session, player, controls, lessons } = $derived(page);
   const chosen = $derived(page.question === null ? null : lessons.choiceOf(run, page.question));
+  const { frame } = $derived(moment);
+  const stepFrom = $derived(clockStepFrom(frame, page.stepBeat));
 </script>
 
 {#snippet notLoaded()}
@@ -40,6 +44,9 @@
       if (page.question !== null) player.seek(page.question.answeredAt);
     }}
   />
+  {#if stepFrom !== null && session.selection.kind === 'frame' && !player.dragging}
+    <DecidingFrames {page} from={stepFrom} {frame} />
+  {/if}
 {:else if controls.tab === 'Next'}
   {#await import('./NextPanel.svelte') then { default: NextPanel }}
     <NextPanel
@@ -68,7 +75,7 @@
   />
 {:else if controls.tab === 'Metrics'}
   {#await import('./MetricsPanel.svelte') then { default: MetricsPanel }}
-    <MetricsPanel {session} {moment} onseek={player.seek} />
+    <MetricsPanel {session} {moment} {stepFrom} onseek={player.seek} />
   {:catch}
     {@render notLoaded()}
   {/await}

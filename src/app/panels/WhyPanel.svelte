@@ -10,6 +10,7 @@
   import type { Selection } from '../../kernel/model';
   import { foreign } from '../../texts/format';
   import type { Language } from '../../texts/messages';
+  import { endsClock } from '../geometry/clock-step';
   import { termOf } from './glossary.svelte';
   import Prediction from './Prediction.svelte';
   import Terms from './Terms.svelte';
@@ -50,10 +51,7 @@
   const answer = $derived(isFrame ? frame.answer : selectedAnswer);
   const error = $derived('error' in frame.event ? frame.event.error : null);
 
-  /** The last frame of a step in which the clock ran says the least; what happened stands before it. */
-  const isClock = $derived(
-    isFrame && (frame.event.type === 'ClockAdvanced' || frame.event.type === 'RunEnded'),
-  );
+  const isClock = $derived(isFrame && endsClock(frame));
   const before = $derived(beat === null || !isClock ? 0 : beat.frame - beat.firstFrame);
 
   /** The narration tells of the whole step, also under its earlier frames. */

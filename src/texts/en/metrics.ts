@@ -8,8 +8,7 @@ export const metrics = messages('metrics', {
   allBrokers: 'all brokers',
   brokerAndTheController: (id: Value) => `broker ${id} and the controller`,
   whatTheseNumbersDo: 'What these numbers do not show',
-  valuesInTheFrame: (name: Value) =>
-    `${name}: values in the frame before and in this one, and when each last changed`,
+  valuesInTheFrame: (name: Value) => `${name}: values before and now, and when each last changed`,
   of: 'of',
   number: 'number',
   was: 'was',
@@ -109,6 +108,8 @@ export const metrics = messages('metrics', {
   isDownAndReports: (name: string) => `${name} is down and reports nothing.`,
   noMetricChangesWith: 'No metric changes with this frame.',
   noMbeanChangesWith: 'No MBean changes with this frame; the model’s own numbers do:',
+  asBeforeThisStep: 'Every metric is as it was before this step.',
+  withThisStep: (before: Value) => `With this step, since frame ${before}:`,
   withThisFrame: 'With this frame:',
   newsSeparator: '; ',
   newsEnd: '.',

@@ -21,6 +21,7 @@ export const why = messages('why', {
   rule: 'Rule',
   comparesNothingItAlways: 'compares nothing: it always applies.',
   inDetail: 'In detail',
+  decidedAtFrame: (frame: Value) => `Decided at frame ${frame}`,
   causedByFrame: (cause: Value) => `Caused by frame ${cause}`,
   asThisScenarioMeans: ', as this scenario means to show',
   thisBreaksHere: (value: Value, finding: Value) => `This breaks here${value}. ${finding}`,

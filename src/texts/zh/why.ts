@@ -21,6 +21,7 @@ export const why: Translation<typeof english> = {
   rule: '规则',
   comparesNothingItAlways: '不作比较：总是适用。',
   inDetail: '细节',
+  decidedAtFrame: (frame) => `在第 ${frame} 帧决定`,
   causedByFrame: (cause) => `起因在第 ${cause} 帧`,
   asThisScenarioMeans: '（本场景有意展示）',
   thisBreaksHere: (value, finding) => `在这里被打破${value}。${finding}`,
