@@ -101,6 +101,8 @@ test('describe has two lines, which scroll or wrap in the panel', async ({ simul
   await simulator.open('#/kafka/two-rounds/76');
   await simulator.tab('Client');
   const lines = page.getByTestId('describe');
+  expect(await cutOff(lines)).toBe(0);
+  await page.getByLabel('Wrap the lines').uncheck();
   expect(await lines.evaluate((node) => node.clientHeight)).toBeLessThan(60);
   expect(await cutOff(page.getByRole('tabpanel'))).toBe(0);
   await lines.press('ArrowLeft');

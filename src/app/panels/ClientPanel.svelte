@@ -12,7 +12,7 @@
 
   /** The broker that the client asks for metadata; null: the first that answers, as a client with a list of them would. */
   let chosen = $state<number | null>(null);
-  let wraps = $state(false);
+  let wraps = $state(true);
   const { frame } = $derived(moment);
   const { view } = $derived(frame);
   const brokers = $derived(view.brokers.map(({ brokerId }) => brokerId));
@@ -54,7 +54,10 @@
         {@const settings = {
           uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
         }}
-        <!-- It scrolls sideways, also by keyboard. -->
+        {@const parts = describeLines(described.description, settings)
+          .join('\n')
+          .split(/([\t\n]+)/)}
+        <!-- Unwrapped it scrolls sideways, also by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
         <pre
           class:wraps
@@ -62,7 +65,9 @@
           role="group"
           aria-labelledby="client-describe"
           onkeydown={keepArrows}
-          data-testid="describe">{describeLines(described.description, settings).join('\n')}</pre>
+          data-testid="describe">{#each parts as part, place (place)}<span
+              class:pair={place % 2 === 0}>{part}</span
+            >{/each}</pre>
         <label class="choose"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
         <p class="quiet">
           {t().asBrokerHasApplied(
@@ -173,6 +178,10 @@
   .wraps {
     white-space: pre-wrap;
     overflow-wrap: anywhere;
+  }
+  /* A name stays with its value. */
+  .wraps .pair {
+    display: inline-block;
   }
   table {
     border-collapse: collapse;

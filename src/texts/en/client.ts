@@ -88,6 +88,12 @@ export const client = messages('client', {
   aBrokerThatIs: 'A broker that is gone',
   brokerIsItIs: (brokerId: number, word: string, member: string, ends: string) =>
     `Broker ${brokerId} is ${word}; it is described as live${member}, since it is not fenced yet.${ends}`,
+  aMemberThatLacks: 'A member that lacks committed records',
+  logEndsBelow: (broker: number, set: string, end: number, committed: number) =>
+    `Broker ${broker} is in the ${set}, but its log ends at ${end} and the high watermark has reached ${committed}. The controller does not know.`,
+  lostWrites: 'Acknowledged writes that are lost',
+  nobodyIsTold: (count: number) =>
+    `${count} so far. No metric counts them, and no producer is told.`,
   logsThatDiffer: 'Logs that differ',
   brokersAndHoldDifferent: (one: number, other: number, offset: number) =>
     `Brokers ${one} and ${other} hold different records at offset ${offset}: their log ends say nothing of it.`,

@@ -72,6 +72,11 @@ export const client: Translation<typeof english> = {
   aBrokerThatIs: '已经不在的 broker',
   brokerIsItIs: (brokerId, word, member, ends) =>
     `broker ${brokerId} ${word}；但它还没有被隔离，所以仍被描述为存活${member}。${ends}`,
+  aMemberThatLacks: '缺少已提交记录的成员',
+  logEndsBelow: (broker, set, end, committed) =>
+    `broker ${broker} 在 ${set} 中，但它的日志止于 ${end}，而高水位已到过 ${committed}。controller 并不知道。`,
+  lostWrites: '已确认却丢失的写入',
+  nobodyIsTold: (count) => `至今 ${count} 次。没有指标统计它们，生产者也不会得知。`,
   logsThatDiffer: '不一致的日志',
   brokersAndHoldDifferent: (one, other, offset) =>
     `broker ${one} 和 ${other} 在偏移量 ${offset} 处的记录不同：从它们的日志末端看不出来。`,

@@ -61,7 +61,10 @@ describe('what no tool shows', () => {
     const acked = { status: 'acknowledged', nextOffset: 3 };
     const below = { status: 'acknowledged', nextOffset: 1 };
     const pending = { status: 'pending', nextOffset: 2 };
-    const ledger = { promises: [acked, below, pending] } as unknown as FrameData['ledger'];
+    const ledger = {
+      promises: [acked, below, pending],
+      counts: { lost: 0 },
+    } as unknown as FrameData['ledger'];
     expect(facts(tail, { ledger })[0]).toContain(
       '; 1 of the requests shown below is acknowledged all the same.',
     );
@@ -98,6 +101,20 @@ describe('what no tool shows', () => {
     const paused = { ...gone, isr: [1, 2], brokers: { 3: { state: 'paused' as const } } };
     expect(facts(paused)[0]).toContain('Broker 3 is paused; it is described as live, since');
     expect(facts({ ...gone, registered: { 3: { fenced: true } } })).toEqual([]);
+  });
+
+  test('a member of the ELR that lacks committed records, but nobody outside it', () => {
+    const short = { ...LEVEL, logs: { ...LEVEL.logs, 3: '' }, isr: [1] };
+    expect(facts({ ...short, partition: { eligibleLeaderReplicas: [3] } })).toContain(
+      'A member that lacks committed records: Broker 3 is in the ELR, but its log ends at 0 and the high watermark has reached 1. The controller does not know.',
+    );
+    expect(facts(short).join()).not.toContain('lacks');
+  });
+
+  test('acknowledged writes that are lost', () => {
+    const { ledger } = kafkaMoment(LEVEL).frame;
+    const counts = { ...ledger.counts, lost: 2 };
+    expect(facts(LEVEL, { ledger: { ...ledger, counts } }).join()).toContain('lost: 2 so far');
   });
 
   test('logs that differ', () => {

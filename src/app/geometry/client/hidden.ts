@@ -23,6 +23,8 @@ export function hiddenFacts(frame: FrameData): readonly HiddenFact[] {
     ...highWatermarks(view),
     ...staleMetadata(view),
     ...silent(view),
+    ...shortLogs(view),
+    ...losses(frame),
     ...divergences(frame),
   ];
 }
@@ -135,6 +137,30 @@ function silent(view: View): readonly HiddenFact[] {
       },
     ];
   });
+}
+
+/** Members of ISR and ELR are taken to have all that is committed. */
+function shortLogs({ brokers, partition }: View): readonly HiddenFact[] {
+  const { isr, eligibleLeaderReplicas } = partition;
+  const trusted = [...isr, ...(eligibleLeaderReplicas ?? [])];
+  const members = brokers.filter(({ brokerId }) => trusted.includes(brokerId));
+  const committed = Math.max(...members.map(({ highWatermark }) => highWatermark));
+  return members
+    .filter(({ log }) => log.endOffset < committed)
+    .map(({ brokerId, log }) => ({
+      what: t().aMemberThatLacks,
+      fact: t().logEndsBelow(
+        brokerId,
+        isr.includes(brokerId) ? 'ISR' : 'ELR',
+        log.endOffset,
+        committed,
+      ),
+    }));
+}
+
+function losses({ ledger }: FrameData): readonly HiddenFact[] {
+  const { lost } = ledger.counts;
+  return lost === 0 ? [] : [{ what: t().lostWrites, fact: t().nobodyIsTold(lost) }];
 }
 
 function divergences({ divergences: differing }: FrameData): readonly HiddenFact[] {
