@@ -127,10 +127,6 @@ test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   await simulator.command('remove from ISR', { Broker: '2' });
   await simulator.press('End');
   await simulator.command('refresh ISR');
-  await simulator.page
-    .getByText(/Exercises/)
-    .first()
-    .click();
   await expect(simulator.page.getByTestId('scenarios')).toContainText('1 of 3');
 });
 
@@ -148,6 +144,8 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   await simulator.idle();
   await expect(simulator.title).toContainText('min.insync.replicas 1');
   await expect(simulator.page.getByTestId('scenarios')).toContainText('1 of 3');
+  await simulator.tab('Why');
+  await expect(simulator.sentence).toContainText('“two” at offset 1');
   await simulator.tab('Events');
   await expect(simulator.page.getByTestId('events')).toContainText(
     'acknowledges “two” at offset 1',
@@ -200,10 +198,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
 }) => {
   const { page } = simulator;
   await simulator.open('#/minikafka/captured-set');
-  await page
-    .getByTestId('scenarios')
-    .getByText(/^Exercises/)
-    .click();
+  await expect(page.getByTestId('scenarios')).toContainText(/6\.1.*Exercises.*K1\.1/s);
   await page
     .getByTestId('scenarios')
     .getByRole('button', { name: /not solved yet/ })

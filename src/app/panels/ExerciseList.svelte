@@ -1,27 +1,21 @@
 <script lang="ts">
   import { list as t } from '../../texts/en/list';
-  import type { Catalogue, RunInfo } from '../../worker/protocol';
+  import type { Catalogue } from '../../worker/protocol';
   import ListPart from './ListPart.svelte';
   import ListRow from './ListRow.svelte';
 
   const {
     exercises,
-    run,
     onexercise,
   }: {
     exercises: Catalogue['exercises'];
-    run: RunInfo | null;
     onexercise: (exerciseId: string) => void;
   } = $props();
 
   const solved = $derived(exercises.filter((exercise) => exercise.solvedBy !== null).length);
 </script>
 
-<ListPart
-  title={t().exercises}
-  count={t().of(solved, exercises.length)}
-  open={(run?.exercises.length ?? 0) > 0}
->
+<ListPart title={t().exercises} count={t().of(solved, exercises.length)} open>
   <ol>
     {#each exercises as exercise (exercise.id)}
       <li>

@@ -58,6 +58,9 @@
 <div class="list" data-testid="scenarios">
   {#each catalogue.chapters as chapter (chapter.title)}
     {@const done = chapter.scenarios.filter((s) => progressOf(s.id) === 'finished').length}
+    {@const exercises = catalogue.exercises.filter(({ scenarioId }) =>
+      chapter.scenarios.some(({ id }) => id === scenarioId),
+    )}
     <h2>
       <span
         >{chapter.title}
@@ -108,8 +111,8 @@
         </li>
       {/each}
     </ol>
+    {#if exercises.length > 0}<ExerciseList {exercises} {onexercise} />{/if}
   {/each}
-  <ExerciseList exercises={catalogue.exercises} {run} {onexercise} />
   <p class="read">
     {t().toRead}
     {#each learnPages() as { page, title } (page)}

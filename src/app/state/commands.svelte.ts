@@ -89,7 +89,10 @@ export class Commands {
     this.player.stop();
     const modelId = this.session.run?.modelId ?? 'minikafka';
     void this.noteSolved(async () => {
-      await this.session.create(modelId, config, { scenarioId, title });
+      if (!(await this.session.create(modelId, config, { scenarioId, title }))) return;
+      // An exercise is not called solved beside a frame that shows nothing of it.
+      const solved = this.session.run?.exercises[0];
+      if (solved !== undefined) await this.session.seek(solved.frame);
     });
   };
 
