@@ -52,6 +52,8 @@
   /** At once where what it does was told before; a finger has no pointer that rests, so its form tells first. */
   function choose({ command, opensForm }: MenuItem, touched: boolean): void {
     pointed = null;
+    // A message is caught where it is drawn: at the end of a replay it has arrived.
+    if ('message' in command) page.player.stop();
     if (opensForm || touched) page.commands.choose(command.type, valuesOf(command));
     else page.commands.perform(command);
   }

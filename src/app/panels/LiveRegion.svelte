@@ -6,7 +6,10 @@
   /** What a screen reader says once a frame rests: its sentence, its beat's narration, an open question. */
   const { page }: { page: Page } = $props();
   const { run, told } = $derived(page.session);
-  const rests = $derived(!page.player.moving && !page.player.dragging && page.place === null);
+  const hurries = $derived(page.player.replaying && page.session.index < page.session.lastFrame);
+  const rests = $derived(
+    !hurries && !page.player.moving && !page.player.dragging && page.place === null,
+  );
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">

@@ -69,7 +69,7 @@
     opened={overlay.type}
     start={overlay.values ?? {}}
     note={page.commands.continues ? t().itContinuesThisRun : t().itStartsABranch}
-    onpreview={page.commands.preview}
+    onpreview={(command) => page.commands.preview(command, page.commands.frame)}
     onsend={page.commands.perform}
     onclose={controls.close}
   />

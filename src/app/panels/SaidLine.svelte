@@ -66,7 +66,12 @@
 
   const isPlayed = $derived(page.player.replaying && page.session.index < page.session.lastFrame);
   const would = $derived(
-    pointed === null ? null : page.commands.preview(pointed, page.commands.frame),
+    pointed === null
+      ? null
+      : page.commands.preview(
+          pointed,
+          'message' in pointed ? page.session.index : page.commands.frame,
+        ),
   );
   /** Asked anew with the run, which is another one in another language. */
   const did = $derived(

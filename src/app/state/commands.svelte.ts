@@ -51,9 +51,9 @@ export class Commands {
   readonly choose = (type: CommandType | null, values: FieldValues = {}): void => {
     if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
     else {
-      this.inTurn(() => {
-        this.controls.overlay = { kind: 'command', type, values };
-      });
+      // At once, or what is typed into it would be taken for shortcuts; the playhead follows in its turn.
+      this.controls.overlay = { kind: 'command', type, values };
+      this.inTurn(() => undefined);
     }
   };
 

@@ -14,6 +14,7 @@ const READ_MS_PER_CHARACTER = 28;
 /** The longest that the frames of one's own command take at normal speed, in ms, and how many of them are shown. */
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 40;
+const REPLAY_STILLS = 6;
 
 /**
  * Moves the session's position: by steps, beats and playing. Motion is only ever the fraction of the position;
@@ -99,9 +100,11 @@ export class Player {
     this.stop();
     const frames = this.session.lastFrame - this.session.index;
     if (frames === 0) return;
-    const stride = Math.ceil(frames / REPLAY_FRAMES);
+    // Without motion few frames stand long, or they would flicker; with it, each has a move and a rest.
+    const [most, parts] = this.world.reducedMotion() ? [REPLAY_STILLS, 1] : [REPLAY_FRAMES, 2];
+    const stride = Math.ceil(frames / most);
     this.replaying = true;
-    void this.play((REPLAY_MS * stride) / frames / 2, stride);
+    void this.play(REPLAY_MS / Math.ceil(frames / stride) / parts, stride);
   }
 
   readonly setSpeed = (speed: SpeedNumber): void => {

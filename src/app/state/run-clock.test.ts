@@ -4,8 +4,8 @@ import { freshConfig } from './fresh-config';
 import { Page } from './page.svelte';
 import { realSimulator } from './testing/real-simulator';
 
-async function freePlay() {
-  const page = new Page(realSimulator().simulator, () => true);
+async function freePlay(reducedMotion = true) {
+  const page = new Page(realSimulator().simulator, () => reducedMotion);
   const { session, player } = page;
   await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Mine' });
   return { page, session, player };
@@ -55,8 +55,8 @@ test('a press that still waits does not follow into another run', async () => {
 });
 
 /** Free play at the beginning of the replay of a second in which `writes` writes are committed. */
-async function replaying(writes = 1) {
-  const { page, session, player } = await freePlay();
+async function replaying(writes = 1, reducedMotion = true) {
+  const { page, session, player } = await freePlay(reducedMotion);
   vi.useFakeTimers({ shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
   for (let count = 0; count < writes; count += 1) {
@@ -99,6 +99,13 @@ test.each<[string, (page: Page) => void, boolean]>([
     true,
   ],
   [
+    'selecting a message',
+    (page) => {
+      page.select({ kind: 'message', message: 1 });
+    },
+    false,
+  ],
+  [
     'a pause',
     (page) => {
       page.player.toggle();
@@ -128,4 +135,42 @@ test.each([1, 40])('the replay of %i writes is over within 5 s', async (writes) 
   const { session, player } = await replaying(writes);
   await vi.advanceTimersByTimeAsync(5_000);
   expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
+});
+
+test('with motion it takes 5 s too, and what the display adds to each move', async () => {
+  vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
+    setTimeout(() => {
+      paint(performance.now());
+    }, 16),
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { session, player } = await replaying(40, false);
+  await vi.advanceTimersByTimeAsync(5_000 + 40 * 16);
+  expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
+});
+
+test('without motion a long replay shows few frames', async () => {
+  const { session } = await replaying(40);
+  const seek = vi.spyOn(session, 'seek');
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(seek.mock.calls.length).toBeLessThanOrEqual(6);
+});
+
+test('the list of commands opens before a running command is over', async () => {
+  const { page } = await replaying();
+  page.commands.runClock(1_000);
+  act(page, { do: 'command' });
+  expect(page.controls.overlay.kind).toBe('command');
+});
+
+test('a command is given up when another run is opened on its way to the end', async () => {
+  const { page, session } = await replaying();
+  const perform = vi.spyOn(session, 'perform');
+  vi.spyOn(session, 'seek').mockImplementationOnce(async () => {
+    await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Other' });
+  });
+  page.commands.perform({ type: 'crash', node: 1 });
+  await vi.waitUntil(() => session.run?.title === 'Other' && session.pending === 0);
+  await vi.advanceTimersByTimeAsync(100);
+  expect(perform).not.toHaveBeenCalled();
 });

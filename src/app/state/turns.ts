@@ -18,7 +18,7 @@ export function turnsIn(
       const atEnd = player.replaying || generation !== session.generation;
       player.stop();
       if (atEnd) await session.seek(session.lastFrame);
-      await action();
+      if (departures === session.departures) await action();
     };
     last = last.then(run, run);
   };
