@@ -1,4 +1,5 @@
 import type { EndPoint, Ms } from '../../kernel/ids';
+import { olderRules } from '../../kernel/kafka-defaults';
 import type { Content } from './messages';
 import type { KafkaState } from './state';
 
@@ -30,7 +31,7 @@ export function delayOf(
  * The least time that a message takes, in ms. Under older rules a follower may be sent back again and again: on links
  * without delay the clock would then never get on.
  */
-export function leastDelayOf(content: Content): Ms {
-  if (content.kind !== 'FetchReply') return 0;
+export function leastDelayOf({ settings }: KafkaState, content: Content): Ms {
+  if (content.kind !== 'FetchReply' || olderRules(settings.behaviour) === 0) return 0;
   return content.reply.error === null && content.reply.diverging === null ? 0 : 1;
 }

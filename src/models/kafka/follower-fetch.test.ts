@@ -186,13 +186,20 @@ describe('FF-13: errors', () => {
     { what: 'an error', epochs: [2], ms: 1 },
     { what: 'a divergence', epochs: [0, 0], ms: 1 },
     { what: 'records', epochs: [0], ms: 0 },
-  ])('a reply with $what takes $ms ms on a link without delay', ({ epochs, ms }) => {
-    const rig = new Rig().records(1, [0, 1]).records(2, epochs).lead(1, { leaderEpoch: 1 });
-    rig.sim.update({ links: [{ from: 1, to: 2, state: 'open', delayMs: 0 }] });
-    rig.fetch(1, 2, epochs.length, { lastFetchedEpoch: Math.max(...epochs) });
-    const reply = rig.sim.state.messages.find(({ content }) => content.kind === 'FetchReply');
-    expect(reply?.dueMs).toBe(rig.sim.nowMs + ms);
-  });
+    { what: 'a divergence in 4.4', epochs: [0, 0], ms: 0, fetchEpochCheck: true },
+  ])(
+    'a reply with $what takes $ms ms on a link without delay',
+    ({ epochs, ms, fetchEpochCheck = false }) => {
+      const rig = new Rig({ behaviour: { fetchEpochCheck } })
+        .records(1, [0, 1])
+        .records(2, epochs)
+        .lead(1, { leaderEpoch: 1 });
+      rig.sim.update({ links: [{ from: 1, to: 2, state: 'open', delayMs: 0 }] });
+      rig.fetch(1, 2, epochs.length, { lastFetchedEpoch: Math.max(...epochs) });
+      const reply = rig.sim.state.messages.find(({ content }) => content.kind === 'FetchReply');
+      expect(reply?.dueMs).toBe(rig.sim.nowMs + ms);
+    },
+  );
 });
 
 describe('FF-11: the back-off after a divergence', () => {

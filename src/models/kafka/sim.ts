@@ -132,7 +132,7 @@ export class Sim {
     const isCut = link?.state === 'cut';
     if (isCut && tell === undefined) return;
     const delay = link?.delayMs ?? delayOf(this.#state, { id, to, content });
-    let dueMs = Math.max(this.nowMs, notBeforeMs) + (delay || leastDelayOf(content));
+    let dueMs = Math.max(this.nowMs, notBeforeMs) + (delay || leastDelayOf(this.#state, content));
     for (const other of this.#state.messages) {
       if (other.from !== from || other.to !== to || other.content.kind !== content.kind) continue;
       dueMs = Math.max(dueMs, other.dueMs ?? dueMs);
