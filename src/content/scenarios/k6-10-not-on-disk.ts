@@ -39,21 +39,27 @@ export const scenario = defineScenario({
       },
     },
     { command: { type: 'advanceClock', ms: 991 } },
-    { command: { type: 'crash', node: 2, keep: 0 } },
     {
-      command: { type: 'crash', node: 3, keep: 0 },
+      command: { type: 'crash', node: 2, keep: 0 },
       beat: {
-        label: 'power cut',
-        text: 'A rack loses its power, and brokers 2 and 3 with it. What had not been written out is gone: both logs are empty.',
+        label: 'not on disk',
+        text: 'Broker 2 loses its power. What had not been written out is gone: its log is empty.',
       },
       question: {
-        ask: 'The records were acknowledged with acks=all, 1 s ago. Brokers 2 and 3 lose their power. Where does the log of broker 3 end at worst?',
+        ask: 'The records were acknowledged with acks=all, 1 s ago. Broker 2 loses its power. Where does its log end at worst?',
         corrects: 'M13',
-        about: { of: 'logEndOffset', broker: 3 },
+        about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 0 },
           { answer: 3, ifOnly: 'each broker forced a record to its disk before it counted' },
         ],
+      },
+    },
+    {
+      command: { type: 'crash', node: 3, keep: 0 },
+      beat: {
+        label: 'power cut',
+        text: 'Broker 3 stands in the same rack and loses its power too: both logs are empty.',
       },
     },
     {
