@@ -37,7 +37,7 @@ const KAFKA_2_0: KafkaBehaviour = {
 
 /**
  * KIP-320 (2.1): fetches carry the leader epoch. KAFKA-7128 (2.0.1, 2.1): who joins the ISR has reached the start of
- * the epoch. KIP-497 (2.7): an ISR change counts when it is confirmed. Its cluster still had ZooKeeper: what this
+ * the epoch. KIP-497 (2.7): AlterIsr, and with it the maximal ISR. Its cluster still had ZooKeeper: what this
  * generation shows are its rules of replication, on the controller of today.
  */
 const KAFKA_2_7: KafkaBehaviour = {

@@ -150,8 +150,8 @@ export interface PartitionView {
   /** Committed ISR, ascending. */
   readonly isr: readonly BrokerId[];
   /**
-   * Whom the registered leader counts with while an expansion is in flight or it has not heard of a shrink, ascending.
-   * Null otherwise, and when nobody leads.
+   * Whom the registered leader counts with (ascending; fewer than the ISR only with the rule switched off). Null when
+   * that is the ISR both for it and for the controller, and when nobody leads.
    */
   readonly maximalIsr: readonly BrokerId[] | null;
   /** Null where there is none: MiniKafka, and Kafka with the feature off. */

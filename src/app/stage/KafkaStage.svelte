@@ -77,7 +77,6 @@
   const panel = $derived(keep('panel', phone ? null : controllerMark(moment, layout)));
   const strip = $derived(keep('strip', phone ? controllerStrip(moment, layout) : null));
   const thread = $derived(keep('thread', watermarkThread(moment, layout, grid)));
-  /** While an expansion is in flight: the outline of the set that the leader counts with. */
   const maximal = $derived(maximalOutline(frame, layout));
   const focus = $derived(keep('focus', focusOf(moment)));
   const ledger = $derived(keep('promises', phone ? null : promisesMark(frame, layout, focus)));

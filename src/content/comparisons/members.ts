@@ -19,7 +19,7 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KIP-497'],
     since: '2.7',
     version: '2.7',
-    title: 'An ISR change counts when it is confirmed',
+    title: 'An ISR change is asked for, and counts when it is confirmed',
     claim:
       'A leader asks the controller with AlterIsr, today AlterPartition, and until it is answered counts with the larger set. Before, it wrote to ZooKeeper and waited: no release counted with a shrink that it had only asked for.',
     rule: 'maximalIsr',

@@ -89,7 +89,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_400 },
       beat: {
         label: 'cut',
-        text: 'Broker 2 cuts “a” and “b” to be like its leader. Since 2.7 (KIP-497) a leader counts with the larger of both sets, the maximal ISR, until the controller has answered.',
+        text: 'Broker 2 cuts “a” and “b” to be like its leader. That is why a leader that asks (KIP-497) counts with the larger of both sets, the maximal ISR, until the controller has answered.',
       },
     },
   ],

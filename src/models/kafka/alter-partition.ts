@@ -51,7 +51,7 @@ export function submitProposal(
     },
     wish.why,
   );
-  // Only where a change counts before it is confirmed (before KIP-497) can this move anything.
+  // Only where a change counts before it is confirmed (no maximal ISR) can this move anything.
   if (!sim.behaviour.maximalIsr && tryAdvanceHighWatermark(sim, leaderId)) wakeAll(sim, leaderId);
 }
 

@@ -18,7 +18,7 @@ export const legend = messages('legend', {
   firstOffsetAtWhich: 'first offset at which this log and the leader’s differ',
   outlineCommittedIsr: 'outline: committed ISR',
   dottedOuterOutlineMaximal:
-    'dotted outer outline: maximal ISR, while the leader counts with other members',
+    'dotted outline: whom the leader counts with (maximal ISR), while that differs',
   leadersBookTimeSince:
     'leader’s book: time since caught up; full at replica.lag.time.max.ms, then red if it lacks records',
   hasNotFetchedIn: 'has not fetched in this leader epoch',

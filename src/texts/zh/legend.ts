@@ -14,7 +14,7 @@ export const legend: Translation<typeof english> = {
   theHighWatermarkThat: '本副本所知的高水位；宕机时为其检查点',
   firstOffsetAtWhich: '本日志与 leader 的日志首个不同的偏移量',
   outlineCommittedIsr: '轮廓：已提交的 ISR',
-  dottedOuterOutlineMaximal: '外侧虚线轮廓：最大 ISR，leader 计入的成员与已提交的 ISR 不同时出现',
+  dottedOuterOutlineMaximal: '虚线轮廓：leader 计入的成员（最大 ISR），与已提交的 ISR 不同时出现',
   leadersBookTimeSince:
     'leader 的账本：距上次追上的时间；到 replica.lag.time.max.ms 时满，此后若缺记录则变红',
   hasNotFetchedIn: '在这个 leader epoch 中还没有拉取过',

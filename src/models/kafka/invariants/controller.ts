@@ -10,7 +10,7 @@ import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';
 
 /**
- * IV-7. May break when a shrink counts before it is confirmed (before KIP-497), or for a moment when the
+ * IV-7. May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
  * controller grants a proposal that its leader dropped (BL-1).
  */
 export const quorumSuperset: Invariant = {
