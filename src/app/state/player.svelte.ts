@@ -8,7 +8,7 @@ export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
 /** A move between two frames, in ms; within the 300 to 600 of the design. */
 const MOVE_MS = 450;
-/** How long a frame stays at normal speed: long enough to read its sentence. */
+/** How long a frame stays at normal speed: long enough to read its sentence and its narration. */
 const READ_MS = 700;
 const READ_MS_PER_CHARACTER = 28;
 /** The longest that the frames of one's own command take at normal speed, in ms, and how many of them are shown. */
@@ -156,7 +156,9 @@ export class Player {
       const isAsked = session.run?.questions.some(({ askedAt }) => askedAt === session.index);
       if (isAsked === true && this.world.asks()) break;
       const sentence = session.moment?.frame.sentence ?? '';
-      await wait(Math.min(mostMs, READ_MS + READ_MS_PER_CHARACTER * sentence.length) / rate);
+      const narration = session.run?.beats.find(({ frame }) => frame === target)?.text ?? '';
+      const letters = sentence.length + narration.length;
+      await wait(Math.min(mostMs, READ_MS + READ_MS_PER_CHARACTER * letters) / rate);
       if (this.isOver(request)) return;
     }
     this.playing = false;

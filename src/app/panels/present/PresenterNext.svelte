@@ -19,7 +19,7 @@
     const { sentences } = await page.session.ask('sentences', request);
     const [first] = sentences;
     const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
-    return first === undefined ? '' : roomSentence(first, narration);
+    return first === undefined ? '' : roomSentence(first, narration, page.session.run?.questions);
   }
 </script>
 

@@ -60,10 +60,12 @@ test('a beat of a playlist comes with the question before it, and with nothing e
 });
 
 test('where only the clock moved, the room reads the first sentence of the narration', () => {
-  const clock = { kind: 'ClockAdvanced', sentence: 'The clock moves.' } as const;
+  const clock = { index: 5, kind: 'ClockAdvanced', sentence: 'The clock moves.' } as const;
   const said = 'Kafka 4.4 waits 1.5 s. Then it answers.';
   // Numbers with points do not end a sentence.
   expect(roomSentence(clock, said)).toBe('Kafka 4.4 waits 1.5 s.');
+  expect(roomSentence(clock, said, [{ answeredAt: 5 }])).toBe(said);
+  expect(roomSentence(clock, said, [{ answeredAt: 6 }])).toBe('Kafka 4.4 waits 1.5 s.');
   expect(roomSentence(clock, 'One only')).toBe('One only');
   expect(roomSentence(clock, null)).toBe('The clock moves.');
   expect(roomSentence({ ...clock, kind: 'IsrChanged' }, said)).toBe('The clock moves.');
@@ -73,7 +75,7 @@ test('where only the clock moved, the room reads the first sentence of the narra
 test('at the beat of a crash the room reads of the crash, not of who noticed it last', () => {
   const said = 'Broker 1 dies. The followers lose the connection.';
   for (const kind of ['FetchFailed', 'ProduceAbandoned'] as const) {
-    expect(roomSentence({ kind, sentence: 'No answer.' }, said)).toBe(said);
-    expect(roomSentence({ kind, sentence: 'No answer.' }, null)).toBe('No answer.');
+    expect(roomSentence({ index: 5, kind, sentence: 'No answer.' }, said)).toBe(said);
+    expect(roomSentence({ index: 5, kind, sentence: 'No answer.' }, null)).toBe('No answer.');
   }
 });

@@ -82,15 +82,20 @@ export function answerLine({ choices, right }: QuestionInfo): string {
 
 /**
  * What the room reads at a frame. Where only the clock moved, the narration of its beat says more than the frame; so it
- * does where the frame tells of the last of those who notice a crash, and not of the crash.
+ * does where the frame tells of the last of those who notice a crash, and not of the crash. Where one of `questions`
+ * is answered, the first sentence alone may be the case for a wrong choice.
  */
 export function roomSentence(
-  { kind, sentence }: Pick<FrameSentence, 'kind' | 'sentence'>,
+  { index, kind, sentence }: Pick<FrameSentence, 'index' | 'kind' | 'sentence'>,
   narration: string | null,
+  questions: readonly Pick<QuestionInfo, 'answeredAt'>[] = [],
 ): string {
   if (narration === null) return sentence;
   if (kind === 'FetchFailed' || kind === 'ProduceAbandoned') return narration;
-  return kind === 'ClockAdvanced' ? firstSentence(narration) : sentence;
+  if (kind !== 'ClockAdvanced') return sentence;
+  return questions.some(({ answeredAt }) => answeredAt === index)
+    ? narration
+    : firstSentence(narration);
 }
 
 /** The first sentence of a text; numbers with points in them do not end it. */

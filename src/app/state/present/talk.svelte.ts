@@ -37,7 +37,8 @@ export class Talk {
     const frame = session.moment?.frame;
     if (frame === undefined) return '';
     const { event, sentence, index } = frame;
-    return roomSentence({ kind: event.type, sentence }, beat?.frame === index ? beat.text : null);
+    const narration = beat?.frame === index ? beat.text : null;
+    return roomSentence({ index, kind: event.type, sentence }, narration, session.run?.questions);
   });
   /** What the speaker reads: the note of the playlist, else the narration of the beat that was reached last. */
   readonly spoken: string = $derived.by(
