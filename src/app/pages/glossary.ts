@@ -23,7 +23,7 @@ export type Marked = string | { readonly text: string; readonly id: string };
  * where one reads.
  */
 const PLAIN: ReadonlySet<string> = new Set(
-  'append beat branch broker check command epoch event exercise frame log near record replica round run scenario step tail target timely unknown why'.split(
+  'append beat branch broker check command epoch event exercise frame log lost near record replica round run scenario step tail target timely unknown why'.split(
     ' ',
   ),
 );

@@ -189,7 +189,8 @@ function openLine(
   { box, step, k }: { box: Box; step: number; k: number },
 ): StackLine {
   const numberX = box.x + 9 * k;
-  const text = `${offset}`;
+  // A bare number before “leader” reads as a broker.
+  const text = `#${offset}`;
   const nameX = numberX + textWidth('0', { size: 11 * k, mono: true, bold: true }) + 5 * k;
   const valueX = rightOf(box) - 6 * k;
   const baseline = (index: number): number => box.y + 3 * k + step * (index + 0.5) + 4 * k;
