@@ -67,6 +67,20 @@ test('a crash is told as a crash, not as the connections that others lose', asyn
   expect((await tab.ask({ type: 'outcome', at: refused })).error).toBe('KEY_ERROR');
 });
 
+test('a write that fails while the clock runs is named first, before and after', async () => {
+  const tab = await cluster();
+  await give(tab, { type: 'crash', node: 1 });
+  await give(tab, { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 20_000 });
+  const frame = await give(tab, produce('a', 'all'));
+  const second: Command = { type: 'advanceClock', ms: 1_000 };
+  const { changes, sentences } = await preview(tab, second, frame);
+  expect(changes[0]).toBe('a write ends with NOT_LEADER_OR_FOLLOWER');
+  expect(sentences.join()).toContain('Broker 2 refuses “a”: it is elected, but');
+  expect(await tab.ask({ type: 'outcome', at: await give(tab, second) })).toMatchObject({
+    changes,
+  });
+});
+
 test('nothing is said of a request that nobody answers', async () => {
   const tab = await cluster();
   const frame = await give(tab, { type: 'pause', node: 1 });

@@ -1,4 +1,5 @@
 import type { Command } from '../kernel/command';
+import type { EventType } from '../kernel/event';
 import type { FrameIndex, StepNumber } from '../kernel/ids';
 import { changedNumbers } from '../kernel/text/changes';
 import { milliseconds } from '../kernel/text/words';
@@ -43,7 +44,9 @@ export function previewReply(run: TrackHandle, request: RequestOf<'preview'>): R
     ],
     error: ownError(track, events, command),
     changes:
-      first === undefined || last === undefined ? [] : changedNumbers(first.before, last.after),
+      first === undefined || last === undefined
+        ? []
+        : [...failures(track, events), ...changedNumbers(first.before, last.after)],
     later: events.some(isSent) ? answerTo(track, step, command) : null,
   };
 }
@@ -60,6 +63,20 @@ function ownError(
       )
     : events;
   return own.map(({ event }) => errorOf(event)).find((error) => error !== null) ?? null;
+}
+
+const FAILS: ReadonlySet<EventType> = new Set(['ProduceRejected', 'ProduceFailed']);
+
+/** The errors that producers get in a cluster's step, each once: the numbers alone would read like success. */
+function failures(
+  track: TrackHandle,
+  events: readonly Pick<PreviewedEvent, 'event'>[],
+): readonly string[] {
+  if (!track.rows.isCluster) return [];
+  const errors = events.flatMap(({ event }) =>
+    FAILS.has(event.type) ? (errorOf(event) ?? []) : [],
+  );
+  return [...new Set(errors)].map((error) => t().writeFails(error));
 }
 
 /** The command as a preview follows it: a clock that runs for longer than one looks ahead runs that long. */
@@ -137,12 +154,15 @@ export function outcomeReply(track: TrackHandle, at: FrameIndex): Reply {
   const inCluster = track.rows.isCluster && command !== undefined;
   // There the command's own event comes first, then what others meet because of it; only the clock sums up at its end.
   const told = inCluster && !runsClock(track, step) ? first : last;
+  const failed = track.rows.kinds
+    .slice(first.index, last.index + 1)
+    .flatMap((kind, place) => (FAILS.has(kind) ? [track.frame(first.index + place)] : []));
   return {
     type: 'outcome',
     step,
     command: command === undefined ? null : commandSentence(command),
     sentence: track.sentenceOf(told.event, told.before.view, told.after.view),
     error: inCluster ? ownError(track, [told], command) : errorOf(told.event),
-    changes: changedNumbers(first.before.view, last.after.view),
+    changes: [...failures(track, failed), ...changedNumbers(first.before.view, last.after.view)],
   };
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { dialogs as t } from '../../texts/en/dialogs';
+  import type { Command } from '../../kernel/command';
   import type { Page } from '../state/page.svelte';
   import { offerOf } from '../state/field';
   import { deleteRun } from '../state/run-files';
@@ -65,11 +66,14 @@
 {:else if overlay.kind === 'command' && session.run !== null}
   <CommandDialog
     types={session.run.commandTypes}
-    offer={offerOf(session.run.config.brokers, session.moment?.frame.view ?? null)}
+    offer={{
+      ...offerOf(session.run.config.brokers, session.moment?.frame.view ?? null),
+      written: session.moment?.frame.ledger.total ?? 0,
+    }}
     opened={overlay.type}
     start={overlay.values ?? {}}
     note={page.commands.continues ? t().itContinuesThisRun : t().itStartsABranch}
-    onpreview={(command) => page.commands.preview(command, page.commands.frame)}
+    onpreview={(command: Command) => page.commands.preview(command, page.commands.frame)}
     onsend={page.commands.perform}
     onclose={controls.close}
   />

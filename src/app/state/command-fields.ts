@@ -17,7 +17,7 @@ export function fieldsOf(type: CommandType, offer: Offer): readonly Field[] {
   const { brokers, cluster } = offer;
   switch (type) {
     case 'produce':
-      return produceFields(cluster !== null);
+      return produceFields(cluster !== null, offer.written);
     case 'promote':
     case 'removeFromIsr':
     case 'rejoin':
@@ -56,9 +56,12 @@ export function fieldsOf(type: CommandType, offer: Offer): readonly Field[] {
   }
 }
 
-function produceFields(isCluster: boolean): readonly Field[] {
+/** Values that are offered one after the other, so that records can be told apart. */
+const VALUES = 'xyzwvutsrqp';
+
+function produceFields(isCluster: boolean, written = 0): readonly Field[] {
   const records = field('values', t().records, 'text', {
-    start: 'x',
+    start: VALUES.charAt(written % VALUES.length),
     hint: t().separateRecordsOfOne,
   });
   const producer = [

@@ -8,6 +8,13 @@ const start = (type: Parameters<typeof fieldsOf>[0]) =>
   );
 
 describe('the form of a command', () => {
+  test('offers each write another record', () => {
+    const offered = [0, 1, 2].map(
+      (written) => fieldsOf('produce', { brokers: [1], cluster: null, written })[0]?.start,
+    );
+    expect(offered).toEqual(['x', 'y', 'z']);
+  });
+
   test('can be sent as it opens, for every command', () => {
     const types = [
       'produce',

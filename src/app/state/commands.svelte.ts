@@ -63,6 +63,12 @@ export class Commands {
   };
 
   private async give(command: Command): Promise<void> {
+    const { selection, moment } = this.session;
+    const isGone =
+      selection.kind === 'message' &&
+      moment?.frame.view.messages.some(({ id }) => id === selection.message) === false;
+    // Why would go on telling of it, and not of what happens now.
+    if (isGone) void this.session.select({ kind: 'frame' });
     await this.noteSolved(async () => {
       // The step is shown from its first frame to its last.
       if (await this.session.perform(command)) this.player.replay();

@@ -8,6 +8,8 @@ export const RUN_LIMIT_MS = 60_000;
 /** What a command may name: the brokers and, where there are processes (Kafka), what travels and runs there. */
 export interface Offer {
   readonly brokers: readonly BrokerId[];
+  /** How many produce requests the run has had; absent: none. */
+  readonly written?: number;
   /** Null: the model has no controller, links or timers. */
   readonly cluster: {
     /** Virtual ms. */

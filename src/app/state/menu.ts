@@ -36,7 +36,8 @@ export function menuOf(selected: Selected, view: View, types: readonly CommandTy
 
 /** The inputs of a command's form as the command fills them. */
 export function valuesOf(command: Command): FieldValues {
-  const fields = Object.entries(command).filter(([name]) => name !== 'type');
+  // The form offers the next record's value itself.
+  const fields = Object.entries(command).filter(([name]) => name !== 'type' && name !== 'values');
   return Object.fromEntries(
     fields.map(([name, value]) => [name, value === null ? '' : String(value)]),
   );

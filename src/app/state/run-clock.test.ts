@@ -174,3 +174,17 @@ test('a command is given up when another run is opened on its way to the end', a
   await vi.advanceTimersByTimeAsync(100);
   expect(perform).not.toHaveBeenCalled();
 });
+
+test('a selected message that is gone is let go with the next command', async () => {
+  const { page, session, player } = await freePlay();
+  await session.perform({ type: 'produce', acks: 'all', values: ['a'] });
+  const message = session.moment?.frame.view.messages.at(-1)?.id ?? -1;
+  page.select({ kind: 'message', message });
+  page.commands.perform({ type: 'dropMessage', message });
+  await expect.poll(() => session.run?.steps).toBe(2);
+  expect(session.selection.kind).toBe('message');
+  page.commands.runClock(1);
+  await expect.poll(() => session.run?.steps, { timeout: 4_000 }).toBe(3);
+  expect(session.selection.kind).toBe('frame');
+  player.stop();
+});

@@ -41,7 +41,10 @@ export function clusterRejectedSentence(
   before: ClusterView,
 ): string {
   const { broker, values, error } = event;
-  if (error === 'NOT_LEADER_OR_FOLLOWER') return t().notLeader(broker, quoted(values));
+  if (error === 'NOT_LEADER_OR_FOLLOWER') {
+    const isElected = before.partition.leader === broker;
+    return (isElected ? t().notToldYet : t().notLeader)(broker, quoted(values));
+  }
   if (error === 'UNKNOWN_TOPIC_OR_PARTITION') return t().notHeardOf(broker, quoted(values));
   return rejectedSentence(event, before);
 }

@@ -8,6 +8,8 @@ export const clusterProduce = messages('cluster-produce', {
     `Broker ${broker} acknowledges ${values} at ${place}: the high watermark has reached ${end}.`,
   notLeader: (broker: Value, values: Value) =>
     `Broker ${broker} refuses ${values}: it does not lead the partition.`,
+  notToldYet: (broker: Value, values: Value) =>
+    `Broker ${broker} refuses ${values}: it is elected, but did not act as leader when the request came.`,
   notHeardOf: (broker: Value, values: Value) =>
     `Broker ${broker} refuses ${values}: it has not heard of the partition.`,
   timedOut: (broker: Value, request: Value, highWatermark: Value, target: Value) =>

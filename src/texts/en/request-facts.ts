@@ -25,5 +25,6 @@ export const requestFacts = messages('request-facts', {
     `The write of ${values} was acknowledged at offset ${offset}, was lost, and is back: the newest leader, broker ${leader}, has it.`,
   leaderDecides: '“the leader’s log decides”',
   oneCopy: 'With acks=1 a broker answers after its own append, whether or not another has a copy.',
+  writeFails: (error: Value) => `a write ends with ${error}`,
   looksAhead: (time: Value) => `One looks ${time} ahead, no further.`,
 });

@@ -7,6 +7,8 @@ export const clusterProduce: Translation<typeof english> = {
   acknowledgedMark: (broker, values, place, end) =>
     `broker ${broker} 确认${place} 的 ${values}：高水位已到达 ${end}。`,
   notLeader: (broker, values) => `broker ${broker} 拒绝 ${values}：它不是这个分区的 leader。`,
+  notToldYet: (broker, values) =>
+    `broker ${broker} 拒绝 ${values}：它已当选，但请求到达时并未担任 leader。`,
   notHeardOf: (broker, values) => `broker ${broker} 拒绝 ${values}：它还不知道这个分区。`,
   timedOut: (broker, request, highWatermark, target) =>
     `broker ${broker} 让${request}超时：它的高水位 ${highWatermark} 没有到达 ${target}。`,
