@@ -82,7 +82,7 @@ const minimumOfOne: Exercise = {
   id: 'minimum-of-one',
   number: '2',
   title: 'A minimum of one',
-  task: 'Run the experiment with min.insync.replicas 1. Predict first: is “two”, sent with acks=all, still refused? Done when the second produce request gets an offset while broker 1 is alone in the ISR.',
+  task: 'Run the experiment with min.insync.replicas 1. Predict first: is “two”, sent with acks=all, still refused? Done when a run with that minimum shows what becomes of it while broker 1 is alone in the ISR.',
   hint: 'Open the Config tab, set min.insync.replicas to 1, leave “Give the same commands again” ticked and start the run: every command stays, only the minimum changes.',
   answer:
     'It is accepted. The ISR {1} has one member, which is the new minimum, so the check before the append passes. The request captures that ISR, and the leader alone has the record at once, so it is answered in the same step. This is allowed, and it promises one copy only.',

@@ -11,7 +11,7 @@ export const exercises: Readonly<Record<string, ExerciseTexts>> = {
   },
   'minimum-of-one': {
     title: '最小值为一',
-    task: '在 min.insync.replicas 为 1 时重做这个实验。先预测：以 acks=all 发送的“two”还会被拒绝吗？当 ISR 里只有 broker 1，而第二个写入请求得到偏移量时，就算完成。',
+    task: '在 min.insync.replicas 为 1 时重做这个实验。先预测：以 acks=all 发送的“two”还会被拒绝吗？当使用这个最小值的运行显示出 ISR 里只有 broker 1 时它的结果，就算完成。',
     hint: '打开“配置”标签，把 min.insync.replicas 设为 1，保持勾选“再下同样的命令”，然后开始运行：命令都不变，只有最小值改变。',
     answer:
       '它会被接受。ISR {1} 有一个成员，正好是新的最小值，所以追加之前的检查通过。请求捕获这个 ISR，而 leader 自己马上就有了记录，于是在同一步里得到应答。这是允许的，但它承诺的只是一份副本。',
