@@ -6,5 +6,7 @@ import type { KafkaLayout } from './layout';
 export function maximalOutline({ view }: FrameData, layout: KafkaLayout): string | null {
   const { isr, maximalIsr } = view.partition;
   if (maximalIsr === null || maximalIsr.join() === isr.join()) return null;
-  return enclosurePath(maximalIsr, { ...layout, pad: layout.pad + 3.5 * layout.scale });
+  // Low lanes end close to the lower edge of the stage.
+  const apart = layout.compact && !layout.phone ? 2.4 : 3.5;
+  return enclosurePath(maximalIsr, { ...layout, pad: layout.pad + apart * layout.scale });
 }

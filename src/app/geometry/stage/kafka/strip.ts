@@ -34,7 +34,14 @@ export function controllerStrip({ frame: { view } }: Moment, layout: KafkaLayout
       (state === 'running' || state === 'paused') && metadataBehind(view, brokerId) !== null,
   );
   const r = 8 * k;
-  const parts = [`e${leaderEpoch}`, `pe${partitionEpoch ?? 0}`, `ISR ${setText(isr)}`];
+  const elr = view.partition.eligibleLeaderReplicas ?? [];
+  const sets = [`ISR ${setText(isr)}`, ...(elr.length === 0 ? [] : [`ELR ${setText(elr)}`])];
+  // Where there is an ELR it takes the room of the partition epoch.
+  const parts = [
+    `e${leaderEpoch}`,
+    ...(elr.length === 0 ? [`pe${partitionEpoch ?? 0}`] : []),
+    ...sets,
+  ];
   const words = state === 'running' ? [] : [`✗ ${processStates()[state]}`];
   const who = leader === null ? [t().noLeader, t().none] : [t().leader3(`${leader}`), `${leader}`];
   const texts = who.map((name) => [...words, name, ...parts].join(' · '));
