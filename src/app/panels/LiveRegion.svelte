@@ -6,9 +6,8 @@
   /** What a screen reader says once a frame rests: its sentence, its beat's narration, an open question. */
   const { page }: { page: Page } = $props();
   const { run, told } = $derived(page.session);
-  const hurries = $derived(page.player.replaying && page.session.index < page.session.lastFrame);
   const rests = $derived(
-    !hurries && !page.player.moving && !page.player.dragging && page.place === null,
+    !page.player.hurries && !page.player.moving && !page.player.dragging && page.place === null,
   );
 </script>
 

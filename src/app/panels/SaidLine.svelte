@@ -64,7 +64,6 @@
     };
   }
 
-  const isPlayed = $derived(page.player.replaying && page.session.index < page.session.lastFrame);
   const would = $derived(
     pointed === null
       ? null
@@ -98,7 +97,7 @@
       {/await}
     {:else if did !== null}
       {#await did then outcome}
-        <b>{isPlayed ? t().doing : t().did}</b>
+        <b>{page.player.hurries ? t().doing : t().did}</b>
         {#if outcome.error !== null}<code>{outcome.error}</code>{/if}
         <span>{didWords(outcome)}</span>
       {:catch}

@@ -9,7 +9,7 @@ export class Asking {
 
   constructor(private readonly simulator: Simulator) {}
 
-  /** Asks without showing a refusal; for lists and previews. */
+  /** Asks without showing a refusal; for lists and previews. Rejects with Refused. */
   async ask<Type extends Reply['type']>(
     type: Type,
     request: Request,

@@ -24,6 +24,10 @@ export class Player {
   playing = $state(false);
   /** Whether it plays by itself what a command did: nobody has chosen the frame that is shown. */
   replaying = $state(false);
+  /** Whether a replay has frames left to show. */
+  readonly hurries: boolean = $derived.by(
+    () => this.replaying && this.session.index < this.session.lastFrame,
+  );
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
   /** Whether the playhead is held by a pointer that has moved on. Most presses never become a drag. */
