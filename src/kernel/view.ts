@@ -263,7 +263,11 @@ export function brokerOf<L>(
 }
 
 /** The registered min.insync.replicas as it counts: Kafka never asks for more than there are replicas, MiniKafka does. */
-export function neededIsr({ settings, partition, controller }: ClusterView<unknown>): number {
+export function effectiveMinIsrOf({
+  settings,
+  partition,
+  controller,
+}: ClusterView<unknown>): number {
   const { minInsyncReplicas } = settings;
   return controller === null
     ? minInsyncReplicas

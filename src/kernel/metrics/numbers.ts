@@ -1,5 +1,5 @@
 import { readableEnd } from '../history';
-import { neededIsr } from '../view';
+import { effectiveMinIsrOf } from '../view';
 import type { BrokerMetric, ClusterMetric, Reading } from './metric';
 
 /** Group of the numbers that no MBean has: what the model knows of the partition as a whole. */
@@ -46,7 +46,7 @@ export const REGISTERED: readonly ClusterMetric[] = [
   ),
   number(
     'in-sync replicas above the minimum',
-    (reading) => reading.view.partition.isr.length - neededIsr(reading.view),
+    (reading) => reading.view.partition.isr.length - effectiveMinIsrOf(reading.view),
   ),
 ];
 

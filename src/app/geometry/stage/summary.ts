@@ -1,7 +1,7 @@
 import { paragraph, series } from '../../../kernel/text/words';
 import type { BrokerId } from '../../../kernel/ids';
 import { processStates } from '../../../texts/en/process-state';
-import { brokerOf, neededIsr } from '../../../kernel/view';
+import { brokerOf, effectiveMinIsrOf } from '../../../kernel/view';
 import type { Moment } from '../moment';
 import type { CellMark } from './cells';
 import { lagOf } from './lag';
@@ -19,7 +19,7 @@ export function frameSummary({ frame }: Moment): string {
   return paragraph([
     sentence,
     leader,
-    t().inSyncReplicasAt(series(partition.isr) || t().none, neededIsr(view)),
+    t().inSyncReplicasAt(series(partition.isr) || t().none, effectiveMinIsrOf(view)),
     t().highWatermark(partition.highWatermark),
     t().logEnds(series(ends)),
   ]);

@@ -1,4 +1,4 @@
-import { neededIsr } from '../../../../kernel/view';
+import { effectiveMinIsrOf } from '../../../../kernel/view';
 import { textWidth } from '../text';
 import type { KafkaLayout } from './layout';
 import { setText, type View } from './registered';
@@ -32,7 +32,7 @@ export function fieldsOf(view: View, layout: KafkaLayout): readonly Field[] {
     },
     field('leader epoch', t().leaderEpoch, leaderEpoch),
     field('partition epoch', t().partitionEpoch, partitionEpoch ?? 0),
-    field('ISR', 'ISR', setText(isr), isr.length < neededIsr(view)),
+    field('ISR', 'ISR', setText(isr), isr.length < effectiveMinIsrOf(view)),
     field(
       'ELR',
       'ELR',

@@ -1,4 +1,4 @@
-import { brokerOf, neededIsr } from '../../../../kernel/view';
+import { brokerOf, effectiveMinIsrOf } from '../../../../kernel/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../moment';
 import type { LaneLayout } from '../layout';
@@ -51,7 +51,7 @@ function isrTag({ view }: FrameData, layout: KafkaLayout): Tag {
 
 function isrTags({ view }: FrameData): readonly Tag[] {
   const { isr, leader } = view.partition;
-  const min = neededIsr(view);
+  const min = effectiveMinIsrOf(view);
   const tags: Tag[] = [];
   const proposed = proposalText(view, leader);
   if (proposed !== null)
