@@ -3,6 +3,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { documents } from './vite/documents.ts';
 import { offline } from './vite/offline.ts';
+import { portableNames } from './vite/portable-names.ts';
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -37,11 +38,12 @@ const port = process.env['PORT'];
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
-  plugins: [svelte(), documents(), contentSecurityPolicy(), offline()],
+  plugins: [svelte(), documents(), contentSecurityPolicy(), portableNames(), offline()],
   // Who names a port means that one; otherwise the first free one from 4173 on is taken.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
+    plugins: () => [portableNames()],
     rolldownOptions: {
       output: {
         codeSplitting: startInOneFile,

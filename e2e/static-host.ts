@@ -17,8 +17,16 @@ export interface StaticHost {
   close(): Promise<void>;
 }
 
+/** How a host differs from a plain file server. */
+interface Quirks {
+  /** Redirects `index.html` to its folder, as Cloudflare Pages does. */
+  readonly redirectsIndex?: boolean;
+  /** Answers 404 for matching paths, as GitHub Pages does for names that start with `_`. */
+  readonly drops?: RegExp;
+}
+
 /** Serves a copy of `dist` below `path`, for example `/some/deep/path/`. */
-export async function staticHost(path: string): Promise<StaticHost> {
+export async function staticHost(path: string, quirks: Quirks = {}): Promise<StaticHost> {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-host-'));
   cpSync('dist', folder, { recursive: true });
   const server = await preview({
@@ -27,6 +35,19 @@ export async function staticHost(path: string): Promise<StaticHost> {
     logLevel: 'error',
     build: { outDir: folder },
     preview: { host: '127.0.0.1', port: 0 },
+    plugins: [
+      {
+        name: 'quirks',
+        configurePreviewServer({ middlewares }) {
+          middlewares.use(({ url = '' }, response, next) => {
+            if (quirks.drops?.test(url)) response.writeHead(404).end();
+            else if (quirks.redirectsIndex && url === `${path}index.html`) {
+              response.writeHead(303, { location: path }).end();
+            } else next();
+          });
+        },
+      },
+    ],
   });
   const [page, worker] = [join(folder, 'index.html'), join(folder, 'sw.js')];
   const pageOf = (title: string): string =>

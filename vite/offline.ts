@@ -26,6 +26,7 @@ export function offline(): Plugin {
         .filter((entry) => entry.isFile() && entry.name !== SERVICE_WORKER)
         .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
         .sort();
+      const page = readFileSync(join(folder, 'index.html'), 'utf8');
       const hash = createHash('sha256');
       const path = join(folder, SERVICE_WORKER);
       const program = readFileSync(path, 'utf8');
@@ -33,7 +34,7 @@ export function offline(): Plugin {
       const hashed = files.map((file) => {
         const content = readFileSync(join(folder, file));
         hash.update(file).update(content);
-        return [file, integrityOf(content)];
+        return [file, integrityOf(content), !isRequired(file, page)];
       });
       const version = hash.digest('hex').slice(0, 12);
       const filled = program
@@ -44,7 +45,13 @@ export function offline(): Plugin {
   };
 }
 
-/** The hash of a file as a browser compares it. */
+/** The page cannot start without its HTML, the files that the HTML loads, and the simulator's worker. */
+function isRequired(file: string, html: string): boolean {
+  if (file === 'index.html' || file.includes('simulator.worker')) return true;
+  return /\.(js|css)$/.test(file) && html.includes(file);
+}
+
+/** The hash of a file, in the notation of Subresource Integrity. */
 function integrityOf(content: Buffer): string {
   return `sha256-${createHash('sha256').update(content).digest('base64')}`;
 }

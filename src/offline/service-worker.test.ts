@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 
 const SCOPE = 'https://host.example/some/path/';
@@ -10,19 +11,30 @@ interface WorkerEvent {
   readonly respondWith: (answer: Promise<unknown>) => void;
 }
 
+const BUILD = { 'index.html': 'the page', 'glossary.js': 'the glossary' };
+const integrity = (text: string) => `sha256-${createHash('sha256').update(text).digest('base64')}`;
+
 /** Runs the service worker of version `new` where an older one has left its cache and so many tabs are open. */
-async function worker(tabs: number) {
+async function worker(tabs: number, served: Record<string, string | Error> = BUILD) {
   const handlers = new Map<string, (event: WorkerEvent) => void>();
   const names = new Set([OLD, NEW, 'another program']);
-  const asked: Request[] = [];
+  const requests: [string, RequestCache | undefined][] = [];
+  const cached = new Set<string>();
   const cache = {
-    match: () => Promise.resolve('kept'),
-    addAll: (requests: readonly Request[]) => {
-      asked.push(...requests);
-      return Promise.resolve();
-    },
+    match: () => Promise.resolve(new Response('cached')),
+    keys: () => Promise.resolve([...cached].map((path) => ({ url: SCOPE + path }))),
+    put: (url: string) => Promise.resolve(cached.add(url.slice(SCOPE.length))),
   };
-  vi.stubGlobal('__FILES__', [['index.html', 'sha256-page']]);
+  vi.stubGlobal('fetch', (url: string, options: RequestInit) => {
+    requests.push([url, options.cache]);
+    const body = served[url.slice(SCOPE.length)];
+    if (body instanceof Error) return Promise.reject(body);
+    return Promise.resolve(new Response(body, { status: body === undefined ? 404 : 200 }));
+  });
+  vi.stubGlobal('__FILES__', [
+    ['index.html', integrity(BUILD['index.html']), false],
+    ['glossary.js', integrity(BUILD['glossary.js']), true],
+  ]);
   vi.stubGlobal('__VERSION__', 'new');
   vi.stubGlobal('caches', {
     open: () => Promise.resolve(cache),
@@ -43,7 +55,8 @@ async function worker(tabs: number) {
   await import('./service-worker');
   return {
     names,
-    asked,
+    requests,
+    cached,
     dispatch: async (type: string, request?: WorkerEvent['request']): Promise<void> => {
       const work: Promise<unknown>[] = [];
       handlers.get(type)?.({
@@ -63,12 +76,39 @@ afterEach(() => {
 });
 
 describe('a version', () => {
-  it('is fetched past the browser’s cache, each file as the list of the build has it', async () => {
-    const { asked, dispatch } = await worker(0);
+  it('is downloaded past the HTTP cache', async () => {
+    const { requests, cached, dispatch } = await worker(0);
     await dispatch('install');
-    expect(asked.map(({ url, cache, integrity }) => [url, cache, integrity])).toEqual([
-      [`${SCOPE}index.html`, 'reload', 'sha256-page'],
+    expect(requests).toEqual([
+      [`${SCOPE}index.html`, 'reload'],
+      [`${SCOPE}glossary.js`, 'reload'],
     ]);
+    expect([...cached]).toEqual(['index.html', 'glossary.js']);
+  });
+
+  it('installs without an optional file, and adds it once the host serves it', async () => {
+    const served: Record<string, string> = { 'index.html': BUILD['index.html'] };
+    const { cached, dispatch } = await worker(0, served);
+    await dispatch('install');
+    expect([...cached]).toEqual(['index.html']);
+    served['glossary.js'] = BUILD['glossary.js'];
+    await dispatch('fetch', navigation);
+    expect([...cached]).toEqual(['index.html', 'glossary.js']);
+  });
+
+  it('does not cache what a host sends in place of an optional file', async () => {
+    const { cached, dispatch } = await worker(0, { ...BUILD, 'glossary.js': 'a fallback page' });
+    await dispatch('install');
+    expect([...cached]).toEqual(['index.html']);
+  });
+
+  it.each([
+    ['a required file is of another version', { 'index.html': 'another page' }, /index\.html/],
+    ['the network fails', { 'glossary.js': new TypeError('offline') }, /offline/],
+  ])('is not installed when %s', async (_, fault, message) => {
+    const { cached, dispatch } = await worker(0, { ...BUILD, ...fault });
+    await expect(dispatch('install')).rejects.toThrow(message);
+    expect([...cached]).toEqual([]);
   });
 });
 

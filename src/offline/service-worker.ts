@@ -1,28 +1,33 @@
 /// <reference lib="webworker" />
 
 /**
- * Keeps the page in the browser: after the first visit it opens without a network. A new version is fetched beside
- * the old one and waits until the page says `use-now`, so nothing changes in the middle of a talk.
+ * Caches the build, so that the page opens without a network after the first visit. A new version is downloaded beside
+ * the old one and waits until the page sends `use-now`, so nothing changes in the middle of a presentation.
  */
 declare const self: ServiceWorkerGlobalScope;
 export {};
-/** Every file of the build, relative to this one, with the hash of what is in it; the build writes it (vite/offline.ts). */
-declare const __FILES__: readonly (readonly [file: string, integrity: string])[];
-/** Differs whenever one of the files does; the build writes it. */
+
+/** A file of the build: its path relative to this one, its SHA-256 hash, and whether the page starts without it. */
+type BuildFile = readonly [path: string, integrity: string, optional: boolean];
+
+/** Filled in by the build (vite/offline.ts). */
+declare const __FILES__: readonly BuildFile[];
+/** Filled in by the build; differs whenever one of the files does. */
 declare const __VERSION__: string;
 
-/** Caches are shared by everything on this host: ours are told by where we are served from. */
+/** All applications on a host share its caches, so ours are named after our scope. */
 const PREFIX = `isrscope ${self.registration.scope} `;
 const CACHE = PREFIX + __VERSION__;
 const PAGE = new URL('index.html', self.registration.scope).href;
+const FILES = __FILES__;
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(keepFiles());
+  event.waitUntil(repairRedirectedPages().then(cacheMissingFiles));
 });
 
 self.addEventListener('activate', (event) => {
   // The one tab that may be open has asked for this version, and loads it next.
-  event.waitUntil(self.clients.claim().then(() => tidy(1)));
+  event.waitUntil(self.clients.claim().then(() => deleteOldCaches(1)));
 });
 
 self.addEventListener('message', ({ data }) => {
@@ -34,49 +39,91 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(self.registration.scope)) return;
   if (request.mode === 'navigate') {
     if (!isPage(request.url)) return;
-    event.respondWith(answer(PAGE, request));
+    event.respondWith(respond(PAGE, request));
     // The tab that is about to open is not counted yet: whatever is open may run an older version.
-    event.waitUntil(tidy(0));
+    event.waitUntil(deleteOldCaches(0));
+    // An optional file that the host lacked during a deployment may be there now. Offline, this fails harmlessly.
+    event.waitUntil(cacheMissingFiles().catch(() => undefined));
     return;
   }
-  event.respondWith(answer(request, request));
+  event.respondWith(respond(request, request));
 });
 
 /**
- * All or nothing: a version that is not whole is not installed. Past the browser's own cache, which may be old; and the
- * browser refuses a file that is not the one of the list: during a deployment a host gives files of both versions.
+ * Downloads the files that this version's cache lacks, and stores them only if every required one arrived. Rejects
+ * otherwise, and when the network fails, so that an unusable version is not installed.
  */
-async function keepFiles(): Promise<void> {
+async function cacheMissingFiles(): Promise<void> {
   const cache = await caches.open(CACHE);
-  const requests = __FILES__.map(
-    ([file, integrity]) =>
-      new Request(new URL(file, self.registration.scope), { cache: 'reload', integrity }),
+  const cached = new Set((await cache.keys()).map(({ url }) => url));
+  const missing = FILES.filter(([path]) => !cached.has(urlOf(path)));
+  const downloads = await Promise.all(
+    missing.map(async ([path, integrity, optional]) => {
+      const response = await download(path, integrity);
+      if (response !== null) return [{ path, response }];
+      if (optional) return [];
+      throw new Error(`The host does not serve this version of ${path}.`);
+    }),
   );
-  await cache.addAll(requests);
+  await Promise.all(downloads.flat().map(({ path, response }) => cache.put(urlOf(path), response)));
 }
 
-/** The address of the page itself; what else lies below this folder is another page's. */
-function isPage(address: string): boolean {
-  const { origin, pathname } = new URL(address);
-  const place = origin + pathname;
-  return place === self.registration.scope || place === PAGE;
+/**
+ * Fetches a file past the HTTP cache. Null when the host sends anything else: an error page, or another version in the
+ * middle of a deployment. The hash is compared here because `fetch` reports a mismatch as a network failure.
+ */
+async function download(path: string, integrity: string): Promise<Response | null> {
+  const response = await fetch(urlOf(path), { cache: 'reload' });
+  const body = await response.arrayBuffer();
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
+  const matches = `sha256-${btoa(String.fromCharCode(...digest))}` === integrity;
+  return matches ? withoutRedirect(response, body) : null;
 }
 
-/** From this version, else from one that an open tab still runs, else from the network. */
-async function answer(wanted: string | Request, request: Request): Promise<Response> {
+/** Browsers reject a redirected response to a navigation, and some hosts redirect `/index.html` to `/`. */
+function withoutRedirect({ headers }: Response, body: ArrayBuffer): Response {
+  return new Response(body, { headers });
+}
+
+/**
+ * Release 0.1.0 cached the page as a redirected response, which locks its visitors out. That worker stays in control
+ * while any tab is open, so its cache is repaired without waiting for this one to activate.
+ */
+async function repairRedirectedPages(): Promise<void> {
+  for (const name of await oldCacheNames()) {
+    const cache = await caches.open(name);
+    const page = await cache.match(PAGE, { ignoreVary: true });
+    if (page?.redirected) await cache.put(PAGE, withoutRedirect(page, await page.arrayBuffer()));
+  }
+}
+
+function urlOf(path: string): string {
+  return new URL(path, self.registration.scope).href;
+}
+
+/** Whether this is the URL of the page itself; other pages may live below the same folder. */
+function isPage(url: string): boolean {
+  const { origin, pathname } = new URL(url);
+  return [self.registration.scope, PAGE].includes(origin + pathname);
+}
+
+/** From this version's cache, else from that of a version that an open tab still runs, else from the network. */
+async function respond(wanted: string | Request, request: Request): Promise<Response> {
   const options = { ignoreSearch: true, ignoreVary: true };
   const cache = await caches.open(CACHE);
-  const kept =
+  const cached =
     (await cache.match(wanted, options)) ??
     (request.mode === 'navigate' ? undefined : await caches.match(wanted, options));
-  return kept ?? (await fetch(request));
+  return cached ?? (await fetch(request));
 }
 
-/** Removes older versions, unless more than `most` tabs are open: one of them may still want a part of one. */
-async function tidy(most: number): Promise<void> {
-  const open = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
-  if (open.length > most) return;
-  const names = await caches.keys();
-  const old = names.filter((name) => name.startsWith(PREFIX) && name !== CACHE);
-  await Promise.all(old.map((name) => caches.delete(name)));
+/** Deletes older versions, unless more than `maxTabs` tabs are open: one of them may still need a chunk. */
+async function deleteOldCaches(maxTabs: number): Promise<void> {
+  const tabs = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  if (tabs.length > maxTabs) return;
+  await Promise.all((await oldCacheNames()).map((name) => caches.delete(name)));
+}
+
+async function oldCacheNames(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
 }
