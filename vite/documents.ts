@@ -5,10 +5,10 @@ import type { Plugin } from 'vite';
 import type { Block, Document, Inline } from '../src/app/pages/document.ts';
 
 const PREFIX = 'virtual:';
-/** The texts of docs/ that the page shows, each as a module: `virtual:fidelity`. */
+/** The files in docs/ that the page shows. Each is imported as a module, such as `virtual:fidelity`. */
 const NAMES: readonly string[] = ['fidelity', 'glossary', 'glossary.zh'];
 
-/** Gives texts of docs/ to the page as data, so that neither a Markdown reader nor markup is part of it. */
+/** Turns Markdown files into data at build time, so the page needs no parser and inserts no HTML. */
 export function documents(): Plugin {
   return {
     name: 'documents',
@@ -27,7 +27,7 @@ function isDocument(id: string): boolean {
   return id.startsWith(PREFIX) && NAMES.includes(id.slice(PREFIX.length));
 }
 
-/** Reads Markdown, without its title. Throws for what the page could not show: nothing is lost silently. */
+/** Parses Markdown and drops its title. Throws on syntax that the page cannot show. */
 function documentOf(name: string, markdown: string): Document {
   try {
     return lexer(markdown).flatMap((token) => blockOf(token));
@@ -65,7 +65,7 @@ function blockOf(token: Token): readonly Block[] {
   }
 }
 
-/** A list item is one text. */
+/** A list item must be a single paragraph, without nested blocks. */
 function itemOf(tokens: readonly Token[]): readonly Inline[] {
   const [only, ...more] = tokens;
   if (only?.type !== 'text' || more.length > 0) {
@@ -90,7 +90,7 @@ function inlineOf(tokens: readonly Token[]): readonly Inline[] {
         return { kind: 'emphasis', text: (token as Tokens.Em).text };
       case 'link': {
         const { href, text } = token as Tokens.Link;
-        // A file of the repository has no address here.
+        // Repository files have no URL in the built page, so show their links as code.
         return href.startsWith('https:') ? { kind: 'link', text, href } : { kind: 'code', text };
       }
       default:

@@ -26,7 +26,7 @@ const places = blocks
   .flatMap((part) => (typeof part === 'object' && part.kind === 'place' ? [part.text] : []));
 
 describe('docs/fidelity.md as the page shows it', () => {
-  test('says against what the models are checked, first', () => {
+  test('starts with the recordings and what is compared', () => {
     const titles = blocks.flatMap((block) =>
       block.kind === 'heading' && block.depth === 2 ? [plainText(block.text)] : [],
     );
@@ -34,18 +34,41 @@ describe('docs/fidelity.md as the page shows it', () => {
     expect(titles).toContain('Left out');
   });
 
-  test('has the eighteen points that the real clusters taught', () => {
+  test('lists the eighteen findings from real clusters', () => {
     const lists = blocks.filter((block) => block.kind === 'list' && block.ordered);
     expect(lists.map((list) => (list.kind === 'list' ? list.items.length : 0))).toEqual([18]);
   });
 
-  test('has headings with addresses of their own', () => {
+  test('gives every heading a unique id', () => {
     const ids = blocks.flatMap((block) => (block.kind === 'heading' ? [block.id] : []));
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
   });
 
-  test.each(places)('leads to a place that there is: %s', (address) => {
+  test('keeps the heading ids that released URLs name', () => {
+    const ids = blocks.flatMap((block) => (block.kind === 'heading' ? [block.id] : []));
+    expect(ids).toEqual(
+      expect.arrayContaining([
+        'the-recordings',
+        'what-is-compared',
+        'how-recorded-runs-are-replayed',
+        'runs-that-cannot-be-equal',
+        'what-the-real-clusters-taught',
+        'how-far-the-kafka-model-is-kafka',
+        'left-out',
+        'decided-by-the-model',
+        'time',
+        'start-of-a-run',
+        'messages-and-links',
+        'brokers',
+        'crashes-stops-pauses',
+        'switches',
+        'where-kafka-itself-leaves-a-gap',
+      ]),
+    );
+  });
+
+  test.each(places)('links to a route that exists: %s', (address) => {
     const [, first = '', second = '', label] = address.split('/');
     if (isLearnPage(first)) {
       if (second !== '') expect(comparisons.map(({ id }) => id)).toContain(second);
