@@ -6,7 +6,7 @@ import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
 
 // What the same input must give the same output in: no clock, no chance, no browser.
-const deterministic = ['kernel', 'models', 'drivers', 'timeline', 'content'].map(
+const deterministic = ['core', 'engine', 'models', 'lessons'].map(
   (folder) => `src/${folder}/**/*.ts`,
 );
 
@@ -56,12 +56,8 @@ export default defineConfig(
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
   },
   {
-    files: ['src/**'],
-    rules: { 'max-lines': ['error', { max: 300, skipBlankLines: true, skipComments: true }] },
-  },
-  {
     files: ['src/app/**'],
-    ignores: ['src/app/App.svelte', 'src/app/embed/Embed.svelte'],
+    ignores: ['src/app/shell/App.svelte', 'src/app/features/embed/Embed.svelte'],
     rules: { 'no-restricted-syntax': ['error', ENUM, EFFECT] },
   },
   {
@@ -71,11 +67,6 @@ export default defineConfig(
         'error',
         {
           patterns: [
-            {
-              // dependency-cruiser does not see type imports of .svelte files.
-              regex: '^([.]{1,2}/)+models(/|$)',
-              message: 'The app knows models only through the worker.',
-            },
             {
               regex: '^d3$',
               importNamePattern:

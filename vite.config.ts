@@ -94,6 +94,8 @@ function chunkName(module: string | null | undefined): string {
 
 /** Models and stages are used nearly whole: V8 compiles them while they arrive, not in the middle of a frame. */
 function compileHint({ moduleIds }: { moduleIds: readonly string[] }): string {
-  const isHot = moduleIds.some((id) => /src[\\/](models|app[\\/]marks)[\\/]/.test(id));
+  const isHot = moduleIds.some((id) =>
+    /src[\\/](models|app[\\/]features[\\/]stage[\\/]marks)[\\/]/.test(id),
+  );
   return isHot ? '//# allFunctionsCalledOnLoad' : '';
 }

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Expectation, Scenario } from '../src/content/scenario';
+import type { Expectation, Scenario } from '../src/lessons/scenario';
 import { allScenarios } from './scenario-files';
 import { expect, test, type SimulatorPage } from './simulator-page';
 

@@ -14,7 +14,7 @@ import * as gestures from './bench/gestures.mjs';
 import { row, timeRows } from './bench/rows.mjs';
 import { talk } from './bench/talk.mjs';
 import { FETCHED_TOGETHER, fetchedWith } from './fetched-together.mjs';
-import { filmScenarios } from './record/film.mjs';
+import { recordScenarios } from './record/video.mjs';
 import { watchMemory } from './record/memory.mjs';
 import { optionsOf } from './record/options.mjs';
 import { openSite } from './record/site.mjs';
@@ -140,7 +140,7 @@ async function filmRows() {
   const memory = watchMemory();
   try {
     const args = ['slow-follower', '--size', '1920x1080', '--seconds', '30', '--out', out];
-    const [work] = await filmScenarios(site, optionsOf(args), new AbortController().signal);
+    const [work] = await recordScenarios(site, optionsOf(args), new AbortController().signal);
     const most = memory();
     row('seconds of work for a second of video', work.seconds / work.length, '<=', 2.5);
     row('size of a minute, MB', (work.bytes / 1e6 / work.length) * 60);
@@ -165,8 +165,8 @@ async function exportRows() {
 /** All recorded Kafka runs, where they lie beside the repository; else the committed ones. */
 async function oracleRows() {
   const shared = resolve(root, '../shared/oracle/kafka');
-  const folder = existsSync(shared) ? shared : resolve(root, 'src/oracle/testdata/kafka');
-  const { main } = await importTypeScript('src/oracle/cli.ts');
+  const folder = existsSync(shared) ? shared : resolve(root, 'src/models/kafka/oracle/recordings');
+  const { main } = await importTypeScript('src/cli/oracle.ts');
   const lines = [];
   const start = performance.now();
   main(['kafka', folder], (line) => lines.push(line));

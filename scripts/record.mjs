@@ -1,8 +1,8 @@
 // npm run record -- --help: films of scenarios from the built page, the same every time.
 import { fileURLToPath } from 'node:url';
 import { checkPictures } from './record/check.mjs';
-import { filmScenarios } from './record/film.mjs';
-import { filmLive } from './record/live/film-live.mjs';
+import { recordScenarios } from './record/video.mjs';
+import { recordLive } from './record/live/record-live.mjs';
 import { optionsOf, USAGE } from './record/options.mjs';
 import { openSite } from './record/site.mjs';
 
@@ -28,11 +28,11 @@ async function main(args) {
   const site = await openSite(root, options.built);
   try {
     if (options.live.length > 0) {
-      await filmLive(site, options, stop.signal);
+      await recordLive(site, options, stop.signal);
       return 0;
     }
     if (!options.check) {
-      await filmScenarios(site, options, stop.signal);
+      await recordScenarios(site, options, stop.signal);
       return 0;
     }
     const differences = await checkPictures(site, options, stop.signal);

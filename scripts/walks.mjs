@@ -2,5 +2,5 @@
 import { importTypeScript } from './typescript.mjs';
 
 process.setSourceMapsEnabled(true);
-const { main } = await importTypeScript('src/models/kafka/testing/search-cli.ts');
+const { main } = await importTypeScript('src/cli/walks.ts');
 process.exitCode = main(process.argv.slice(2), console);

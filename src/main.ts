@@ -1,13 +1,13 @@
 import { mount } from 'svelte';
-import './app/app.css';
-import App from './app/App.svelte';
-import { pageLanguage } from './app/state/language.svelte';
-import { page as t } from './texts/en/page';
+import './app/shell/app.css';
+import App from './app/shell/App.svelte';
+import { pageLanguage } from './app/shell/language.svelte';
+import { page as t } from './app/shell/messages/page';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no element with the id "app"');
 if (new URLSearchParams(location.search).get('embed') === '1') {
-  void import('./app/embed/start').then(
+  void import('./app/features/embed/start').then(
     ({ start }) => start(target),
     () => {
       target.textContent = t().thisPartOfThe;
@@ -18,4 +18,4 @@ if (new URLSearchParams(location.search).get('embed') === '1') {
   void pageLanguage.start().then(() => mount(App, { target }));
 }
 // A sheet of its own: letters may come after the first picture.
-void import('./app/fonts.css');
+void import('./app/shell/fonts.css');

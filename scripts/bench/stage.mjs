@@ -1,11 +1,11 @@
 // The product's stage and session in a page that has nothing else.
 import { mount } from 'svelte';
-import '../../src/app/app.css';
-import '../../src/app/fonts.css';
-import { stageColumns } from '../../src/app/geometry/stage/columns';
-import Stage from '../../src/app/stage/Stage.svelte';
-import { connect } from '../../src/app/state/connect';
-import { Session } from '../../src/app/state/session.svelte';
+import '../../src/app/shell/app.css';
+import '../../src/app/shell/fonts.css';
+import { stageColumns } from '../../src/app/features/stage/layout/columns';
+import Stage from '../../src/app/features/stage/Stage.svelte';
+import { connect } from '../../src/app/run/connect';
+import { Session } from '../../src/app/run/session.svelte';
 
 /** Shows a stored run on a stage of a size in px, and takes the steps of `stepToAndFro`. Answers their times in ms. */
 window.stepOnStage = async ({ runId, size }) => {

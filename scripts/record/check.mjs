@@ -1,7 +1,7 @@
 // Compares the stage at every beat of every scenario with the pictures in e2e/pictures, one sheet for each scenario.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { scenariosOf } from './film.mjs';
+import { scenariosOf } from './video.mjs';
 import { openStage } from './stage.mjs';
 import { differenceOf, sheetOf, tileOf, tilesOf } from './tile.mjs';
 

@@ -1,5 +1,5 @@
 // The page that is filmed: opened once, then told what to show, picture by picture.
-import { readyLetters } from './letters.mjs';
+import { waitForFonts } from './fonts.mjs';
 
 /** Opens the filmed page of a site. Answers a Stage. */
 export async function openStage(site, { width, height, theme }) {
@@ -22,7 +22,7 @@ export async function openStage(site, { width, height, theme }) {
     });
   });
   await page.waitForSelector('[data-idle="true"]');
-  await readyLetters(page);
+  await waitForFonts(page);
   const cdp = await context.newCDPSession(page);
   return {
     catalogue: () => page.evaluate(() => window.isrscopeFilm.catalogue()),

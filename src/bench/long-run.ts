@@ -1,6 +1,6 @@
-import type { Command } from '../kernel/command';
-import { kafkaDefaults } from '../kernel/kafka-defaults';
-import type { ClusterConfig } from '../kernel/model';
+import type { Command } from '../core/command';
+import { kafkaDefaults } from '../models/kafka/defaults';
+import type { ClusterConfig } from '../core/model';
 
 /** A run without end, as steady as a real one: what is measured. */
 export interface Workload {

@@ -1,6 +1,6 @@
-import type { Model } from '../kernel/model';
-import { takeStep } from '../kernel/step';
-import { openTrackOf, type TrackHandle } from '../timeline/track-handle';
+import type { Model } from '../core/model';
+import { takeStep } from '../core/step';
+import { openTrackOf, type TrackHandle } from '../engine/track-handle';
 import type { Workload } from './long-run';
 
 /** What a measurement found; times are of the clock that is passed in, in ms. */

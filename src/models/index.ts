@@ -1,6 +1,6 @@
-import { InputError, type ClusterConfig, type Model } from '../kernel/model';
-import type { ClusterCauses } from '../timeline/cause';
-import { openTrackOf, type TrackHandle } from '../timeline/track-handle';
+import { InputError, type ClusterConfig, type Model } from '../core/model';
+import type { ClusterCauses } from '../engine/cause';
+import { openTrackOf, type TrackHandle } from '../engine/track-handle';
 
 /** Opens a run of one model; the model's own type of state stays inside. */
 type Opener = (config: ClusterConfig) => TrackHandle;
@@ -27,7 +27,7 @@ const MODELS: ReadonlyMap<string, Listed> = new Map([
       load: async () => {
         const [{ kafka }, causes] = await Promise.all([
           import('./kafka/model'),
-          import('../timeline/cluster-cause'),
+          import('./kafka/causes'),
         ]);
         return openerOf(kafka, causes);
       },

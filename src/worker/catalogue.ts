@@ -1,10 +1,10 @@
-import type { Exercise } from '../content/exercise';
-import type { Scenario } from '../content/scenario';
-import { toldChapter, toldExercise, toldScenario } from '../content/told';
+import type { Exercise } from '../lessons/exercise';
+import type { Scenario } from '../lessons/scenario';
+import { localizeChapter, localizeExercise, localizeScenario } from '../lessons/localize';
 import { modelNames } from '../models/index';
-import { lettersOf } from '../texts/letters';
-import type { Library } from './library';
-import type { BeatSummary, Catalogue, ScenarioSummary } from './protocol';
+import { charactersOf } from '../i18n/characters';
+import type { RunRepository } from './storage/run-repository';
+import type { StepSummary, Catalogue, ScenarioSummary } from './protocol';
 
 /**
  * What can be opened: scenarios by chapter, exercises, and the runs of one's own. `chapters`: of {@link chaptersOf}, for
@@ -13,7 +13,7 @@ import type { BeatSummary, Catalogue, ScenarioSummary } from './protocol';
 export function catalogueOf(
   chapters: Catalogue['chapters'],
   exercises: readonly Exercise[],
-  library: Library,
+  library: RunRepository,
 ): Catalogue {
   return {
     models: modelNames,
@@ -21,7 +21,7 @@ export function catalogueOf(
     exercises: exercises.map((exercise) => {
       const { id, number, scenarioId } = exercise;
       const solvedBy = library.solutions.get(id) ?? null;
-      return { id, number, scenarioId, solvedBy, ...toldExercise(exercise) };
+      return { id, number, scenarioId, solvedBy, ...localizeExercise(exercise) };
     }),
     runs: library.summaries(),
   };
@@ -34,20 +34,20 @@ export function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'
     const listed = chapters.get(scenario.chapter) ?? [];
     chapters.set(scenario.chapter, [...listed, summaryOf(scenario)]);
   }
-  return [...chapters].map(([id, list]) => ({ title: toldChapter(id), scenarios: list }));
+  return [...chapters].map(([id, list]) => ({ title: localizeChapter(id), scenarios: list }));
 }
 
 function summaryOf(scenario: Scenario): ScenarioSummary {
   const { id, number, modelId, start, steps } = scenario;
-  const told = toldScenario(scenario);
-  const beats: BeatSummary[] = [];
+  const told = localizeScenario(scenario);
+  const beats: StepSummary[] = [];
   // A question is asked on the way to the next beat, also where its own step has none.
   let asked = '';
   for (const { beat, question } of [{ beat: start, question: undefined }, ...steps]) {
     asked += question === undefined ? '' : told.question(question, beat).ask;
     if (beat === undefined) continue;
     const { label, name, text } = told.beat(beat);
-    beats.push({ label, name, letters: lettersOf(text + asked), isAsked: asked !== '' });
+    beats.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
     asked = '';
   }
   const { language, title, summary } = told;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { KafkaConfig } from '../kernel/cluster-config';
-import type { Command } from '../kernel/command';
-import { KAFKA_4_4 } from '../kernel/kafka-defaults';
-import { scriptedTrack } from '../timeline/testing/scripted';
+import type { KafkaSettings } from '../core/config';
+import type { Command } from '../core/command';
+import { KAFKA_4_4 } from '../models/kafka/defaults';
+import { scriptedTrack } from '../engine/testing/scripted';
 import { checkCommand, checkConfig } from './check-input';
-import { checkGrowth } from './growth';
+import { checkGrowth } from './growth-limits';
 
-const KAFKA: KafkaConfig = {
+const KAFKA: KafkaSettings = {
   replicas: [1, 2, 3],
   uncleanLeaderElection: false,
   replicaFetchWaitMaxMs: 500,

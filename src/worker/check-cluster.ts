@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import type { KafkaBehaviour, KafkaConfig } from '../kernel/cluster-config';
-import type { ClusterCommand, RunCondition } from '../kernel/command';
+import type { KafkaBehaviour, KafkaSettings } from '../core/config';
+import type { ClusterCommand, RunCondition } from '../core/command';
 import {
   BROKERS_MAX,
   CLUSTER_STEP_MS_MAX,
   CLUSTER_INTERVAL_MIN_MS,
   CLUSTER_TIME_MAX_MS,
   TIMER_NAME_MAX,
-} from '../kernel/limits';
-import type { Schema } from '../content/checked';
-import { brokerList, duration, signed, text, whole } from './shapes';
+} from '../core/limits';
+import type { Schema } from '../input/validate';
+import { brokerList, duration, signed, text, whole } from '../input/schemas';
 
 /** Shapes and limits of what only a cluster of processes (Kafka) has. */
 
@@ -102,7 +102,7 @@ const behaviour: Schema<KafkaBehaviour> = v.strictObject({
 });
 
 /** The Kafka part of a configuration. Its session is checked eight times as often as it is long. */
-export const kafkaConfig: Schema<KafkaConfig> = v.strictObject({
+export const kafkaConfig: Schema<KafkaSettings> = v.strictObject({
   replicas: v.pipe(brokerList, v.minLength(1)),
   uncleanLeaderElection: v.boolean(),
   replicaFetchWaitMaxMs: interval,

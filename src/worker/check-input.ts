@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Command } from '../kernel/command';
+import type { Command } from '../core/command';
 import {
   BATCH_RECORDS_MAX,
   BROKERS_MAX,
@@ -7,11 +7,11 @@ import {
   RUN_STEPS_MAX,
   TITLE_LENGTH_MAX,
   VALUE_LENGTH_MAX,
-} from '../kernel/limits';
-import type { ClusterConfig } from '../kernel/model';
+} from '../core/limits';
+import type { ClusterConfig } from '../core/model';
 import { clusterCommand, kafkaConfig } from './check-cluster';
-import { checked, type Schema } from '../content/checked';
-import { brokerList, signed, text, whole } from './shapes';
+import { validate, type Schema } from '../input/validate';
+import { brokerList, signed, text, whole } from '../input/schemas';
 
 /**
  * Shapes and limits of what enters from the page, a file or the store. Only what is malformed is refused here: an
@@ -98,15 +98,15 @@ export const runTitle = text(TITLE_LENGTH_MAX, 1);
 
 /** A command as it enters; `path` names it in errors. */
 export function checkCommand(value: unknown, path: string): Command {
-  return checked(command, value, path);
+  return validate(command, value, path);
 }
 
 /** A configuration as it enters. */
 export function checkConfig(value: unknown): ClusterConfig {
-  return checked(clusterConfig, value, 'config');
+  return validate(clusterConfig, value, 'config');
 }
 
 /** A title as a person wrote it, without the blanks around it. */
 export function checkTitle(value: unknown): string {
-  return checked(runTitle, typeof value === 'string' ? value.trim() : value, 'title');
+  return validate(runTitle, typeof value === 'string' ? value.trim() : value, 'title');
 }

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { scenarios } from '../content/index';
-import type { Scenario } from '../content/scenario';
-import type { Selection } from '../kernel/model';
-import { changedNumbers } from '../kernel/text/changes';
-import { labelText } from '../kernel/text/message-label';
-import { upcomingSentence } from '../kernel/text/timer-sentence';
+import { scenarios } from '../lessons/catalogue';
+import type { Scenario } from '../lessons/scenario';
+import type { Selection } from '../core/model';
+import { changedNumbers } from '../models/common/changes';
+import { labelText } from '../models/kafka/narration/message-label';
+import { upcomingSentence } from '../models/kafka/narration/timers';
 import { openTrack } from '../models/index';
-import { loadLanguage } from '../texts/load';
-import { choose, ENGLISH } from '../texts/messages';
-import type { Frame } from '../timeline/track';
-import type { TrackHandle } from '../timeline/track-handle';
+import { loadLanguage } from '../i18n/load';
+import { choose, ENGLISH } from '../i18n/messages';
+import type { Frame } from '../engine/track';
+import type { TrackHandle } from '../engine/track-handle';
 import { explainSelection } from './explain-selection';
 import type { Answer } from './protocol';
 
@@ -44,10 +44,10 @@ function selectionsOf({ after: { view } }: Frame): readonly Selection[] {
     { kind: 'isr', broker: null },
     { kind: 'controller' },
   ];
-  for (const { brokerId: broker, log, kafka } of view.brokers) {
+  for (const { brokerId: broker, log, internals } of view.brokers) {
     selections.push({ kind: 'broker', broker }, { kind: 'record', broker, offset: 0 });
     if (log.endOffset > 1) selections.push({ kind: 'record', broker, offset: log.endOffset - 1 });
-    for (const { follower } of kafka?.parked ?? []) {
+    for (const { follower } of internals?.parked ?? []) {
       selections.push({ kind: 'parkedFetch', broker, follower });
     }
   }

@@ -5,10 +5,10 @@ import {
   type Failure,
   type FromWorker,
   type Notice,
-  type Reply,
+  type WorkerResponse,
   type Request,
 } from './protocol';
-import { page as t } from '../texts/en/page';
+import { page as t } from '../app/shell/messages/page';
 
 /** Type of the reply to each request, when it does not fail. */
 interface ReplyTypes {
@@ -40,8 +40,8 @@ interface ReplyTypes {
 }
 
 /** What a request is answered with: its own reply, or `failed`. */
-export type ReplyTo<Type extends Request['type']> = Extract<
-  Reply,
+export type ResponseTo<Type extends Request['type']> = Extract<
+  WorkerResponse,
   { type: ReplyTypes[Type] | 'failed' }
 >;
 
@@ -59,7 +59,7 @@ export interface WorkerPort {
  */
 export class SimulatorClient {
   private readonly port: WorkerPort;
-  private readonly waiting = new Map<number, (reply: Reply) => void>();
+  private readonly waiting = new Map<number, (reply: WorkerResponse) => void>();
   private readonly listeners: ((notice: Notice) => void)[] = [];
   private lastId = 0;
   private broken: Failure | null = null;
@@ -81,9 +81,9 @@ export class SimulatorClient {
   /** Sends a request and answers its reply. */
   ask<Type extends Request['type']>(
     request: Extract<Request, { type: Type }>,
-  ): Promise<ReplyTo<Type>>;
-  ask(request: Request): Promise<Reply>;
-  ask(request: Request): Promise<Reply> {
+  ): Promise<ResponseTo<Type>>;
+  ask(request: Request): Promise<WorkerResponse>;
+  ask(request: Request): Promise<WorkerResponse> {
     if (this.broken !== null) return Promise.resolve({ type: 'failed', failure: this.broken });
     this.lastId += 1;
     const id = this.lastId;

@@ -1,9 +1,9 @@
-import type { BrokerId, Offset } from '../kernel/ids';
-import { recordsBetween, type Log } from '../kernel/log';
-import { quoted } from '../kernel/text/words';
-import { brokerOf } from '../kernel/view';
-import { requestFacts as t } from '../texts/en/request-facts';
-import type { Frame } from '../timeline/track';
+import type { BrokerId, Offset } from '../core/ids';
+import { recordsBetween, type Log } from '../core/log';
+import { quoted } from '../i18n/words';
+import { brokerOf } from '../core/view';
+import { requestFacts as t } from './messages/request-facts';
+import type { Frame } from '../engine/track';
 
 /**
  * The sentence for a record that was committed and is above the high watermark again, after a crash or an election:

@@ -1,13 +1,13 @@
-import type { FrameIndex } from '../kernel/ids';
-import { labelText } from '../kernel/text/message-label';
-import { toldWhy } from '../kernel/text/operand-name';
-import { milliseconds, nodeNamed } from '../kernel/text/words';
-import { kafkaFacts as t } from '../texts/en/kafka-facts';
-import { nameIn } from '../texts/messages';
-import { findJourney, sentAt } from '../timeline/find-journey';
-import { causeOfJourney } from '../timeline/journey-cause';
-import type { Journey } from '../timeline/journeys';
-import type { TrackHandle } from '../timeline/track-handle';
+import type { FrameIndex } from '../core/ids';
+import { labelText } from '../models/kafka/narration/message-label';
+import { localizeWhy } from '../models/common/operand-name';
+import { milliseconds, nodeNamed } from '../i18n/words';
+import { kafkaFacts as t } from '../models/kafka/messages/kafka-facts';
+import { nameIn } from '../i18n/messages';
+import { findJourney, sentAt } from '../engine/find-journey';
+import { causeOfJourney } from '../models/kafka/message-causes';
+import type { Journey } from '../engine/journeys';
+import type { TrackHandle } from '../engine/track-handle';
 import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
 
@@ -39,7 +39,7 @@ export async function explainEndedMessage(
       labelText(saying),
       ended(milliseconds(sent.ms), milliseconds(end.ms)),
     ),
-    why: toldWhy(underWay.why),
+    why: localizeWhy(underWay.why),
     cause: isAnswer ? effect.cause : causeAt(track, causeOfJourney(track.rows, journey)),
     notes: [
       ...(hasEffect ? [t().arrivalToldAt(end.frame, effect.sentence)] : []),

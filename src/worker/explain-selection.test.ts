@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../content/index';
-import { recordsBetween } from '../kernel/log';
-import type { Selection } from '../kernel/model';
-import { slice } from '../kernel/vector';
+import { scenarios } from '../lessons/catalogue';
+import { recordsBetween } from '../core/log';
+import type { Selection } from '../core/model';
+import { slice } from '../core/vector';
 import { openTrack } from '../models/index';
-import { promiseSpans } from '../timeline/promise-spans';
+import { produceSpans } from '../engine/produce-spans';
 import { explainSelection } from './explain-selection';
 
 async function played(id: string) {
@@ -26,7 +26,7 @@ async function asked(id: string, frame: number, selection: Selection) {
 
 test('a record that a later leader has is lost no more, and what broke stays broken', async () => {
   const { track, frames } = await played('two-rounds');
-  const span = promiseSpans(frames, track.stepStarts).find(({ values }) => values[0] === 'c');
+  const span = produceSpans(frames, track.stepStarts).find(({ values }) => values[0] === 'c');
   const [lost = 0, back = 0] = span?.turnFrames ?? [];
   const selection = { kind: 'request', request: span?.request ?? 0 } as const;
   const then = await explainSelection(track, back - 1, selection);

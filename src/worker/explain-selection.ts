@@ -1,15 +1,15 @@
-import { firstIndex } from '../kernel/first-index';
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import type { Explanation, Fact, Selection } from '../kernel/model';
-import { lackingComparison, sameOnLeader } from '../kernel/record-comparison';
-import { toldWhy } from '../kernel/text/operand-name';
-import { milliseconds, quoted } from '../kernel/text/words';
-import { at, search } from '../kernel/vector';
-import { brokerOf, type ProducePromise } from '../kernel/view';
-import { because } from '../kernel/why';
-import { requestFacts as t } from '../texts/en/request-facts';
-import { causeOfSelection } from '../timeline/selection-cause';
-import type { TrackHandle } from '../timeline/track-handle';
+import { firstIndex } from '../core/first-index';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import type { Explanation, Fact, Selection } from '../core/model';
+import { lackingComparison, sameOnLeader } from '../models/common/record-comparison';
+import { localizeWhy } from '../models/common/operand-name';
+import { milliseconds, quoted } from '../i18n/words';
+import { at, search } from '../core/vector';
+import { brokerOf, type TrackedProduce } from '../core/view';
+import { because } from '../core/why';
+import { requestFacts as t } from './messages/request-facts';
+import { causeOfSelection } from '../engine/selection-cause';
+import type { TrackHandle } from '../engine/track-handle';
 import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
@@ -43,7 +43,7 @@ export async function explainSelection(
   return {
     ...explanation,
     sentence: earlier ?? explanation.sentence,
-    why: toldWhy(explanation.why),
+    why: localizeWhy(explanation.why),
     cause: causeAt(track, cause),
   };
 }
@@ -67,7 +67,7 @@ function requestAnswer(track: TrackHandle, index: FrameIndex, request: StepNumbe
 function turnAnswer(
   track: TrackHandle,
   index: FrameIndex,
-  { status, turns, batch, values, acks }: ProducePromise,
+  { status, turns, batch, values, acks }: TrackedProduce,
 ): Explanation | null {
   const { view, history } = track.frame(index).after;
   const leader = history.lastLeader?.broker ?? view.partition.leader;
@@ -81,7 +81,7 @@ function turnAnswer(
     : sameOnLeader(leader, true);
   return {
     sentence: (isLost ? t().isLost : t().isBack)(quoted(values), offset, leader),
-    why: toldWhy(because(t().leaderDecides, compared)),
+    why: localizeWhy(because(t().leaderDecides, compared)),
     notes: isLost && acks === '1' ? [t().oneCopy] : [],
   };
 }
@@ -90,7 +90,7 @@ function promiseAt(
   track: TrackHandle,
   index: FrameIndex,
   request: StepNumber,
-): ProducePromise | null {
+): TrackedProduce | null {
   const { promises } = track.frame(index).after.history.ledger;
   const found = at(
     promises,

@@ -1,12 +1,12 @@
-import { toldWhy } from '../kernel/text/operand-name';
-import type { SimulationEvent } from '../kernel/event';
-import { readableEnd } from '../kernel/history';
-import type { FrameIndex, Offset } from '../kernel/ids';
-import { WINDOW_RECORDS_MAX } from '../kernel/limits';
-import { causeOfFrame } from '../timeline/cause';
-import type { Frame } from '../timeline/track';
-import type { TrackHandle } from '../timeline/track-handle';
-import { CLUSTER_COLUMNS, ledgerWindow, windowOf } from '../timeline/window';
+import { localizeWhy } from '../models/common/operand-name';
+import type { SimulationEvent } from '../core/event';
+import { readableEnd } from '../core/history';
+import type { FrameIndex, Offset } from '../core/ids';
+import { WINDOW_RECORDS_MAX } from '../core/limits';
+import { causeOfFrame } from '../engine/cause';
+import type { Frame } from '../engine/track';
+import type { TrackHandle } from '../engine/track-handle';
+import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../engine/window';
 import type { Answer, FrameData, FrameSentence } from './protocol';
 
 /** The frame in one sentence. */
@@ -40,7 +40,7 @@ export function frameData(
     view: windowed,
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
-    ledger: ledgerWindow(history.ledger, view),
+    ledger: produceWindow(history.ledger, view),
     divergences: history.divergences.flatMap(({ brokers, offset }) =>
       offset === null ? [] : [{ brokers, offset }],
     ),
@@ -69,7 +69,7 @@ export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
   const cause = causeOfFrame(rows, effect, clusterCauses);
   return {
     sentence: sentenceOfFrame(track, frame),
-    why: toldWhy(event.why),
+    why: localizeWhy(event.why),
     notes: [],
     cause: causeAt(track, cause),
   };

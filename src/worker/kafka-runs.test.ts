@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../content/index';
-import type { Command } from '../kernel/command';
-import { kafkaDefaults } from '../kernel/kafka-defaults';
-import type { ClusterConfig } from '../kernel/model';
-import { MemoryKeyValue } from './memory-key-value';
+import { scenarios } from '../lessons/catalogue';
+import type { Command } from '../core/command';
+import { kafkaDefaults } from '../models/kafka/defaults';
+import type { ClusterConfig } from '../core/model';
+import { MemoryKeyValue } from './storage/memory-key-value';
 import { allFrames, openTab, type Tab } from './testing/worlds';
 
 const BROKERS = [1, 2, 3];

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { scenarios } from '../content/index';
-import { judge } from '../content/judge';
+import { scenarios } from '../lessons/catalogue';
+import { gradeQuestions } from '../lessons/grading';
 import { openTrack } from '../models/index';
-import { loadLanguageAndLessons } from '../texts/load';
-import { choose, ENGLISH } from '../texts/messages';
+import { loadLanguageAndLessons } from '../i18n/load';
+import { choose, ENGLISH } from '../i18n/messages';
 import { lessonOf } from './lesson';
 import type { QuestionInfo } from './protocol';
 
@@ -16,7 +16,7 @@ const played = await Promise.all(
 );
 
 function questionsOf(runs: typeof played): readonly QuestionInfo[] {
-  return runs.flatMap(({ scenario, track }) => lessonOf(scenario, track, judge).questions);
+  return runs.flatMap(({ scenario, track }) => lessonOf(scenario, track, gradeQuestions).questions);
 }
 
 test.each(['minikafka', 'kafka'])('no place gives the answers of %s away', (modelId) => {

@@ -1,20 +1,20 @@
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import { commandName } from '../kernel/text/command-name';
-import type { Judge } from '../content/judge';
-import type { Scenario, Source } from '../content/scenario';
-import { toldScenario } from '../content/told';
-import { chosen, type Language } from '../texts/messages';
-import type { TrackHandle } from '../timeline/track-handle';
-import { worker as t } from '../texts/en/worker';
-import type { BeatInfo, QuestionInfo } from './protocol';
-import { sameData } from './same-data';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import { commandName } from '../models/common/command-name';
+import type { Grader } from '../lessons/grading';
+import type { Scenario, Source } from '../lessons/scenario';
+import { localizeScenario } from '../lessons/localize';
+import { chosen, type Language } from '../i18n/messages';
+import type { TrackHandle } from '../engine/track-handle';
+import { worker as t } from './messages/worker';
+import type { StepInfo, QuestionInfo } from './protocol';
+import { sameData } from './storage/same-data';
 
 /** Beats of steps given by hand that are listed; the newest. A rail with more of them tells nothing. */
 const HAND_BEATS_MAX = 500;
 
 /** What a scenario says about a run: the words of the steps that the run has in common with it. */
 export interface Lesson {
-  readonly beats: readonly BeatInfo[];
+  readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** The language that the words of beats and questions are in. */
   readonly language: Language;
@@ -30,7 +30,7 @@ export interface Lesson {
  * numbers. All further steps were given by hand and are called by their command. Throws when no choice of a
  * question is right: our bug.
  */
-export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: Judge): Lesson {
+export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
   const shared = sharedSteps(taught, track);
   return {
@@ -39,7 +39,7 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: J
       ...handBeats(track, Math.max(shared, track.commands.length - HAND_BEATS_MAX)),
     ],
     questions: taught === null ? [] : questionsOf(taught, track, { shared, judge }),
-    language: taught === null ? chosen().language : toldScenario(taught).language,
+    language: taught === null ? chosen().language : localizeScenario(taught).language,
     sources: taught?.sources ?? [],
     isExpected: (invariant, frame) =>
       track.stepOf(frame) <= shared &&
@@ -78,17 +78,17 @@ function scenarioBeats(
   scenario: Scenario | null,
   track: TrackHandle,
   shared: StepNumber,
-): readonly BeatInfo[] {
+): readonly StepInfo[] {
   if (scenario === null)
     return [beatAt(track, 0, { label: 'opening', name: t().opening, text: null })];
-  const told = toldScenario(scenario);
+  const told = localizeScenario(scenario);
   const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
   return beats.flatMap((beat, step) =>
     beat === undefined ? [] : [beatAt(track, step, told.beat(beat))],
   );
 }
 
-function handBeats(track: TrackHandle, after: StepNumber): readonly BeatInfo[] {
+function handBeats(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
   return track.commands.slice(after).map(({ type }, index) => {
     const name = commandName(type);
     return beatAt(track, after + index + 1, { label: type, name, text: null });
@@ -99,7 +99,7 @@ function beatAt(
   track: TrackHandle,
   step: StepNumber,
   { label, name, text }: { label: string; name: string; text: string | null },
-): BeatInfo {
+): StepInfo {
   const firstFrame = track.stepStarts[step] ?? 0;
   const frame = track.lastFrameOf(step);
   return { label, name, text, step, firstFrame, frame, nowMs: track.rows.nowMs[frame] ?? 0 };
@@ -108,9 +108,9 @@ function beatAt(
 function questionsOf(
   scenario: Scenario,
   track: TrackHandle,
-  { shared, judge }: { shared: StepNumber; judge: Judge },
+  { shared, judge }: { shared: StepNumber; judge: Grader },
 ): readonly QuestionInfo[] {
-  const told = toldScenario(scenario);
+  const told = localizeScenario(scenario);
   return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
     if (asked === undefined) return [];
     const question = told.question(asked, beat);

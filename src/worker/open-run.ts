@@ -1,8 +1,8 @@
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import type { TrackHandle } from '../timeline/track-handle';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import type { TrackHandle } from '../engine/track-handle';
 import type { StorageTrouble } from './protocol';
 import type { Run } from './run';
-import type { RunWriter } from './run-writer';
+import type { RunWriter } from './storage/run-writer';
 import type { Claim, Role } from './tabs';
 
 /** A run that was opened in this tab: what it is, its frames, and where it is kept. */

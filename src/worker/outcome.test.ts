@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { kafkaDefaults } from '../kernel/kafka-defaults';
-import type { Command } from '../kernel/command';
+import { kafkaDefaults } from '../models/kafka/defaults';
+import type { Command } from '../core/command';
 import { produce } from './testing/stored';
 import { openTab, type Tab } from './testing/worlds';
 

@@ -1,17 +1,17 @@
-import type { Command } from '../kernel/command';
-import type { EventType } from '../kernel/event';
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import { changedNumbers } from '../kernel/text/changes';
-import { milliseconds } from '../kernel/text/words';
-import { requestFacts as t } from '../texts/en/request-facts';
-import { commandSentence } from '../kernel/text/command-text';
-import { forkAt } from '../timeline/fork';
-import { runsClock } from '../timeline/runs-clock';
-import type { PreviewedEvent, TrackHandle } from '../timeline/track-handle';
+import type { Command } from '../core/command';
+import type { EventType } from '../core/event';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import { changedNumbers } from '../models/common/changes';
+import { milliseconds } from '../i18n/words';
+import { requestFacts as t } from './messages/request-facts';
+import { commandSentence } from '../models/common/command-text';
+import { forkAt } from '../engine/fork';
+import { runsClock } from '../engine/runs-clock';
+import type { PreviewedEvent, TrackHandle } from '../engine/track-handle';
 import { checkCommand } from './check-input';
 import { errorOf } from './frame-data';
-import { checkGrowth } from './growth';
-import type { Preview, Reply, Request } from './protocol';
+import { checkGrowth } from './growth-limits';
+import type { Preview, WorkerResponse, Request } from './protocol';
 import { checkFrame } from './queries';
 
 type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
@@ -23,7 +23,7 @@ const LOOK_AHEAD_MS = 60_000;
 const ANSWER_MS = 2_000;
 
 /** What a command would do when given at frame `after`. */
-export function previewReply(run: TrackHandle, request: RequestOf<'preview'>): Reply {
+export function previewResponse(run: TrackHandle, request: RequestOf<'preview'>): WorkerResponse {
   const after = checkFrame(run, request.after, 'after');
   const command = checkCommand(request.command, 'command');
   const { track, step, frame } = forkAt(run, after);
@@ -132,7 +132,7 @@ function isAnswer(event: PreviewedEvent['event'], command: Command, request: Ste
 const NEXT_EVENT_MS = [1_000, LOOK_AHEAD_MS];
 
 /** How long the clock must run after frame `after` until an event has a frame. */
-export function nextEventReply(run: TrackHandle, after: FrameIndex): Reply {
+export function nextEventResponse(run: TrackHandle, after: FrameIndex): WorkerResponse {
   const { track, step } = forkAt(run, checkFrame(run, after, 'after'));
   for (const ms of NEXT_EVENT_MS) {
     const command: Command = { type: 'advanceClock', ms };
@@ -146,7 +146,7 @@ export function nextEventReply(run: TrackHandle, after: FrameIndex): Reply {
 }
 
 /** What the step of a frame did: the event that sums it up, and the numbers that it changed from its first frame on. */
-export function outcomeReply(track: TrackHandle, at: FrameIndex): Reply {
+export function outcomeResponse(track: TrackHandle, at: FrameIndex): WorkerResponse {
   const step = track.stepOf(checkFrame(track, at, 'at'));
   const first = track.frame(track.stepStarts[step] ?? 0);
   const last = track.frame(track.lastFrameOf(step));

@@ -1,19 +1,19 @@
-import type { CommandType } from '../kernel/command';
-import type { SimulationEvent } from '../kernel/event';
-import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../kernel/ids';
-import type { ClusterConfig, Explanation } from '../kernel/model';
-import type { ClusterView, LogWindow } from '../kernel/view';
-import type { ComparisonSummary } from '../content/comparison';
-import type { Judged } from '../content/judge';
-import type { Source } from '../content/scenario';
-import type { Language } from '../texts/messages';
-import type { LedgerWindow } from '../timeline/window';
+import type { CommandType } from '../core/command';
+import type { SimulationEvent } from '../core/event';
+import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../core/ids';
+import type { ClusterConfig, Explanation } from '../core/model';
+import type { ClusterView, LogWindow } from '../core/view';
+import type { ComparisonSummary } from '../lessons/comparison';
+import type { GradedQuestion } from '../lessons/grading';
+import type { Source } from '../lessons/scenario';
+import type { Language } from '../i18n/messages';
+import type { ProduceWindow } from '../engine/window';
 
-export type { ComparisonSummary } from '../content/comparison';
-export type { Source } from '../content/scenario';
-export type { Mark } from '../timeline/event-marks';
-export type { Gap, Overview } from '../timeline/overview';
-export type { SpaceTime } from '../timeline/space-time';
+export type { ComparisonSummary } from '../lessons/comparison';
+export type { Source } from '../lessons/scenario';
+export type { Mark } from '../engine/event-marks';
+export type { Gap, Overview } from '../engine/overview';
+export type { SpaceTime } from '../engine/space-time';
 
 /** What the worker tells: types only, as replies carry them (protocol.ts). */
 
@@ -67,11 +67,11 @@ export interface ScenarioSummary {
   /** The language that its words are in: English where the chosen one has none. */
   readonly language: Language;
   readonly modelId: string;
-  readonly beats: readonly BeatSummary[];
+  readonly beats: readonly StepSummary[];
 }
 
 /** A beat of a scenario that is not open. */
-export interface BeatSummary {
+export interface StepSummary {
   /** Names it in addresses and files. */
   readonly label: string;
   /** What is read. */
@@ -124,7 +124,7 @@ export interface RunInfo {
   readonly frames: number;
   /** The first frame at which a command comes after all of the run. */
   readonly endsFrom: FrameIndex;
-  readonly beats: readonly BeatInfo[];
+  readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
@@ -155,7 +155,7 @@ export interface RunBranch {
 }
 
 /** A named moment; `frame` is the last frame of its step. Steps given by hand have their command's name. */
-export interface BeatInfo {
+export interface StepInfo {
   /** Names it in addresses and files. */
   readonly label: string;
   /** What is read. */
@@ -169,7 +169,7 @@ export interface BeatInfo {
 }
 
 /** Asked while the playhead stands before `step`. */
-export interface QuestionInfo extends Judged {
+export interface QuestionInfo extends GradedQuestion {
   readonly step: StepNumber;
   /** Last frame before the step: where it is asked. */
   readonly askedAt: FrameIndex;
@@ -218,7 +218,7 @@ export interface FrameData {
   readonly windowFrom: Offset;
   /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */
   readonly held: { readonly from: Offset; readonly to: Offset } | null;
-  readonly ledger: LedgerWindow;
+  readonly ledger: ProduceWindow;
   /** First diverging offset of each pair that differs. */
   readonly divergences: readonly {
     readonly brokers: readonly [BrokerId, BrokerId];

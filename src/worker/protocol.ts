@@ -1,10 +1,10 @@
-import type { Command } from '../kernel/command';
-import type { FrameIndex, Ms } from '../kernel/ids';
-import type { ClusterConfig, Selection } from '../kernel/model';
-import type { Language } from '../texts/messages';
-import type { ComparisonSummary } from '../content/comparison';
-import type { Overview } from '../timeline/overview';
-import type { SpaceTime } from '../timeline/space-time';
+import type { Command } from '../core/command';
+import type { FrameIndex, Ms } from '../core/ids';
+import type { ClusterConfig, Selection } from '../core/model';
+import type { Language } from '../i18n/messages';
+import type { ComparisonSummary } from '../lessons/comparison';
+import type { Overview } from '../engine/overview';
+import type { SpaceTime } from '../engine/space-time';
 import type {
   Answer,
   Catalogue,
@@ -106,7 +106,7 @@ export type Request =
   | { readonly type: 'deleteRun'; readonly runId: string };
 
 /** What the worker answers. `failed` is for every request: something to show, with what to do. */
-export type Reply =
+export type WorkerResponse =
   | { readonly type: 'catalogue'; readonly catalogue: Catalogue }
   | { readonly type: 'opened'; readonly run: RunInfo; readonly frame: FrameIndex }
   | { readonly type: 'frames'; readonly frames: readonly FrameData[] }
@@ -131,7 +131,7 @@ export type Reply =
 
 /** A reply as it travels, or a notice that nobody asked for. */
 export type FromWorker =
-  | { readonly version: number; readonly id: number; readonly reply: Reply }
+  | { readonly version: number; readonly id: number; readonly reply: WorkerResponse }
   | { readonly version: number; readonly id: null; readonly notice: Notice };
 
 /** What the worker says on its own. */

@@ -1,10 +1,10 @@
-import type { FrameIndex } from '../kernel/ids';
-import { WINDOW_RECORDS_MAX } from '../kernel/limits';
-import { overviewOf } from '../timeline/overview';
-import type { TrackHandle } from '../timeline/track-handle';
+import type { FrameIndex } from '../core/ids';
+import { WINDOW_RECORDS_MAX } from '../core/limits';
+import { overviewOf } from '../engine/overview';
+import type { TrackHandle } from '../engine/track-handle';
 import { frameData, frameSentence } from './frame-data';
-import { wrongInput } from './refusal';
-import type { Reply, Request } from './protocol';
+import { wrongInput } from './rejection';
+import type { WorkerResponse, Request } from './protocol';
 
 /** Frames of one reply; more do not fit any screen, and the page asks again. */
 const FRAMES_MAX = 400;
@@ -18,7 +18,7 @@ type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
 /** Questions about the run on the page; each changes nothing and refuses wrong input by its field. */
 
 /** The frames that were asked for, at most {@link FRAMES_MAX} from `from` on. */
-export function framesReply(track: TrackHandle, request: RequestOf<'frames'>): Reply {
+export function framesResponse(track: TrackHandle, request: RequestOf<'frames'>): WorkerResponse {
   const { heldAt } = request;
   if (heldAt !== undefined && !Number.isInteger(heldAt)) {
     throw wrongInput('heldAt', (t) => t.notWhole(String(heldAt)));
@@ -34,37 +34,43 @@ export function columnsOf(columns: number): number {
 }
 
 /** What space-time draws of the frames that were asked for; its program comes with the first of these questions. */
-export async function spaceTimeReply(
+export async function spaceTimeResponse(
   track: TrackHandle,
   request: RequestOf<'spaceTime'>,
-): Promise<Reply> {
+): Promise<WorkerResponse> {
   const range = rangeOf(request, FRAMES_MAX);
-  const { spaceTimeOf } = await import('../timeline/space-time');
+  const { spaceTimeOf } = await import('../engine/space-time');
   return { type: 'spaceTime', spaceTime: spaceTimeOf(track, range) };
 }
 
 /** The sentences that were asked for, at most {@link SENTENCES_MAX} from `from` on. */
-export function sentencesReply(track: TrackHandle, request: RequestOf<'sentences'>): Reply {
+export function sentencesResponse(
+  track: TrackHandle,
+  request: RequestOf<'sentences'>,
+): WorkerResponse {
   const frames = track.frames(rangeOf(request, SENTENCES_MAX));
   return { type: 'sentences', sentences: frames.map((frame) => frameSentence(track, frame)) };
 }
 
-export function overviewReply(track: TrackHandle, columns: number): Reply {
+export function overviewResponse(track: TrackHandle, columns: number): WorkerResponse {
   const overview = overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX));
   return { type: 'overview', overview };
 }
 
 /** When each metric last changed, up to the frame that was asked for. */
-export function metricChangesReply(track: TrackHandle, request: RequestOf<'metricChanges'>): Reply {
+export function metricChangesResponse(
+  track: TrackHandle,
+  request: RequestOf<'metricChanges'>,
+): WorkerResponse {
   const frame = checkFrame(track, request.frame, 'frame');
   return { type: 'metricChanges', last: track.lastChanges(frame) };
 }
 
 /** Why something is as it is; what answers that comes with the first of these questions. */
-export async function explainReply(
+export async function explainResponse(
   track: TrackHandle,
   request: RequestOf<'explain'>,
-): Promise<Reply> {
+): Promise<WorkerResponse> {
   const frame = checkFrame(track, request.frame, 'frame');
   const { explainSelection } = await import('./explain-selection');
   return { type: 'explained', answer: await explainSelection(track, frame, request.selection) };

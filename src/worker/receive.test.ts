@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { judge } from '../content/judge';
+import { gradeQuestions } from '../lessons/grading';
 import { exercise, lesson } from './testing/lesson';
-import { MemoryKeyValue } from './memory-key-value';
+import { MemoryKeyValue } from './storage/memory-key-value';
 import { SimulatorClient, type WorkerPort } from './client';
 import { PROTOCOL_VERSION, type Envelope, type FromWorker, type Notice } from './protocol';
 import { receive } from './receive';
@@ -13,7 +13,7 @@ function simulation(notify: (notice: Notice) => void = () => undefined): Simulat
     scenarios: [lesson],
     allScenarios: () => Promise.resolve([lesson]),
     exercises: [exercise],
-    judge,
+    judge: gradeQuestions,
     openStore: () => Promise.resolve(new MemoryKeyValue()),
     tabs: new OnlyTab(),
     notify,

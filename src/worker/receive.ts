@@ -5,7 +5,7 @@ import {
   type FromWorker,
   type Request,
 } from './protocol';
-import { refusalWords } from './refusal';
+import { rejectionMessages } from './rejection';
 import type { Simulation } from './simulation';
 
 const REQUEST_TYPES: Readonly<Record<Request['type'], true>> = {
@@ -63,7 +63,7 @@ function idOf(message: unknown): number | null {
 async function problemOf(message: unknown): Promise<Failure | null> {
   const version = fieldOf(message, 'version');
   if (version !== PROTOCOL_VERSION) {
-    const t = await refusalWords();
+    const t = await rejectionMessages();
     return {
       kind: 'version',
       field: 'version',
@@ -73,7 +73,7 @@ async function problemOf(message: unknown): Promise<Failure | null> {
   }
   const type = fieldOf(fieldOf(message, 'request'), 'type');
   if (typeof type === 'string' && Object.hasOwn(REQUEST_TYPES, type)) return null;
-  const t = await refusalWords();
+  const t = await rejectionMessages();
   return {
     kind: 'input',
     field: 'request.type',
@@ -83,7 +83,7 @@ async function problemOf(message: unknown): Promise<Failure | null> {
 }
 
 async function notAnEnvelope(): Promise<Failure> {
-  const t = await refusalWords();
+  const t = await rejectionMessages();
   return {
     kind: 'input',
     field: 'id',

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Command } from '../kernel/command';
-import type { ClusterConfig } from '../kernel/model';
-import { MemoryKeyValue } from './memory-key-value';
+import type { Command } from '../core/command';
+import type { ClusterConfig } from '../core/model';
+import { MemoryKeyValue } from './storage/memory-key-value';
 import { allFrames, openTab } from './testing/worlds';
 
 const broker = fc.integer({ min: 1, max: 4 });

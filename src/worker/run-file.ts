@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import type { Command } from '../kernel/command';
-import { RUN_FILE_BYTES_MAX } from '../kernel/limits';
-import type { ClusterConfig } from '../kernel/model';
-import { checked, parseJson } from '../content/checked';
+import type { Command } from '../core/command';
+import { RUN_FILE_BYTES_MAX } from '../core/limits';
+import type { ClusterConfig } from '../core/model';
+import { validate, parseJson } from '../input/validate';
 import { clusterConfig, commandList, runTitle } from './check-input';
 import type { RunSource } from './run';
-import { Refusal, wrongInput } from './refusal';
-import { text } from './shapes';
+import { Rejection, wrongInput } from './rejection';
+import { text } from '../input/schemas';
 
 /** Names the kind and the version of a run file. */
 const FORMAT = 'isrscope-run/1';
@@ -37,8 +37,8 @@ const runFile = v.strictObject({
  */
 export function writeRunFile(source: RunSource): string {
   const { title, modelId, scenarioId } = source.run;
-  const config = checked(clusterConfig, source.run.config, 'config');
-  const commands = checked(commandList, source.commands, 'commands');
+  const config = validate(clusterConfig, source.run.config, 'config');
+  const commands = validate(commandList, source.commands, 'commands');
   const fields = [
     ['format', FORMAT],
     ['title', title],
@@ -64,10 +64,10 @@ export function readRunFile(fileText: unknown): RunFile {
   const format =
     typeof value === 'object' && value !== null && 'format' in value ? value.format : null;
   if (typeof format === 'string' && format !== FORMAT && format.startsWith('isrscope-run/')) {
-    throw new Refusal({ kind: 'version', field: 'format' }, (t) => ({
+    throw new Rejection({ kind: 'version', field: 'format' }, (t) => ({
       reason: t.anotherVersion(format.slice(0, 40), FORMAT),
       advice: t.openWithANewer,
     }));
   }
-  return checked(runFile, value, '');
+  return validate(runFile, value, '');
 }

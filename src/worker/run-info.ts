@@ -1,10 +1,10 @@
-import type { Judge } from '../content/judge';
-import type { StepNumber } from '../kernel/ids';
-import { commandName } from '../kernel/text/command-name';
-import type { Scenario } from '../content/scenario';
-import { endsFrom } from '../timeline/runs-clock';
+import type { Grader } from '../lessons/grading';
+import type { StepNumber } from '../core/ids';
+import { commandName } from '../models/common/command-name';
+import type { Scenario } from '../lessons/scenario';
+import { endsFrom } from '../engine/runs-clock';
 import { givenSteps, lessonOf } from './lesson';
-import type { Library } from './library';
+import type { RunRepository } from './storage/run-repository';
 import type { Stage } from './open-run';
 import type { RunInfo } from './protocol';
 
@@ -12,10 +12,10 @@ import type { RunInfo } from './protocol';
 export function runInfo(
   stage: Stage,
   around: {
-    library: Library;
+    library: RunRepository;
     /** What the run is taken from; null for one that began empty. */
     scenario: Scenario | null;
-    judge: Judge;
+    judge: Grader;
   },
 ): RunInfo {
   const { run, track, writer, trouble, solved } = stage.open;

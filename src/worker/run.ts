@@ -1,7 +1,7 @@
-import type { Command } from '../kernel/command';
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import type { ClusterConfig } from '../kernel/model';
-import type { Scenario } from '../content/scenario';
+import type { Command } from '../core/command';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import type { ClusterConfig } from '../core/model';
+import type { Scenario } from '../lessons/scenario';
 
 /** What names a run; with its commands it is the whole run, since everything else is replayed. */
 export interface Run {

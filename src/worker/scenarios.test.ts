@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MemoryKeyValue } from './memory-key-value';
+import { MemoryKeyValue } from './storage/memory-key-value';
 import { breaking, lesson } from './testing/lesson';
 import { openTab } from './testing/worlds';
 

@@ -1,5 +1,5 @@
-import type { Scenario } from '../content/scenario';
-import { Refusal } from './refusal';
+import type { Scenario } from '../lessons/scenario';
+import { Rejection } from './rejection';
 
 /** The scenarios: the first ones are here from the start, all of them once somebody asks for one that is not. */
 export class Scenarios {
@@ -31,7 +31,7 @@ export class Scenarios {
     try {
       this.known = await this.load();
     } catch {
-      throw new Refusal({ kind: 'not-found', field: 'scenario' }, (t) => ({
+      throw new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
         reason: t.scenariosNotFetched,
         advice: t.fetchAgain,
       }));

@@ -1,33 +1,33 @@
-import type { Exercise } from '../content/exercise';
-import type { Judge } from '../content/judge';
-import type { Scenario } from '../content/scenario';
-import type { FrameIndex } from '../kernel/ids';
+import type { Exercise } from '../lessons/exercise';
+import type { Grader } from '../lessons/grading';
+import type { Scenario } from '../lessons/scenario';
+import type { FrameIndex } from '../core/ids';
 import { fetchModels } from '../models/index';
-import { loadLanguageAndLessons } from '../texts/load';
-import { choose, chosen, type Chosen } from '../texts/messages';
-import type { TrackHandle } from '../timeline/track-handle';
+import { loadLanguageAndLessons } from '../i18n/load';
+import { choose, chosen, type Chosen } from '../i18n/messages';
+import type { TrackHandle } from '../engine/track-handle';
 import { catalogueOf, chaptersOf } from './catalogue';
-import type { Comparing } from './comparing';
-import type { KeyValue } from './key-value';
-import { Library } from './library';
-import { Openings } from './openings';
+import type { ComparisonRunner } from './comparison-runner';
+import type { KeyValue } from './storage/key-value';
+import { RunRepository } from './storage/run-repository';
+import { RunLoader } from './run-loader';
 import type { Stage } from './open-run';
-import type { Catalogue, Notice, Reply, Request, RunInfo } from './protocol';
+import type { Catalogue, Notice, WorkerResponse, Request, RunInfo } from './protocol';
 import {
   checkFrame,
-  explainReply,
-  framesReply,
-  metricChangesReply,
-  overviewReply,
-  sentencesReply,
-  spaceTimeReply,
+  explainResponse,
+  framesResponse,
+  metricChangesResponse,
+  overviewResponse,
+  sentencesResponse,
+  spaceTimeResponse,
 } from './queries';
-import { failureOf } from './refusal';
+import { failureOf } from './rejection';
 import { runInfo } from './run-info';
-import type { RunShelf } from './run-shelf';
+import type { RunManagement } from './run-management';
 import { Scenarios } from './scenarios';
 import type { TabCoordinator } from './tabs';
-import { Workbench } from './workbench';
+import { ActiveRun } from './active-run';
 
 /** What the simulation needs of the world; tests bring their own. */
 export interface SimulationOptions {
@@ -36,7 +36,7 @@ export interface SimulationOptions {
   /** All of them, fetched when one is wanted that is not here. */
   allScenarios(): Promise<readonly Scenario[]>;
   readonly exercises: readonly Exercise[];
-  readonly judge: Judge;
+  readonly judge: Grader;
   /** Rejects when the browser refuses storage. */
   openStore(): Promise<KeyValue>;
   readonly tabs: TabCoordinator;
@@ -52,11 +52,11 @@ export interface SimulationOptions {
 export class Simulation {
   private readonly options: SimulationOptions;
   private readonly scenarios: Scenarios;
-  private readonly library: Library;
-  private readonly workbench: Workbench;
-  private readonly openings: Openings;
-  private shelf: Promise<RunShelf> | null = null;
-  private comparing: Promise<Comparing> | null = null;
+  private readonly library: RunRepository;
+  private readonly workbench: ActiveRun;
+  private readonly openings: RunLoader;
+  private shelf: Promise<RunManagement> | null = null;
+  private comparing: Promise<ComparisonRunner> | null = null;
   private started: Promise<void> | null = null;
   private modelsAhead: Promise<void> | null = null;
   /** The list's chapters, for as long as scenarios and language stay. */
@@ -71,11 +71,11 @@ export class Simulation {
     const { tabs, exercises } = options;
     this.options = options;
     this.scenarios = new Scenarios(options.scenarios, () => options.allScenarios());
-    this.library = new Library(this.scenarios);
-    this.workbench = new Workbench(this.library, tabs, exercises, (stage) => {
+    this.library = new RunRepository(this.scenarios);
+    this.workbench = new ActiveRun(this.library, tabs, exercises, (stage) => {
       void this.inTurn(() => this.promoted(stage));
     });
-    this.openings = new Openings(this.scenarios, () => options.newId(), {
+    this.openings = new RunLoader(this.scenarios, () => options.newId(), {
       library: this.library,
       workbench: this.workbench,
     });
@@ -88,7 +88,7 @@ export class Simulation {
   }
 
   /** The reply to one request. Never rejects. */
-  async handle(request: Request): Promise<Reply> {
+  async handle(request: Request): Promise<WorkerResponse> {
     if (request.type === 'preview') await this.idle();
     // The list waits for the network beside the queue: the picture must not. What is not here comes with the next list.
     if (request.type === 'catalogue') await this.scenarios.fetchAll().catch(() => undefined);
@@ -120,8 +120,8 @@ export class Simulation {
   }
 
   /** Runs after all that was asked before; an error becomes a reply, one of ours also a notice with the run. */
-  private async inTurn(action: () => Promise<Reply | null>): Promise<Reply> {
-    const turn = this.last.then(async (): Promise<Reply> => {
+  private async inTurn(action: () => Promise<WorkerResponse | null>): Promise<WorkerResponse> {
+    const turn = this.last.then(async (): Promise<WorkerResponse> => {
       try {
         this.started ??= this.start();
         await this.started;
@@ -141,20 +141,22 @@ export class Simulation {
   }
 
   /** Files and changes of the list are rare: their part of the program comes with the first of them. */
-  private loadShelf(): Promise<RunShelf> {
-    this.shelf ??= import('./run-shelf').then(
-      ({ RunShelf: Shelf }) => new Shelf(this.library, this.workbench, this.options.tabs),
+  private loadShelf(): Promise<RunManagement> {
+    this.shelf ??= import('./run-management').then(
+      ({ RunManagement: Shelf }) => new Shelf(this.library, this.workbench, this.options.tabs),
     );
     return this.shelf;
   }
 
   /** Comparisons run beside the open run and know nothing of it. */
-  private loadComparing(): Promise<Comparing> {
-    this.comparing ??= import('./comparing').then(({ Comparing: Made }) => new Made());
+  private loadComparing(): Promise<ComparisonRunner> {
+    this.comparing ??= import('./comparison-runner').then(
+      ({ ComparisonRunner: Made }) => new Made(),
+    );
     return this.comparing;
   }
 
-  private async failed(error: unknown): Promise<Reply> {
+  private async failed(error: unknown): Promise<WorkerResponse> {
     const failure = await failureOf(error);
     if (failure.kind === 'bug') {
       this.options.notify({ type: 'crashed', failure, text: await this.textOfRun() });
@@ -173,7 +175,9 @@ export class Simulation {
     }
   }
 
-  private async answer(request: Exclude<Request, { type: 'savePlayhead' }>): Promise<Reply> {
+  private async answer(
+    request: Exclude<Request, { type: 'savePlayhead' }>,
+  ): Promise<WorkerResponse> {
     switch (request.type) {
       case 'language':
         choose(await loadLanguageAndLessons(request.language));
@@ -209,23 +213,23 @@ export class Simulation {
       case 'compare':
         return await (await this.loadComparing()).compare(request);
       case 'frames':
-        return framesReply(this.track, request);
+        return framesResponse(this.track, request);
       case 'overview':
-        return overviewReply(this.track, request.columns);
+        return overviewResponse(this.track, request.columns);
       case 'spaceTime':
-        return await spaceTimeReply(this.track, request);
+        return await spaceTimeResponse(this.track, request);
       case 'sentences':
-        return sentencesReply(this.track, request);
+        return sentencesResponse(this.track, request);
       case 'explain':
-        return await explainReply(this.track, request);
+        return await explainResponse(this.track, request);
       case 'metricChanges':
-        return metricChangesReply(this.track, request);
+        return metricChangesResponse(this.track, request);
       case 'preview':
-        return (await import('./outcome')).previewReply(this.track, request);
+        return (await import('./outcome')).previewResponse(this.track, request);
       case 'outcome':
-        return (await import('./outcome')).outcomeReply(this.track, request.at);
+        return (await import('./outcome')).outcomeResponse(this.track, request.at);
       case 'nextEvent':
-        return (await import('./outcome')).nextEventReply(this.track, request.after);
+        return (await import('./outcome')).nextEventResponse(this.track, request.after);
       default:
         return request satisfies never;
     }
@@ -244,7 +248,7 @@ export class Simulation {
     return catalogueOf(this.chapters.list, this.options.exercises, this.library);
   }
 
-  private async opened(stage: Stage): Promise<Reply> {
+  private async opened(stage: Stage): Promise<WorkerResponse> {
     return { type: 'opened', run: await this.info(stage), frame: stage.open.playhead };
   }
 

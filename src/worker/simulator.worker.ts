@@ -1,5 +1,5 @@
 /// <reference lib="webworker" />
-import { IndexedDbKeyValue } from './indexed-db';
+import { IndexedDbKeyValue } from './storage/indexed-db';
 import { NO_STORE, PROTOCOL_VERSION, type FromWorker } from './protocol';
 import { receive } from './receive';
 import { Simulation } from './simulation';
@@ -15,17 +15,17 @@ const send = (message: FromWorker): void => {
 const stores = self.name !== NO_STORE;
 
 // Scenarios are data: they are fetched beside the program, not as a part of it.
-const ready = import('../content/chapter').then(
-  ({ allScenarios, chapterScenarios, exercises, judge }) =>
+const ready = import('../lessons/chapter').then(
+  ({ allScenarios, chapterScenarios, exercises, gradeQuestions }) =>
     new Simulation({
       scenarios: chapterScenarios,
       allScenarios,
       exercises,
-      judge,
+      judge: gradeQuestions,
       openStore: async () =>
         stores
           ? await IndexedDbKeyValue.open()
-          : new (await import('./memory-key-value')).MemoryKeyValue(),
+          : new (await import('./storage/memory-key-value')).MemoryKeyValue(),
       tabs: stores ? browserTabs() : new OnlyTab(),
       notify: (notice) => {
         send({ version: PROTOCOL_VERSION, id: null, notice });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { FrameIndex, StepNumber } from '../kernel/ids';
-import { whole } from './shapes';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import { whole } from '../input/schemas';
 
 /** What the writer of a run tells its readers. */
 export interface TabMessage {

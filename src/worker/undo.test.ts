@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { KeyValue } from './key-value';
-import { MemoryKeyValue } from './memory-key-value';
+import type { KeyValue } from './storage/key-value';
+import { MemoryKeyValue } from './storage/memory-key-value';
 import { contents, grownBranch, produce } from './testing/stored';
 import { allFrames, FailingKeyValue, FakeBrowser, openTab, type Tab } from './testing/worlds';
 import type { TabCoordinator } from './tabs';

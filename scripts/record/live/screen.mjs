@@ -1,6 +1,6 @@
 // The page that is recorded live, in a browser whose clock stands still unless the recorder moves it.
-import { readyLetters } from '../letters.mjs';
-import { BOOTH, dressBooth, forgetChanges, LAYOUT, showBooth } from './booth.mjs';
+import { waitForFonts } from '../fonts.mjs';
+import { HARNESS, styleHarness, forgetChanges, LAYOUT, showHarness } from './harness.mjs';
 import { inTime } from './limit.mjs';
 import { watchDocument } from './watch.mjs';
 
@@ -34,7 +34,7 @@ export async function openScreen(site, { width, theme }, { start, signal }) {
   const problems = [];
   page.on('pageerror', (error) => problems.push(error.message));
   await page.route('**/booth/', (route) =>
-    route.fulfill({ contentType: 'text/html', body: BOOTH }),
+    route.fulfill({ contentType: 'text/html', body: HARNESS }),
   );
   await page.goto(`${site.url}booth/`);
   // From here on the browser tells of requests in the order in which the page makes them.
@@ -76,13 +76,13 @@ export async function openScreen(site, { width, theme }, { start, signal }) {
   await rest();
   if ((await frame.locator('[data-idle="true"]').count()) === 0)
     throw new Error(`the page does not start: ${problems[0] ?? start}`);
-  await readyLetters(frame);
+  await waitForFonts(frame);
   // The caret blinks by the browser's clock.
   await frame.evaluate(() =>
     document.documentElement.style.setProperty('caret-animation', 'manual'),
   );
-  await page.evaluate(dressBooth, theme);
-  await readyLetters(page);
+  await page.evaluate(styleHarness, theme);
+  await waitForFonts(page);
   await rest();
   return {
     /** What a script finds things in. */
@@ -95,7 +95,7 @@ export async function openScreen(site, { width, theme }, { start, signal }) {
     rest,
     /** Shows what the recorder adds; answers whether there is a new picture. Throws what the page threw. */
     show: async (shown) => {
-      let isNew = await limited(page.evaluate(showBooth, shown));
+      let isNew = await limited(page.evaluate(showHarness, shown));
       // What the clock or the pointer asked for is in this picture, however long it takes.
       if (hasAsked) {
         await rest();

@@ -1,5 +1,5 @@
 // What a script of a live recording is given: a hand and a voice. Every step takes time of the film, and none of ours.
-import { LAYOUT } from './booth.mjs';
+import { LAYOUT } from './harness.mjs';
 
 /** Times in ms of the film at pace 1. */
 const MOVE = { least: 300, most: 900, perPixel: 0.9 };

@@ -1,11 +1,11 @@
-import { configChecks as t } from '../../texts/en/config-checks';
-import type { ClusterConfig, KafkaConfig } from '../../kernel/cluster-config';
-import { kafkaDefaults } from '../../kernel/kafka-defaults';
-import { BROKERS_MAX, NUMBER_MAX } from '../../kernel/limits';
-import { InputError } from '../../kernel/model';
+import { configChecks as t } from '../common/messages/config-checks';
+import type { ClusterConfig, KafkaSettings } from '../../core/config';
+import { kafkaDefaults } from './defaults';
+import { BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
+import { InputError } from '../../core/model';
 
 /** The Kafka settings of a configuration; where it has none, Kafka's defaults. */
-export function settingsOf(config: ClusterConfig): KafkaConfig {
+export function settingsOf(config: ClusterConfig): KafkaSettings {
   return config.kafka ?? kafkaDefaults(config.brokers);
 }
 

@@ -1,13 +1,13 @@
-import type { ClusterConfig, KafkaConfig } from '../../kernel/cluster-config';
-import type { BrokerId } from '../../kernel/ids';
-import { emptyLog } from '../../kernel/log';
-import type { Turn } from '../../kernel/model';
-import { because } from '../../kernel/why';
-import { passTime } from './clock';
+import type { ClusterConfig, KafkaSettings } from '../../core/config';
+import type { BrokerId } from '../../core/ids';
+import { emptyLog } from '../../core/log';
+import type { StepContext } from '../../core/model';
+import { because } from '../../core/why';
+import { passTime } from './rules/clock';
 import { checkConfig, settingsOf } from './config';
-import { createPartition, publish } from './controller';
-import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './process';
-import { RULES } from './rules';
+import { createPartition, publish } from './rules/controller';
+import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './rules/process';
+import { RULES } from './rule-catalogue';
 import { Sim } from './sim';
 import type { BrokerState, Disk, KafkaState } from './state';
 
@@ -84,7 +84,7 @@ export function create(config: ClusterConfig): KafkaState {
 /** A broker that runs and knows of no topic. Periodic timers of different brokers are out of step. */
 function freshBroker(
   config: ClusterConfig,
-  settings: KafkaConfig,
+  settings: KafkaSettings,
   { brokerId, index }: { brokerId: BrokerId; index: number },
 ): BrokerState {
   const { startMs, replicaLagTimeMaxMs, minInsyncReplicas } = config;
@@ -120,8 +120,8 @@ function freshBroker(
 }
 
 /** Step 0: the topic is created, and everybody learns of it; the first frame shows the cluster at rest. */
-export function open(turn: Turn<KafkaState>): void {
-  const quiet: Turn<KafkaState> = {
+export function open(turn: StepContext<KafkaState>): void {
+  const quiet: StepContext<KafkaState> = {
     state: turn.state,
     step: turn.step,
     write: () => undefined,

@@ -1,6 +1,6 @@
-import { MESSAGE_RECORDS_SHOWN } from '../../kernel/limits';
-import type { CarriedRecord } from '../../kernel/view';
-import type { Content } from './messages';
+import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
+import type { CarriedRecord } from '../../core/view';
+import type { Content } from './protocol';
 
 /** The first records that a message carries or answers for, for the picture, at most `MESSAGE_RECORDS_SHOWN`. */
 export function recordsOf(content: Content): readonly CarriedRecord[] {

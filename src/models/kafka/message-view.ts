@@ -1,10 +1,10 @@
-import type { MessageView } from '../../kernel/view';
+import type { MessageView } from '../../core/view';
 import { recordsOf } from './message-records';
-import { sayingOf } from './message-saying';
-import type { Message } from './messages';
+import { summaryOf } from './message-summary';
+import type { Message } from './protocol';
 
 /** A message as it can be drawn. */
 export function messageView({ id, from, to, sentMs, dueMs, content }: Message): MessageView {
-  const saying = sayingOf(content);
+  const saying = summaryOf(content);
   return { id, kind: content.kind, from, to, sentMs, dueMs, saying, records: recordsOf(content) };
 }

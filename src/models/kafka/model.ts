@@ -1,12 +1,12 @@
-import type { CommandType } from '../../kernel/command';
-import { KAFKA_METRICS } from '../../kernel/metrics/kafka';
-import { metricIndex } from '../../kernel/metrics/metric';
-import type { ClusterConfig, Model } from '../../kernel/model';
-import { decide } from './commands';
+import type { CommandType } from '../../core/command';
+import { KAFKA_METRICS } from './metrics/metrics';
+import { metricIndex } from '../../core/metric';
+import type { ClusterConfig, Model } from '../../core/model';
+import { decide } from './decide';
 import { create, open } from './create';
-import { olderRules } from '../../kernel/kafka-defaults';
-import { clusterSentenceOf } from '../../kernel/text/cluster-sentence';
-import { INVARIANTS } from './invariants';
+import { olderRules } from './defaults';
+import { clusterSentenceOf } from './narration/events';
+import { INVARIANTS } from './invariants/index';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
 import { view } from './view';
@@ -60,5 +60,5 @@ export const kafka: Model<KafkaState> = {
   view,
   assertWellFormed,
   sentenceOf: clusterSentenceOf,
-  explainer: async () => (await import('./explain')).explain,
+  explainer: async () => (await import('./explain/index')).explain,
 };

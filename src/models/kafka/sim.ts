@@ -1,14 +1,14 @@
-import type { ClusterFact } from '../../kernel/cluster-event';
-import type { Fact } from '../../kernel/event';
-import type { BrokerId, EndPoint, Ms, NodeId, StepNumber } from '../../kernel/ids';
-import type { Turn } from '../../kernel/model';
-import type { BrokerMeters } from '../../kernel/view';
-import { because, type Why } from '../../kernel/why';
-import { delayOf, leastDelayOf } from './delays';
+import type { KafkaEvent } from './events';
+import type { EventData } from '../../core/event';
+import type { BrokerId, EndPoint, Ms, NodeId, StepNumber } from '../../core/ids';
+import type { StepContext } from '../../core/model';
+import type { BrokerMeters } from '../../core/view';
+import { because, type Why } from '../../core/why';
+import { delayOf, leastDelayOf } from './rules/delays';
 import { messageView } from './message-view';
-import type { Content, Message } from './messages';
-import { RULES } from './rules';
-import { tellChanges, tellLost } from './tell';
+import type { Content, Message } from './protocol';
+import { RULES } from './rule-catalogue';
+import { reportMessageChanges, reportLostMessage } from './report-messages';
 import {
   brokerState,
   type BrokerState,
@@ -22,7 +22,7 @@ import {
 } from './state';
 
 /** What routine there is: a frame only when the configuration asks for it. */
-type RoutineName = Extract<ClusterFact, { type: 'Routine' }>['what'];
+type RoutineName = Extract<KafkaEvent, { type: 'Routine' }>['what'];
 
 /**
  * The state while one command is decided, and the only way to change it: the rules read `state`, replace parts of it
@@ -34,7 +34,7 @@ export class Sim {
   /** The message that its receiver is about to act on. */
   #arriving: Message | null = null;
 
-  constructor(private readonly turn: Turn<KafkaState>) {
+  constructor(private readonly turn: StepContext<KafkaState>) {
     this.#state = turn.state;
   }
 
@@ -68,7 +68,8 @@ export class Sim {
     const before = this.#state;
     this.#state = { ...before, ...change };
     const { tell } = this.turn;
-    if (tell !== undefined) tellChanges(tell, { before, after: this.#state }, this.#arriving);
+    if (tell !== undefined)
+      reportMessageChanges(tell, { before, after: this.#state }, this.#arriving);
   }
 
   updateController(change: Partial<ControllerState>): void {
@@ -139,7 +140,7 @@ export class Sim {
     }
     const message: Message = { id, from, to, sentMs: this.nowMs, dueMs, content };
     if (isCut) {
-      if (tell !== undefined) tellLost(tell, message, this.nowMs);
+      if (tell !== undefined) reportLostMessage(tell, message, this.nowMs);
       return;
     }
     this.update({ messages: [...this.#state.messages, message] });
@@ -159,7 +160,7 @@ export class Sim {
   }
 
   /** Tells what happened: a frame. */
-  emit(fact: Fact, why: Why): void {
+  emit(fact: EventData, why: Why): void {
     this.turn.write(this.#state);
     this.turn.emit({ ...fact, why });
     if (fact.type !== 'Routine') this.#facts += 1;

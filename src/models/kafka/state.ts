@@ -1,10 +1,10 @@
-import type { ClusterConfig, KafkaConfig } from '../../kernel/cluster-config';
-import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../kernel/ids';
-import type { Batch, Log, RecordValue } from '../../kernel/log';
-import type { ControllerMeters, MetadataRecord } from '../../kernel/controller-view';
-import type { BrokerMeters, LinkView } from '../../kernel/view';
-import type { MetadataImage } from './image';
-import type { FetchRequest, Message } from './messages';
+import type { ClusterConfig, KafkaSettings } from '../../core/config';
+import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
+import type { Batch, Log, RecordValue } from '../../core/log';
+import type { ControllerMeters, MetadataRecord } from '../../core/controller-view';
+import type { BrokerMeters, LinkView } from '../../core/view';
+import type { MetadataImage } from './metadata-image';
+import type { FetchRequest, Message } from './protocol';
 
 /**
  * One partition of Apache Kafka and its cluster (specs/kafka.md section 1). Plain data; every change makes new
@@ -12,7 +12,7 @@ import type { FetchRequest, Message } from './messages';
  */
 export interface KafkaState {
   readonly config: ClusterConfig;
-  readonly settings: KafkaConfig;
+  readonly settings: KafkaSettings;
   readonly nowMs: Ms;
   readonly open: boolean;
   readonly nextMessageId: number;

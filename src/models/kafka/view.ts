@@ -1,6 +1,6 @@
-import type { ClusterConfig } from '../../kernel/cluster-config';
-import type { BrokerId } from '../../kernel/ids';
-import type { ControllerView, RegisteredBroker, Registration } from '../../kernel/controller-view';
+import type { ClusterConfig } from '../../core/config';
+import type { BrokerId } from '../../core/ids';
+import type { ControllerView, RegisteredBroker, Registration } from '../../core/controller-view';
 import type {
   AppliedMetadata,
   BrokerView,
@@ -11,8 +11,8 @@ import type {
   Settings,
   TimerView,
   WaiterView,
-} from '../../kernel/view';
-import type { MetadataImage } from './image';
+} from '../../core/view';
+import type { MetadataImage } from './metadata-image';
 import { messageView } from './message-view';
 import {
   maximalIsr,
@@ -24,7 +24,7 @@ import {
   type ParkedFetch,
   type Remote,
 } from './state';
-import { visitTimers } from './timers';
+import { visitTimers } from './rules/timers';
 
 /** One list for every view: views are made for every frame. */
 const NONE: readonly never[] = [];
@@ -100,7 +100,7 @@ function brokerView(
     lastCaughtUpMs:
       remote === undefined || remote.lastCaughtUpMs === 0 ? null : remote.lastCaughtUpMs,
     leaderEpochStartOffset: leading?.epochStartOffset ?? null,
-    kafka: {
+    internals: {
       role,
       partitionEpoch,
       metadataOffset: image.offset,

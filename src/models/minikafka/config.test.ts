@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterConfig } from '../../kernel/model';
-import { InputError } from '../../kernel/model';
+import type { ClusterConfig } from '../../core/model';
+import { InputError } from '../../core/model';
 import { checkConfig } from './config';
 import { Run } from './testing/play';
 

@@ -1,8 +1,8 @@
-import type { ClusterFact } from '../../kernel/cluster-event';
-import type { ClusterOpened, SimulationEvent } from '../../kernel/event';
-import type { BrokerId } from '../../kernel/ids';
-import { appendBatch, newestEpoch, truncateTo } from '../../kernel/log';
-import { announceEpoch, producersFromLog, recordBatch } from './producers';
+import type { KafkaEvent } from '../kafka/events';
+import type { ClusterOpened, SimulationEvent } from '../../core/event';
+import type { BrokerId } from '../../core/ids';
+import { appendBatch, newestEpoch, truncateTo } from '../../core/log';
+import { announceEpoch, producersFromLog, recordBatch } from './rules/producers';
 import { leaderReplica, type MiniKafkaState, type Replica } from './state';
 
 /** The single writer: the state after `event`. Decides nothing and checks nothing. */
@@ -85,7 +85,7 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
       return state;
     default:
       // What only a cluster of processes emits.
-      event satisfies ClusterFact;
+      event satisfies KafkaEvent;
       return state;
   }
 }

@@ -1,15 +1,15 @@
-import { miniKafkaWhy as t } from '../../texts/en/minikafka-why';
-import type { BrokerId, Offset, StepNumber } from '../../kernel/ids';
-import { recordsBetween } from '../../kernel/log';
-import type { Explanation, Selection } from '../../kernel/model';
-import { brokersEach, failedComparison, recordValue } from '../../kernel/text/why-words';
-import { braces } from '../../kernel/text/words';
-import { about, because, compare } from '../../kernel/why';
-import { lowestIsrEnd } from './high-watermark';
-import { isrPredicates } from './refresh-isr';
-import { RULES } from './rules';
+import { miniKafkaWhy as t } from './messages/minikafka-why';
+import type { BrokerId, Offset, StepNumber } from '../../core/ids';
+import { recordsBetween } from '../../core/log';
+import type { Explanation, Selection } from '../../core/model';
+import { brokersEach, failedComparison, recordValue } from '../common/comparison-text';
+import { braces } from '../../i18n/words';
+import { about, because, compare } from '../../core/why';
+import { lowestIsrEnd } from './rules/high-watermark';
+import { isrPredicates } from './rules/refresh-isr';
+import { RULES } from './rule-catalogue';
 import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState } from './state';
-import { captureComparisons } from './waiters';
+import { captureComparisons } from './rules/waiters';
 
 /** Why the selected thing is as it is now, and what keeps it from moving. Null for the frame itself. */
 export function explain(state: MiniKafkaState, selection: Selection): Explanation | null {

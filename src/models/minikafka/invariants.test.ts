@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../kernel/command';
-import type { ClusterConfig } from '../../kernel/model';
-import { appendStep, createTrack, frameAt } from '../../timeline/track';
+import type { Command } from '../../core/command';
+import type { ClusterConfig } from '../../core/model';
+import { appendStep, createTrack, frameAt } from '../../engine/track';
 import { INVARIANTS } from './invariants';
 import { miniKafka } from './model';
 import { FETCH, fetchOnly, produce, promote, REFRESH, remove, RESTART } from './testing/play';

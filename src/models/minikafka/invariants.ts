@@ -9,7 +9,7 @@ import {
   noTruncationBelowHighWatermark,
   oneLeaderPerEpoch,
   type Invariant,
-} from '../../kernel/invariant';
+} from '../../core/invariant';
 
 /**
  * The claims that are evaluated on MiniKafka. It breaks some on purpose (formal-models.md section 6): log

@@ -1,23 +1,23 @@
-import { MINIKAFKA_METRICS } from '../../kernel/metrics/minikafka';
-import { metricIndex } from '../../kernel/metrics/metric';
-import type { Command, CommandType } from '../../kernel/command';
-import type { SimulationEvent } from '../../kernel/event';
-import type { StepNumber } from '../../kernel/ids';
-import type { ClusterConfig, Model, Turn } from '../../kernel/model';
-import { emptyLog } from '../../kernel/log';
-import { produce } from './append';
+import { MINIKAFKA_METRICS } from './metrics';
+import { metricIndex } from '../../core/metric';
+import type { Command, CommandType } from '../../core/command';
+import type { SimulationEvent } from '../../core/event';
+import type { StepNumber } from '../../core/ids';
+import type { ClusterConfig, Model, StepContext } from '../../core/model';
+import { emptyLog } from '../../core/log';
+import { produce } from './rules/append';
 import { checkConfig } from './config';
 import { evolve } from './evolve';
-import { sentenceOf } from '../../kernel/text/sentence';
-import { fetchFollowers } from './fetch-round';
+import { sentenceOf } from './narration/events';
+import { fetchFollowers } from './rules/fetch-round';
 import { INVARIANTS } from './invariants';
-import { promote, rejoin } from './leadership';
-import { openProducer, registerProducer } from './producers';
-import { read } from './read';
-import { refreshIsr } from './refresh-isr';
-import { removeFromIsr } from './remove-from-isr';
-import { openCluster, restartCluster } from './restart';
-import { advanceClock, notApplicable, truncateReplica } from './small-commands';
+import { promote, rejoin } from './rules/leadership';
+import { openProducer, registerProducer } from './rules/producers';
+import { read } from './rules/read';
+import { refreshIsr } from './rules/refresh-isr';
+import { removeFromIsr } from './rules/remove-from-isr';
+import { openCluster, restartCluster } from './rules/restart';
+import { advanceClock, notApplicable, truncateReplica } from './rules/small-commands';
 import type { MiniKafkaState } from './state';
 import { assertWellFormed } from './well-formed';
 import { view } from './view';
@@ -62,7 +62,7 @@ function create(config: ClusterConfig): MiniKafkaState {
   };
 }
 
-function decide(turn: Turn<MiniKafkaState>, command: Command): void {
+function decide(turn: StepContext<MiniKafkaState>, command: Command): void {
   switch (command.type) {
     case 'produce':
       produce(turn, command);
@@ -106,8 +106,8 @@ function decide(turn: Turn<MiniKafkaState>, command: Command): void {
 }
 
 /** The same turn, on which each event is written into the state by `evolve` before it becomes a frame. */
-class EvolvingTurn implements Turn<MiniKafkaState> {
-  constructor(private readonly turn: Turn<MiniKafkaState>) {}
+class EvolvingTurn implements StepContext<MiniKafkaState> {
+  constructor(private readonly turn: StepContext<MiniKafkaState>) {}
 
   get state(): MiniKafkaState {
     return this.turn.state;

@@ -1,7 +1,7 @@
-import type { Acks } from '../../kernel/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../kernel/ids';
-import type { Log, ProducerStamp, RecordValue } from '../../kernel/log';
-import type { ClusterConfig } from '../../kernel/model';
+import type { Acks } from '../../core/event';
+import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
+import type { Log, ProducerStamp, RecordValue } from '../../core/log';
+import type { ClusterConfig } from '../../core/model';
 
 /** Everything MiniKafka knows of one replicated partition (specs/minikafka.md section 1). Plain data. */
 export interface MiniKafkaState {

@@ -5,8 +5,8 @@ import type {
   SavedMetadata,
   Settings,
   WaiterView,
-} from '../../kernel/view';
-import type { ClusterConfig } from '../../kernel/model';
+} from '../../core/view';
+import type { ClusterConfig } from '../../core/model';
 import type { AckWaiter, MiniKafkaState, ProducerState, Replica, Saved } from './state';
 
 const settingsOf = new WeakMap<ClusterConfig, Settings>();
@@ -40,7 +40,7 @@ function brokerView(replica: Replica, state: MiniKafkaState): BrokerView {
     lastFetchMs: replica.lastFetchMs,
     lastCaughtUpMs: null,
     leaderEpochStartOffset: null,
-    kafka: null,
+    internals: null,
   };
 }
 

@@ -1,4 +1,4 @@
-import { slice } from '../../kernel/vector';
+import { slice } from '../../core/vector';
 import { leaderReplica, replicaOf, type MiniKafkaState } from './state';
 
 function fail(message: string): never {

@@ -1,7 +1,7 @@
-import { scenarios } from '../../content';
-import type { BrokerId } from '../../kernel/ids';
-import { kafkaDefaults } from '../../kernel/kafka-defaults';
-import type { ClusterConfig } from '../../kernel/model';
+import { scenarios } from '../../lessons/catalogue';
+import type { BrokerId } from '../../core/ids';
+import { kafkaDefaults } from '../../models/kafka/defaults';
+import type { ClusterConfig } from '../../core/model';
 import { openTrack } from '../../models';
 import { frameData } from '../frame-data';
 import type { FrameData } from '../protocol';

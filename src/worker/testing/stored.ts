@@ -1,5 +1,5 @@
-import type { Command } from '../../kernel/command';
-import type { KeyValue } from '../key-value';
+import type { Command } from '../../core/command';
+import type { KeyValue } from '../storage/key-value';
 import type { Tab } from './worlds';
 
 export const produce = (value: string, acks = '1'): Command => ({

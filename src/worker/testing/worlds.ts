@@ -1,8 +1,8 @@
-import { judge } from '../../content/judge';
-import type { FrameIndex } from '../../kernel/ids';
-import type { ReplyTo } from '../client';
-import type { Change, KeyValue } from '../key-value';
-import { MemoryKeyValue } from '../memory-key-value';
+import { gradeQuestions } from '../../lessons/grading';
+import type { FrameIndex } from '../../core/ids';
+import type { ResponseTo } from '../client';
+import type { Change, KeyValue } from '../storage/key-value';
+import { MemoryKeyValue } from '../storage/memory-key-value';
 import type { Notice, Request } from '../protocol';
 import { Simulation, type SimulationOptions } from '../simulation';
 import type { TabMessage } from '../tab-message';
@@ -10,7 +10,7 @@ import { OnlyTab, type Claim, type TabCoordinator } from '../tabs';
 import { breaking, exercise, lesson } from './lesson';
 
 /** What a request is answered with when it is not refused. */
-type Accepted<Type extends Request['type']> = Exclude<ReplyTo<Type>, { type: 'failed' }>;
+type Accepted<Type extends Request['type']> = Exclude<ResponseTo<Type>, { type: 'failed' }>;
 
 /** A simulation as one tab has it, with what it said on its own. */
 export interface Tab {
@@ -34,7 +34,7 @@ export function openTab(options: Partial<SimulationOptions> = {}): Tab {
   const simulation = new Simulation({
     scenarios: [lesson, breaking],
     exercises: [exercise],
-    judge,
+    judge: gradeQuestions,
     openStore: () => Promise.resolve(keyValue),
     tabs: new OnlyTab(),
     notify: (notice) => notices.push(notice),

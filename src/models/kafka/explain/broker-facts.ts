@@ -1,7 +1,7 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import { braces, milliseconds } from '../../../kernel/text/words';
-import type { BrokerId } from '../../../kernel/ids';
-import type { Fact } from '../../../kernel/model';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { braces, milliseconds } from '../../../i18n/words';
+import type { BrokerId } from '../../../core/ids';
+import type { Fact } from '../../../core/model';
 import { brokerState, type BrokerState, type KafkaState, type Leading } from '../state';
 import { fact, timeFact, word } from './facts';
 import { untilTimer } from './words';

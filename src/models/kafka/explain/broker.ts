@@ -1,10 +1,10 @@
-import { kafkaWhy as t } from '../../../texts/en/kafka-why';
-import { braces } from '../../../kernel/text/words';
-import type { BrokerId } from '../../../kernel/ids';
-import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/controller-view';
-import { because, compare, compareKnown, knownOrNull } from '../../../kernel/why';
-import { RULES } from '../rules';
+import { kafkaWhy as t } from '../messages/kafka-why';
+import { braces } from '../../../i18n/words';
+import type { BrokerId } from '../../../core/ids';
+import type { Explanation } from '../../../core/model';
+import type { Registration } from '../../../core/controller-view';
+import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import { RULES } from '../rule-catalogue';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 import { electionComparisons, notElected } from './election';
 import { idleNote, sessionNote } from './fetching';

@@ -1,11 +1,11 @@
-import { kafkaWhy as t } from '../../../texts/en/kafka-why';
-import { braces } from '../../../kernel/text/words';
-import type { BrokerId } from '../../../kernel/ids';
-import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/controller-view';
-import { about, because, condition, type Comparison } from '../../../kernel/why';
-import { RULES } from '../rules';
-import { registrationOf } from '../image';
+import { kafkaWhy as t } from '../messages/kafka-why';
+import { braces } from '../../../i18n/words';
+import type { BrokerId } from '../../../core/ids';
+import type { Explanation } from '../../../core/model';
+import type { Registration } from '../../../core/controller-view';
+import { about, because, condition, type Comparison } from '../../../core/why';
+import { RULES } from '../rule-catalogue';
+import { registrationOf } from '../metadata-image';
 import { type KafkaState } from '../state';
 
 /** EL-2: why a broker is not acceptable, or null where it is. */

@@ -1,9 +1,9 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import { nameIn } from '../../../texts/messages';
-import { braces, milliseconds } from '../../../kernel/text/words';
-import type { BrokerId, Ms } from '../../../kernel/ids';
-import type { Fact } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/controller-view';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { nameIn } from '../../../i18n/messages';
+import { braces, milliseconds } from '../../../i18n/words';
+import type { BrokerId, Ms } from '../../../core/ids';
+import type { Fact } from '../../../core/model';
+import type { Registration } from '../../../core/controller-view';
 import { untilMs } from './words';
 
 /** A name of a field, or a word that stands as a value, in the language chosen (texts/zh/fact-names). */

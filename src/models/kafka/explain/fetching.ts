@@ -1,9 +1,9 @@
-import { kafkaFollower } from '../../../texts/en/kafka-follower';
-import { kafkaWhy as t } from '../../../texts/en/kafka-why';
-import type { BrokerId, Offset } from '../../../kernel/ids';
-import { isPaused } from '../clock';
-import { linkOf } from '../links';
-import { registrationOf } from '../image';
+import { kafkaFollower } from '../messages/kafka-follower';
+import { kafkaWhy as t } from '../messages/kafka-why';
+import type { BrokerId, Offset } from '../../../core/ids';
+import { isPaused } from '../rules/clock';
+import { linkOf } from '../rules/links';
+import { registrationOf } from '../metadata-image';
 import { brokerState, type BrokerState, type Fetcher, type KafkaState } from '../state';
 import { untilMs, untilTimer } from './words';
 
@@ -42,7 +42,10 @@ export function sessionNote(state: KafkaState, broker: BrokerState): string | nu
 }
 
 /** Where a follower's log does not end where the leader's book has it (-1: not at all): one note, else none. */
-export function bookNotes({ brokerId, disk }: BrokerState, booked: Offset): readonly string[] {
+export function followerStateNotes(
+  { brokerId, disk }: BrokerState,
+  booked: Offset,
+): readonly string[] {
   const { endOffset } = disk.log;
   return booked < 0 || booked === endOffset
     ? []

@@ -1,15 +1,15 @@
-import { kafkaFollower as t } from '../../../texts/en/kafka-follower';
-import { failedComparison } from '../../../kernel/text/why-words';
-import { braces, milliseconds } from '../../../kernel/text/words';
-import type { Explanation } from '../../../kernel/model';
-import { because, compare, type Comparison } from '../../../kernel/why';
-import { eligibility } from '../isr-eligible';
-import { inSyncComparisons } from '../isr-expand';
-import { outOfSyncComparisons } from '../isr-shrink';
-import { RULES } from '../rules';
-import { registrationOf } from '../image';
+import { kafkaFollower as t } from '../messages/kafka-follower';
+import { failedComparison } from '../../common/comparison-text';
+import { braces, milliseconds } from '../../../i18n/words';
+import type { Explanation } from '../../../core/model';
+import { because, compare, type Comparison } from '../../../core/why';
+import { eligibility } from '../rules/isr-eligible';
+import { inSyncComparisons } from '../rules/isr-expand';
+import { outOfSyncComparisons } from '../rules/isr-shrink';
+import { RULES } from '../rule-catalogue';
+import { registrationOf } from '../metadata-image';
 import { type BrokerState, type KafkaState, type Leading, type Remote } from '../state';
-import { bookNotes, fetchNote, idleNote, sessionNote } from './fetching';
+import { followerStateNotes, fetchNote, idleNote, sessionNote } from './fetching';
 import { untilMs } from './words';
 
 /** A follower as the leader sees it. */
@@ -46,7 +46,7 @@ function stateNotes({ state, leader, follower, remote }: Followed): readonly str
   const fetching = fetchNote(state, follower, leader.brokerId);
   const idle = follower.process === 'running' ? idleNote(follower) : null;
   return [
-    ...bookNotes(follower, remote.logEndOffset),
+    ...followerStateNotes(follower, remote.logEndOffset),
     fetching,
     idle,
     sessionNote(state, follower),

@@ -1,17 +1,17 @@
-import { kafkaFollower as t } from '../../../texts/en/kafka-follower';
-import { kafkaWhy } from '../../../texts/en/kafka-why';
-import { words } from '../../../texts/en/words';
-import { brokersEach } from '../../../kernel/text/why-words';
-import { braces } from '../../../kernel/text/words';
-import type { BrokerId, Offset } from '../../../kernel/ids';
-import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/controller-view';
-import { about, because, compare, compareKnown, knownOrNull } from '../../../kernel/why';
-import { highWatermarkFinding, type HighWatermarkFinding } from '../high-watermark';
-import { RULES } from '../rules';
+import { kafkaFollower as t } from '../messages/kafka-follower';
+import { kafkaWhy } from '../messages/kafka-why';
+import { words } from '../../../i18n/messages/words';
+import { brokersEach } from '../../common/comparison-text';
+import { braces } from '../../../i18n/words';
+import type { BrokerId, Offset } from '../../../core/ids';
+import type { Explanation } from '../../../core/model';
+import type { Registration } from '../../../core/controller-view';
+import { about, because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import { highWatermarkFinding, type HighWatermarkFinding } from '../rules/high-watermark';
+import { RULES } from '../rule-catalogue';
 import { brokerState, maximalIsr, type BrokerState, type KafkaState, type Leading } from '../state';
 import { explainLeaderless } from './election';
-import { bookNotes, fetchNote, idleNote, sessionNote } from './fetching';
+import { followerStateNotes, fetchNote, idleNote, sessionNote } from './fetching';
 
 /** Why the high watermark of the registered leader stands where it stands. */
 export function explainHighWatermark(state: KafkaState, registration: Registration): Explanation {
@@ -127,7 +127,7 @@ function held(
   const ids = (list: typeof holders): readonly BrokerId[] => list.map(({ brokerId }) => brokerId);
   const notes = holders.flatMap(({ brokerId: holder, logEndOffset }) => [
     countsNote(state, leading, holder),
-    ...bookNotes(brokerState(state, holder), logEndOffset),
+    ...followerStateNotes(brokerState(state, holder), logEndOffset),
     fetchNote(state, brokerState(state, holder), leader.brokerId),
   ]);
   if (unknown.length > 0) {

@@ -1,10 +1,10 @@
-import { kafkaWhy as t } from '../../../texts/en/kafka-why';
-import { braces } from '../../../kernel/text/words';
-import type { Explanation } from '../../../kernel/model';
-import type { Registration } from '../../../kernel/controller-view';
-import { because, compare } from '../../../kernel/why';
-import { minIsrOf } from '../high-watermark';
-import { RULES } from '../rules';
+import { kafkaWhy as t } from '../messages/kafka-why';
+import { braces } from '../../../i18n/words';
+import type { Explanation } from '../../../core/model';
+import type { Registration } from '../../../core/controller-view';
+import { because, compare } from '../../../core/why';
+import { minIsrOf } from '../rules/high-watermark';
+import { RULES } from '../rule-catalogue';
 import { brokerState, effectiveMinIsr, sameSet, type KafkaState } from '../state';
 import { explainLeaderless } from './election';
 

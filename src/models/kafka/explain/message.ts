@@ -1,12 +1,12 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import { labelText } from '../../../kernel/text/message-label';
-import { braces, milliseconds, nodeNamed } from '../../../kernel/text/words';
-import type { Explanation, Fact } from '../../../kernel/model';
-import { because, type Why } from '../../../kernel/why';
-import { linkOf } from '../links';
-import { sayingOf } from '../message-saying';
-import type { Content, FetchReply, FetchRequest, Message } from '../messages';
-import { RULES } from '../rules';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { labelText } from '../narration/message-label';
+import { braces, milliseconds, nodeNamed } from '../../../i18n/words';
+import type { Explanation, Fact } from '../../../core/model';
+import { because, type Why } from '../../../core/why';
+import { linkOf } from '../rules/links';
+import { summaryOf } from '../message-summary';
+import type { Content, FetchResponse, FetchRequest, Message } from '../protocol';
+import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { fact, registrationFacts, timeFact, word } from './facts';
 import { untilMs } from './words';
@@ -22,7 +22,7 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
     sentence: t().message(
       content.kind,
       { from: nodeNamed(from), to: nodeNamed(to) },
-      labelText(sayingOf(content)),
+      labelText(summaryOf(content)),
       whenOf(state, message),
     ),
     why: whyOf(content),
@@ -72,7 +72,7 @@ export function fetchFacts(request: FetchRequest): readonly Fact[] {
   ];
 }
 
-function replyFacts({ error, batches, highWatermark, diverging }: FetchReply): readonly Fact[] {
+function replyFacts({ error, batches, highWatermark, diverging }: FetchResponse): readonly Fact[] {
   if (error !== null) return [fact('error', error)];
   if (diverging !== null) {
     return [fact('diverging epoch', diverging.epoch), fact('its end offset', diverging.endOffset)];

@@ -1,8 +1,8 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import type { BrokerId } from '../../../kernel/ids';
-import type { Explanation } from '../../../kernel/model';
-import { because, compare } from '../../../kernel/why';
-import { RULES } from '../rules';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import type { BrokerId } from '../../../core/ids';
+import type { Explanation } from '../../../core/model';
+import { because, compare } from '../../../core/why';
+import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { fact, timeFact } from './facts';
 import { fetchFacts } from './message';

@@ -1,12 +1,12 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import { recordValue } from '../../../kernel/text/why-words';
-import type { BrokerId, Offset } from '../../../kernel/ids';
-import { recordsBetween, type LogRecord } from '../../../kernel/log';
-import type { Explanation } from '../../../kernel/model';
-import { lackingComparison } from '../../../kernel/record-comparison';
-import type { Registration } from '../../../kernel/controller-view';
-import { because, compare } from '../../../kernel/why';
-import { RULES } from '../rules';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { recordValue } from '../../common/comparison-text';
+import type { BrokerId, Offset } from '../../../core/ids';
+import { recordsBetween, type LogRecord } from '../../../core/log';
+import type { Explanation } from '../../../core/model';
+import { lackingComparison } from '../../common/record-comparison';
+import type { Registration } from '../../../core/controller-view';
+import { because, compare } from '../../../core/why';
+import { RULES } from '../rule-catalogue';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 
 function recordAt({ disk }: BrokerState, offset: Offset): LogRecord | undefined {

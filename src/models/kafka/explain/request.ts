@@ -1,10 +1,10 @@
-import { kafkaFacts as t } from '../../../texts/en/kafka-facts';
-import { nodeNamed } from '../../../kernel/text/words';
-import type { StepNumber } from '../../../kernel/ids';
-import type { Explanation } from '../../../kernel/model';
-import { because, compare } from '../../../kernel/why';
-import type { Message } from '../messages';
-import { RULES } from '../rules';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { nodeNamed } from '../../../i18n/words';
+import type { StepNumber } from '../../../core/ids';
+import type { Explanation } from '../../../core/model';
+import { because, compare } from '../../../core/why';
+import type { Message } from '../protocol';
+import { RULES } from '../rule-catalogue';
 import type { BrokerState, KafkaState, Waiter } from '../state';
 import { explainLeaderMark } from './high-watermark';
 import { fact, timeFact } from './facts';

@@ -1,6 +1,6 @@
-import { milliseconds } from '../../../kernel/text/words';
-import type { Ms } from '../../../kernel/ids';
-import { kafkaWhy as t } from '../../../texts/en/kafka-why';
+import { milliseconds } from '../../../i18n/words';
+import type { Ms } from '../../../core/ids';
+import { kafkaWhy as t } from '../messages/kafka-why';
 import type { BrokerState } from '../state';
 
 /** `in 300 ms`, or `now`. */

@@ -1,10 +1,10 @@
-import { claims } from '../../../texts/en/claims';
-import { kafkaClaims as t } from '../../../texts/en/kafka-claims';
-import type { Invariant } from '../../../kernel/invariant';
-import { leaderInOffice } from '../../../kernel/leader-term';
-import type { Registration } from '../../../kernel/controller-view';
-import { braces } from '../../../kernel/text/words';
-import { brokerOf, type ClusterView } from '../../../kernel/view';
+import { invariantMessages } from '../../common/messages/invariants';
+import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import type { Invariant } from '../../../core/invariant';
+import { establishedLeader } from '../history/established-leader';
+import type { Registration } from '../../../core/controller-view';
+import { braces } from '../../../i18n/words';
+import { brokerOf, type ClusterView } from '../../../core/view';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';
@@ -18,9 +18,9 @@ export const quorumSuperset: Invariant = {
   claim: () => t().quorumSuperset,
   source: 'kafka.md IV-7',
   check(_before, _event, { view }) {
-    const leader = leaderInOffice(view);
-    if (leader?.kafka?.role !== 'leader') return null;
-    const { maximalIsr } = leader.kafka;
+    const leader = establishedLeader(view);
+    if (leader?.internals?.role !== 'leader') return null;
+    const { maximalIsr } = leader.internals;
     const missing = view.partition.isr.find((member) => !maximalIsr.includes(member));
     if (missing === undefined) return null;
     return t().brokenQuorum(missing, leader.brokerId, braces(maximalIsr));
@@ -30,7 +30,7 @@ export const quorumSuperset: Invariant = {
 /** IV-9. */
 export const oneLeaderPerEpoch: Invariant = {
   id: 'oneLeaderPerEpoch',
-  claim: () => claims().oneLeaderPerEpoch,
+  claim: () => invariantMessages().oneLeaderPerEpoch,
   source: 'kafka.md IV-9',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
@@ -45,8 +45,10 @@ export const oneLeaderPerEpoch: Invariant = {
     if (event.type !== 'BecameLeader') return null;
     const { broker, leaderEpoch } = event;
     const other = view.brokers.find(
-      ({ brokerId, kafka, believes }) =>
-        brokerId !== broker && kafka?.role === 'leader' && believes?.leaderEpoch === leaderEpoch,
+      ({ brokerId, internals, believes }) =>
+        brokerId !== broker &&
+        internals?.role === 'leader' &&
+        believes?.leaderEpoch === leaderEpoch,
     );
     if (other !== undefined) {
       return t().brokenBothLead(other.brokerId, broker, leaderEpoch);
@@ -74,7 +76,7 @@ export const epochsNeverFall: Invariant = {
       if (one.believes === null || other.believes === null) continue;
       const fell =
         other.believes.leaderEpoch < one.believes.leaderEpoch ||
-        (other.kafka?.partitionEpoch ?? 0) < (one.kafka?.partitionEpoch ?? 0);
+        (other.internals?.partitionEpoch ?? 0) < (one.internals?.partitionEpoch ?? 0);
       if (fell) return t().brokenEpochFell(other.brokerId);
     }
     return null;

@@ -1,10 +1,10 @@
-import { kafkaClaims as t } from '../../../texts/en/kafka-claims';
-import { firstMissing, type Prefix } from '../../../kernel/durability';
-import type { SimulationEvent } from '../../../kernel/event';
-import type { BrokerId, Offset } from '../../../kernel/ids';
-import type { Invariant, Situation } from '../../../kernel/invariant';
-import { firstDifference } from '../../../kernel/log';
-import { brokerOf, type ClusterView } from '../../../kernel/view';
+import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import { firstMissing, type Prefix } from '../history/durability';
+import type { SimulationEvent } from '../../../core/event';
+import type { BrokerId, Offset } from '../../../core/ids';
+import type { Invariant, Situation } from '../../../core/invariant';
+import { firstDifference } from '../../../core/log';
+import { brokerOf, type ClusterView } from '../../../core/view';
 
 /*
  * What the promises of Kafka rest on (specs/kafka.md 5.2, "Holds when"). “Unless lossy” they may be broken: after an
@@ -108,7 +108,7 @@ export const consistentRead: Invariant = {
 /** Whether a broker's process is the one that is registered: what is in its log now is what it would lead with. */
 export function isRunning(view: ClusterView, broker: BrokerId): boolean {
   const registered = view.controller?.brokers.find(({ brokerId }) => brokerId === broker);
-  const epoch = brokerOf(view, broker)?.kafka?.brokerEpoch ?? -1;
+  const epoch = brokerOf(view, broker)?.internals?.brokerEpoch ?? -1;
   return epoch >= 0 && epoch === registered?.brokerEpoch;
 }
 

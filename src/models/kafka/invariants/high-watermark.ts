@@ -1,7 +1,7 @@
-import { kafkaClaims as t } from '../../../texts/en/kafka-claims';
-import type { SimulationEvent } from '../../../kernel/event';
-import type { Invariant, Situation } from '../../../kernel/invariant';
-import { brokerOf, type BrokerView, type ClusterView } from '../../../kernel/view';
+import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import type { SimulationEvent } from '../../../core/event';
+import type { Invariant, Situation } from '../../../core/invariant';
+import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 import { effectiveMinIsr } from '../state';
 
 /** Every broker that is not as it was, with what it was. */
@@ -34,15 +34,15 @@ export const highWatermarkInsideLog: Invariant = {
 };
 
 /** IV-12. Not true for a replica that follows, nor across elections (FF-13). */
-export const termHighWatermarkNeverFalls: Invariant = {
+export const highWatermarkNeverFallsInEpoch: Invariant = {
   id: 'termHighWatermarkNeverFalls',
   claim: () => t().termHighWatermarkNeverFalls,
   source: 'kafka.md IV-12',
   check(before, _event, after) {
     for (const { was, is } of changedBrokers(before, after)) {
       const sameTerm =
-        was.kafka?.role === 'leader' &&
-        is.kafka?.role === 'leader' &&
+        was.internals?.role === 'leader' &&
+        is.internals?.role === 'leader' &&
         was.believes?.leaderEpoch === is.believes?.leaderEpoch;
       if (sameTerm && is.highWatermark < was.highWatermark) {
         return t().brokenTermMark(is.brokerId, was.highWatermark, is.highWatermark);
@@ -65,8 +65,8 @@ export const highWatermarkNeedsMinIsr: Invariant = {
   source: 'kafka.md IV-13',
   check(_before, event, { view }) {
     const leader = advanced(event, view);
-    if (!leader?.kafka) return null;
-    const { isr, minInsyncReplicas } = leader.kafka;
+    if (!leader?.internals) return null;
+    const { isr, minInsyncReplicas } = leader.internals;
     const least = effectiveMinIsr(minInsyncReplicas, view.partition.replicas.length);
     if (isr.length >= least) return null;
     return t().brokenMinIsr(leader.brokerId, leader.highWatermark, isr.length, least);
@@ -83,10 +83,10 @@ export const countsSameEpochOnly: Invariant = {
   source: 'kafka.md IV-15',
   check(_before, event, { view }) {
     const leader = advanced(event, view);
-    if (!leader?.kafka) return null;
+    if (!leader?.internals) return null;
     const own = leader.believes?.leaderEpoch;
-    for (const { brokerId, leaderEpoch } of leader.kafka.followers) {
-      if (!leader.kafka.maximalIsr.includes(brokerId) || leaderEpoch === own) continue;
+    for (const { brokerId, leaderEpoch } of leader.internals.followers) {
+      if (!leader.internals.maximalIsr.includes(brokerId) || leaderEpoch === own) continue;
       return t().brokenOtherEpoch(leader.brokerId, own ?? '?', brokerId, leaderEpoch ?? t().none);
     }
     return null;

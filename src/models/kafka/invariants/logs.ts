@@ -1,10 +1,10 @@
-import { kafkaClaims as t } from '../../../texts/en/kafka-claims';
-import { logMatching as sharedLogMatching, type Invariant } from '../../../kernel/invariant';
-import type { SimulationEvent } from '../../../kernel/event';
-import type { BrokerId, Offset } from '../../../kernel/ids';
-import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../kernel/log';
-import { at } from '../../../kernel/vector';
-import { brokerOf, type BrokerView, type ClusterView } from '../../../kernel/view';
+import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import { logMatching as sharedLogMatching, type Invariant } from '../../../core/invariant';
+import type { SimulationEvent } from '../../../core/event';
+import type { BrokerId, Offset } from '../../../core/ids';
+import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../core/log';
+import { at } from '../../../core/vector';
+import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 
 /** IV-4. Holds unless lossy (durability.ts). */
 export const logMatching: Invariant = {
@@ -104,8 +104,8 @@ function becameLeader(event: SimulationEvent): { broker: BrokerId; from: Offset 
   return event.type === 'BecameLeader' ? { broker: event.broker, from: 0 } : null;
 }
 
-function shapeFinding({ brokerId, kafka, log }: BrokerView): string | null {
-  const epochs = kafka?.epochs ?? [];
+function shapeFinding({ brokerId, internals, log }: BrokerView): string | null {
+  const epochs = internals?.epochs ?? [];
   for (const [index, { epoch, startOffset }] of epochs.entries()) {
     const former = epochs[index - 1];
     const rises =
@@ -118,8 +118,8 @@ function shapeFinding({ brokerId, kafka, log }: BrokerView): string | null {
   return null;
 }
 
-function recordFinding({ brokerId, kafka, log }: BrokerView, from: Offset): string | null {
-  const epochs = kafka?.epochs ?? [];
+function recordFinding({ brokerId, internals, log }: BrokerView, from: Offset): string | null {
+  const epochs = internals?.epochs ?? [];
   for (const { batch } of batchesFrom(log, from)) {
     const entry = epochs.findLast(({ startOffset }) => startOffset <= batch.baseOffset);
     const inside = epochs.some(

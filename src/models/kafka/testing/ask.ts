@@ -1,5 +1,5 @@
-import type { Explanation, Selection } from '../../../kernel/model';
-import { explain } from '../explain';
+import type { Explanation, Selection } from '../../../core/model';
+import { explain } from '../explain/index';
 import type { Rig } from './rig';
 import { Run } from './play';
 

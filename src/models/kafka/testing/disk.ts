@@ -1,7 +1,7 @@
-import type { LeaderEpoch } from '../../../kernel/ids';
-import { appendBatch, emptyLog, type Batch, type ProducerStamp } from '../../../kernel/log';
-import { assignEpochsOf } from '../epoch-cache';
-import { producersOf } from '../idempotence';
+import type { LeaderEpoch } from '../../../core/ids';
+import { appendBatch, emptyLog, type Batch, type ProducerStamp } from '../../../core/log';
+import { assignEpochsOf } from '../rules/epoch-cache';
+import { producersOf } from '../rules/idempotence';
 import type { Disk } from '../state';
 
 /** A log of one record for each epoch, with the epoch cache and the producers that belong to it. */

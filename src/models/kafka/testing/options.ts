@@ -1,7 +1,7 @@
-import type { KafkaBehaviour, KafkaConfig } from '../../../kernel/cluster-config';
-import type { BrokerId, Ms } from '../../../kernel/ids';
-import type { ClusterConfig } from '../../../kernel/model';
-import { KAFKA_4_4, kafkaDefaults } from '../../../kernel/kafka-defaults';
+import type { KafkaBehaviour, KafkaSettings } from '../../../core/config';
+import type { BrokerId, Ms } from '../../../core/ids';
+import type { ClusterConfig } from '../../../core/model';
+import { KAFKA_4_4, kafkaDefaults } from '../defaults';
 
 /** Virtual time of a rig's start: far from 0, as the rules ask for. */
 export const T0: Ms = 1_000_000_000;
@@ -11,7 +11,7 @@ export interface RigOptions {
   readonly brokers?: readonly BrokerId[];
   readonly minIsr?: number;
   readonly lagMs?: Ms;
-  readonly kafka?: Partial<KafkaConfig>;
+  readonly kafka?: Partial<KafkaSettings>;
   readonly behaviour?: Partial<KafkaBehaviour>;
 }
 

@@ -1,10 +1,10 @@
-import type { Command } from '../../../kernel/command';
-import type { EventType, SimulationEvent } from '../../../kernel/event';
-import type { BrokerId, Ms } from '../../../kernel/ids';
-import { recordsBetween } from '../../../kernel/log';
-import { takeStep } from '../../../kernel/step';
-import type { Registration } from '../../../kernel/controller-view';
-import type { Content, Message } from '../messages';
+import type { Command } from '../../../core/command';
+import type { EventType, SimulationEvent } from '../../../core/event';
+import type { BrokerId, Ms } from '../../../core/ids';
+import { recordsBetween } from '../../../core/log';
+import { takeStep } from '../../../core/step';
+import type { Registration } from '../../../core/controller-view';
+import type { Content, Message } from '../protocol';
 import { kafka } from '../model';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 import { assertWellFormed } from '../well-formed';

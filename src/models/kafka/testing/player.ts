@@ -1,13 +1,13 @@
-import type { Command } from '../../../kernel/command';
-import type { SimulationEvent } from '../../../kernel/event';
-import { observe, startHistory } from '../../../kernel/history';
-import type { StepNumber } from '../../../kernel/ids';
-import type { Situation } from '../../../kernel/invariant';
-import type { ClusterConfig } from '../../../kernel/model';
-import { takeStep } from '../../../kernel/step';
-import { brokerOf } from '../../../kernel/view';
+import type { Command } from '../../../core/command';
+import type { SimulationEvent } from '../../../core/event';
+import { observe, startHistory } from '../../../core/history';
+import type { StepNumber } from '../../../core/ids';
+import type { Situation } from '../../../core/invariant';
+import type { ClusterConfig } from '../../../core/model';
+import { takeStep } from '../../../core/step';
+import { brokerOf } from '../../../core/view';
 import { settingsOf } from '../config';
-import { INVARIANTS } from '../invariants';
+import { INVARIANTS } from '../invariants/index';
 import { kafka } from '../model';
 import { effectiveMinIsr, type KafkaState } from '../state';
 import { assertWellFormed } from '../well-formed';
@@ -124,7 +124,7 @@ export class Player {
  */
 function dropsProposal({ view }: Situation, event: SimulationEvent): boolean {
   if (event.type !== 'IsrCommitted' || event.by !== 'metadata') return false;
-  const known = brokerOf(view, event.leader)?.kafka;
+  const known = brokerOf(view, event.leader)?.internals;
   if (!known) return false;
   return known.proposal !== null && known.partitionEpoch === event.partitionEpoch;
 }

@@ -1,13 +1,13 @@
-import type { BrokerId, NodeId, Offset } from '../../../kernel/ids';
-import type { KafkaError } from '../../../kernel/kafka-error';
-import type { ProducerStamp } from '../../../kernel/log';
-import type { Registration } from '../../../kernel/controller-view';
-import { deliver } from '../deliver';
-import { checkSessions } from '../heartbeat';
-import { checkIsr } from '../isr-shrink';
-import type { Content } from '../messages';
-import { expireParkedFetches } from '../purgatory';
-import type { FetchReply, FetchRequest } from '../messages';
+import type { BrokerId, NodeId, Offset } from '../../../core/ids';
+import type { ErrorCode } from '../../../core/error-codes';
+import type { ProducerStamp } from '../../../core/log';
+import type { Registration } from '../../../core/controller-view';
+import { deliver } from '../rules/deliver';
+import { checkSessions } from '../rules/heartbeat';
+import { checkIsr } from '../rules/isr-shrink';
+import type { Content } from '../protocol';
+import { expireParkedFetches } from '../rules/purgatory';
+import type { FetchResponse, FetchRequest } from '../protocol';
 import { Bench } from './bench';
 
 /**
@@ -46,7 +46,7 @@ export class Rig extends Bench {
     follower: BrokerId,
     fetchOffset: Offset,
     change: Partial<FetchRequest> = {},
-  ): FetchReply | null {
+  ): FetchResponse | null {
     const request = this.request(leader, follower, fetchOffset, change);
     this.arrives(leader, { kind: 'Fetch', request }, follower);
     const replies = this.sent('FetchReply').filter(({ request: { id } }) => id === request.id);
@@ -83,7 +83,7 @@ export class Rig extends Bench {
   }
 
   /** The controller's answer to the leader's proposal arrives: an error, or the registration with this change. */
-  reply(leader: BrokerId, answer: KafkaError | Partial<Registration>): this {
+  reply(leader: BrokerId, answer: ErrorCode | Partial<Registration>): this {
     const { alter } = this.broker(leader);
     if (alter === null) throw new Error(`broker ${leader} has asked for nothing`);
     const failed = typeof answer === 'string';

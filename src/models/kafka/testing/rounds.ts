@@ -1,14 +1,14 @@
-import type { BrokerId } from '../../../kernel/ids';
-import { deliver } from '../deliver';
-import { sendFetch } from '../follower-fetch';
-import type { Message } from '../messages';
-import type { FetchReply, FetchRequest } from '../messages';
+import type { BrokerId } from '../../../core/ids';
+import { deliver } from '../rules/deliver';
+import { sendFetch } from '../rules/follower-fetch';
+import type { Message } from '../protocol';
+import type { FetchResponse, FetchRequest } from '../protocol';
 import type { Rig } from './rig';
 
 /** One fetch of a follower and what came of it; the reply is null when the fetch was parked. */
 export interface Round {
   readonly request: FetchRequest;
-  readonly reply: FetchReply | null;
+  readonly reply: FetchResponse | null;
 }
 
 function take(rig: Rig, kind: Message['content']['kind']): Message | undefined {

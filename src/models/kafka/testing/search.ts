@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { KafkaBehaviour } from '../../../kernel/cluster-config';
-import { KAFKA_4_4 } from '../../../kernel/kafka-defaults';
-import type { ClusterConfig } from '../../../kernel/model';
+import type { KafkaBehaviour } from '../../../core/config';
+import { KAFKA_4_4 } from '../defaults';
+import type { ClusterConfig } from '../../../core/model';
 import { settingsOf } from '../config';
 import { wait } from './commands';
 import { play, type Excuse, type Player } from './player';

@@ -1,5 +1,5 @@
-import type { Command } from '../../../kernel/command';
-import type { ClusterConfig } from '../../../kernel/model';
+import type { Command } from '../../../core/command';
+import type { ClusterConfig } from '../../../core/model';
 import { settingsOf } from '../config';
 import { wait } from './commands';
 import { Player } from './player';

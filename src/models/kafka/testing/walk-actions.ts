@@ -1,6 +1,6 @@
-import type { Command, LinkState } from '../../../kernel/command';
-import type { BrokerId, EndPoint } from '../../../kernel/ids';
-import type { Message } from '../messages';
+import type { Command, LinkState } from '../../../core/command';
+import type { BrokerId, EndPoint } from '../../../core/ids';
+import type { Message } from '../protocol';
 import { brokerState, isAlive, type BrokerState, type KafkaState } from '../state';
 import { pick, type Dice, type Move } from './walk-move';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { KafkaBehaviour, KafkaConfig } from '../../../kernel/cluster-config';
-import type { BrokerId } from '../../../kernel/ids';
-import { KAFKA_4_4 } from '../../../kernel/kafka-defaults';
-import type { ClusterConfig } from '../../../kernel/model';
+import type { KafkaBehaviour, KafkaSettings } from '../../../core/config';
+import type { BrokerId } from '../../../core/ids';
+import { KAFKA_4_4 } from '../defaults';
+import type { ClusterConfig } from '../../../core/model';
 import { configOf } from './options';
 
 /** Two or three brokers of 4.4 with Kafka's own times, as scenarios have them; with jitter, messages overtake. */
@@ -20,7 +20,7 @@ export const anyPlainCluster: fc.Arbitrary<ClusterConfig> = fc
 export function plainCluster(
   brokers: readonly BrokerId[],
   minInsyncReplicas: number,
-  changes: Partial<Omit<KafkaConfig, 'behaviour'>>,
+  changes: Partial<Omit<KafkaSettings, 'behaviour'>>,
 ): ClusterConfig {
   return { ...configOf({ brokers, minIsr: minInsyncReplicas, kafka: changes }), startMs: 99_400 };
 }

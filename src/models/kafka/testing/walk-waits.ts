@@ -1,7 +1,7 @@
-import type { Command } from '../../../kernel/command';
-import { happenNext } from '../clock';
-import { registrationOf } from '../image';
-import type { Message } from '../messages';
+import type { Command } from '../../../core/command';
+import { happenNext } from '../rules/clock';
+import { registrationOf } from '../metadata-image';
+import type { Message } from '../protocol';
 import { Sim } from '../sim';
 import type { BrokerState, KafkaState } from '../state';
 import { wait } from './commands';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { ClusterConfig } from '../../../kernel/model';
+import type { ClusterConfig } from '../../../core/model';
 import type { KafkaState } from '../state';
 import { Player } from './player';
 import { ACTIONS, WRITES } from './walk-actions';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { Command } from '../../../kernel/command';
-import type { ClusterConfig } from '../../../kernel/model';
+import type { Command } from '../../../core/command';
+import type { ClusterConfig } from '../../../core/model';
 
 /** A small cluster of two to five brokers whose limits are met soon. */
 const anyConfig: fc.Arbitrary<ClusterConfig> = fc.record({

@@ -1,8 +1,8 @@
-import type { Command } from '../../../kernel/command';
-import type { SimulationEvent } from '../../../kernel/event';
-import { recordsBetween } from '../../../kernel/log';
-import type { ClusterConfig } from '../../../kernel/model';
-import { takeStep } from '../../../kernel/step';
+import type { Command } from '../../../core/command';
+import type { SimulationEvent } from '../../../core/event';
+import { recordsBetween } from '../../../core/log';
+import type { ClusterConfig } from '../../../core/model';
+import { takeStep } from '../../../core/step';
 import { miniKafka } from '../model';
 import type { MiniKafkaState } from '../state';
 import { assertLogs, assertWellFormed } from '../well-formed';

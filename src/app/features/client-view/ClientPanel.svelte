@@ -1,0 +1,222 @@
+<script lang="ts">
+  import { client as t } from './messages/client';
+  import type { Moment } from '../../run/moment';
+  import { consumerLines } from './layout/consumer';
+  import { describeLines, describeTopic } from './layout/describe';
+  import { hiddenFacts } from './layout/hidden';
+  import { produceLines } from './layout/produces';
+  import ClientResponseText from './ClientResponseText.svelte';
+  import ClientProduces from './ClientProduces.svelte';
+
+  const { moment }: { moment: Moment } = $props();
+
+  /** The broker that the client asks for metadata; null: the first that answers, as a client with a list of them would. */
+  let chosen = $state<number | null>(null);
+  let wraps = $state(true);
+  const { frame } = $derived(moment);
+  const { view } = $derived(frame);
+  const brokers = $derived(view.brokers.map(({ brokerId }) => brokerId));
+  const asked = $derived(
+    brokers.find((id) => id === chosen) ??
+      brokers.find((id) => describeTopic(view, id).kind === 'answered') ??
+      brokers[0] ??
+      0,
+  );
+  const isKafka = $derived(view.controller !== null);
+  const described = $derived(describeTopic(view, asked));
+  const epoch = $derived(described.kind === 'answered' ? described.description.leaderEpoch : null);
+  const lines = $derived(consumerLines(view, { offset: frame.readableEnd, leaderEpoch: epoch }));
+  const facts = $derived(hiddenFacts(frame));
+  const produces = $derived(produceLines(frame));
+
+  /** The arrows scroll the lines here, and do not step through frames. */
+  function keepArrows(event: KeyboardEvent): void {
+    if (!wraps && event.key.startsWith('Arrow')) event.stopPropagation();
+  }
+</script>
+
+<div class="client" data-testid="client">
+  {#if isKafka}
+    <label class="choose">
+      <span>{t().metadataFrom}</span>
+      <select
+        value={String(asked)}
+        onchange={(event) => {
+          chosen = Number(event.currentTarget.value);
+        }}
+      >
+        {#each brokers as id (id)}<option value={String(id)}>{t().broker(id)}</option>{/each}
+      </select>
+    </label>
+    <section aria-labelledby="client-describe">
+      <h2 id="client-describe">{t().kafkaTopicsDescribe}</h2>
+      {#if described.kind === 'answered'}
+        {@const settings = {
+          uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
+        }}
+        {@const parts = describeLines(described.description, settings)
+          .join('\n')
+          .split(/([\t\n]+)/)}
+        <!-- Unwrapped it scrolls sideways, also by keyboard. -->
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
+        <pre
+          class:wraps
+          tabindex="0"
+          role="group"
+          aria-labelledby="client-describe"
+          onkeydown={keepArrows}
+          data-testid="describe">{#each parts as part, place (place)}<span
+              class:pair={place % 2 === 0}>{part}</span
+            >{/each}</pre>
+        <label class="choose"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
+        <p class="quiet">
+          {t().asBrokerHasApplied(
+            asked,
+            described.description.leaderEpoch,
+            described.description.offlineReplicas.length === 0
+              ? t().none
+              : described.description.offlineReplicas.join(', '),
+          )}
+        </p>
+      {:else}
+        <p data-testid="describe">{t().broker2(asked, described.reason)}</p>
+      {/if}
+    </section>
+    <section aria-labelledby="client-consumer">
+      <h2 id="client-consumer">{t().aConsumerWouldRead}</h2>
+      <p class="quiet">
+        {t().fetchAtOffsetAnd(
+          frame.readableEnd,
+          epoch === null ? t().withoutALeaderEpoch : t().withLeaderEpochFrom(epoch),
+        )}
+      </p>
+      <table>
+        <caption class="visually-hidden">{t().whatEachBrokerWould}</caption>
+        <thead>
+          <tr
+            ><th scope="col">{t().broker3}</th><th scope="col">{t().readableEnd}</th><th scope="col"
+              >{t().fetch}</th
+            ><th scope="col">{t().latest}</th></tr
+          >
+        </thead>
+        <tbody>
+          {#each lines as line (line.broker)}
+            <tr>
+              <th scope="row">{line.broker}{line.leads ? t().leads : ''}</th>
+              <td>{line.readableEnd === null ? t().none : t().of(line.readableEnd, line.logEnd)}</td
+              >
+              <td><ClientResponseText answer={line.fetch} /></td>
+              <td><ClientResponseText answer={line.latest} /></td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </section>
+    <section aria-labelledby="client-hidden">
+      <h2 id="client-hidden">{t().whatNoToolShows}</h2>
+      {#if facts.length === 0}
+        <p class="quiet">{t().nothingAtThisFrame}</p>
+      {:else}
+        <dl data-testid="hidden">
+          {#each facts as { what, fact } (fact)}
+            <div>
+              <dt>{what}</dt>
+              <dd>{fact}</dd>
+            </div>
+          {/each}
+        </dl>
+      {/if}
+    </section>
+  {:else}
+    <p class="quiet">
+      {t().minikafkaIsALibrary(frame.readableEnd, view.reader)}
+    </p>
+  {/if}
+  <section aria-labelledby="client-produces">
+    <h2 id="client-produces">{t().produceRequests}</h2>
+    <ClientProduces lines={produces} total={frame.ledger.total} />
+  </section>
+</div>
+
+<style>
+  .client {
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+  }
+  .choose {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    font-size: 13px;
+  }
+  .choose select {
+    flex: 1;
+  }
+  h2 {
+    margin: 0 0 4px;
+    font-size: 13px;
+  }
+  p {
+    margin: 0;
+    font-size: 13px;
+  }
+  .quiet {
+    font-size: 12px;
+    color: var(--ink2);
+  }
+  pre {
+    margin: 0 0 4px;
+    padding: 8px;
+    font: 12px/1.5 var(--mono);
+    overflow-x: auto;
+    tab-size: 4;
+    background: var(--bg);
+    border: 1px solid var(--line);
+    border-radius: 4px;
+  }
+  .wraps {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  /* A name stays with its value. */
+  .wraps .pair {
+    display: inline-block;
+  }
+  table {
+    border-collapse: collapse;
+    width: 100%;
+    font-size: 12px;
+    margin-top: 4px;
+  }
+  th,
+  td {
+    text-align: left;
+    font-weight: 400;
+    padding: 3px 6px 3px 0;
+    border-bottom: 1px solid var(--line);
+    vertical-align: baseline;
+  }
+  thead th {
+    color: var(--ink2);
+    font-size: 11px;
+  }
+  dl {
+    margin: 0;
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    font-size: 12px;
+  }
+  dt {
+    font-weight: 600;
+  }
+  dd {
+    margin: 0;
+  }
+  @media (width < 1024px) {
+    .choose select {
+      min-height: 44px;
+    }
+  }
+</style>

@@ -1,0 +1,142 @@
+import { series } from '../../../../i18n/words';
+import type { BrokerId, StepNumber } from '../../../../core/ids';
+import type { TrackedProduce } from '../../../../core/view';
+import type { FrameData } from '../../../../worker/protocol';
+import { clientError } from './errors';
+import { client as t } from '../messages/client';
+
+/** A produce request as its client sees it, and what the client cannot know. */
+export interface ProduceLine {
+  readonly request: StepNumber;
+  readonly title: string;
+  /** The answer: an error's name, or words. */
+  readonly answer: string;
+  readonly isError: boolean;
+  /** Kafka's number and text of the error; null where there is none. */
+  readonly code: number | null;
+  readonly message: string | null;
+  /** What the client does next. */
+  readonly client: string;
+  /** Whether the record may be in a log, as far as the answer tells. */
+  readonly written: string;
+  /** Where a record with this value stands in the drawn part of the logs; null when that is not seen. */
+  readonly stands: string | null;
+}
+
+/** The requests of the frame's ledger, newest first. */
+export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[] {
+  return ledger.promises.toReversed().map((promise) => {
+    // PR-5: Kafka tells a producer with acks=0 of no error, it closes the connection.
+    const isUntold = promise.acks === '0' && view.controller !== null;
+    const error = isUntold ? null : promise.error;
+    const known = error === null ? null : clientError(error);
+    return {
+      request: promise.request,
+      title: `${promise.values.map((value) => (value === null ? 'null' : `“${value}”`)).join(', ')}, acks=${promise.acks}`,
+      isError: error !== null,
+      code: known?.code ?? null,
+      message: known?.message ?? null,
+      ...(isUntold
+        ? untold(promise)
+        : { answer: answerOf(promise), client: nextOf(promise, view) }),
+      written: writtenOf(promise),
+      stands: standsOf(promise, view),
+    };
+  });
+}
+
+/** A producer with acks=0 waits for nothing and sends nothing again. */
+function untold({ status, error }: TrackedProduce): Pick<ProduceLine, 'answer' | 'client'> {
+  if (status === 'unknown')
+    return { answer: t().noAnswerTheConnection, client: t().noticesNothing };
+  return {
+    answer: error === null ? t().acksNoAnswerComes : t().closesTheConnection,
+    client: t().takesTheRecordAs,
+  };
+}
+
+function answerOf(promise: TrackedProduce): string {
+  const { status, error, baseOffset, duplicate } = promise;
+  if (error !== null) return error;
+  switch (status) {
+    case 'pending':
+      return t().noAnswerYet;
+    case 'acknowledged':
+    case 'lost':
+      return t().acknowledgedAtOffset(baseOffset ?? '?', duplicate ? t().asAnEarlierOne : '');
+    case 'unanswered':
+      return t().acksNoAnswerComes;
+    default:
+      return t().noAnswerTheConnection;
+  }
+}
+
+/** Errors that an idempotent producer tries again although their exceptions are no RetriableException. */
+const RETRIED_IDEMPOTENTLY = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
+
+function nextOf({ status, error }: TrackedProduce, view: FrameData['view']): string {
+  if (error === null) {
+    switch (status) {
+      case 'pending':
+        return view.controller === null ? t().waitsWithoutTimeout : t().waitsAfterRequestTimeout;
+      case 'unanswered':
+        return t().takesTheRecordAs;
+      case 'unknown':
+        return t().sendsTheBatchAgain;
+      default:
+        return t().isDone;
+    }
+  }
+  const known = clientError(error);
+  if (known === null) return t().thisModelsOwnError;
+  if (error === RETRIED_IDEMPOTENTLY) {
+    return t().theExceptionIsNot;
+  }
+  if (known.refreshesMetadata) return t().refreshesMetadataThenSends;
+  return known.retriable ? t().sendsTheBatchAgain : t().failsTheBatch;
+}
+
+function writtenOf({ status, error, baseOffset, duplicate, turns }: TrackedProduce): string {
+  const offset = baseOffset === null ? '' : t().atOffset(baseOffset);
+  switch (error) {
+    case 'REQUEST_TIMED_OUT':
+    case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
+      return t().writtenAllTheSame(offset);
+    case 'NOT_LEADER_OR_FOLLOWER':
+      return baseOffset === null ? t().notWrittenRefusedBefore : t().writtenByALeader(offset);
+    case 'FENCED_LEADER_EPOCH':
+      return status === 'unknown' ? t().writtenAndFencedAfter(offset) : t().notWrittenRefusedBefore;
+    case null:
+      break;
+    default:
+      return t().notWrittenRefusedBefore;
+  }
+  switch (status) {
+    case 'acknowledged':
+      if (turns !== undefined) return t().writtenAndBack;
+      return duplicate ? t().writtenBeforeByThe : t().written;
+    case 'lost':
+      return t().writtenAndAcknowledgedAnd;
+    default:
+      return t().mayBeWrittenNothing;
+  }
+}
+
+function standsOf(promise: TrackedProduce, view: FrameData['view']): string | null {
+  const { baseOffset, values } = promise;
+  if (baseOffset === null) return null;
+  const shown = view.brokers.filter(
+    ({ log }) =>
+      log.from <= baseOffset &&
+      (baseOffset >= log.endOffset || baseOffset < log.from + log.records.length),
+  );
+  if (shown.length < view.brokers.length) return null;
+  const holding: BrokerId[] = shown
+    .filter(({ log }) =>
+      log.records.some(({ offset, value }) => offset === baseOffset && value === values[0]),
+    )
+    .map(({ brokerId }) => brokerId);
+  if (holding.length === 0) return t().atOffsetNoLog(baseOffset);
+  const logs = holding.length === 1 ? t().broker(holding.join()) : t().brokers(series(holding));
+  return t().atOffsetThisValue(baseOffset, logs);
+}

@@ -1,0 +1,158 @@
+<script lang="ts">
+  import { series } from '../../../i18n/words';
+  import { panels as t } from '../../shell/messages/panels';
+  import type { ClusterConfig } from '../../../core/model';
+  import type { ConfigValues } from './config-field';
+  import { configFields, configFrom } from './config-form';
+  import BreakableName from '../../ui/BreakableName.svelte';
+
+  const {
+    config,
+    scenarioId,
+    title,
+    problem,
+    onedit,
+    oncreate,
+  }: {
+    config: ClusterConfig;
+    scenarioId: string | null;
+    title: string;
+    /** A refusal of the worker for this form, or null. */
+    problem: { field: string | null; reason: string } | null;
+    /** The form was changed: a refusal of what it held before is over. */
+    onedit: () => void;
+    oncreate: (config: ClusterConfig, scenarioId: string | null, title: string) => void;
+  } = $props();
+
+  let values = $state.raw<ConfigValues>({});
+  let keepCommands = $state(true);
+  const fields = $derived(configFields(config));
+  const filled = $derived({
+    ...Object.fromEntries(fields.map((f) => [f.name, f.start])),
+    ...values,
+  });
+  const result = $derived(configFrom(filled, config));
+  const wrong = $derived('problem' in result ? result.problem : null);
+
+  /** What is wrong with an input: it is no number, or the worker refused what it holds. */
+  function reasonOf(name: string): string | null {
+    if (wrong?.field === name) return wrong.reason;
+    return problem?.field === `config.${name}` ? problem.reason : null;
+  }
+
+  function create(event: SubmitEvent): void {
+    event.preventDefault();
+    if ('problem' in result) return;
+    const changed = fields.filter((f) => filled[f.name] !== f.start);
+    const words = series(changed.map((f) => `${f.label} ${filled[f.name] ?? ''}`));
+    const from = keepCommands ? scenarioId : null;
+    const base = from === null ? t().myRun : title;
+    oncreate(result.config, from, words === '' ? base : series([base, words]));
+  }
+</script>
+
+<form onsubmit={create} data-testid="config">
+  <p class="quiet">
+    {t().aRunKeepsIts}
+  </p>
+  {#each fields as field, index (field.name)}
+    {@const reason = reasonOf(field.name)}
+    {#if field.group !== '' && field.group !== fields[index - 1]?.group}
+      <h3>{field.group}</h3>
+    {/if}
+    <label>
+      <span><BreakableName text={field.label} /></span>
+      {#if field.choices.length > 0}
+        <select
+          value={filled[field.name]}
+          aria-describedby={`config-${field.name}`}
+          onchange={(event) => {
+            values = { ...values, [field.name]: event.currentTarget.value };
+            onedit();
+          }}
+        >
+          {#each field.choices as choice (choice.value)}
+            <option value={choice.value}>{choice.label}</option>
+          {/each}
+        </select>
+      {:else}
+        <input
+          type="text"
+          value={filled[field.name]}
+          aria-invalid={reason !== null}
+          aria-describedby={`config-${field.name}`}
+          oninput={(event) => {
+            values = { ...values, [field.name]: event.currentTarget.value };
+            onedit();
+          }}
+        />
+      {/if}
+      <small id={`config-${field.name}`} class:bad={reason !== null}>{reason ?? field.hint}</small>
+    </label>
+  {/each}
+  {#if scenarioId !== null}
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={keepCommands}
+        onchange={(event) => {
+          keepCommands = event.currentTarget.checked;
+          onedit();
+        }}
+      />
+      <span>{t().giveTheSameCommands}</span>
+    </label>
+  {/if}
+  {#if problem !== null}<p class="bad" role="alert">
+      {fields.find(({ name }) => problem.field?.startsWith(`config.${name}`) === true)?.label ??
+        t().theRun}: {problem.reason}
+    </p>{/if}
+  <button type="submit" class="primary" disabled={wrong !== null}>{t().startARunWith}</button>
+</form>
+
+<style>
+  form {
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+  }
+  label {
+    display: grid;
+    grid-template-columns: 1fr 120px;
+    gap: 2px 8px;
+    align-items: center;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  label small {
+    grid-column: 1 / -1;
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  .check {
+    grid-template-columns: auto 1fr;
+    justify-content: start;
+  }
+  label small:empty {
+    display: none;
+  }
+  h3 {
+    margin: 6px 0 0;
+    font-size: 12px;
+    font-weight: 600;
+    color: var(--ink2);
+  }
+  .quiet {
+    margin: 0;
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  .bad,
+  label small.bad {
+    color: var(--bad);
+  }
+  p.bad {
+    margin: 0;
+    font-size: 13px;
+  }
+</style>

@@ -1,0 +1,256 @@
+<script lang="ts">
+  import { embed as t } from './messages/embed';
+  import { page as pageTexts } from '../../shell/messages/page';
+  import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { stageColumns } from '../stage/layout/columns';
+  import { phoneStageHeight } from '../stage/layout/layout';
+  import MainView from '../../shell/MainView.svelte';
+  import { connect } from '../../run/connect';
+  import LiveRegion from '../../shell/LiveRegion.svelte';
+  import { actionOf, pressOf } from '../../shell/keys';
+  import { pageLanguage } from '../../shell/language.svelte';
+  import type { EmbedUrl } from './url';
+  import { Embedding, ownUrl } from './embedding.svelte';
+  import EmbedFooter from './EmbedFooter.svelte';
+  import EmbedSentence from './EmbedSentence.svelte';
+  import EmbedTimeline from './EmbedTimeline.svelte';
+  import { hostOf } from './host';
+  import { actInFrame } from './keys';
+  import { observeSize } from '../../ui/observe-size';
+
+  /** The root of a page inside another one: the chosen parts of one scenario. */
+  const { given }: { given: EmbedUrl } = $props();
+
+  const reduced = matchMedia('(prefers-reduced-motion: reduce)');
+  const coarse = new MediaQuery('pointer: coarse');
+  // A frame has one address for as long as it is open.
+  const embedding = untrack(() => {
+    const reducedMotion = (): boolean => reduced.matches;
+    const host = hostOf(given.origin);
+    return new Embedding({ simulator: connect(given.stores), host, reducedMotion }, given);
+  });
+  const { page } = embedding;
+  const { session, player, controls, lessons } = page;
+  const { run, moment } = $derived(session);
+  void embedding.start();
+
+  /** Px beside which the panel may stand, those of the panel, and those that the desk's stage and timeline need. */
+  const PANEL_BESIDE = 1024;
+  const DESK_STAGE = 688;
+  const DESK_TIMELINE = 700;
+  const SPACE_TIME = 476;
+  let width = $state(0);
+  let stageWidth = $state(0);
+  let stageHeight = $state(0);
+  const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
+  const phone = $derived(stageWidth < DESK_STAGE);
+  const inSpaceTime = $derived(controls.view === 'space-time');
+  const flowHeight = $derived(
+    inSpaceTime ? SPACE_TIME : phoneStageHeight(run?.config.brokers.length ?? 3),
+  );
+  const idle = $derived(
+    session.pending === 0 && !player.moving && (moment !== null || embedding.problems.length > 0),
+  );
+  const failure = $derived(session.failure?.reason ?? null);
+
+  // What must leave the page's own state: theme, language and title of the document, what was seen, what the host hears.
+  $effect(() => {
+    document.documentElement.dataset['theme'] = controls.theme;
+    document.documentElement.lang = pageLanguage.tag;
+  });
+  // By itself: a language that is set again, even to what it is, styles the whole page anew.
+  $effect(() => {
+    document.title = run === null ? 'isrscope' : `${run.title} · isrscope`;
+  });
+  $effect(() => {
+    const { index } = session;
+    const isHere = embedding.opened && moment !== null;
+    untrack(() => {
+      if (!isHere) return;
+      if (given.stores) lessons.saw(run, index);
+      embedding.tellPlace();
+    });
+  });
+
+  /** The window of the logs follows the room there is for them. */
+  function resized(size: { readonly width: number; readonly height: number }): void {
+    stageWidth = size.width;
+    stageHeight = size.height;
+    const room = { width: stageWidth, height: stageHeight, phone };
+    void session.fit((brokers) => stageColumns({ ...room, brokers }));
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    const action = actionOf(pressOf(event));
+    if (action === null || !actInFrame(page, action)) return;
+    event.preventDefault();
+  }
+
+  /** What one reads besides the scenario is on the page itself; a frame stays what it is. */
+  function clicked(event: MouseEvent): void {
+    const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null;
+    if (link === null || event.defaultPrevented) return;
+    event.preventDefault();
+    const address = ownUrl(link.getAttribute('href') ?? '', given.language);
+    window.open(address, '_blank', 'noopener');
+  }
+</script>
+
+<svelte:window
+  onkeydown={keydown}
+  onclick={clicked}
+  onhashchange={() => {
+    void embedding.follow(location.search, location.hash);
+  }}
+/>
+
+<main
+  class:beside
+  class:below={embedding.has('panel') && !beside}
+  aria-label={t().embeddedScenario}
+  data-idle={idle ? 'true' : undefined}
+  data-testid="embed"
+  bind:clientWidth={width}
+>
+  {#if embedding.problems.length > 0 || failure !== null}
+    <div class="problems" role="alert">
+      <ul>
+        {#each embedding.problems as { field, reason }, at (at)}
+          <li>{t().problem(field, reason)}</li>
+        {/each}
+        {#if failure !== null}<li>{failure}</li>{/if}
+      </ul>
+    </div>
+  {/if}
+  {#if run === null}
+    <p class="loading" role="status">
+      {embedding.problems.length > 0 ? t().nothingToShow : pageTexts().openingTheCluster}
+    </p>
+  {:else}
+    {#if embedding.has('stage')}
+      <section
+        class="stage"
+        class:phone
+        style:height={phone ? `${flowHeight}px` : null}
+        aria-label={pageTexts().stage}
+        data-testid="stage"
+        {@attach observeSize(resized)}
+      >
+        {#if moment !== null && stageWidth > 0}
+          <MainView
+            {page}
+            {run}
+            {moment}
+            width={stageWidth}
+            height={stageHeight}
+            {phone}
+            onshown={() => undefined}
+          />
+        {/if}
+      </section>
+    {/if}
+    {#if embedding.has('sentence') && moment !== null}
+      <EmbedSentence {embedding} {run} moment={session.told.current ?? moment} />
+    {/if}
+    {#if embedding.has('timeline') && session.overview !== null && width > 0}
+      <EmbedTimeline
+        {page}
+        {run}
+        overview={session.overview}
+        {width}
+        phone={width < DESK_TIMELINE || (coarse.current && width < PANEL_BESIDE)}
+      />
+    {/if}
+    {#if embedding.has('panel') && moment !== null}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
+        {#await import('../../shell/Panel.svelte') then { default: Panel }}
+          <Panel {page} {run} moment={session.told.current ?? moment} />
+        {:catch}
+          <p role="alert">{pageTexts().thisPartOfThe}</p>
+        {/await}
+      </section>
+    {/if}
+  {/if}
+  <EmbedFooter {embedding} language={given.language} />
+  <LiveRegion {page} />
+</main>
+
+<style>
+  main {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-height: 100vh;
+    /* The stage has no room for its words below that: a narrower frame scrolls. */
+    min-width: 300px;
+  }
+  .loading {
+    flex: 1;
+    margin: 0;
+    padding: 24px 16px;
+    color: var(--ink2);
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .problems {
+    padding: 6px 14px;
+    border-left: 3px solid var(--bad);
+    background: var(--bad-bg);
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  /* Its size follows from the room alone: what is drawn in it never moves the rest. */
+  .stage {
+    flex: 1 0 390px;
+    min-width: 0;
+    contain: strict;
+  }
+  .stage.phone {
+    flex: none;
+  }
+  .panel {
+    padding: 12px 16px 16px;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .panel:focus-visible {
+    outline-offset: -2px;
+  }
+  /* Stage and sentence beside the panel, which scrolls by itself; the timeline over the whole width. */
+  main.beside {
+    display: grid;
+    grid-template:
+      'problems problems' auto 'stage panel' minmax(390px, 1fr)
+      'sentence panel' auto 'timeline timeline' auto 'foot foot' auto / minmax(0, 1fr)
+      336px;
+  }
+  .beside .problems {
+    grid-area: problems;
+  }
+  .beside .stage {
+    grid-area: stage;
+  }
+  .beside .panel {
+    grid-area: panel;
+    overflow: auto;
+    contain: size;
+    border-top: 0;
+    border-left: 1px solid var(--line);
+  }
+  .beside :global(.sentence) {
+    grid-area: sentence;
+  }
+  .beside :global(.embedded-timeline) {
+    grid-area: timeline;
+    min-width: 0;
+  }
+  /* The panel's length changes from frame to frame: a scroll bar that comes and goes would move everything. */
+  :global(html:has(main.below)) {
+    scrollbar-gutter: stable;
+  }
+</style>

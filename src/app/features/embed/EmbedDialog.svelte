@@ -1,0 +1,272 @@
+<script lang="ts">
+  import { embedDialog as t } from './messages/embed-dialog';
+  import { untrack } from 'svelte';
+  import type { RunInfo } from '../../../worker/protocol';
+  import Dialog from '../../ui/Dialog.svelte';
+  import type { Theme, View } from '../../shell/controls.svelte';
+  import type { Page } from '../../shell/page.svelte';
+  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, USUAL_PARTS, VIEWS } from './url';
+  import type { Part } from './url';
+  import EmbedHtml from './EmbedHtml.svelte';
+  import { frameHtml, SIZES, sizeOf, usualHeight } from './snippet';
+
+  /** Makes the text with which a page of one’s own shows the open scenario, from a few choices. */
+  const { page, run, onclose }: { page: Page; run: RunInfo; onclose: () => void } = $props();
+
+  const STARTS = ['frame', 'beat', 'opening'] as const;
+  const TONGUES = ['', ...LANGUAGES] as const;
+  let parts = $state<readonly Part[]>(USUAL_PARTS);
+  let start = $state<(typeof STARTS)[number]>('frame');
+  let theme = $state<Theme>('system');
+  let language = $state<(typeof TONGUES)[number]>('');
+  let view = $state<View>(untrack(() => page.controls.view));
+  let autoplay = $state(false);
+  let stores = $state(false);
+  let width = $state('');
+  /** Null: as high as the parts need. */
+  let wantedHeight = $state<string | null>(null);
+  let origin = $state('');
+
+  const { index } = $derived(page.session);
+  const height = $derived(wantedHeight ?? String(usualHeight(parts)));
+  const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
+  const isHeight = $derived(sizeOf(height, 'height') !== null);
+  const isOrigin = $derived(origin === '' || originOf(origin) !== null);
+  const at = $derived.by(() => {
+    if (start === 'frame') return index;
+    return start === 'beat' ? (page.beat?.label ?? null) : null;
+  });
+  const html = $derived.by(() => {
+    const { modelId, scenarioId, title } = run;
+    const px = sizeOf(height, 'height');
+    if (scenarioId === null || px === null || !isWidth || !isOrigin) return null;
+    if (parts.length === 0) return null;
+    const address = formatEmbedUrl({
+      place: { modelId, scenarioId, at },
+      ...{ parts, theme, view, autoplay, stores },
+      language: language === '' ? null : language,
+      origin: origin === '' ? null : origin,
+    });
+    return frameHtml({
+      address: new URL(address, location.href).href,
+      // It is read in the author's page, not in the frame: in the author's language, whatever the frame's is.
+      title: `${title} · isrscope`,
+      width: sizeOf(width, 'width'),
+      height: px,
+    });
+  });
+
+  const NAMES = $derived({
+    stage: t().stage,
+    sentence: t().sentence,
+    timeline: t().timeline,
+    panel: t().panel,
+  });
+
+  /** What a select shows, of the values that it offers. */
+  function chosenOf<Value extends string>(
+    { currentTarget }: { readonly currentTarget: HTMLSelectElement },
+    values: readonly [Value, ...Value[]],
+  ): Value {
+    return values.find((value) => value === currentTarget.value) ?? values[0];
+  }
+
+  function choose(part: Part, isChosen: boolean): void {
+    parts = PARTS.filter((one) => (one === part ? isChosen : parts.includes(one)));
+  }
+</script>
+
+<Dialog title={t().embedThisScenario} {onclose}>
+  <p>{t().whatItIs}</p>
+  <fieldset aria-describedby={parts.length === 0 ? 'embed-parts-problem' : undefined}>
+    <legend>{t().parts}</legend>
+    {#each PARTS as part (part)}
+      <label>
+        <input
+          type="checkbox"
+          checked={parts.includes(part)}
+          onchange={(event) => {
+            choose(part, event.currentTarget.checked);
+          }}
+        />
+        {NAMES[part]}
+      </label>
+    {/each}
+    {#if parts.length === 0}<small id="embed-parts-problem">{t().choosePart}</small>{/if}
+  </fieldset>
+  <div class="fields">
+    <label>
+      <span>{t().start}</span>
+      <select
+        value={start}
+        onchange={(event) => {
+          start = chosenOf(event, STARTS);
+        }}
+      >
+        <option value="frame">{t().thisFrame(index)}</option>
+        {#if page.beat !== null}<option value="beat">{t().thisBeat(page.beat.name)}</option>{/if}
+        <option value="opening">{t().whereItOpens}</option>
+      </select>
+    </label>
+    <label>
+      <span>{t().view}</span>
+      <select
+        value={view}
+        onchange={(event) => {
+          view = chosenOf(event, VIEWS);
+        }}
+      >
+        <option value="stage">{t().stage}</option>
+        <option value="space-time">{t().spaceTime}</option>
+      </select>
+    </label>
+    <label>
+      <span>{t().theme}</span>
+      <select
+        value={theme}
+        onchange={(event) => {
+          theme = chosenOf(event, THEMES);
+        }}
+      >
+        {#each THEMES as each (each)}<option value={each}>{t()[each]}</option>{/each}
+      </select>
+    </label>
+    <label>
+      <span>{t().language}</span>
+      <select
+        value={language}
+        onchange={(event) => {
+          language = chosenOf(event, TONGUES);
+        }}
+      >
+        <option value="">{t().ofTheReader}</option>
+        <option value="en">{t().english}</option>
+        <option value="zh">{t().chinese}</option>
+      </select>
+    </label>
+    <label>
+      <span>{t().width}</span>
+      <input
+        inputmode="numeric"
+        value={width}
+        oninput={(event) => {
+          width = event.currentTarget.value;
+        }}
+        aria-invalid={!isWidth}
+        aria-describedby={isWidth ? undefined : 'embed-width-problem'}
+      />
+      {#if !isWidth}
+        <small id="embed-width-problem">{t().isNotASize(SIZES.width.min, SIZES.width.max)}</small>
+      {/if}
+    </label>
+    <label>
+      <span>{t().height}</span>
+      <input
+        inputmode="numeric"
+        value={height}
+        oninput={(event) => {
+          wantedHeight = event.currentTarget.value;
+        }}
+        aria-invalid={!isHeight}
+        aria-describedby={isHeight ? undefined : 'embed-height-problem'}
+      />
+      {#if !isHeight}
+        <small id="embed-height-problem">{t().isNotASize(SIZES.height.min, SIZES.height.max)}</small
+        >
+      {/if}
+    </label>
+    <label class="wide">
+      <span>{t().origin}</span>
+      <input
+        inputmode="url"
+        value={origin}
+        oninput={(event) => {
+          origin = event.currentTarget.value.trim();
+        }}
+        aria-invalid={!isOrigin}
+        aria-describedby={isOrigin ? undefined : 'embed-origin-problem'}
+      />
+      {#if !isOrigin}<small id="embed-origin-problem">{t().isNotAnOrigin}</small>{/if}
+    </label>
+  </div>
+  <label class="switch"
+    ><input
+      type="checkbox"
+      checked={autoplay}
+      onchange={(event) => {
+        autoplay = event.currentTarget.checked;
+      }}
+    />
+    {t().autoplay}</label
+  >
+  <label class="switch"
+    ><input
+      type="checkbox"
+      checked={stores}
+      onchange={(event) => {
+        stores = event.currentTarget.checked;
+      }}
+    />
+    {t().store}</label
+  >
+  {#if html !== null}<EmbedHtml {html} />{/if}
+</Dialog>
+
+<style>
+  p {
+    margin: 0 0 8px;
+    font-size: 13px;
+  }
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 16px;
+    margin: 0 0 8px;
+    padding: 4px 12px 8px;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+  }
+  legend,
+  span {
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  label {
+    font-size: 13px;
+  }
+  fieldset label,
+  .switch {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 28px;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
+    align-items: start;
+    gap: 8px 12px;
+    margin-bottom: 8px;
+  }
+  .fields label {
+    display: flex;
+    flex-direction: column;
+    gap: 2px;
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  small {
+    color: var(--bad);
+    font-size: 12px;
+  }
+  fieldset small {
+    flex-basis: 100%;
+  }
+  @media (width < 1024px) {
+    fieldset label,
+    .switch {
+      min-height: 44px;
+    }
+  }
+</style>

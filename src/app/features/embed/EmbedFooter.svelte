@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { embed as t } from './messages/embed';
+  import type { EmbedUrl } from './url';
+  import { ownUrl, type Embedding } from './embedding.svelte';
+
+  /** The last line of an embedded page: its title, the way to the page itself, and Play where no timeline has it. */
+  const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
+    $props();
+  const { page } = $derived(embedding);
+  const { player } = $derived(page);
+  const { run } = $derived(page.session);
+</script>
+
+<div class="foot">
+  {#if run !== null && !embedding.has('timeline')}
+    <button type="button" onclick={player.toggle}>{player.playing ? t().pause : t().play}</button>
+  {/if}
+  <h1>{run?.title ?? 'isrscope'}</h1>
+  <a
+    href={ownUrl(page.runHash ?? '', language)}
+    target="_blank"
+    rel="noopener"
+    title={t().inANewTab}>{t().openInIsrscope}</a
+  >
+</div>
+
+<style>
+  .foot {
+    grid-area: foot;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 14px;
+    margin-top: auto;
+    min-height: 32px;
+    padding: 2px 14px;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    font-size: 12px;
+  }
+  h1 {
+    flex: 1 1 130px;
+    margin: 0;
+    min-width: 0;
+    color: var(--ink2);
+    font-size: 12px;
+    font-weight: 400;
+    overflow-wrap: anywhere;
+  }
+  a {
+    flex: none;
+    padding: 4px 0;
+    color: var(--accent);
+  }
+  @media (width < 1024px) {
+    .foot a,
+    .foot button {
+      min-height: 44px;
+    }
+    .foot a {
+      display: grid;
+      place-items: center;
+    }
+  }
+</style>

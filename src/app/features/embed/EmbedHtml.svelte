@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { embedDialog as t } from './messages/embed-dialog';
+  import { copyToClipboard } from '../../ui/clipboard';
+
+  /** The HTML that embeds a scenario, to be read and copied. */
+  const { html }: { html: string } = $props();
+
+  /** What came of copying; it is over when the text changes. */
+  let outcome = $state<{ readonly html: string; readonly done: boolean } | null>(null);
+
+  async function copy(text: string): Promise<void> {
+    outcome = { html: text, done: await copyToClipboard(text) };
+  }
+</script>
+
+<label>
+  <span>{t().html}</span>
+  <textarea readonly rows="9" spellcheck="false" value={html}></textarea>
+</label>
+<p>
+  <button
+    type="button"
+    class="primary"
+    onclick={() => {
+      void copy(html);
+    }}>{t().copy}</button
+  >
+  <span role="status">
+    {#if outcome?.html === html}{outcome.done ? t().copied : t().copyByHand}{/if}
+  </span>
+</p>
+
+<style>
+  span {
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  label {
+    display: flex;
+    flex-direction: column;
+    gap: 2px;
+    font-size: 13px;
+  }
+  textarea {
+    padding: 8px 10px;
+    border: 1px solid var(--ink3);
+    border-radius: 7px;
+    background: var(--bg);
+    color: var(--ink);
+    font: 12px/1.45 var(--mono);
+    resize: vertical;
+    overflow-wrap: anywhere;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin: 8px 0 0;
+    font-size: 13px;
+  }
+</style>

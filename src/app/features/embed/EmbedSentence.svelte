@@ -1,0 +1,93 @@
+<script lang="ts">
+  import { embed as t } from './messages/embed';
+  import { foreign } from '../../../i18n/format';
+  import { why as whyTexts } from '../why/messages/why';
+  import { milliseconds } from '../../../i18n/words';
+  import type { Moment } from '../../run/moment';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { longest } from './longest';
+  import type { Embedding } from './embedding.svelte';
+
+  /**
+   * The sentence of the frame and, where no panel says it, the narration of its beat, or why what is selected is as it
+   * is. Room is kept for the longest of the run: nothing else moves from frame to frame.
+   */
+  const { embedding, run, moment }: { embedding: Embedding; run: RunInfo; moment: Moment } =
+    $props();
+  const { page } = $derived(embedding);
+  const { session, stepBeat } = $derived(page);
+  const narrated = $derived(session.selection.kind === 'frame');
+  const told = $derived(
+    narrated ? (stepBeat?.text ?? '') : (session.selectedAnswer?.sentence ?? ''),
+  );
+  /** The narration tells of the whole step, also under its earlier frames. */
+  const isAhead = $derived(narrated && stepBeat !== null && moment.frame.index < stepBeat.frame);
+  const narrates = $derived(!embedding.has('panel'));
+  const sentences = $derived(longest(embedding.sentences.map(({ sentence }) => sentence)));
+  const narrations = $derived(longest(run.beats.map(({ text }) => text ?? '')));
+  const last = $derived(run.beats.at(-1)?.nowMs ?? 0);
+</script>
+
+{#snippet time(ms: number)}<span class="time">t = {milliseconds(ms)}</span>{/snippet}
+
+<section class="sentence" aria-label={t().sentence}>
+  <div class="room">
+    <p class="frame" data-testid="sentence">
+      {@render time(moment.frame.view.nowMs)}
+      {moment.frame.sentence}
+    </p>
+    {#each sentences as sentence, at (at)}
+      <p class="frame ruler" aria-hidden="true">{@render time(last)} {sentence}</p>
+    {/each}
+  </div>
+  {#if narrates}
+    <div class="room">
+      <p class="told" data-testid="told">
+        {#if isAhead && told !== ''}<span class="ahead">{whyTexts().byTheEndOf}</span>{/if}
+        <span lang={narrated ? foreign(run.language) : undefined}>{told}</span>
+      </p>
+      {#each narrations as text, at (at)}
+        <p class="told ruler" aria-hidden="true">{whyTexts().byTheEndOf} {text}</p>
+      {/each}
+    </div>
+  {/if}
+</section>
+
+<style>
+  .sentence {
+    display: flex;
+    flex-direction: column;
+    gap: 2px;
+    padding: 8px 14px;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  /* All that may stand here lies in one cell, which is as high as the highest. */
+  .room {
+    display: grid;
+  }
+  .room > p {
+    grid-area: 1 / 1;
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  .ruler {
+    visibility: hidden;
+  }
+  .frame {
+    font-size: 15px;
+    font-weight: 600;
+    line-height: 1.35;
+  }
+  .time {
+    margin-right: 6px;
+    color: var(--ink2);
+    font: 12px var(--mono);
+  }
+  .told {
+    font-size: 14px;
+  }
+  .ahead {
+    color: var(--ink2);
+  }
+</style>

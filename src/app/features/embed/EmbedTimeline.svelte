@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { embed as embedTexts } from './messages/embed';
+  import { page as t } from '../../shell/messages/page';
+  import { milliseconds } from '../../../i18n/words';
+  import type { Overview, RunInfo } from '../../../worker/protocol';
+  import PhoneTransport from '../timeline/PhoneTransport.svelte';
+  import RunTimeline from '../timeline/RunTimeline.svelte';
+  import type { Page } from '../../shell/page.svelte';
+
+  /** The timeline of an embedded page; on a phone with the buttons to play below it, within reach. */
+  interface Props {
+    readonly page: Page;
+    readonly run: RunInfo;
+    readonly overview: Overview;
+    readonly width: number;
+    readonly phone: boolean;
+  }
+  const { page, run, overview, width, phone }: Props = $props();
+  const { session } = $derived(page);
+  /** Px of a line with frame and time; in less the frame stands alone. */
+  const LONG_LABEL = 480;
+  const label = $derived.by(() => {
+    const { index, lastFrame, moment } = session;
+    if (width < LONG_LABEL) return embedTexts().frameOf(index, lastFrame);
+    return t().frameOfT(index, lastFrame, milliseconds(moment?.frame.view.nowMs ?? 0));
+  });
+</script>
+
+<section class="embedded-timeline" aria-label={t().timeline}>
+  <RunTimeline {page} {run} {overview} {width} {phone} {label} />
+</section>
+{#if phone}
+  <div class="transport">
+    <PhoneTransport {page} />
+  </div>
+{/if}
+
+<style>
+  .embedded-timeline {
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    overflow: hidden;
+  }
+  .transport {
+    position: sticky;
+    bottom: 0;
+    z-index: 2;
+    border-top: 1px solid var(--line2);
+    background: var(--surface);
+  }
+</style>

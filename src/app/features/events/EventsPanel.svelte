@@ -1,0 +1,128 @@
+<script lang="ts">
+  import { panels as t } from '../../shell/messages/panels';
+  import { milliseconds } from '../../../i18n/words';
+  import type { FrameSentence } from '../../../worker/protocol';
+  import { durationText } from '../timeline/layout/folds';
+  import { revealLine } from '../../ui/reveal-line';
+
+  const {
+    sentences: all,
+    index,
+    frames,
+    blankAfter,
+    onseek,
+  }: {
+    sentences: readonly FrameSentence[];
+    index: number;
+    frames: number;
+    /** The frame after which nothing is told, while a prediction is open; null: none. */
+    blankAfter: number | null;
+    onseek: (frame: number) => void;
+  } = $props();
+
+  /** Shorter stretches are what things take that are under way. */
+  const LONG_MS = 800;
+
+  const sentences = $derived(
+    blankAfter === null ? all : all.filter((line) => line.index <= blankAfter),
+  );
+
+  /** Where the clock moves, each line that begins another moment says which. */
+  const isTimed = $derived(sentences[0]?.nowMs !== sentences.at(-1)?.nowMs);
+</script>
+
+<div class="events" data-testid="events">
+  <p class="quiet"><a href="#/transcript">{t().theWholeRunAs}</a></p>
+  {#if sentences.length === 0}
+    <p class="quiet">{t().loadingTheEvents}</p>
+  {:else}
+    {@const first = sentences[0]?.index ?? 0}
+    {@const last = sentences.at(-1)?.index ?? 0}
+    {#if blankAfter === null && (first > 0 || last < frames - 1)}
+      <p class="quiet">{t().framesToOfAround(first, last, frames - 1)}</p>
+    {/if}
+    <ol>
+      {#each sentences as line, place (line.index)}
+        <li>
+          {#if isTimed && line.nowMs !== sentences[place - 1]?.nowMs}
+            {@const passed = line.nowMs - (sentences[place - 1]?.nowMs ?? line.nowMs)}
+            <p class="time">
+              {milliseconds(line.nowMs)}{passed < LONG_MS
+                ? ''
+                : t().afterWithoutAnEvent(durationText(passed))}
+            </p>
+          {/if}
+          <button
+            type="button"
+            aria-current={line.index === index ? 'step' : undefined}
+            class:bad={line.error !== null}
+            {@attach line.index === index ? revealLine : null}
+            onclick={() => {
+              onseek(line.index);
+            }}
+          >
+            <span class="number">{line.index}</span>
+            <span
+              >{line.sentence}{#if line.error !== null}<code>{line.error}</code>{/if}</span
+            >
+          </button>
+        </li>
+      {/each}
+    </ol>
+    {#if blankAfter !== null}<p class="quiet">{t().restOnceYouPredict}</p>{/if}
+  {/if}
+</div>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  button {
+    display: grid;
+    grid-template-columns: 32px 1fr;
+    gap: 6px;
+    width: 100%;
+    text-align: left;
+    border: 0;
+    border-left: 3px solid transparent;
+    border-radius: 0;
+    padding: 5px 6px;
+    background: none;
+    color: var(--ink);
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  button[aria-current] {
+    background: var(--isr);
+    border-left-color: var(--accent);
+    font-weight: 600;
+  }
+  .time {
+    margin: 4px 0 0 44px;
+    font: 11px/1.4 var(--mono);
+    color: var(--ink2);
+  }
+  .number {
+    font: 11px/1.6 var(--mono);
+    color: var(--ink2);
+    text-align: right;
+  }
+  .bad .number {
+    color: var(--bad);
+  }
+  code {
+    display: block;
+    font: 600 11px/1.5 var(--mono);
+    color: var(--bad);
+  }
+  a {
+    color: var(--accent);
+  }
+  .quiet {
+    margin: 0 0 6px;
+    font-size: 12px;
+    color: var(--ink2);
+  }
+</style>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { dialogs as t } from '../../shell/messages/dialogs';
+  import type { ExerciseSummary } from '../../../worker/protocol';
+  import Dialog from '../../ui/Dialog.svelte';
+
+  const {
+    exercise,
+    onbegin,
+    onshow,
+    onclose,
+  }: {
+    exercise: ExerciseSummary;
+    onbegin: () => void;
+    onshow: (runId: string, frame: number) => void;
+    onclose: () => void;
+  } = $props();
+  const { solvedBy } = $derived(exercise);
+</script>
+
+<Dialog title={t().exercise(exercise.number, exercise.title)} {onclose}>
+  <p>{exercise.task}</p>
+  {#if solvedBy !== null}
+    <p class="solved" data-testid="solved">
+      {t().solvedARunOf(solvedBy.frame)}
+      <button
+        type="button"
+        onclick={() => {
+          onshow(solvedBy.runId, solvedBy.frame);
+        }}>{t().showIt}</button
+      >
+    </p>
+  {/if}
+  <details>
+    <summary>{t().aHint}</summary>
+    <p>{exercise.hint}</p>
+  </details>
+  <details open={solvedBy !== null}>
+    <summary>{t().referenceAnswer}</summary>
+    <p>{exercise.answer}</p>
+  </details>
+  <p class="buttons">
+    <button type="button" class="primary" onclick={onbegin}>{t().openItsScenario}</button>
+    <button type="button" onclick={onclose}>{t().close}</button>
+  </p>
+</Dialog>
+
+<style>
+  p {
+    font-size: 14px;
+    margin: 0 0 10px;
+  }
+  .solved {
+    color: var(--ok);
+  }
+  details {
+    margin-bottom: 8px;
+    color: var(--ink2);
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+    margin-top: 14px;
+  }
+</style>

@@ -1,0 +1,111 @@
+<script lang="ts">
+  import { list as t } from './messages/list';
+  import type { RunSummary } from '../../../worker/protocol';
+  import ListSection from '../../ui/ListSection.svelte';
+  import ListRow from '../../ui/ListRow.svelte';
+
+  const {
+    runs,
+    openId,
+    onrun,
+    onimport,
+    onexport,
+    ondelete,
+  }: {
+    runs: readonly RunSummary[];
+    openId: string | null;
+    onrun: (runId: string) => void;
+    onimport: (file: File) => void;
+    onexport: (runId: string) => void;
+    ondelete: (runId: string) => void;
+  } = $props();
+</script>
+
+<ListSection title={t().myRuns} count={String(runs.length)} open={runs.length > 0}>
+  <ol>
+    {#each runs as own (own.runId)}
+      <li class="own">
+        <ListRow
+          current={openId === own.runId}
+          title={own.problem ?? t().steps(own.steps)}
+          onclick={() => {
+            onrun(own.runId);
+          }}
+        >
+          <span class="tick" aria-hidden="true">{own.problem === null ? '↳' : '!'}</span>
+          <span class="wide">{own.title}</span>
+        </ListRow>
+        <button
+          type="button"
+          class="small"
+          aria-label={t().saveAsAFile(own.title)}
+          title={t().saveAsAFile2}
+          onclick={() => {
+            onexport(own.runId);
+          }}>↓</button
+        >
+        <button
+          type="button"
+          class="small"
+          aria-label={t().delete(own.title)}
+          title={t().delete2}
+          onclick={() => {
+            ondelete(own.runId);
+          }}>×</button
+        >
+      </li>
+    {:else}
+      <li class="quiet">{t().giveACommandIt}</li>
+    {/each}
+  </ol>
+  <label class="file">
+    <span>{t().openARunFile}</span>
+    <input
+      type="file"
+      accept=".json,application/json"
+      onchange={(event) => {
+        const file = event.currentTarget.files?.[0];
+        if (file !== undefined) onimport(file);
+        event.currentTarget.value = '';
+      }}
+    />
+  </label>
+</ListSection>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0 0 6px;
+  }
+  .wide {
+    grid-column: 2 / -1;
+    overflow-wrap: anywhere;
+  }
+  .own {
+    display: grid;
+    grid-template-columns: 1fr auto auto;
+  }
+  .small {
+    border: 0;
+    background: none;
+    min-width: 26px;
+    padding: 0 4px;
+    color: var(--ink2);
+  }
+  .quiet {
+    padding: 2px 14px 8px;
+    color: var(--ink2);
+  }
+  .file {
+    display: block;
+    padding: 0 14px 10px;
+    color: var(--ink2);
+  }
+  .file input {
+    display: block;
+    max-width: 100%;
+    font-size: 12px;
+    margin-top: 2px;
+  }
+</style>

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { metrics as t } from './messages/metrics';
+  import type { MetricGroup } from './layout/groups';
+
+  const {
+    group,
+    index,
+    onseek,
+  }: { group: MetricGroup; index: number; onseek: (frame: number) => void } = $props();
+</script>
+
+<table>
+  <caption class="visually-hidden">{t().valuesInTheFrame(group.name)}</caption>
+  <thead>
+    <tr
+      ><th scope="col">{group.isBeans ? t().of : t().number}</th><th scope="col">{t().was}</th><th
+        scope="col">{t().now}</th
+      ><th scope="col">{t().change}</th><th scope="col">{t().since}</th></tr
+    >
+  </thead>
+  {#each group.entries as entry (entry.name)}
+    <tbody>
+      {#if group.isBeans}
+        <tr class="bean">
+          <th scope="rowgroup" colspan="5">
+            <details>
+              <summary
+                >{#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
+                  />{part}{/each}</summary
+              >
+              <p>{entry.meaning}</p>
+            </details>
+          </th>
+        </tr>
+      {/if}
+      {#each entry.lines as line (line.label)}
+        <tr class:changed={line.change !== '' && !line.withClock}>
+          <th scope="row">{line.label}</th><td>{line.was}</td><td>{line.now}</td><td
+            >{line.change}</td
+          ><td>
+            {#if line.withClock}{t().clock}
+            {:else if line.since === null}{t().start}
+            {:else if line.since === index}{t().here}
+            {:else if line.since !== undefined}
+              {@const { since } = line}
+              <button
+                type="button"
+                aria-label={t().frameLastChangeOf(
+                  since,
+                  group.isBeans ? t().of2(entry.name) : '',
+                  line.label,
+                )}
+                onclick={() => {
+                  onseek(since);
+                }}>{since}</button
+              >
+            {/if}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  {/each}
+</table>
+
+<style>
+  table {
+    border-collapse: collapse;
+    width: 100%;
+    font-size: 12px;
+    margin-top: 4px;
+  }
+  th,
+  td {
+    text-align: left;
+    font-weight: 400;
+    padding: 2px 6px 2px 0;
+    border-bottom: 1px solid var(--line);
+    vertical-align: baseline;
+  }
+  td {
+    font-family: var(--mono);
+    white-space: nowrap;
+  }
+  td:nth-child(n + 2):nth-child(-n + 4) {
+    text-align: right;
+  }
+  thead th {
+    color: var(--ink2);
+    font-size: 11px;
+  }
+  thead th:nth-child(n + 2):nth-child(-n + 4) {
+    text-align: right;
+  }
+  th:last-child,
+  td:last-child {
+    padding: 1px 0 1px 8px;
+    color: var(--ink2);
+  }
+  .bean th {
+    border-bottom: 0;
+    padding: 5px 0 0;
+  }
+  summary {
+    font: 600 11px/1.4 var(--mono);
+    overflow-wrap: anywhere;
+    cursor: pointer;
+    min-height: 24px;
+    list-style-position: outside;
+    margin-left: 14px;
+  }
+  details p {
+    margin: 2px 0 4px;
+    color: var(--ink2);
+  }
+  .changed td:nth-child(4) {
+    color: var(--accent);
+    font-weight: 700;
+  }
+  .changed {
+    background: var(--isr);
+  }
+  td button {
+    min-height: 24px;
+    padding: 0 6px;
+    font: 11px var(--mono);
+    color: var(--accent);
+    border-color: transparent;
+    background: none;
+    text-decoration: underline;
+  }
+  @media (width < 1024px) {
+    td button {
+      min-height: 44px;
+      min-width: 44px;
+    }
+    summary {
+      padding: 12px 0;
+    }
+  }
+</style>

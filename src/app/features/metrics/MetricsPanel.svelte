@@ -1,0 +1,208 @@
+<script lang="ts">
+  import { metrics as t } from './messages/metrics';
+  import { untrack } from 'svelte';
+  import type { Moment } from '../../run/moment';
+  import { changesOf, metricGroups, type MetricGroup } from './layout/groups';
+  import { metricNotes } from './layout/notes';
+  import type { Session } from '../../run/session.svelte';
+  import MetricRows from './MetricRows.svelte';
+
+  const {
+    session,
+    moment,
+    stepFrom,
+    onseek,
+  }: {
+    session: Session;
+    moment: Moment;
+    /** Where the step began that this frame sums up; null: the frame stands for itself. */
+    stepFrom: number | null;
+    onseek: (frame: number) => void;
+  } = $props();
+
+  /** Frame of each metric's last change, as the worker answers it. */
+  let last = $state.raw<readonly (number | null)[]>([]);
+  /** A frame that sums its step up, with the one before that step. */
+  let fetched = $state.raw<Pick<Moment, 'before' | 'frame'> | null>(null);
+  const step = $derived(fetched?.frame === moment.frame ? fetched : null);
+  let broker = $state<number | null>(null);
+  /** Groups that were opened or closed by hand; the others are open while something in them changes. */
+  let byHand = $state.raw<Readonly<Record<string, boolean>>>({});
+  const brokers = $derived(moment.frame.view.brokers.map(({ brokerId }) => brokerId));
+  const groups = $derived(metricGroups(step ?? moment, last, broker));
+  const changes = $derived(changesOf(groups));
+  const beans = $derived(changes.filter(({ isBean }) => isBean).length);
+  /** Changes that are named above the groups. */
+  const MOST = 4;
+  const notes = $derived(metricNotes(moment));
+  const hasBeans = $derived(groups.some(({ isBeans }) => isBeans));
+
+  /** Asks again with every frame that is shown; the answer to an earlier one comes too late. */
+  function follow(): void {
+    const { frame } = moment;
+    const request = { type: 'metricChanges', frame: frame.index } as const;
+    // What is on its way is no reason to ask again.
+    untrack(() => {
+      void session.attempt(async () => {
+        const answer = await session.ask('metricChanges', request);
+        if (moment.frame === frame) last = answer.last;
+      });
+      if (stepFrom === null || step !== null) return;
+      const before = { type: 'frames', from: stepFrom - 1, to: stepFrom, columns: 1 } as const;
+      void session.attempt(async () => {
+        const { frames } = await session.ask('frames', before);
+        fetched = { before: frames[0] ?? null, frame };
+      });
+    });
+  }
+
+  function isOpen({ name, isBeans, changed }: MetricGroup): boolean {
+    return byHand[name] ?? (!isBeans || changed > 0);
+  }
+
+  function said({ changed }: MetricGroup): string {
+    return changed === 0 ? t().unchanged : t().changed(changed);
+  }
+</script>
+
+<div class="metrics" data-testid="metrics" {@attach follow}>
+  <label class="filter">
+    <span>{t().show}</span>
+    <select
+      value={broker === null ? 'all' : String(broker)}
+      onchange={(event) => {
+        const { value } = event.currentTarget;
+        broker = value === 'all' ? null : Number(value);
+      }}
+    >
+      <option value="all">{t().allBrokers}</option>
+      {#each brokers as id (id)}
+        <option value={String(id)}>{t().brokerAndTheController(id)}</option>
+      {/each}
+    </select>
+  </label>
+  <p class="news" data-testid="changed">
+    {#if changes.length === 0}
+      {step === null ? t().noMetricChangesWith : t().asBeforeThisStep}
+    {:else}
+      {#if step?.before}{t().withThisStep(step.before.index)}{:else}{beans === 0
+          ? t().noMbeanChangesWith
+          : t().withThisFrame}{/if}
+      {#each changes.slice(0, MOST) as { name, was, now }, place (name)}
+        {place === 0 ? '' : t().newsSeparator}{name} <b>{was} → {now}</b>{/each}{changes.length >
+      MOST
+        ? t().andMore(changes.length - MOST)
+        : t().newsEnd}
+    {/if}
+  </p>
+  {#if notes.length > 0}
+    <ul class="notes" aria-label={t().whatTheseNumbersDo}>
+      {#each notes as note (note)}<li>{note}</li>{/each}
+    </ul>
+  {/if}
+  {#if hasBeans}
+    <p class="quiet">
+      {t().metersPersecAreCountsSince}
+    </p>
+  {/if}
+  {#each groups as group (group.name)}
+    <section>
+      <h2>
+        <button
+          type="button"
+          aria-expanded={isOpen(group)}
+          onclick={() => {
+            byHand = { ...byHand, [group.name]: !isOpen(group) };
+          }}
+        >
+          <span class="sign" aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
+          <span class:mono={group.isBeans} class="name"
+            >{#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
+              />{part}{/each}</span
+          >
+          <span class="count" class:some={group.changed > 0}>{said(group)}</span>
+        </button>
+      </h2>
+      {#if isOpen(group)}
+        <MetricRows {group} index={moment.frame.index} {onseek} />
+      {/if}
+    </section>
+  {/each}
+</div>
+
+<style>
+  /* Apart from the broker's number before it. */
+  .news b {
+    margin-left: 0.4em;
+    white-space: nowrap;
+  }
+  .metrics {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+  }
+  .filter {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    font-size: 13px;
+  }
+  .filter select {
+    flex: 1;
+  }
+  .notes {
+    margin: 0;
+    padding: 8px 10px 8px 24px;
+    border-left: 3px solid var(--accent);
+    background: var(--isr);
+    border-radius: 4px;
+    font-size: 12px;
+  }
+  .news {
+    margin: 0;
+    font-size: 13px;
+  }
+  .quiet {
+    margin: 0;
+    font-size: 12px;
+    color: var(--ink2);
+  }
+  h2 {
+    margin: 0;
+  }
+  h2 button {
+    width: 100%;
+    display: grid;
+    grid-template-columns: 14px 1fr auto;
+    align-items: baseline;
+    gap: 4px;
+    text-align: left;
+    font-size: 12px;
+    font-weight: 600;
+    padding: 4px 8px 4px 4px;
+  }
+  .name {
+    overflow-wrap: anywhere;
+  }
+  .mono {
+    font-family: var(--mono);
+    font-size: 11px;
+  }
+  .count {
+    font-weight: 400;
+    font-size: 11px;
+    color: var(--ink2);
+    white-space: nowrap;
+  }
+  .count.some {
+    color: var(--accent);
+    font-weight: 700;
+  }
+  @media (width < 1024px) {
+    h2 button,
+    .filter select {
+      min-height: 44px;
+      align-items: center;
+    }
+  }
+</style>

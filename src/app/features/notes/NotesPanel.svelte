@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { panels as t } from '../../shell/messages/panels';
+  import { foreign } from '../../../i18n/format';
+  import { reachedStep } from '../../../engine/reached-step';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { revealLine } from '../../ui/reveal-line';
+  import Terms from '../glossary/Terms.svelte';
+
+  const {
+    run,
+    index,
+    blankAfter,
+    onseek,
+  }: {
+    run: RunInfo;
+    index: number;
+    /** The frame after which nothing is told, while a prediction is open; null: none. */
+    blankAfter: number | null;
+    onseek: (frame: number) => void;
+  } = $props();
+  const told = $derived(
+    run.beats.filter(
+      ({ text, frame }) => text !== null && (blankAfter === null || frame <= blankAfter),
+    ),
+  );
+  const here = $derived(run.beats[reachedStep(run.beats, index) ?? -1] ?? null);
+</script>
+
+<div class="notes" data-testid="notes">
+  {#if told.length === 0}
+    <p>
+      {t().thisRunHasNo}
+    </p>
+  {:else}
+    <ol lang={foreign(run.language)}>
+      {#each told as beat (beat.step)}
+        <li
+          aria-current={beat === here ? 'step' : undefined}
+          {@attach beat === here ? revealLine : null}
+        >
+          <button
+            type="button"
+            onclick={() => {
+              onseek(beat.frame);
+            }}>{beat.name}</button
+          >
+          <p><Terms text={beat.text ?? ''} /></p>
+        </li>
+      {/each}
+    </ol>
+    {#if blankAfter !== null}<p>{t().restOnceYouPredict}</p>{/if}
+  {/if}
+  {#if run.sources.length > 0}
+    {#await import('./Sources.svelte') then { default: Sources }}
+      <Sources sources={run.sources} />
+    {:catch}
+      <p role="alert">{t().whatThisIsTaken}</p>
+    {/await}
+  {/if}
+  <h3>{t().whatIsKept}</h3>
+  <p>
+    {t().reloadingThisPageChanges(run.modelTitle)}
+  </p>
+</div>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+  }
+  li {
+    border-left: 3px solid var(--line);
+    padding-left: 10px;
+  }
+  li[aria-current] {
+    border-left-color: var(--accent);
+  }
+  li button {
+    border: 0;
+    background: none;
+    padding: 0;
+    min-height: 24px;
+    font-weight: 700;
+    color: var(--accent);
+  }
+  p {
+    margin: 2px 0 0;
+    font-size: 13px;
+    color: var(--ink);
+  }
+  h3 {
+    margin: 16px 0 2px;
+    font-size: 13px;
+  }
+</style>

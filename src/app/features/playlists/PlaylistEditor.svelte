@@ -1,0 +1,146 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import type { Playlist, PlaylistItem } from './playlist';
+  import { writePlaylist } from './playlist-file';
+  import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
+  import { fileNameOf } from '../../../i18n/file-name';
+  import type { Catalogue } from '../../../worker/protocol';
+  import { copyToClipboard } from '../../ui/clipboard';
+  import type { Page } from '../../shell/page.svelte';
+  import { titled, withItems } from './edit';
+  import { linkCode } from './link-code';
+  import { playlistStore } from './store.svelte';
+  import { saveFile } from '../../run/run-files';
+  import PlaylistAdd from './PlaylistAdd.svelte';
+  import PlaylistItems from './PlaylistItems.svelte';
+  import PresentPlaylist from './PresentPlaylist.svelte';
+
+  /** A playlist of this browser; each change is kept at once. */
+  const {
+    page,
+    catalogue,
+    id,
+    playlist,
+  }: { page: Page; catalogue: Catalogue; id: string; playlist: Playlist } = $props();
+  const { run } = $derived(page.session);
+  /** Deleting asks once more, in its own place. */
+  let deleting = $state(false);
+  /** The link, where the browser did not let it be copied. */
+  let link = $state<string | null>(null);
+  const LONG_LINK = 8_000;
+
+  function change(next: Playlist): void {
+    link = null;
+    playlistStore.put(id, next);
+  }
+
+  async function copyLink(): Promise<void> {
+    const code = await linkCode(writePlaylist(playlist));
+    const url = new URL(`#/playlists/${code}`, location.href).href;
+    const isCopied = await copyToClipboard(url);
+    const warning = url.length > LONG_LINK ? t().itIsLong : '';
+    link = isCopied ? null : url;
+    page.say(isCopied ? t().theLinkWasCopied(warning) : t().copyTheLinkBelow(warning));
+  }
+</script>
+
+<p class="way"><a href="#/playlists">{t().allPlaylists}</a></p>
+<label class="title"
+  >{t().title}
+  <input
+    value={playlist.title}
+    maxlength={TITLE_LENGTH_MAX}
+    onchange={(event) => {
+      change(titled(playlist, event.currentTarget.value));
+      event.currentTarget.value = playlist.title;
+    }}
+  />
+</label>
+{#if playlistStore.refused}
+  <p class="bad" role="alert">
+    {t().theBrowserDidNot}
+  </p>
+{/if}
+<p class="actions">
+  <PresentPlaylist {page} {catalogue} {playlist} />
+  <button type="button" onclick={() => void copyLink()}>{t().copyTheLink}</button>
+  <button
+    type="button"
+    onclick={() => {
+      saveFile(fileNameOf(playlist.title, 'playlist.json'), writePlaylist(playlist));
+    }}>{t().saveAsAFile}</button
+  >
+  {#if deleting}
+    <button
+      type="button"
+      onclick={() => {
+        location.hash = '#/playlists';
+        playlistStore.remove(id);
+      }}>{t().deleteForGood}</button
+    >
+    <button
+      type="button"
+      onclick={() => {
+        deleting = false;
+      }}>{t().keepIt}</button
+    >
+  {:else}
+    <button
+      type="button"
+      onclick={() => {
+        deleting = true;
+      }}>{t().deleteAsks}</button
+    >
+  {/if}
+</p>
+{#if link !== null}
+  <p><input class="link" aria-label={t().linkOfThisPlaylist} readonly value={link} /></p>
+{/if}
+<p class="count">{t().keptInThisBrowser(t().beats(playlist.items.length))}</p>
+<PlaylistItems {page} {catalogue} {playlist} onchange={change} />
+<PlaylistAdd
+  {catalogue}
+  start={run?.scenarioId ?? null}
+  room={PLAYLIST_ITEMS_MAX - playlist.items.length}
+  onadd={(items: readonly PlaylistItem[]) => {
+    change(withItems(playlist, items));
+  }}
+/>
+
+<style>
+  a {
+    display: inline-block;
+    padding-block: 6px;
+    color: var(--accent);
+  }
+  .way {
+    margin-block: 0 6px;
+  }
+  .title {
+    display: block;
+    font-size: 13px;
+  }
+  .title input {
+    display: block;
+    width: 100%;
+    margin-top: 2px;
+    font-size: 17px;
+    font-weight: 700;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .link {
+    width: 100%;
+  }
+  .count {
+    margin-block: 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .bad {
+    color: var(--bad);
+  }
+</style>

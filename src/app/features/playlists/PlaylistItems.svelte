@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import { tick } from 'svelte';
+  import type { Playlist } from './playlist';
+  import { PLAYLIST_NOTE_MAX } from './limits';
+  import type { Catalogue } from '../../../worker/protocol';
+  import type { Page } from '../../shell/page.svelte';
+  import { presentPlaylist } from './present';
+  import { moved, noted, without } from './edit';
+  import { stepName, itemProblem, playlistProblem, scenarioName } from './words';
+
+  /** The items of a playlist in their order; with `onchange` they can be changed. */
+  const {
+    page,
+    catalogue,
+    playlist,
+    onchange = null,
+  }: {
+    page: Page;
+    catalogue: Catalogue;
+    playlist: Playlist;
+    onchange?: ((playlist: Playlist) => void) | null;
+  } = $props();
+  const { items } = $derived(playlist);
+  const isWhole = $derived(playlistProblem(catalogue, playlist) === null);
+  let list = $state<HTMLElement | null>(null);
+
+  /** The button that moved an item goes along with it, so that one can press it again. */
+  async function move(at: number, by: -1 | 1): Promise<void> {
+    onchange?.(moved(playlist, at, by));
+    await tick();
+    const buttons = list?.children[at + by]?.querySelectorAll<HTMLButtonElement>('.move');
+    const [earlier, later] = buttons ?? [];
+    const wanted = by === -1 ? earlier : later;
+    (wanted?.disabled === true ? (by === -1 ? later : earlier) : wanted)?.focus();
+  }
+</script>
+
+<ol bind:this={list} data-testid="playlist-items">
+  {#each items as item, at (at)}
+    {@const problem = itemProblem(catalogue, item)}
+    {@const beat = stepName(catalogue, item)}
+    {@const name = t().item(at + 1, beat)}
+    <li>
+      <span class="number">{at + 1}</span>
+      <span class="what"
+        ><b>{beat}</b>
+        <span>{scenarioName(catalogue, item)}</span>
+        {#if problem !== null}<span class="bad">{problem}</span>{/if}
+      </span>
+      <span class="tools">
+        {#if onchange !== null}
+          <button
+            type="button"
+            class="move"
+            disabled={at === 0}
+            aria-label={t().moveUp(name)}
+            onclick={() => void move(at, -1)}>↑</button
+          >
+          <button
+            type="button"
+            class="move"
+            disabled={at === items.length - 1}
+            aria-label={t().moveDown(name)}
+            onclick={() => void move(at, 1)}>↓</button
+          >
+          <button
+            type="button"
+            aria-label={t().takeOut(name)}
+            onclick={() => {
+              onchange(without(playlist, at));
+            }}>×</button
+          >
+        {/if}
+        <button
+          type="button"
+          disabled={!isWhole}
+          aria-label={t().presentFrom(name)}
+          title={t().presentFromHere}
+          onclick={() => {
+            presentPlaylist(page, { playlist, item: at });
+          }}>▸</button
+        >
+      </span>
+      {#if onchange !== null}
+        <textarea
+          rows="2"
+          maxlength={PLAYLIST_NOTE_MAX}
+          aria-label={t().noteAt(name)}
+          placeholder={t().noteWithoutOne}
+          value={item.note}
+          oninput={(event) => {
+            onchange(noted(playlist, at, event.currentTarget.value));
+          }}></textarea>
+      {:else if item.note !== ''}
+        <p>{item.note}</p>
+      {/if}
+    </li>
+  {:else}
+    <li class="none">{t().noBeatYet}</li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 16px auto;
+    padding: 0;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 28px minmax(0, 1fr) auto;
+    gap: 4px 10px;
+    align-items: center;
+    padding: 8px 14px;
+    margin-bottom: 6px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--surface);
+  }
+  .none {
+    display: block;
+    color: var(--ink2);
+  }
+  .number {
+    font: 13px var(--mono);
+    color: var(--ink2);
+  }
+  .what {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 10px;
+    overflow-wrap: anywhere;
+  }
+  .what > span {
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .what > .bad {
+    color: var(--bad);
+  }
+  .tools {
+    display: flex;
+    gap: 4px;
+  }
+  .tools button {
+    min-width: 32px;
+    padding: 0;
+  }
+  textarea,
+  p {
+    grid-column: 2 / -1;
+    width: 100%;
+    margin: 0;
+  }
+  textarea {
+    font: inherit;
+    font-size: 13px;
+    color: var(--ink);
+    background: var(--bg);
+    border: 1px solid var(--ink3);
+    border-radius: 7px;
+    padding: 4px 8px;
+    resize: vertical;
+  }
+  textarea::placeholder {
+    color: var(--ink2);
+    opacity: 1;
+  }
+  p {
+    white-space: pre-wrap;
+    font-size: 13px;
+  }
+  @media (width < 1024px) {
+    .tools button {
+      min-width: 44px;
+    }
+  }
+  @media (width < 600px) {
+    .tools {
+      grid-column: 2 / -1;
+    }
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import type { Playlist } from './playlist';
+  import type { Catalogue } from '../../../worker/protocol';
+  import type { Page } from '../../shell/page.svelte';
+  import { presentPlaylist } from './present';
+  import { playlistProblem } from './words';
+
+  /** Shows a playlist to a room, from its first item on. */
+  const { page, catalogue, playlist }: { page: Page; catalogue: Catalogue; playlist: Playlist } =
+    $props();
+  const problem = $derived(playlistProblem(catalogue, playlist));
+</script>
+
+<button
+  type="button"
+  class="primary"
+  disabled={problem !== null}
+  onclick={() => {
+    presentPlaylist(page, { playlist, item: 0 });
+  }}>{t().present}</button
+>
+{#if problem !== null}<span>{t().cannotBePresented(problem)}</span>{/if}
+
+<style>
+  span {
+    align-self: center;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+</style>

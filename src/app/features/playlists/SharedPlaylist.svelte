@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { playlist as t } from './messages/playlist';
+  import type { Catalogue } from '../../../worker/protocol';
+  import type { Page } from '../../shell/page.svelte';
+  import { sharedPlaylist, playlistStore } from './store.svelte';
+  import { problemText } from './words';
+  import PlaylistItems from './PlaylistItems.svelte';
+  import PresentPlaylist from './PresentPlaylist.svelte';
+
+  /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
+  const {
+    page,
+    catalogue,
+    code,
+    onkept,
+  }: { page: Page; catalogue: Catalogue; code: string; onkept: (id: string) => void } = $props();
+</script>
+
+{#await sharedPlaylist(code) then { playlist, problem }}
+  {#if playlist === null}
+    <p class="bad" role="alert">
+      {t().linkCannotBeOpened(problem === null ? '' : problemText(problem))}
+    </p>
+    <p><a href="#/playlists">{t().thePlaylistsOfThis}</a></p>
+  {:else}
+    <h2 data-testid="playlist-title">{playlist.title}</h2>
+    <p>{t().fromALink(t().beats(playlist.items.length))}</p>
+    <p class="actions">
+      <PresentPlaylist {page} {catalogue} {playlist} />
+      <button
+        type="button"
+        onclick={() => {
+          onkept(playlistStore.add(playlist));
+        }}>{t().keepInThisBrowser}</button
+      >
+    </p>
+    <PlaylistItems {page} {catalogue} {playlist} />
+  {/if}
+{/await}
+
+<style>
+  h2 {
+    margin: 0 auto;
+    font-size: 18px;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .bad {
+    color: var(--bad);
+    overflow-wrap: anywhere;
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

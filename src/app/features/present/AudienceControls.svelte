@@ -1,0 +1,106 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import type { PresentAction } from './keys';
+
+  /** The room's few buttons. They never move; while nobody uses the pointer they are not seen. */
+  const {
+    awake,
+    onact,
+    onleave,
+  }: { awake: boolean; onact: (action: PresentAction) => void; onleave: () => void } = $props();
+
+  interface Button {
+    readonly name: string;
+    readonly title: string;
+    readonly path: string;
+    readonly action: PresentAction | null;
+  }
+  const BUTTONS: readonly Button[] = $derived([
+    {
+      name: t().back2,
+      title: t().pageUp,
+      path: 'M26 15l-8 7 8 7',
+      action: { do: 'go', direction: -1 },
+    },
+    {
+      name: t().next,
+      title: t().pageDown,
+      path: 'M18 15l8 7-8 7',
+      action: { do: 'go', direction: 1 },
+    },
+    {
+      name: t().zoom,
+      title: t().zOrTheNumber,
+      path: 'M20.5 14a6.5 6.5 0 1 0 .01 0M25.5 25.5l5 5M17.5 20.5h6M20.5 17.5v6',
+      action: { do: 'zoom' },
+    },
+    {
+      name: t().presentersWindow,
+      title: 'o',
+      path: 'M14 15h16v11H14zM22 26v4M17 30h10',
+      action: { do: 'window' },
+    },
+    {
+      name: t().fullScreen,
+      title: 'f',
+      path: 'M15 19v-4h4M25 15h4v4M29 25v4h-4M19 29h-4v-4',
+      action: { do: 'full' },
+    },
+    { name: t().leave, title: t().pOrEsc, path: 'M16 16l12 12M28 16L16 28', action: null },
+  ]);
+</script>
+
+<div class="controls" class:awake role="toolbar" aria-label={t().presenting}>
+  {#each BUTTONS as { name, title, path, action } (name)}
+    <button
+      type="button"
+      aria-label={name}
+      title={`${name} (${title})`}
+      onclick={() => {
+        if (action === null) onleave();
+        else onact(action);
+      }}><svg viewBox="0 0 44 44" aria-hidden="true"><path d={path} /></svg></button
+    >
+  {/each}
+</div>
+
+<style>
+  .controls {
+    position: var(--controls, absolute);
+    z-index: 3;
+    top: calc(4 * var(--u));
+    right: calc(8 * var(--u));
+    display: flex;
+    justify-content: flex-end;
+    gap: 4px;
+    opacity: 0;
+    transition: opacity 300ms;
+  }
+  .controls.awake,
+  .controls:focus-within {
+    opacity: 1;
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .controls {
+      transition: none;
+    }
+  }
+  button {
+    --size: max(var(--target, 32px), 40 * var(--u));
+    width: var(--size);
+    height: var(--size);
+    min-height: 0;
+    padding: 0;
+    border-radius: 10px;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    height: 100%;
+    fill: none;
+    stroke: var(--ink2);
+    stroke-width: 2.4;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+</style>

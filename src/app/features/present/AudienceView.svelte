@@ -1,0 +1,218 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import { onMount } from 'svelte';
+  import { sizeOfText } from './layout/words';
+  import { performKeyAction as actOnPage } from '../../shell/key-actions';
+  import type { Page } from '../../shell/page.svelte';
+  import type { PresentAction } from './keys';
+  import { fillScreen, keepAwake, openPresenter, toggleScreen } from './screen';
+  import { SmallScreen } from './small-screen.svelte';
+  import { answerLine, letterOf } from './stops';
+  import { Presentation } from './presentation.svelte';
+  import ProgressBar from './ProgressBar.svelte';
+  import AudienceControls from './AudienceControls.svelte';
+  import AudienceQuestion from './AudienceQuestion.svelte';
+  import Narration from './Narration.svelte';
+  import PresentationKeys from './PresentationKeys.svelte';
+  import PresentationStage from './PresentationStage.svelte';
+
+  /** What the room sees: stage, one sentence, beats. */
+  const { page }: { page: Page } = $props();
+  const { controls } = $derived(page);
+  // A page keeps its talk for as long as it presents.
+  // svelte-ignore state_referenced_locally
+  const talk = new Presentation(page, 'room');
+
+  const IDLE_MS = 3_000;
+  let awake = $state(true);
+  let idleTimer = 0;
+  /** Whether the laser's key is held. */
+  let pointing = $state(false);
+  /** The presenter's window could not be opened: the next try shows the notes here. */
+  let refused = false;
+
+  const { course } = talk;
+  const notes = $derived(talk.notes ? talk.spoken : null);
+  const words = $derived(notes ?? talk.sentence);
+  const answered = $derived(notes === null ? course.answered : null);
+  const size = $derived(
+    sizeOfText(words.length, answered === null ? { height: 124 } : { height: 108, width: 1120 }),
+  );
+
+  /** Letters keep a least size, and the parts share the window by what they need. */
+  const small = new SmallScreen();
+
+  function wake(): void {
+    awake = true;
+    clearTimeout(idleTimer);
+    idleTimer = window.setTimeout(() => {
+      awake = false;
+    }, IDLE_MS);
+  }
+
+  onMount(() => {
+    const letScreenGo = fillScreen();
+    const letSleep = keepAwake();
+    wake();
+    talk.begin();
+    return () => {
+      clearTimeout(idleTimer);
+      talk.end();
+      letScreenGo();
+      letSleep();
+      small.end();
+    };
+  });
+
+  function openWindow(): void {
+    if (!refused && openPresenter(talk.link.room ?? '', page.hash ?? '')) return;
+    if (refused) talk.notes = !talk.notes;
+    else controls.say(t().theBrowserOpenedNo);
+    refused = true;
+  }
+
+  function performKeyAction(action: PresentAction): void {
+    if (action.do === 'window') openWindow();
+    else if (action.do === 'full') void toggleScreen();
+    else if (!talk.act(action)) actOnPage(page, { do: 'escape' });
+  }
+</script>
+
+<svelte:window onpointermove={wake} onpointerdown={wake} />
+<PresentationKeys
+  {page}
+  {talk}
+  onact={performKeyAction}
+  onlaser={(held: boolean) => {
+    pointing = held;
+  }}
+  ontab={wake}
+/>
+
+<main
+  class:asleep={!awake}
+  class:small={small.current}
+  data-theme={controls.theme === 'system' ? 'light' : controls.theme}
+>
+  <div class="upper">
+    <PresentationStage {page} {talk} {pointing} phone={small.current} onpoint={talk.point} />
+    <AudienceControls
+      {awake}
+      onact={performKeyAction}
+      onleave={() => {
+        controls.presenting = false;
+      }}
+    />
+  </div>
+  <!-- A question in a small room may scroll, and has nothing else that takes the focus. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="lower"
+    data-scrolls={small.current ? '' : undefined}
+    role={small.current ? 'group' : undefined}
+    aria-label={small.current ? t().sentenceAndBeats : undefined}
+    tabindex={small.current ? 0 : undefined}
+  >
+    {#if course.question !== null}
+      <AudienceQuestion question={course.question} />
+    {:else}
+      <section class="words">
+        <Narration
+          text={words}
+          letter={answered === null ? null : letterOf(answered.right)}
+          lead={answered === null ? null : answerLine(answered)}
+          {size}
+          tag="h1"
+          isQuiet={notes !== null}
+        />
+        <ProgressBar
+          beats={course.beats}
+          at={course.at}
+          askedFor={course.askedFor}
+          most={small.current ? 1 : 9}
+          onjump={talk.jump}
+        />
+      </section>
+    {/if}
+  </div>
+  {#if talk.black}
+    <button
+      type="button"
+      class="black"
+      aria-label={t().blackScreenShowThe}
+      onclick={() => talk.act({ do: 'black' })}
+    ></button>
+  {/if}
+</main>
+
+<style>
+  main {
+    --u: min(100vw / 1280, 100vh / 720);
+    flex: 1;
+    display: grid;
+    grid-template: minmax(0, 2fr) minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--bg);
+    color: var(--ink);
+  }
+  .small {
+    --u: 0.6px;
+    --least: 16px;
+    --rail-least: 14px;
+    --target: 44px;
+    --controls: static;
+    --choices: column;
+    --choice-basis: auto;
+    --choice-least: 0;
+    --choice-wrap: anywhere;
+    --shrink: 0;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .small .lower {
+    max-height: 50vh;
+    overflow-wrap: anywhere;
+    overflow-y: auto;
+  }
+  .small .upper {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  /* A wide window has no height to give away: the words stand beside the stage. */
+  @media (orientation: landscape) {
+    .small {
+      grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
+    }
+    .small .lower {
+      max-height: none;
+      border-left: 1px solid var(--line2);
+    }
+  }
+  .asleep {
+    cursor: none;
+  }
+  .upper {
+    position: relative;
+    min-height: 0;
+  }
+  .lower {
+    min-height: 0;
+  }
+  .words {
+    display: flex;
+    flex-direction: column;
+    justify-content: space-between;
+    height: 100%;
+    padding: calc(10 * var(--u)) 0 calc(16 * var(--u));
+    background: var(--surface);
+    border-top: 1px solid var(--line2);
+  }
+  .black {
+    position: fixed;
+    inset: 0;
+    z-index: 9;
+    border: 0;
+    border-radius: 0;
+    background: #000;
+    cursor: none;
+  }
+</style>

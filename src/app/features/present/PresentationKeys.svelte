@@ -1,0 +1,60 @@
+<script lang="ts">
+  import type { Page } from '../../shell/page.svelte';
+  import { presentActionOf, pressOf, type PresentAction } from './keys';
+  import type { Presentation } from './presentation.svelte';
+
+  /** The keys of both windows of a talk, and its end when the window goes. */
+  const {
+    page,
+    talk,
+    keeps = [],
+    onact,
+    onlaser,
+    ontab = () => undefined,
+  }: {
+    page: Page;
+    talk: Presentation;
+    /** Keys of the page that mean nothing in this window, besides those that mean nothing in a talk. */
+    keeps?: readonly string[];
+    onact: (action: PresentAction) => void;
+    /** The laser's key is held, or let go. */
+    onlaser: (held: boolean) => void;
+    ontab?: () => void;
+  } = $props();
+
+  /**
+   * They open dialogs or a page to read, let the desk appear, or run the clock, which leaves the course of the talk:
+   * nothing comes before a room unasked. Faults are the presenter's window's.
+   */
+  const NEVER = ['/', 'v', 'c', 'w', 'r', 'e', 'u'];
+
+  function keydown(event: KeyboardEvent): void {
+    if (event.key === 'Tab') ontab();
+    if (page.controls.overlay.kind !== 'none') return;
+    // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
+    const keepsArrows =
+      event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;
+    const press = pressOf(event);
+    const action = presentActionOf(press, keepsArrows);
+    const isKept =
+      [...NEVER, ...keeps].includes(event.key.toLowerCase()) &&
+      !press.typing &&
+      !press.modified &&
+      !press.control;
+    if (action === null && !isKept) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (action === null || (event.repeat && action.do !== 'go')) return;
+    page.controls.message = null;
+    if (action.do === 'laser') onlaser(true);
+    else onact(action);
+  }
+
+  function keyup(event: KeyboardEvent): void {
+    if (event.key.toLowerCase() !== 'l') return;
+    onlaser(false);
+    talk.point(null);
+  }
+</script>
+
+<svelte:window onkeydowncapture={keydown} onkeyup={keyup} onpagehide={talk.link.end} />

@@ -1,0 +1,158 @@
+<script lang="ts">
+  import { brokerZoom, presentationScale } from './layout/audience-view';
+  import { phoneStageHeight } from '../stage/layout/layout';
+  import { stageColumns } from '../stage/layout/columns';
+  import Stage from '../stage/Stage.svelte';
+  import type { Page } from '../../shell/page.svelte';
+  import type { StagePoint } from './window-messages';
+  import type { Presentation } from './presentation.svelte';
+  import { observeSize } from '../../ui/observe-size';
+
+  /** The stage of a talk: the whole of it or one broker, with the laser's dot. */
+  const {
+    page,
+    talk,
+    pointing,
+    phone = false,
+    onpoint,
+  }: {
+    page: Page;
+    talk: Presentation;
+    /** Whether the pointer's place is shown: a key or button is held. */
+    pointing: boolean;
+    /** The stage of a phone, for a small room. */
+    phone?: boolean;
+    onpoint: (at: StagePoint | null) => void;
+  } = $props();
+  const { session } = $derived(page);
+  const { moment } = $derived(session);
+  let width = $state(1280);
+  let height = $state(480);
+  /** Lanes keep their height on a phone's stage; where the room has less, it scrolls. */
+  const stageHeight = $derived(
+    phone ? Math.max(height, phoneStageHeight(moment?.frame.view.brokers.length ?? 0)) : height,
+  );
+  const scale = $derived(presentationScale({ width, height, phone }));
+  const zoom = $derived(
+    brokerZoom({
+      width,
+      height: stageHeight,
+      seen: height,
+      scale,
+      phone,
+      brokers: moment?.frame.view.brokers.map(({ brokerId }) => brokerId) ?? [],
+      isKafka: (moment?.frame.view.controller ?? null) !== null,
+      broker: talk.zoom,
+    }),
+  );
+  /** A press that was held points; it does not select what it ends on. */
+  const HELD_MS = 250;
+  let pressedAt = 0;
+
+  function resized(size: { readonly width: number; readonly height: number }): void {
+    ({ width, height } = size);
+    const room = { width, height, phone, scale: presentationScale({ width, height, phone }) };
+    void session.fit((brokers) => stageColumns({ ...room, brokers }));
+  }
+
+  function placeOf(event: PointerEvent & { currentTarget: HTMLElement }): StagePoint {
+    const box = event.currentTarget.getBoundingClientRect();
+    return { x: (event.clientX - box.x) / box.width, y: (event.clientY - box.y) / box.height };
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  class="stage"
+  data-testid="stage"
+  {@attach observeSize(resized)}
+  onmousedown={(event) => {
+    // Pointing leaves no focus: its ring would stay on a broker, for the room to see, at the next key.
+    event.preventDefault();
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  }}
+  onpointerdown={(event) => {
+    if (event.button !== 0) return;
+    pressedAt = event.timeStamp;
+    onpoint(placeOf(event));
+  }}
+  onpointermove={(event) => {
+    if (pointing || (event.buttons & 1) === 1) onpoint(placeOf(event));
+  }}
+  onpointerup={() => {
+    if (!pointing) onpoint(null);
+  }}
+  onpointerleave={() => {
+    onpoint(null);
+  }}
+  onclickcapture={(event) => {
+    if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
+  }}
+>
+  <div class="part" class:scrolls={phone && talk.zoom === null}>
+    {#if moment !== null}
+      <div
+        class="picture"
+        style:transform={`translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.times})`}
+      >
+        <Stage
+          {moment}
+          {width}
+          height={stageHeight}
+          {scale}
+          {phone}
+          selection={session.selection}
+          onselect={talk.select}
+        />
+      </div>
+    {/if}
+  </div>
+  {#if talk.laser !== null}
+    <div
+      class="laser"
+      data-testid="laser"
+      style:left={`${talk.laser.x * 100}%`}
+      style:top={`${talk.laser.y * 100}%`}
+    ></div>
+  {/if}
+</div>
+
+<style>
+  .stage {
+    position: relative;
+    width: 100%;
+    height: 100%;
+    min-height: 0;
+    touch-action: none;
+  }
+  .part {
+    width: 100%;
+    height: 100%;
+    /* Not hidden: a zoom begins at the top, wherever the stage was scrolled. */
+    overflow: clip;
+  }
+  .scrolls {
+    overflow: hidden auto;
+    touch-action: pan-y;
+  }
+  .picture {
+    transform-origin: 0 0;
+    transition: transform 300ms ease-out;
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .picture {
+      transition: none;
+    }
+  }
+  .laser {
+    position: absolute;
+    pointer-events: none;
+    width: calc(22 * var(--u));
+    height: calc(22 * var(--u));
+    transform: translate(-50%, -50%);
+    border: 2px solid white;
+    border-radius: 50%;
+    background: #e0002d;
+    box-shadow: 0 0 calc(18 * var(--u)) calc(4 * var(--u)) rgb(224 0 45 / 55%);
+  }
+</style>

@@ -1,0 +1,268 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import { onMount } from 'svelte';
+  import type { Page } from '../../shell/page.svelte';
+  import { connect } from '../../run/connect';
+  import { pageLanguage } from '../../shell/language.svelte';
+  import { clockText } from './faults';
+  import type { PresentAction } from './keys';
+  import { Lookahead } from './lookahead';
+  import { plannedTimes } from './agenda';
+  import { keepAwake, toggleScreen } from './screen';
+  import { SmallScreen } from './small-screen.svelte';
+  import type { Stop } from './stops';
+  import { Presentation } from './presentation.svelte';
+  import PresenterDrive from './PresenterDrive.svelte';
+  import PresenterFaults from './PresenterFaults.svelte';
+  import PresenterList from './PresenterList.svelte';
+  import PresenterNext from './PresenterNext.svelte';
+  import PresenterNow from './PresenterNow.svelte';
+  import PresenterPane from './PresenterPane.svelte';
+  import PresenterQuestion from './PresenterQuestion.svelte';
+  import PresenterTime from './PresenterTime.svelte';
+  import ProgressBar from './ProgressBar.svelte';
+  import PresentationKeys from './PresentationKeys.svelte';
+
+  /** The window that only the speaker sees. */
+  const { page }: { page: Page } = $props();
+  const { session, controls } = $derived(page);
+  const { run } = $derived(session);
+  // A page keeps its talk for as long as it presents.
+  // svelte-ignore state_referenced_locally
+  const talk = new Presentation(page, 'presenter');
+  const { course } = talk;
+  let pointing = $state(false);
+  /** One column that scrolls. */
+  const small = new SmallScreen();
+
+  const at = $derived(course.at);
+  const plan = $derived(plannedTimes(course.beats, talk.targetMinutes));
+  const times = $derived(plan.map(clockText));
+  const until = $derived(plan[at + 1] ?? talk.targetMinutes * 60_000);
+  const questions = $derived(run?.questions ?? []);
+  const question = $derived(course.coming);
+  /** The beat that comes asks one, but is in a scenario that is not open yet. */
+  const asksElsewhere = $derived(
+    course.nextBeat?.frame === null && course.beats[at + 1]?.isAsked === true,
+  );
+  const ahead = new Lookahead(() => connect(false));
+  const foreseen = $derived.by(() => {
+    const item = asksElsewhere ? course.playlist?.items[at + 1] : undefined;
+    return item === undefined ? null : ahead.questionBefore(item, pageLanguage.current);
+  });
+
+  onMount(() => {
+    const letSleep = keepAwake();
+    return () => {
+      talk.end();
+      letSleep();
+      small.end();
+    };
+  });
+
+  function nameOf(stop: Stop | null): string {
+    if (talk.branched && stop === null) return t().backToTheBeat;
+    if (stop === null) {
+      const { nextBeat } = course;
+      if (nextBeat === null) return t().theEnd;
+      return `${asksElsewhere ? t().itsQuestion : ''}${at + 2} ${nextBeat.name}`;
+    }
+    if (stop.asks !== null) return t().askQuestion(questions.indexOf(stop.asks) + 1);
+    const number = course.askedFor === null ? at + 2 : course.askedFor + 1;
+    return `${course.question === null ? '' : t().reveal}${number} ${stop.beat?.name ?? t().answer}`;
+  }
+
+  function act(action: PresentAction): void {
+    if (action.do === 'full') void toggleScreen();
+    else talk.act(action);
+  }
+
+  function setPointing(on: boolean): void {
+    pointing = on;
+    if (!on) talk.point(null);
+  }
+</script>
+
+{#snippet noQuestion(why: string)}
+  <PresenterPane label={t().question}>
+    {#snippet head()}{t().questions}{/snippet}
+    <p class="body">{why}</p>
+  </PresenterPane>
+{/snippet}
+
+<!-- Leaving is the room's matter: this window is closed as any other. -->
+<PresentationKeys {page} {talk} keeps={['p']} onact={act} onlaser={setPointing} />
+
+<main
+  class:small={small.current}
+  data-theme={controls.theme === 'system' ? 'dark' : controls.theme}
+  data-testid="presenter"
+>
+  <header class="top">
+    <div>
+      <h1 data-testid="beat-number">{t().beatOf(at + 1, course.beats.length)}</h1>
+      <small>{run?.scenarioNumber ?? ''} · {run?.title ?? ''}</small>
+    </div>
+    <div class="rail">
+      <ProgressBar
+        beats={course.beats}
+        {at}
+        askedFor={course.askedFor}
+        {times}
+        most={small.current ? 3 : 9}
+        onjump={talk.jump}
+      />
+    </div>
+    <PresenterTime {talk} {until} />
+  </header>
+  <div class="panes">
+    <div class="column">
+      <PresenterNow {page} {talk} {pointing} />
+      <div class="said" class:listed={course.playlist !== null}>
+        <PresenterPane label={t().notes}>
+          {#snippet head()}{t().notes}{/snippet}
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <p
+            class="body"
+            role="group"
+            aria-label={t().notesOfThisBeat}
+            tabindex="0"
+            data-testid="notes"
+          >
+            {talk.spoken}
+          </p>
+        </PresenterPane>
+        {#if course.playlist !== null}
+          <PresenterList {course} {times} onjump={talk.jump} />
+        {/if}
+      </div>
+    </div>
+    <div class="column right">
+      <PresenterNext {page} {course} />
+      {#if question !== null}
+        <PresenterQuestion
+          {question}
+          number={questions.indexOf(question) + 1}
+          total={questions.length}
+          state={course.question !== null
+            ? t().theRoomIsAsked
+            : course.hasSeen(question)
+              ? t().theRoomHasSeen
+              : t().theRoomHasNot}
+        />
+      {:else}
+        {#await foreseen}
+          {@render noQuestion(t().questionElsewhere)}
+        {:then coming}
+          {#if coming === null}
+            {@render noQuestion(t().noQuestionComesAfter)}
+          {:else}
+            {@const { question: asked, number, total } = coming}
+            <PresenterQuestion question={asked} {number} {total} state={t().inTheNextScenario} />
+          {/if}
+        {:catch}
+          {@render noQuestion(t().questionElsewhere)}
+        {/await}
+      {/if}
+    </div>
+  </div>
+  <footer>
+    <PresenterDrive
+      back={talk.branched ? t().backToTheBeat : t().theStopBefore}
+      next={nameOf(course.next)}
+      black={talk.black}
+      zoomed={talk.zoom !== null}
+      {pointing}
+      onact={act}
+      onlaser={setPointing}
+    />
+    <PresenterFaults {page} {talk} />
+  </footer>
+</main>
+
+<style>
+  main {
+    --u: min(100vw / 1280, 100vh / 720);
+    flex: 1;
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--bg);
+    color: var(--ink);
+  }
+  .top,
+  footer {
+    display: grid;
+    gap: 16px;
+    align-items: center;
+    padding: 8px 16px;
+    background: var(--surface);
+  }
+  .top {
+    grid-template-columns: minmax(150px, 190px) minmax(0, 1fr) auto;
+    border-bottom: 1px solid var(--line);
+  }
+  footer {
+    grid-template-columns: minmax(0, 6fr) minmax(0, 5fr);
+    border-top: 1px solid var(--line);
+  }
+  h1 {
+    margin: 0;
+    font-size: 24px;
+    line-height: 1.15;
+  }
+  small {
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  .rail {
+    --u: max(0.6px, min(100vw / 1280, 100vh / 720) * 0.6);
+    overflow: hidden;
+  }
+  .panes {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 8fr) minmax(0, 5fr);
+    gap: 12px;
+    padding: 12px 16px;
+    min-height: 0;
+  }
+  .column {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 12px;
+    min-height: 0;
+  }
+  .right {
+    grid-template-rows: minmax(0, 2fr) minmax(0, 3fr);
+  }
+  .said {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 12px;
+    min-height: 0;
+  }
+  .said.listed {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+  }
+  .small {
+    display: block;
+    overflow-y: auto;
+    --screen-most: none;
+    --button-columns: repeat(auto-fit, minmax(92px, 1fr));
+  }
+  .small .top {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+  .small .rail {
+    grid-area: 2 / 1 / auto / -1;
+  }
+  .small .panes,
+  .small .column,
+  .small .said {
+    display: flex;
+    flex-direction: column;
+  }
+  .small footer {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

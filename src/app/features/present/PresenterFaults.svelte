@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { Command } from '../../../core/command';
+  import { present as t } from './messages/present';
+  import type { Preview } from '../../../worker/protocol';
+  import type { Page } from '../../shell/page.svelte';
+  import { faultsOf } from './faults';
+  import type { Presentation } from './presentation.svelte';
+  import PresenterButtons from './PresenterButtons.svelte';
+  import BreakableName from '../../ui/BreakableName.svelte';
+
+  /** Faults at one press, each with what the model says would come of it here. */
+  const { page, talk }: { page: Page; talk: Presentation } = $props();
+  const { run, moment, index } = $derived(page.session);
+  const faults = $derived(
+    run === null || moment === null ? [] : faultsOf(run.commandTypes, moment.frame.view),
+  );
+  const asked = $derived(
+    faults.map(({ name, command }) => ({ name, command, outcome: outcomeAt(index, command) })),
+  );
+  const title = $derived(t().faultsStartABranch(talk.branched ? t().backReturnsToThe : ''));
+  /** Keys that repeat pass many frames: the model is asked where one stays. */
+  const STAY_MS = 250;
+
+  async function outcomeAt(frame: number, command: Command): Promise<string> {
+    await new Promise((resolve) => setTimeout(resolve, STAY_MS));
+    if (frame !== page.session.index) return '';
+    return textOf(await page.commands.preview(command));
+  }
+
+  function textOf({ error, changes, later }: Preview): string {
+    const first = changes.find((change) => !change.startsWith('clock')) ?? changes[0];
+    return error ?? first ?? later?.error ?? t().noChangeAtOnce;
+  }
+</script>
+
+<PresenterButtons id="faults-title" {title} columns="repeat(5, minmax(0, 1fr))" faint>
+  {#each asked as { name, command, outcome } (name)}
+    <button
+      type="button"
+      onclick={() => {
+        talk.tryOut(command);
+      }}
+    >
+      <span>{name}</span>
+      <small>{#await outcome then text}<BreakableName {text} />{:catch}{t().notKnown}{/await}</small
+      >
+    </button>
+  {/each}
+</PresenterButtons>

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import type { PresentationNavigator } from './navigator.svelte';
+  import PresenterPane from './PresenterPane.svelte';
+
+  /** The playlist of a talk, by its items. */
+  const {
+    course,
+    times,
+    onjump,
+  }: {
+    course: PresentationNavigator;
+    /** The planned time of each item, as text. */
+    times: readonly string[];
+    onjump: (item: number) => void;
+  } = $props();
+
+  function reveal(node: HTMLElement): void {
+    node.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+<PresenterPane label={t().playlist}>
+  {#snippet head()}{course.playlist?.title ?? ''}{/snippet}
+  {#snippet aside()}<span>{t().beats2(course.beats.length)}</span>{/snippet}
+  <ol data-testid="playlist">
+    {#each course.beats as { key, name, begins }, at (key)}
+      {#if begins !== null}
+        <li class="begins">{begins}</li>
+      {/if}
+      <li>
+        <button
+          type="button"
+          aria-current={at === course.at ? 'step' : undefined}
+          {@attach at === course.at ? reveal : null}
+          onclick={() => {
+            onjump(at);
+          }}><span>{at + 1}</span> <span class="name">{name}</span> <span>{times[at]}</span></button
+        >
+      </li>
+    {/each}
+  </ol>
+</PresenterPane>
+
+<style>
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 4px 0;
+    overflow: auto;
+  }
+  .begins {
+    padding: 4px 14px 0;
+    font-size: 12px;
+    color: var(--ink2);
+  }
+  button {
+    display: grid;
+    grid-template-columns: 24px 1fr auto;
+    gap: 4px;
+    width: 100%;
+    min-height: 24px;
+    padding: 2px 14px;
+    border: 0;
+    border-radius: 0;
+    background: none;
+    text-align: left;
+    font-size: 13px;
+  }
+  button:focus-visible {
+    outline-offset: -2px;
+  }
+  span {
+    font-family: var(--mono);
+    font-size: 12px;
+    color: var(--ink2);
+  }
+  .name {
+    font: inherit;
+    color: inherit;
+  }
+  [aria-current] {
+    box-shadow: inset 3px 0 0 var(--accent);
+    background: var(--isr);
+    font-weight: 700;
+  }
+</style>

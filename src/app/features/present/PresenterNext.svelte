@@ -1,0 +1,55 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import type { Page } from '../../shell/page.svelte';
+  import type { PresentationNavigator } from './navigator.svelte';
+  import { audienceSentence } from './stops';
+  import type { RunInfo } from '../../../worker/protocol';
+  import PresenterPane from './PresenterPane.svelte';
+
+  /** The beat that comes: what will be seen, and what there is to say. */
+  const { page, course }: { page: Page; course: PresentationNavigator } = $props();
+  const { nextBeat } = $derived(course);
+  const frame = $derived(nextBeat?.frame ?? null);
+  const { run } = $derived(page.session);
+  const sentence = $derived(frame === null || run === null ? null : sentenceAt(run, frame));
+
+  async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
+    await Promise.resolve();
+    const request = { type: 'sentences', from: at, to: at + 1 } as const;
+    const { sentences } = await page.session.ask('sentences', request);
+    const [first] = sentences;
+    const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
+    return first === undefined
+      ? ''
+      : audienceSentence(first, narration, page.session.run?.questions);
+  }
+</script>
+
+<PresenterPane label={t().next}>
+  {#snippet head()}
+    <b class="to-come">{t().next2}</b>
+    {nextBeat === null ? t().nothing : `${course.at + 2} ${nextBeat.name}`}
+  {/snippet}
+  {#snippet aside()}<span>{course.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
+  <div class="body">
+    {#if nextBeat === null}
+      <p>{t().thisIsTheLast}</p>
+    {:else}
+      {#if sentence !== null}
+        <p>{#await sentence then text}{text}{:catch}{t().notKnown}{/await}</p>
+      {:else}
+        <p>{t().anotherScenarioBegins}</p>
+      {/if}
+      <p class="second">{nextBeat.text}</p>
+    {/if}
+  </div>
+</PresenterPane>
+
+<style>
+  p {
+    margin: 0 0 6px;
+  }
+  .second {
+    color: var(--ink2);
+  }
+</style>

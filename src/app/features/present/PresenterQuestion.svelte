@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { misconceptions } from '../../../lessons/misconceptions';
+  import { present as t } from './messages/present';
+  import type { QuestionInfo } from '../../../worker/protocol';
+  import { letterOf } from './stops';
+  import PresenterPane from './PresenterPane.svelte';
+
+  /** A prediction with its answer, before the room sees it. */
+  const {
+    question,
+    number,
+    total,
+    state,
+  }: { question: QuestionInfo; number: number; total: number; state: string } = $props();
+  const right = $derived(question.choices[question.right]);
+  const belief = $derived(question.corrects === null ? null : misconceptions[question.corrects]);
+</script>
+
+<PresenterPane label={t().question}>
+  {#snippet head()}{t().questionOf(number, total)}{/snippet}
+  {#snippet aside()}<span>{state}</span>{/snippet}
+  <div class="body">
+    <p class="ask">{question.ask}</p>
+    <ol>
+      {#each question.choices as choice, index (index)}
+        <li class:right={index === question.right}>
+          <b>{letterOf(index)}</b>
+          <span>{choice.label}</span>
+          {#if index === question.right}<i>{t().right}</i>{/if}
+        </li>
+      {/each}
+    </ol>
+    {#if belief !== null}
+      <p class="note">{t().oftenBelieved(belief.claim, belief.right)}</p>
+    {:else}
+      <p class="note">{t().computedByTheModel(right?.label ?? '')}</p>
+    {/if}
+  </div>
+</PresenterPane>
+
+<style>
+  .ask {
+    margin: 0 0 6px;
+    font-size: 15px;
+    font-weight: 700;
+  }
+  ol {
+    list-style: none;
+    display: grid;
+    gap: 5px;
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    display: flex;
+    gap: 12px;
+    padding: 3px 10px;
+    border: 1px solid var(--line2);
+    border-radius: 7px;
+    overflow-wrap: anywhere;
+  }
+  li span {
+    flex: 1;
+  }
+  li.right {
+    border: 2px solid var(--ok);
+    background: var(--ok-bg);
+    font-weight: 700;
+  }
+  i {
+    color: var(--ok);
+    font-style: normal;
+    white-space: nowrap;
+  }
+  .note {
+    margin: 6px 0 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+</style>

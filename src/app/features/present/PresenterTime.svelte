@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import { onMount } from 'svelte';
+  import { clockText } from './faults';
+  import type { Presentation } from './presentation.svelte';
+
+  /** The time that has passed, the time there is, and how long this beat may last. */
+  const { talk, until }: { talk: Presentation; /** In ms of the talk. */ until: number } = $props();
+  let now = $state(Date.now());
+  const LOOK_MS = 500;
+  const passed = $derived(now - talk.startedAt);
+  const late = $derived(passed > until);
+
+  onMount(() => {
+    const timer = setInterval(() => {
+      now = Date.now();
+    }, LOOK_MS);
+    return () => {
+      clearInterval(timer);
+    };
+  });
+</script>
+
+<div class="time">
+  <b data-testid="elapsed" class:late>{clockText(passed)}</b>
+  <div>
+    <label
+      >{t().of}
+      <input
+        type="number"
+        min="1"
+        max="600"
+        value={talk.targetMinutes}
+        aria-label={t().minutesTheTalkMay}
+        onchange={(event) => {
+          talk.setTarget(Number(event.currentTarget.value));
+        }}
+      />
+      {t().min}</label
+    >
+    <button type="button" onclick={talk.restart}>{t().startAgain}</button>
+    <small
+      >{late ? t().lateThisBeatWas : t().thisBeatMayLast}
+      {clockText(until)}</small
+    >
+  </div>
+</div>
+
+<style>
+  .time {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+  }
+  b {
+    font: 700 32px/1 var(--mono);
+  }
+  .late {
+    color: var(--bad);
+  }
+  input {
+    width: 58px;
+    padding: 1px 4px;
+    min-height: 24px;
+  }
+  button {
+    min-height: 24px;
+    padding: 1px 8px;
+  }
+  small {
+    display: block;
+    margin-top: 3px;
+    font-size: 12px;
+    color: var(--ink2);
+  }
+</style>

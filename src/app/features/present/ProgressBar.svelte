@@ -1,0 +1,209 @@
+<script lang="ts">
+  import { present as t } from './messages/present';
+  import { progressBarSpace, progressBarWindow } from './layout/words';
+  import type { AgendaStep } from './agenda';
+
+  /**
+   * The beats of a talk: passed, here, to come; a diamond is a question, dashes lead into another scenario. Longer
+   * talks show a part.
+   */
+  const {
+    beats,
+    at,
+    askedFor,
+    times = null,
+    most = 9,
+    onjump,
+  }: {
+    beats: readonly AgendaStep[];
+    /** The beat that is on, from 0. */
+    at: number;
+    /** The beat whose question is asked just now; null: none is. */
+    askedFor: number | null;
+    /** The planned time of each beat, as text; null shows none. */
+    times?: readonly string[] | null;
+    /** The most beats that are shown. */
+    most?: number;
+    onjump: (beat: number, to: 'beat' | 'question') => void;
+  } = $props();
+
+  const names = $derived(beats.map(({ name }) => name));
+  const room = $derived(Math.min(most, progressBarSpace(names)));
+  const part = $derived(progressBarWindow({ total: beats.length, current: at, room }));
+  const shown = $derived(
+    beats
+      .slice(part.from, part.to)
+      .map((beat, place) => ({ ...beat, index: part.from + place, number: part.from + place + 1 })),
+  );
+
+  /** Whether a beat was shown to its end. */
+  function isPassed(index: number): boolean {
+    return index < at || (index === at && askedFor !== null && askedFor > at);
+  }
+</script>
+
+<ol aria-label={t().beats} class:more={part.to < beats.length} class:before={part.from > 0}>
+  {#each shown as { key, index, number, name, isAsked, begins } (key)}
+    <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
+      {#if isAsked}
+        {@const on = askedFor === index}
+        <button
+          type="button"
+          class="question"
+          class:passed={index <= at || on}
+          class:on
+          aria-label={t().questionBeforeBeat(number)}
+          aria-current={on ? 'step' : undefined}
+          onclick={() => {
+            onjump(index, 'question');
+          }}><i></i><b aria-hidden="true">?</b></button
+        >
+      {/if}
+      <button
+        type="button"
+        class="beat"
+        class:passed={isPassed(index)}
+        aria-current={index === at && askedFor === null ? 'step' : undefined}
+        title={begins ?? undefined}
+        onclick={() => {
+          onjump(index, 'beat');
+        }}
+        ><i></i><span>{name}</span>{#if times !== null}<small>{times[index] ?? ''}</small
+          >{/if}</button
+      >
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    list-style: none;
+    display: flex;
+    margin: 0;
+    padding: 0;
+    --dot: calc(16 * var(--u));
+  }
+  li {
+    position: relative;
+    flex: 1 1 0;
+    min-width: 0;
+  }
+  /* The piece of the rail that leads to this beat. */
+  li::before {
+    content: '';
+    position: absolute;
+    left: -50%;
+    width: 100%;
+    top: calc(17 * var(--u));
+    border-top: calc(4 * var(--u)) solid var(--line2);
+    transform: translateY(-50%);
+  }
+  li.passed::before {
+    border-color: var(--accent);
+  }
+  li.begins::before {
+    border-top-style: dashed;
+  }
+  li:first-child::before {
+    left: 0;
+    width: 50%;
+    border-color: transparent;
+  }
+  .before li:first-child::before {
+    border-color: var(--accent);
+    border-top-style: dotted;
+  }
+  .more li:last-child::after {
+    content: '';
+    position: absolute;
+    left: 50%;
+    width: 50%;
+    top: calc(17 * var(--u));
+    border-top: calc(4 * var(--u)) dotted var(--line2);
+    transform: translateY(-50%);
+  }
+  button {
+    border: 0;
+    background: none;
+    padding: 0;
+    min-height: 0;
+    color: var(--ink2);
+    font-size: max(var(--rail-least, 0px), 20 * var(--u));
+    line-height: 1.35;
+  }
+  .beat {
+    position: relative;
+    z-index: 1;
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    width: 100%;
+    white-space: nowrap;
+  }
+  .beat i {
+    width: var(--dot);
+    height: var(--dot);
+    margin: calc(9 * var(--u)) 0;
+    border: calc(2.5 * var(--u)) solid var(--ink3);
+    border-radius: 50%;
+    background: var(--surface);
+  }
+  .beat.passed i {
+    border-color: var(--accent);
+    background: var(--accent);
+  }
+  .beat[aria-current] i {
+    width: calc(26 * var(--u));
+    height: calc(26 * var(--u));
+    margin: calc(4 * var(--u)) 0;
+    border: calc(5 * var(--u)) solid var(--accent);
+    background: radial-gradient(var(--accent) 38%, var(--surface) 42%);
+  }
+  .beat[aria-current] span {
+    color: var(--accent);
+    font-weight: 700;
+  }
+  small {
+    font: max(11px, 14 * var(--u)) / 1.3 var(--mono);
+  }
+  .question {
+    position: absolute;
+    z-index: 2;
+    left: 0;
+    top: calc(17 * var(--u));
+    width: calc(30 * var(--u));
+    height: calc(30 * var(--u));
+    transform: translate(-50%, -50%);
+    display: grid;
+    place-items: center;
+  }
+  /* The first place of the rail has no half place before it. */
+  li:first-child .question {
+    left: calc(20 * var(--u));
+  }
+  .question i {
+    position: absolute;
+    width: calc(21 * var(--u));
+    height: calc(21 * var(--u));
+    transform: rotate(45deg);
+    border: calc(2.5 * var(--u)) solid var(--ink3);
+    background: var(--surface);
+  }
+  .question b {
+    position: relative;
+    font-size: max(var(--rail-least, 0px), 20 * var(--u));
+    line-height: 1;
+  }
+  .question.passed i {
+    border-color: var(--accent);
+  }
+  .question.passed b {
+    color: var(--accent);
+  }
+  .question.on i {
+    background: var(--accent);
+  }
+  .question.on b {
+    color: var(--on-accent);
+  }
+</style>

@@ -1,0 +1,192 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import { pages as t } from '../../shell/messages/pages';
+  import { untrack } from 'svelte';
+  import type { ComparisonSummary } from '../../../worker/protocol';
+  import { formatContentRoute } from '../../shell/content-route';
+  import type { Session } from '../../run/session.svelte';
+  import Changes from './Changes.svelte';
+  import { generationsOf } from './versions';
+
+  /** What each version of Kafka changed; every row opens the same commands before and after. */
+  const { session }: { session: Session } = $props();
+  const asked = untrack(() => session.ask('comparisons', { type: 'comparisons' }));
+
+  function hrefOf({ id }: ComparisonSummary): string {
+    return formatContentRoute({ page: 'kips', id, at: null });
+  }
+</script>
+
+<p class="lead">
+  {t().theSameCommandsRun}
+</p>
+{#await asked}
+  <p role="status">{t().loadingTheChanges}</p>
+{:then { comparisons }}
+  <section aria-labelledby="real-clusters">
+    <h2 id="real-clusters">{t().whatRealClustersDid}</h2>
+    <p class="note">
+      {t().recordedOnClustersOf}
+    </p>
+    <ul class="cards">
+      {#each comparisons.filter(({ recorded }) => recorded) as comparison (comparison.id)}
+        <li lang={foreign('en')}>
+          <h3><a href={hrefOf(comparison)}>{comparison.title}</a></h3>
+          <p>{comparison.claim}</p>
+          <dl>
+            <dt>{comparison.before.name}</dt>
+            <dd>{comparison.before.outcome}</dd>
+            <dt>{comparison.after.name}</dt>
+            <dd>{comparison.after.outcome}</dd>
+          </dl>
+        </li>
+      {/each}
+    </ul>
+  </section>
+  <section aria-labelledby="versions">
+    <h2 id="versions">{t().versionByVersion}</h2>
+    <p class="note">
+      {t().oneRuleAtA}
+    </p>
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{t().generation}</th>
+          <th scope="col">{t().change}</th>
+          <th scope="col">{t().whatItChanged}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          <th scope="rowgroup">0.10</th>
+          <td></td>
+          <td>
+            <p>
+              {t().whereItBeginsNo}
+            </p>
+          </td>
+        </tr>
+      </tbody>
+      {#each generationsOf(comparisons) as { name, changes } (name)}
+        <tbody>
+          {#each changes as change, place (change.id)}
+            <tr>
+              {#if place === 0}
+                <th scope="rowgroup" rowspan={changes.length}>{name}</th>
+              {/if}
+              <td class="change" lang={foreign('en')}>
+                <Changes ids={change.changes} />
+                <span class="version">{change.version}</span>
+              </td>
+              <td lang={foreign('en')}>
+                <a href={hrefOf(change)}>{change.title}</a>
+                <p>{change.claim}</p>
+              </td>
+            </tr>
+          {/each}
+        </tbody>
+      {/each}
+    </table>
+  </section>
+{:catch}
+  <p role="alert">{t().theChangesCouldNot}</p>
+{/await}
+
+<style>
+  .lead {
+    font-size: 15px;
+    margin-block: 0 20px;
+  }
+  .note {
+    margin: 0 0 10px;
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  h2 {
+    font-size: 17px;
+    margin: 26px 0 4px;
+  }
+  .cards {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(320px, 100%), 1fr));
+    gap: 14px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    padding: 12px 16px 14px;
+    background: var(--surface);
+    border: 1px solid var(--line);
+    border-radius: 10px;
+  }
+  h3 {
+    margin: 0;
+    font-size: 15px;
+    line-height: 1.3;
+  }
+  a {
+    color: var(--accent);
+  }
+  p {
+    margin: 4px 0 0;
+    font-size: 13px;
+  }
+  dl {
+    margin: 8px 0 0;
+    font-size: 13px;
+  }
+  dt {
+    font: 600 12px var(--mono);
+    color: var(--ink2);
+  }
+  dd {
+    margin: 0 0 4px;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    background: var(--surface);
+    border: 1px solid var(--line);
+    font-size: 14px;
+  }
+  th,
+  td {
+    padding: 8px 10px;
+    text-align: left;
+    vertical-align: top;
+    border-bottom: 1px solid var(--line);
+  }
+  thead th {
+    font-size: 12px;
+    color: var(--ink2);
+  }
+  tbody th {
+    font: 700 14px var(--mono);
+  }
+  .change {
+    width: 9.5em;
+  }
+  .version {
+    display: block;
+    font: 11px var(--mono);
+    color: var(--ink2);
+  }
+  @media (width < 760px) {
+    th,
+    td {
+      padding: 8px 6px;
+    }
+    .change {
+      width: 7em;
+    }
+    td p {
+      overflow-wrap: anywhere;
+    }
+    td > a,
+    h3 > a {
+      display: block;
+      padding-block: 6px;
+    }
+  }
+</style>

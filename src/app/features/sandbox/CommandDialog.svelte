@@ -1,0 +1,224 @@
+<script lang="ts">
+  import { dialogs as t } from '../../shell/messages/dialogs';
+  import type { Command, CommandType } from '../../../core/command';
+  import { fieldsOf } from './command-fields';
+  import { commandFrom } from './command-form';
+  import { groupsOf } from './command-groups';
+  import { choicesOf, type Offer } from './field';
+  import type { FieldValues } from './form-values';
+  import { commandName } from '../../../models/common/command-name';
+  import type { Preview } from '../../../worker/protocol';
+  import Dialog from '../../ui/Dialog.svelte';
+  import PreviewText from './PreviewText.svelte';
+
+  const {
+    types,
+    offer,
+    opened,
+    start,
+    note,
+    onpreview,
+    onsend,
+    onclose,
+  }: {
+    types: readonly CommandType[];
+    offer: Offer;
+    /** Command whose form is open; null shows the list with a filter. */
+    opened: CommandType | null;
+    /** What its inputs hold at first, where that is not the usual. */
+    start: FieldValues;
+    /** What sending will do to the run: extend it or start a branch. */
+    note: string;
+    onpreview: (command: Command) => Promise<Preview>;
+    onsend: (command: Command) => void;
+    onclose: () => void;
+  } = $props();
+
+  let picked = $state<CommandType | null>(null);
+  let filter = $state('');
+  let values = $state.raw<FieldValues>({});
+  const type = $derived(picked ?? opened);
+  const fields = $derived(type === null ? [] : fieldsOf(type, offer));
+  const filled = $derived({
+    ...Object.fromEntries(fields.map((f) => [f.name, f.start])),
+    ...(picked === null ? start : {}),
+    ...values,
+  });
+  const result = $derived(type === null ? null : commandFrom(type, filled, offer.cluster));
+  const preview = $derived(
+    result !== null && 'command' in result ? onpreview(result.command) : null,
+  );
+  const matches = (t: CommandType): boolean => commandName(t).includes(filter.trim().toLowerCase());
+  const matching = $derived(types.filter(matches));
+  const groups = $derived(groupsOf(types, matching));
+
+  function send(event: SubmitEvent): void {
+    event.preventDefault();
+    if (result !== null && 'command' in result) onsend(result.command);
+  }
+
+  function pick(next: CommandType | null): void {
+    picked = next;
+    values = {};
+  }
+</script>
+
+<Dialog title={type === null ? t().giveACommand : t().command(commandName(type))} {onclose}>
+  {#if type === null}
+    <label class="field">
+      <span>{t().name}</span>
+      <!-- svelte-ignore a11y_autofocus -->
+      <input
+        type="search"
+        value={filter}
+        oninput={(event) => {
+          filter = event.currentTarget.value;
+        }}
+        autofocus
+        onkeydown={(event) => {
+          const [only] = matching;
+          if (event.key !== 'Enter' || only === undefined) return;
+          event.preventDefault();
+          pick(only);
+        }}
+      />
+    </label>
+    {#each matching.length === 0 ? [] : groups as group (group.title)}
+      {#if group.title !== ''}<h3>{group.title}</h3>{/if}
+      <ul>
+        {#each group.types as candidate (candidate)}
+          <li>
+            <button
+              type="button"
+              onclick={() => {
+                pick(candidate);
+              }}>{commandName(candidate)}</button
+            >
+          </li>
+        {/each}
+      </ul>
+    {:else}
+      <p class="note">{t().noCommandHasIn(filter)}</p>
+    {/each}
+  {:else}
+    <form onsubmit={send}>
+      {#each fields as field, index (field.name)}
+        {@const problem =
+          result !== null && 'problem' in result && result.problem.field === field.name
+            ? result.problem.reason
+            : null}
+        {@const choices = choicesOf(field, offer.brokers)}
+        <label class="field">
+          <span>{field.label}{field.optional ? t().optional : ''}</span>
+          {#if choices !== null}
+            <select
+              value={filled[field.name]}
+              onchange={(event) => {
+                values = { ...values, [field.name]: event.currentTarget.value };
+              }}
+            >
+              {#each choices as choice (choice.value)}
+                <option value={choice.value}>{choice.label}</option>
+              {/each}
+            </select>
+          {:else}
+            <!-- svelte-ignore a11y_autofocus -->
+            <input
+              type="text"
+              inputmode={field.kind === 'number' ? 'numeric' : 'text'}
+              value={filled[field.name]}
+              autofocus={index === 0}
+              aria-invalid={problem !== null}
+              aria-describedby={`hint-${field.name}`}
+              oninput={(event) => {
+                values = { ...values, [field.name]: event.currentTarget.value };
+              }}
+            />
+          {/if}
+          <small id={`hint-${field.name}`} class:bad={problem !== null}
+            >{problem ?? field.hint}</small
+          >
+        </label>
+      {/each}
+      <div class="preview" aria-live="polite">
+        {#if preview !== null}
+          {#await preview then said}
+            <PreviewText preview={said} />
+          {:catch}
+            <p>{t().theModelCouldNot}</p>
+          {/await}
+        {/if}
+      </div>
+      <p class="note">{note}</p>
+      <div class="buttons">
+        <button type="submit" class="primary" disabled={result === null || 'problem' in result}>
+          {t().giveTheCommand}
+        </button>
+        <button
+          type="button"
+          onclick={() => {
+            if (opened === null) pick(null);
+            else onclose();
+          }}>{opened === null ? t().otherCommand : t().cancel}</button
+        >
+      </div>
+    </form>
+  {/if}
+</Dialog>
+
+<style>
+  .field {
+    display: grid;
+    grid-template-columns: 150px 1fr;
+    gap: 2px 10px;
+    align-items: center;
+    margin-bottom: 8px;
+    font-size: 13px;
+  }
+  .field small {
+    grid-column: 2;
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  .field small:empty {
+    display: none;
+  }
+  small.bad {
+    color: var(--bad);
+  }
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+    gap: 8px;
+  }
+  h3 {
+    margin: 10px 0 4px;
+    font-size: 12px;
+    font-weight: 600;
+    color: var(--ink2);
+  }
+  ul button {
+    width: 100%;
+    text-align: left;
+  }
+  .preview {
+    border-top: 1px solid var(--line);
+    padding-top: 8px;
+    min-height: 84px;
+    font-size: 13px;
+  }
+  .preview p,
+  .note {
+    margin: 0;
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+    margin-top: 12px;
+  }
+</style>

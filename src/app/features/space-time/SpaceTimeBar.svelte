@@ -1,0 +1,108 @@
+<script lang="ts">
+  import { spaceTime as t } from './messages/space-time';
+  import type { Controls } from '../../shell/controls.svelte';
+
+  interface Props {
+    readonly controls: Controls;
+    /** Of the run. */
+    readonly frames: number;
+    readonly phone: boolean;
+    readonly isCluster: boolean;
+    /** Prints the whole run, so many frames a strip. */
+    readonly onprintrun: (count: number) => Promise<void>;
+  }
+  const { controls, frames, phone, isCluster, onprintrun }: Props = $props();
+
+  /** Longer runs would fill too many sheets. */
+  const PRINTED_MAX = 400;
+  const STRIP = 18;
+  const tooLong = $derived(frames > PRINTED_MAX);
+</script>
+
+<div class="bar" class:phone>
+  <span class="buttons" role="group" aria-label={t().spaceTime}>
+    <button
+      type="button"
+      aria-label={t().showMoreFrames}
+      title={t().showMoreFrames}
+      disabled={!controls.canZoom(-1)}
+      onclick={() => {
+        controls.zoom(-1);
+      }}>−</button
+    >
+    <button
+      type="button"
+      aria-label={t().showFewerFrames}
+      title={t().showFewerFrames}
+      disabled={!controls.canZoom(1)}
+      onclick={() => {
+        controls.zoom(1);
+      }}>+</button
+    >
+    <button
+      type="button"
+      onclick={() => {
+        print();
+      }}>{t().print}</button
+    >
+    <button
+      type="button"
+      disabled={tooLong}
+      title={tooLong ? t().runsOfMoreThan(PRINTED_MAX) : null}
+      onclick={() => {
+        void onprintrun(STRIP);
+      }}>{t().printTheRun}</button
+    >
+  </span>
+  {#if !phone}
+    <p>
+      {isCluster ? t().secondsStepsAreEven : t().minikafkasCallsAreAtomic}
+    </p>
+  {/if}
+</div>
+
+<style>
+  .bar {
+    position: absolute;
+    z-index: 1;
+    inset: 0 0 auto;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+    padding: 4px 14px 0 8px;
+    pointer-events: none;
+  }
+  .buttons {
+    flex: none;
+    display: flex;
+    gap: 4px;
+    pointer-events: auto;
+  }
+  button {
+    min-height: 24px;
+    padding: 1px 8px;
+  }
+  p {
+    min-width: 0;
+    margin: 0;
+    font-size: 11px;
+    color: var(--ink2);
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .phone {
+    position: static;
+    padding: 4px 8px;
+  }
+  .phone button {
+    min-height: 44px;
+    min-width: 44px;
+  }
+  @media print {
+    .bar {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,266 @@
+<script lang="ts">
+  import { spaceTime as t } from './messages/space-time';
+  import { tick, untrack } from 'svelte';
+  import { frameSpacing, frameUnder, spaceTimeLayout } from './layout/layout';
+  import { pageAround, type Page as FramePage } from './layout/pages';
+  import { stageScale } from '../stage/layout/layout';
+  import SpaceTime from './marks/SpaceTime.svelte';
+  import TextList from './marks/TextList.svelte';
+  import type { Page } from '../../shell/page.svelte';
+  import { SpaceTimePages } from './space-time.svelte';
+  import { isMark, scrub } from '../timeline/scrub';
+  import type { RunInfo, SpaceTime as Data } from '../../../worker/protocol';
+  import SpaceTimeBar from './SpaceTimeBar.svelte';
+  import SpaceTimePrint from './SpaceTimePrint.svelte';
+
+  interface Props {
+    readonly page: Page;
+    readonly run: RunInfo;
+    readonly width: number;
+    readonly height: number;
+    readonly phone: boolean;
+    /** The frames that are shown now; null: space-time is not. */
+    readonly onshown: (shown: FramePage | null) => void;
+  }
+  const { page, run, width, height, phone, onshown }: Props = $props();
+
+  const { session, player, controls } = $derived(page);
+  const pages = untrack(() => new SpaceTimePages(page.session));
+  const scale = $derived(stageScale({ width, height, phone }));
+  /** The buttons stand above the picture on a phone, on a desk beside its axis. */
+  const BAR = 52;
+  const size = $derived({
+    width,
+    // A page that just comes has no room yet.
+    height: Math.max(0, phone ? height - BAR : height),
+    scale,
+    phone,
+    brokers: run.config.brokers.toSorted((one, other) => one - other),
+    hasController: (session.moment?.frame.view.controller ?? null) !== null,
+  });
+  const room = $derived(frameSpacing(size, controls.frameSize));
+  /** While one drags, the page stays under the pointer. */
+  let held = $state.raw<FramePage | null>(null);
+  const wanted = $derived(held ?? pageAround(session.index, { count: room, frames: run.frames }));
+  /** Until a page is here, the last one of the same run stays. */
+  let last: { runId: string; data: Data } | null = null;
+  const data = $derived.by(() => {
+    const found = pages.get(wanted);
+    if (found !== null) last = { runId: run.runId, data: found };
+    return last?.runId === run.runId ? last.data : null;
+  });
+  const shown = $derived(data === null ? null : { from: data.from, to: data.to });
+  const layout = $derived(
+    shown === null
+      ? null
+      : spaceTimeLayout(size, shown, Math.max(shown.to - shown.from, frameSpacing(size, 96))),
+  );
+  /** Pages of the whole run while it is printed. */
+  let printed = $state.raw<readonly Data[]>([]);
+
+  function frameAt(along: number): number {
+    return layout === null ? session.index : frameUnder(layout, along);
+  }
+
+  function seekUnder(event: MouseEvent & { currentTarget: HTMLElement }): void {
+    if (isMark(event.target)) return;
+    const box = event.currentTarget.getBoundingClientRect();
+    player.seek(frameAt(event.clientY - box.top));
+  }
+
+  async function printRun(count: number): Promise<void> {
+    const found: Data[] = [];
+    for (let from = 0; from < run.frames; from += count) {
+      const part = await pages.load({ from, to: Math.min(run.frames, from + count) });
+      if (part === null) return;
+      found.push(part);
+    }
+    printed = found;
+    await tick();
+    print();
+  }
+</script>
+
+<svelte:window
+  onafterprint={() => {
+    printed = [];
+  }}
+/>
+
+<div
+  class="space-time-view"
+  class:phone
+  class:prints-run={printed.length > 0}
+  data-testid="space-time"
+  {@attach () => {
+    const range = wanted;
+    const now = shown;
+    untrack(() => {
+      void pages.want(range);
+      onshown(now);
+    });
+  }}
+>
+  <p class="print-title">
+    {run.title}, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().framesToOfPlayhead(
+        shown.from,
+        shown.to - 1,
+        run.frames,
+        session.index,
+      )}{/if}
+  </p>
+  <SpaceTimeBar
+    {controls}
+    frames={run.frames}
+    {phone}
+    isCluster={size.hasController}
+    onprintrun={printRun}
+  />
+  {#if data !== null && layout !== null}
+    {#if phone}
+      <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (keys and the timeline do the same) -->
+      <div class="sheet" onclick={seekUnder}>
+        <SpaceTime
+          {data}
+          {layout}
+          position={session.position}
+          blankAfter={page.blankAfter}
+          selection={session.selection}
+          onpick={page.pick}
+        />
+      </div>
+    {:else}
+      <div
+        class="sheet"
+        {@attach scrub({
+          frameUnder: (x) => frameAt(x),
+          onseek: (frame) => {
+            player.seek(frame);
+          },
+          onhover: () => undefined,
+          ondrag: (drags) => {
+            held = drags ? untrack(() => shown) : null;
+            player.drag(drags);
+          },
+        })}
+      >
+        <SpaceTime
+          {data}
+          {layout}
+          position={session.position}
+          blankAfter={page.blankAfter}
+          selection={session.selection}
+          onpick={page.pick}
+        />
+      </div>
+    {/if}
+    <TextList {data} blankAfter={page.blankAfter} />
+  {:else}
+    <p class="loading" role="status">{t().drawingSpaceTime}</p>
+  {/if}
+  {#if printed.length > 0}
+    <SpaceTimePrint pages={printed} {size} blankAfter={page.blankAfter} />
+  {/if}
+</div>
+
+<style>
+  .space-time-view {
+    position: relative;
+    height: 100%;
+    overflow: hidden;
+  }
+  .sheet {
+    cursor: ew-resize;
+    touch-action: pan-y;
+  }
+  .phone {
+    overflow: auto hidden;
+  }
+  .phone .sheet {
+    cursor: pointer;
+  }
+  .loading {
+    margin: 0;
+    padding: 40px;
+    color: var(--ink2);
+  }
+  .print-title {
+    display: none;
+  }
+  /* One landscape page, black on white, whatever the theme; the rest of the page is left out. */
+  @media print {
+    @page {
+      size: landscape;
+      margin: 10mm;
+    }
+    :global(.page:has(.space-time-view)) {
+      display: block;
+      height: auto;
+      overflow: visible;
+    }
+    :global(.page:has(.space-time-view) > *:not(main)),
+    :global(.page:has(.space-time-view) nav),
+    :global(.page:has(.space-time-view) aside),
+    :global(.page:has(.space-time-view) .strip) {
+      display: none;
+    }
+    :global(html:has(.space-time-view)),
+    :global(html:has(.space-time-view) body) {
+      height: auto;
+      background: #fff;
+    }
+    :global(.page:has(.space-time-view) main),
+    :global(.page:has(.space-time-view) .middle),
+    :global(.page:has(.space-time-view) .stage) {
+      display: block;
+      height: auto !important;
+      overflow: visible;
+      contain: none;
+    }
+    .space-time-view {
+      height: auto;
+      overflow: visible;
+      --bg: #fff;
+      --surface: #fff;
+      --ink: #000;
+      --ink2: #222;
+      --ink3: #555;
+      --line: #bbb;
+      --line2: #999;
+      --accent: #123a9c;
+      --on-accent: #fff;
+      --ok: #0d5c39;
+      --bad: #a3111c;
+      --bad-bg: #fff;
+      --isr: #f2f5fb;
+      --e0: #2f6fb3;
+      --on-e0: #fff;
+      --e1: #d98b25;
+      --on-e1: #000;
+      --e2: #2aa57f;
+      --on-e2: #000;
+      --e3: #c27bab;
+      --on-e3: #000;
+      --e4: #6a5fc4;
+      --on-e4: #fff;
+      --e5: #77736a;
+      --on-e5: #fff;
+      color: #000;
+      print-color-adjust: exact;
+      -webkit-print-color-adjust: exact;
+    }
+    .space-time-view :global(svg) {
+      width: 100%;
+      height: auto;
+      max-height: 170mm;
+    }
+    .prints-run .sheet {
+      display: none;
+    }
+    .print-title {
+      display: block;
+      margin: 0 0 8px;
+      font-weight: 600;
+    }
+  }
+</style>

@@ -1,0 +1,218 @@
+<script lang="ts">
+  import { spaceTime as t } from '../messages/space-time';
+  import type { Selection } from '../../../../core/model';
+  import { arrowState, type ArrowMark } from '../layout/arrows';
+  import { timeText } from '../layout/axis';
+  import { headMarks } from '../layout/heads';
+  import { alongOf, boxOf, pointOf, type SpaceTimeLayout } from '../layout/layout';
+  import { sceneOf } from '../layout/scene';
+  import { epochLook } from '../../stage/layout/epoch';
+  import Hatches from '../../stage/marks/Hatches.svelte';
+  import type { SpaceTime } from '../../../../worker/protocol';
+  import ArrowLine from './ArrowLine.svelte';
+  import Axis from './Axis.svelte';
+  import Ground from './Ground.svelte';
+  import Heads from './Heads.svelte';
+  import Marks from './Marks.svelte';
+  import Pick from './Pick.svelte';
+  import ProduceRequests from './ProduceRequests.svelte';
+  import Words from './Words.svelte';
+
+  interface Props {
+    readonly data: SpaceTime;
+    readonly layout: SpaceTimeLayout;
+    /** Index of the frame; fractional while it moves. */
+    readonly position: number;
+    /** What comes after this frame is blank: it is asked for in a prediction. */
+    readonly blankAfter: number | null;
+    readonly selection: Selection;
+    /** `frame` null: where the playhead is. */
+    readonly onpick: (selection: Selection, frame: number | null) => void;
+  }
+  const { data, layout, position, blankAfter, selection, onpick }: Props = $props();
+
+  const patterns = $props.id();
+  const k = $derived(layout.scale);
+  const index = $derived(Math.ceil(position));
+  const scene = $derived(sceneOf(data, layout, blankAfter));
+  const row = $derived(data.rows.find(({ frame }) => frame === index) ?? null);
+  const heads = $derived(headMarks(data, layout, row));
+  const playhead = $derived(alongOf(layout, position));
+  const isHere = $derived(index >= data.from && index < data.to);
+  const past = $derived(Math.max(layout.start, Math.min(layout.end, playhead)));
+  const plot = $derived(
+    boxOf(layout, { from: layout.start, to: layout.end }, { from: 0, to: layout.bottom }),
+  );
+  const later = $derived(
+    boxOf(layout, { from: past, to: layout.end }, { from: layout.axis.line, to: layout.bottom }),
+  );
+  const clock = $derived(pointOf(layout, playhead, layout.axis.times));
+  const foot = $derived(pointOf(layout, playhead, layout.bottom));
+  const top = $derived(pointOf(layout, playhead, layout.axis.line));
+
+  /** A message is shown at the playhead if it is on its way there, else where it first is, else where it arrived. */
+  function pickMessage({ journey }: ArrowMark): void {
+    const { id, sent, end } = journey;
+    const message: Selection = { kind: 'message', message: id };
+    if (arrowState(journey, index) === 'underWay') onpick(message, null);
+    else if (end === null || sent.frame < end.frame) onpick(message, sent.frame);
+    else onpick({ kind: 'frame' }, end.frame);
+  }
+</script>
+
+<svg
+  class="space-time"
+  width={layout.width}
+  height={layout.height}
+  viewBox="0 0 {layout.width} {layout.height}"
+  role="group"
+  aria-label={t().spaceTimeOfFrames(data.from, data.to - 1)}
+  data-from={data.from}
+  data-to={data.to}
+>
+  <Hatches id={patterns} scale={k} />
+  <clipPath id="{patterns}-plot"
+    ><rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} /></clipPath
+  >
+  <g clip-path="url(#{patterns}-plot)"><Ground {scene} {layout} /></g>
+  {#if isHere && blankAfter === null}
+    <rect
+      x={later.x}
+      y={later.y}
+      width={later.width}
+      height={later.height}
+      class="later"
+      fill="var(--bg)"
+      opacity="0.6"
+    />
+  {/if}
+  <Axis axis={scene.axis} scale={k} playhead={isHere ? clock : null} />
+  {#if isHere}
+    <path
+      class="playhead"
+      d="M{top.x},{top.y}L{foot.x},{foot.y}"
+      stroke="var(--ink)"
+      stroke-width={1.6 * k}
+    />
+  {/if}
+  {#each scene.lines.bands as { key, state, name } (key)}
+    {#if name !== null}
+      {@const look = epochLook(Math.max(0, state.epoch ?? 0))}
+      {#if name.x <= past}
+        <!-- The playhead passes behind the name. -->
+        <rect
+          x={name.box.x}
+          y={name.box.y}
+          width={name.box.width}
+          height={name.box.height}
+          fill={state.look === 'believes' ? 'var(--surface)' : look.fill}
+        />
+      {/if}
+      <text
+        x={name.x}
+        y={name.y}
+        font-size={name.size}
+        font-weight="600"
+        fill={state.look === 'believes' || name.x > past ? 'var(--ink2)' : look.onFill}
+        >{name.text}</text
+      >
+    {/if}
+  {/each}
+  <g clip-path="url(#{patterns}-plot)" fill="none">
+    {#each scene.arrows as mark (mark.journey.id)}
+      {@const { id, end } = mark.journey}
+      {@const selected = selection.kind === 'message' && selection.message === id}
+      {@const state = arrowState(mark.journey, index)}
+      <Pick
+        label={mark.label}
+        box={null}
+        {selected}
+        reached={state === 'underWay' || end?.frame === index}
+        onpick={() => {
+          pickMessage(mark);
+        }}
+      >
+        <ArrowLine
+          {mark}
+          {layout}
+          {state}
+          {selected}
+          isCause={end?.frame === index && mark.journey.hasEffect}
+          playhead={state === 'underWay' ? playhead : 0}
+        />
+      </Pick>
+    {/each}
+  </g>
+  <g clip-path="url(#{patterns}-plot)">
+    <Marks
+      {scene}
+      scale={k}
+      {index}
+      {patterns}
+      {selection}
+      onpick={(what: Selection, frame: number) => {
+        onpick(what, frame);
+      }}
+    />
+  </g>
+  <ProduceRequests
+    marks={scene.promises}
+    scale={k}
+    {index}
+    {patterns}
+    {selection}
+    onpick={(what: Selection, frame: number) => {
+      onpick(what, frame);
+    }}
+  />
+  <Words words={scene.words} />
+  <Heads
+    {heads}
+    scale={k}
+    turned={layout.turned}
+    {selection}
+    onpick={(what: Selection) => {
+      onpick(what, null);
+    }}
+  />
+  {#if isHere}
+    <g class="playhead">
+      {#if layout.turned}
+        <path d="M{top.x - 6},{top.y - 6}v12h6l6,-6l-6,-6z" fill="var(--ink)" />
+      {:else}
+        <path
+          d="M{top.x - 6 * k},{top.y - 6 * k}h{12 * k}v{6 * k}l{-6 * k},{6 * k}l{-6 * k},{-6 * k}z"
+          fill="var(--ink)"
+        />
+      {/if}
+      {#if row !== null}
+        <text
+          class="mono"
+          x={clock.x}
+          y={clock.y + (layout.turned ? 4 : 0)}
+          text-anchor={layout.turned ? 'end' : 'middle'}
+          font-size={11 * k}
+          font-weight="700"
+          stroke-width={5 * k}
+          fill="var(--ink)">{timeText(row.nowMs)}</text
+        >
+      {/if}
+    </g>
+  {/if}
+</svg>
+
+<style>
+  .space-time {
+    display: block;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  .later,
+  .playhead {
+    pointer-events: none;
+  }
+  .playhead text {
+    stroke: var(--bg);
+    paint-order: stroke;
+  }
+</style>

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { spaceTime as t } from '../messages/space-time';
+  import { isDrawn, sentenceOf } from '../layout/arrows';
+  import { timeText } from '../layout/axis';
+  import { knownUntil } from '../layout/segments';
+  import type { SpaceTime } from '../../../../worker/protocol';
+
+  interface Props {
+    readonly data: SpaceTime;
+    /** What comes after this frame is not said; null: all is. */
+    readonly blankAfter: number | null;
+  }
+  const { data, blankAfter }: Props = $props();
+
+  /** The same as the picture shows, as sentences. */
+  const known = $derived(blankAfter === null ? data : knownUntil(data, blankAfter));
+</script>
+
+<section class="visually-hidden" aria-label={t().spaceTimeInWords} data-testid="space-time-words">
+  <ol start={known.from}>
+    {#each known.rows as { frame, nowMs, sentence, isr, leader, highWatermark } (frame)}
+      <li>
+        {t().frameSLeaderIsr(
+          frame,
+          timeText(nowMs),
+          sentence,
+          leader ?? t().none,
+          `{${isr.join(', ')}}`,
+          highWatermark,
+        )}
+      </li>
+    {/each}
+  </ol>
+  {#if known.journeys.length > 0}
+    <ul aria-label={t().messages}>
+      {#each known.journeys.filter(isDrawn) as journey (journey.id)}
+        <li>{sentenceOf(journey)}</li>
+      {/each}
+    </ul>
+  {/if}
+</section>

@@ -1,0 +1,180 @@
+<script lang="ts">
+  import { tour as t } from './messages/tour';
+  import type { Controls } from '../../shell/controls.svelte';
+  import { rememberFocus } from '../../ui/keep-focus';
+  import { tourSteps } from './tour-steps';
+
+  /** The tour: a card beside the part it tells of. The page goes on working; Escape ends it. */
+  const { controls }: { controls: Controls } = $props();
+
+  /** Which stop, from 0. */
+  const at = $derived(controls.tour ?? 0);
+  const step = $derived(tourSteps()[at]);
+  const isLast = $derived(at === tourSteps().length - 1);
+  const CARD = { width: 320, height: 200, gap: 12 };
+
+  let box = $state.raw<DOMRect | null>(null);
+  let size = $state.raw({ width: innerWidth, height: innerHeight });
+  const narrow = $derived(size.width < 1024);
+  /** Beside the part, inside the window: right of it, else left, else over its upper edge. */
+  const place = $derived.by(() => {
+    if (box === null || narrow) return null;
+    const { width, height, gap } = CARD;
+    const right = box.right + gap + width <= size.width;
+    const left = box.left - gap - width >= 0;
+    const x = right ? box.right + gap : left ? box.left - gap - width : box.left + gap;
+    const y = right || left ? box.top + gap : box.top - gap - height;
+    const inside = (value: number, most: number): number => Math.max(8, Math.min(value, most - 8));
+    return { x: inside(x, size.width - width), y: inside(y, size.height - height) };
+  });
+
+  function find(part: string): Element | null {
+    return (
+      part
+        .split(', ')
+        .flatMap((one) => [...document.querySelectorAll(one)])
+        .find((element) => element.getClientRects().length > 0) ?? null
+    );
+  }
+
+  /** Follows the part wherever it goes. */
+  function follow(part: string): () => void {
+    const measure = (): void => {
+      box = find(part)?.getBoundingClientRect() ?? null;
+      size = { width: innerWidth, height: innerHeight };
+    };
+    const target = find(part);
+    target?.scrollIntoView({ block: 'nearest' });
+    measure();
+    const watch = new ResizeObserver(measure);
+    if (target !== null) watch.observe(target);
+    watch.observe(document.body);
+    addEventListener('scroll', measure, { capture: true, passive: true });
+    return () => {
+      watch.disconnect();
+      removeEventListener('scroll', measure, { capture: true });
+    };
+  }
+
+  const giveBack = rememberFocus();
+
+  /** The focus stays in the card from stop to stop, and goes back to where the tour was begun. */
+  function arrive(node: HTMLElement): () => void {
+    node.focus();
+    return () => {
+      giveBack();
+      if (document.activeElement === document.body) document.getElementById('side-panel')?.focus();
+    };
+  }
+
+  function end(): void {
+    controls.tour = null;
+  }
+</script>
+
+{#if step !== undefined}
+  {#key step}
+    <span hidden {@attach () => follow(step.part)}></span>
+  {/key}
+  {#if box !== null}
+    <div
+      class="ring"
+      aria-hidden="true"
+      style:left={`${box.left - 3}px`}
+      style:top={`${box.top - 3}px`}
+      style:width={`${box.width + 6}px`}
+      style:height={`${box.height + 6}px`}
+    ></div>
+  {/if}
+  <div
+    class="card"
+    class:narrow
+    role="dialog"
+    aria-label={t().tourOf(at + 1, tourSteps().length, step.title)}
+    aria-describedby="tour-text"
+    tabindex="-1"
+    data-testid="tour"
+    style:left={place === null ? null : `${place.x}px`}
+    style:top={place === null ? null : `${place.y}px`}
+    {@attach arrive}
+  >
+    <p class="head"><b>{step.title}</b><span>{t().of(at + 1, tourSteps().length)}</span></p>
+    <p id="tour-text" aria-live="polite">{step.text}</p>
+    <p class="ways">
+      <button type="button" onclick={end}>{t().endTheTour}</button>
+      <span></span>
+      <button
+        type="button"
+        aria-disabled={at === 0}
+        onclick={() => {
+          if (at > 0) controls.tour = at - 1;
+        }}>{t().back}</button
+      >
+      <button
+        type="button"
+        class="primary"
+        onclick={() => {
+          if (isLast) end();
+          else controls.tour = at + 1;
+        }}>{isLast ? t().done : t().next}</button
+      >
+    </p>
+  </div>
+{/if}
+
+<style>
+  .ring {
+    position: fixed;
+    z-index: 8;
+    pointer-events: none;
+    border: 3px solid var(--accent);
+    border-radius: 10px;
+  }
+  .card {
+    position: fixed;
+    z-index: 9;
+    width: 320px;
+    padding: 12px 14px;
+    border: 1px solid var(--line2);
+    border-radius: 12px;
+    background: var(--surface);
+    box-shadow: 0 6px 24px rgb(10 16 24 / 30%);
+  }
+  .narrow {
+    left: 8px;
+    right: 8px;
+    bottom: 70px;
+    width: auto;
+  }
+  p {
+    margin: 0 0 8px;
+    font-size: 14px;
+    line-height: 1.4;
+  }
+  .head {
+    display: flex;
+    justify-content: space-between;
+  }
+  .head span {
+    font: 12px var(--mono);
+    color: var(--ink2);
+  }
+  .ways {
+    display: flex;
+    gap: 8px;
+    margin: 0;
+  }
+  .ways span {
+    flex: 1;
+  }
+  [aria-disabled='true'] {
+    color: var(--ink2);
+    border-style: dashed;
+    cursor: default;
+  }
+  @media (width < 1024px) {
+    button {
+      min-height: 44px;
+    }
+  }
+</style>

@@ -1,0 +1,182 @@
+<script lang="ts">
+  import { pages as t } from '../../shell/messages/pages';
+  import { foreign } from '../../../i18n/format';
+  import { untrack } from 'svelte';
+  import { milliseconds } from '../../../i18n/words';
+  import type { FrameSentence } from '../../../worker/protocol';
+  import { transcriptParts, transcriptText } from './layout/transcript';
+  import { formatRoute } from '../../shell/route';
+  import type { Page } from '../../shell/page.svelte';
+
+  /** The open run in words: the sentence of every frame, under its beats. To read aloud, to copy, to print. */
+  const { page }: { page: Page } = $props();
+  const { session } = $derived(page);
+  const run = $derived(session.run);
+
+  /** Lines that are shown at once; a longer run goes on when asked. */
+  const PAGE = 3_000;
+  /** Sentences of one question to the worker. */
+  const AT_ONCE = 1_000;
+
+  let sentences = $state.raw<readonly FrameSentence[]>([]);
+  /** Lines wanted; fewer are here while they come. */
+  let wanted = $state(PAGE);
+  let said = $state('');
+
+  const frames = $derived(run?.frames ?? 0);
+  const isWhole = $derived(sentences.length >= Math.min(wanted, frames));
+  const parts = $derived(transcriptParts(run?.beats ?? [], sentences));
+  const title = $derived(
+    run === null ? '' : [run.scenarioNumber, run.title].filter((word) => word !== null).join(' '),
+  );
+
+  /** Asks for the lines that are missing, a piece at a time, as long as the run stays the same. */
+  async function load(): Promise<void> {
+    const { generation } = session;
+    await session.attempt(async () => {
+      while (sentences.length < Math.min(wanted, session.run?.frames ?? 0)) {
+        const from = sentences.length;
+        const to = Math.min(wanted, from + AT_ONCE);
+        const news = await session.ask('sentences', { type: 'sentences', from, to });
+        if (session.generation !== generation || news.sentences.length === 0) return;
+        sentences = [...sentences, ...news.sentences];
+      }
+    });
+  }
+  void untrack(load);
+
+  function hrefOf(frame: number): string {
+    if (run === null) return '#/';
+    const { modelId, scenarioId, runId, isOwn } = run;
+    return formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame });
+  }
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(transcriptText(title, parts));
+      said = t().linesWereCopied(sentences.length);
+    } catch {
+      said = t().theBrowserDoesNot;
+    }
+  }
+</script>
+
+{#if run === null}
+  <p>{t().noRunIsOpen}</p>
+{:else}
+  <p class="of">
+    <b>{title}</b>{t().framesTheFramesNumber(run.modelTitle, run.frames)}
+  </p>
+  <p class="tools">
+    <button type="button" disabled={!isWhole} onclick={() => void copy()}>{t().copyAsText}</button>
+    <button
+      type="button"
+      disabled={!isWhole}
+      onclick={() => {
+        print();
+      }}>{t().print}</button
+    >
+    <span role="status">{said}</span>
+  </p>
+  <div data-testid="lines" aria-busy={!isWhole}>
+    {#each parts as { name, step, lines, text }, at (`${step} ${lines[0]?.index ?? at}`)}
+      {#if name !== null}<h2 lang={foreign(run.language)}>{name}</h2>{/if}
+      <ol>
+        {#each lines as { index, nowMs, sentence } (index)}
+          <li>
+            <a href={hrefOf(index)} aria-label={t().frame(index)}>{index}</a>
+            <span class="time">{milliseconds(nowMs)}</span>
+            <span class="sentence">{sentence}</span>
+          </li>
+        {/each}
+      </ol>
+      {#if text !== null}<p class="told" lang={foreign(run.language)}>{text}</p>{/if}
+    {/each}
+  </div>
+  {#if isWhole && sentences.length < frames}
+    <p>
+      <button
+        type="button"
+        onclick={() => {
+          wanted += PAGE;
+          void load();
+        }}>{t().moreFrames(frames - sentences.length)}</button
+      >
+    </p>
+  {/if}
+{/if}
+
+<style>
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+    font-size: 13px;
+  }
+  h2 {
+    margin: 18px 0 4px;
+    font-size: 15px;
+  }
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 44px 96px 1fr;
+    gap: 10px;
+    padding: 2px 0;
+    font-size: 14px;
+    break-inside: avoid;
+  }
+  a {
+    color: var(--accent);
+    text-align: right;
+    font: 12px/1.8 var(--mono);
+  }
+  .time {
+    font: 12px/1.8 var(--mono);
+    color: var(--ink2);
+    text-align: right;
+    white-space: nowrap;
+  }
+  .sentence {
+    overflow-wrap: anywhere;
+  }
+  .told {
+    margin: 4px 0 0 160px;
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  @media (width < 760px) {
+    li {
+      grid-template-columns: 44px 1fr;
+      gap: 0 10px;
+      padding: 6px 0;
+    }
+    a {
+      min-height: 44px;
+      grid-row: span 2;
+    }
+    .time {
+      text-align: left;
+    }
+    .told {
+      margin-left: 54px;
+    }
+    .tools button {
+      min-height: 44px;
+    }
+  }
+  @media print {
+    .tools {
+      display: none;
+    }
+    a {
+      color: inherit;
+      text-decoration: none;
+    }
+  }
+</style>

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { nextLine as t } from './messages/next-line';
+  import type { ClusterView, LogWindow } from '../../../core/view';
+  import { soonest } from './layout/next';
+  import { durationText } from '../timeline/layout/folds';
+
+  /** What is due first as things stand, in one line beside the clock. */
+  const { view }: { view: ClusterView<LogWindow> } = $props();
+  const next = $derived(soonest(view));
+</script>
+
+{#if next !== null}
+  <p title={next.sentence}>
+    {t().next(next.inMs === 0 ? t().now : t().in(durationText(next.inMs ?? 0)), next.sentence)}
+  </p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    font-size: 12px;
+    color: var(--ink2);
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

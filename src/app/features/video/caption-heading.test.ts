@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { shotsOf } from './layout/pacing';
+import { SCRIPT } from './layout/testing/script';
+import { captionHeadingOf } from './caption-heading';
+
+function leadsAt(at: number): readonly string[] {
+  const shots = shotsOf(SCRIPT, 1).filter(
+    ({ frame, words }) => frame === at && words.kind === 'told',
+  );
+  return [...new Set(shots.map(({ words }) => captionHeadingOf(words, at, SCRIPT.questions)))];
+}
+
+test('a narration says that it is ahead until the picture has reached its beat', () => {
+  expect(leadsAt(1)).toEqual(['By the end of this step:']);
+  expect(leadsAt(2)).toEqual(['']);
+});
+
+test('an answer names its choice', () => {
+  expect(leadsAt(5)).toEqual(['Answer: yes & at once']);
+});

@@ -1,0 +1,17 @@
+import type { FrameIndex } from '../../../core/ids';
+import { why as t } from '../why/messages/why';
+import type { QuestionInfo } from '../../../worker/protocol';
+import type { Words } from './layout/script';
+import { answerLine } from '../present/stops';
+
+/** The line above a film's words at a frame: that the picture has yet to reach them, the answer, or empty. */
+export function captionHeadingOf(
+  words: Words,
+  frame: FrameIndex,
+  questions: readonly QuestionInfo[],
+): string {
+  if (words.kind !== 'told') return '';
+  if (frame < words.at) return t().byTheEndOf;
+  const answered = questions.find(({ answeredAt }) => answeredAt === words.at);
+  return answered === undefined || words.letter === null ? '' : answerLine(answered);
+}

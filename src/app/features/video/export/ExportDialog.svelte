@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { video as t } from '../messages/video';
+  import { onMount } from 'svelte';
+  import type { RunInfo } from '../../../../worker/protocol';
+  import type { VideoScript } from '../layout/script';
+  import { choicesOf, keepChoices, storedChoices, type ExportChoices } from './export-choices';
+  import type { Page } from '../../../shell/page.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { scriptOfRun } from '../script-of-run';
+  import ExportForm from './ExportForm.svelte';
+  import ExportProgress from './ExportProgress.svelte';
+  import ExportResult from './ExportResult.svelte';
+  import { Exporter } from './exporter.svelte';
+  import type { Asked, ExportPlan } from './plan';
+  import { supportOf } from './support';
+
+  const { page, run, onclose }: { page: Page; run: RunInfo; onclose: () => void } = $props();
+
+  // The dialog is of the run with which it was opened.
+  // svelte-ignore state_referenced_locally
+  const exporter = new Exporter(page.session);
+  /** What the form needs to know; asked once. */
+  const asked = ask();
+
+  async function ask(): Promise<{
+    readonly script: VideoScript;
+    readonly support: Awaited<ReturnType<typeof supportOf>>;
+  }> {
+    const [script, support] = await Promise.all([scriptOfRun(page.session), supportOf()]);
+    if (script === null) throw new Error('No run is open.');
+    return { script, support };
+  }
+
+  const isDark = getComputedStyle(document.documentElement).colorScheme === 'dark';
+  let choices = $state.raw(choicesOf(storedChoices(), isDark ? 'dark' : 'light'));
+
+  // svelte-ignore state_referenced_locally
+  let frames = $state.raw<Asked>({
+    part: choices.format === 'gif' && page.stepBeat !== null ? 'beat' : 'all',
+    from: String(page.stepBeat?.firstFrame ?? 0),
+    to: String(page.stepBeat?.frame ?? run.frames - 1),
+  });
+  let tried = $state(false);
+
+  onMount(() => exporter.reset);
+
+  function choose(next: ExportChoices): void {
+    choices = next;
+    keepChoices(next);
+  }
+
+  function start(script: VideoScript, plan: ExportPlan, name: string): void {
+    tried = true;
+    void exporter.start({ run, script, shots: plan.shots, choices, name });
+  }
+
+  /** While it works, the first press gives the export up, and the second one closes. */
+  function leave(): void {
+    if (exporter.phase.kind === 'working') exporter.reset();
+    else onclose();
+  }
+</script>
+
+<Dialog title={t().exportAVideo} onclose={leave}>
+  {#await asked}
+    <p role="status">{t().askingTheBrowserWhat}</p>
+  {:then { script, support }}
+    {#if exporter.phase.kind === 'working'}
+      <ExportProgress phase={exporter.phase} oncancel={exporter.reset} />
+    {:else if exporter.phase.kind === 'made'}
+      <ExportResult phase={exporter.phase} onagain={exporter.reset} {onclose} />
+    {:else}
+      {#if exporter.phase.kind === 'failed'}
+        <p class="failed" role="alert">
+          {t().nothingWasSavedAnother(exporter.phase.reason)}
+        </p>
+      {/if}
+      <ExportForm
+        {run}
+        {script}
+        {support}
+        {choices}
+        asked={frames}
+        again={tried}
+        beat={page.stepBeat}
+        onchange={choose}
+        onask={(next: Asked) => {
+          frames = next;
+        }}
+        onexport={(plan: ExportPlan, name: string) => {
+          start(script, plan, name);
+        }}
+      />
+    {/if}
+  {:catch error}
+    <p class="failed" role="alert">
+      {t().theRunCouldNot(error instanceof Error ? `: ${error.message}` : '')}
+    </p>
+  {/await}
+</Dialog>
+
+<style>
+  p {
+    margin: 0 0 10px;
+    font-size: 13px;
+  }
+  .failed {
+    padding: 8px 10px;
+    border: 1px solid var(--bad);
+    border-radius: 7px;
+    background: var(--bad-bg);
+  }
+</style>

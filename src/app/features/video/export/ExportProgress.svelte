@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { video as t } from '../messages/video';
+  import { lengthText } from './plan';
+  import type { ExportPhase } from './exporter.svelte';
+
+  interface Props {
+    readonly phase: Extract<ExportPhase, { kind: 'working' }>;
+    readonly oncancel: () => void;
+  }
+  const { phase, oncancel }: Props = $props();
+
+  const percent = $derived(Math.floor((phase.done / phase.total) * 100));
+
+  /** The form's button had the focus. */
+  function focused(node: HTMLButtonElement): void {
+    node.focus();
+  }
+</script>
+
+<p id="export-progress">
+  {t().frameOf(
+    phase.done,
+    phase.total,
+    percent,
+    phase.secondsLeft === null ? '' : t().left(lengthText(phase.secondsLeft * 1_000)),
+  )}
+</p>
+<progress value={phase.done} max={phase.total} aria-labelledby="export-progress"></progress>
+<p class="note">{t().itIsDrawnAnd}</p>
+<button type="button" onclick={oncancel} {@attach focused}>{t().cancel}</button>
+
+<style>
+  p {
+    margin: 0 0 8px;
+    font-size: 13px;
+    font-variant-numeric: tabular-nums;
+  }
+  .note {
+    color: var(--ink2);
+  }
+  progress {
+    width: 100%;
+    height: 12px;
+    margin-bottom: 8px;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,112 @@
+<script lang="ts">
+  import { video as t } from '../messages/video';
+  import { bytesText } from './plan';
+  import type { ExportPhase } from './exporter.svelte';
+
+  interface Props {
+    readonly phase: Extract<ExportPhase, { kind: 'made' }>;
+    readonly onagain: () => void;
+    readonly onclose: () => void;
+  }
+  const { phase, onagain, onclose }: Props = $props();
+
+  const NAMES = ['film', 'captions', 'chapters'] as const;
+  const film = $derived(phase.files[0]);
+
+  /** The button that was pressed last is gone. */
+  function focusedIf(first: boolean): (node: HTMLAnchorElement) => void {
+    return (node) => {
+      if (first) node.focus();
+    };
+  }
+</script>
+
+{#if film !== undefined}
+  {#if phase.isGif}
+    <img src={film.url} alt={t().theAnimationThatWas} />
+  {:else}
+    <video src={film.url} controls muted aria-label={t().theFilmThatWas}>
+      {#each phase.files.slice(1) as { url, name }, at (name)}
+        <track
+          kind={at === 0 ? 'captions' : 'chapters'}
+          src={url}
+          srclang="en"
+          label={NAMES[at + 1] ?? name}
+        />
+      {/each}
+    </video>
+  {/if}
+{/if}
+<ul>
+  {#each phase.files as { name, url, bytes }, at (name)}
+    <li>
+      <a class:primary={at === 0} href={url} download={name} {@attach focusedIf(at === 0)}
+        >{t().saveThe(phase.isGif ? t().gif : (NAMES[at] ?? ''))}</a
+      >
+      <span>{name}, {bytesText(bytes)}</span>
+    </li>
+  {/each}
+</ul>
+<div class="buttons">
+  <button type="button" onclick={onagain}>{t().anotherOne}</button>
+  <button type="button" onclick={onclose}>{t().close}</button>
+</div>
+
+<style>
+  img,
+  video {
+    display: block;
+    width: 100%;
+    aspect-ratio: 16 / 9;
+    margin-bottom: 10px;
+    border: 1px solid var(--line2);
+    border-radius: 7px;
+    background: var(--bg);
+  }
+  ul {
+    list-style: none;
+    margin: 0 0 12px;
+    padding: 0;
+    display: grid;
+    gap: 6px;
+    font-size: 13px;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-width: 0;
+  }
+  span {
+    min-width: 0;
+    overflow-wrap: anywhere;
+    color: var(--ink2);
+  }
+  a {
+    flex: none;
+    display: grid;
+    place-items: center;
+    min-width: 130px;
+    min-height: 30px;
+    padding: 0 10px;
+    border: 1px solid var(--line2);
+    border-radius: 7px;
+    color: var(--ink);
+    text-decoration: none;
+  }
+  a.primary {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 600;
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+  @media (width < 1024px) {
+    a {
+      min-height: 44px;
+    }
+  }
+</style>

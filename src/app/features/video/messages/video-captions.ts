@@ -1,0 +1,11 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** What a film’s captions and transcript say beside the scenario. */
+export const videoCaptions = messages('video-captions', {
+  answer: (letter: Value, text: Value) => `Answer ${letter}. ${text}`,
+  frame: (index: Value, time: Value, sentence: Value) => `Frame ${index}, ${time}: ${sentence}`,
+  end: 'End',
+  question: (ask: Value) => `**Question.** ${ask}`,
+  answerIs: (letter: Value, label: Value) => `**Answer ${letter}:** ${label}`,
+  about: (model: Value, summary: Value) => `${model}. ${summary}`,
+});

@@ -1,0 +1,12 @@
+import type { videoCaptions as english } from './video-captions';
+import type { Translation } from '../../../../i18n/messages';
+
+/** Chinese of video-captions.ts. */
+export const videoCaptions: Translation<typeof english> = {
+  answer: (letter, text) => `答案 ${letter}。${text}`,
+  frame: (index, time, sentence) => `第 ${index} 帧，${time}：${sentence}`,
+  end: '结尾',
+  question: (ask) => `**问题。** ${ask}`,
+  answerIs: (letter, label) => `**答案 ${letter}：** ${label}`,
+  about: (model, summary) => `${model}。${summary}`,
+};

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { why as t } from './messages/why';
+  import { untrack } from 'svelte';
+  import type { FrameData, FrameSentence } from '../../../worker/protocol';
+  import { decidingFrames } from './layout/clock-step';
+  import type { Page } from '../../shell/page.svelte';
+
+  /** Ways from the `frame` that ends a run of the clock to those, since `from`, whose numbers decided. */
+  const { page, from, frame }: { page: Page; from: number; frame: FrameData } = $props();
+
+  let found = $state.raw<{ of: FrameData; lines: readonly FrameSentence[] } | null>(null);
+  const lines = $derived(found?.of === frame ? found.lines : []);
+
+  /** Asks again for every frame that is shown. */
+  function follow(): void {
+    const { session } = page;
+    const of = frame;
+    const request = { type: 'sentences', from, to: of.index } as const;
+    untrack(() => {
+      void session.attempt(async () => {
+        found = { of, lines: decidingFrames((await session.ask('sentences', request)).sentences) };
+      });
+    });
+  }
+</script>
+
+<div {@attach follow}>
+  {#each lines as { index, sentence } (index)}
+    <button
+      type="button"
+      onclick={() => {
+        page.player.seek(index);
+      }}
+    >
+      <b>{t().decidedAtFrame(index)}</b>
+      {sentence}
+    </button>
+  {/each}
+</div>
+
+<style>
+  button {
+    display: block;
+    width: 100%;
+    margin-top: 8px;
+    text-align: left;
+    font-size: 12px;
+    color: var(--ink2);
+    overflow-wrap: anywhere;
+  }
+  b {
+    display: block;
+    color: var(--accent);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,287 @@
+<script lang="ts">
+  import { why as t } from './messages/why';
+  import type {
+    Answer,
+    StepInfo,
+    FrameData,
+    InvariantInfo,
+    QuestionInfo,
+  } from '../../../worker/protocol';
+  import type { Selection } from '../../../core/model';
+  import { foreign } from '../../../i18n/format';
+  import type { Language } from '../../../i18n/messages';
+  import { endsClock } from './layout/clock-step';
+  import { termOf } from '../glossary/term-lookup.svelte';
+  import Prediction from '../lesson/Prediction.svelte';
+  import Terms from '../glossary/Terms.svelte';
+  import WhyTable from './WhyTable.svelte';
+
+  const {
+    frame,
+    beat,
+    language,
+    selection,
+    selectedAnswer,
+    broken,
+    question,
+    chosen,
+    onseek,
+    onclear,
+    onchoose,
+    onforget,
+    onreveal,
+  }: {
+    frame: FrameData;
+    beat: StepInfo | null;
+    /** The language of narration and question. */
+    language: Language;
+    selection: Selection;
+    selectedAnswer: Answer | null;
+    broken: readonly InvariantInfo[];
+    question: QuestionInfo | null;
+    chosen: number | null;
+    onseek: (frame: number) => void;
+    onclear: () => void;
+    onchoose: (choice: number) => void;
+    onforget: () => void;
+    onreveal: () => void;
+  } = $props();
+
+  const isFrame = $derived(selection.kind === 'frame');
+  const answer = $derived(isFrame ? frame.answer : selectedAnswer);
+  const error = $derived('error' in frame.event ? frame.event.error : null);
+
+  const isClock = $derived(isFrame && endsClock(frame));
+  const before = $derived(beat === null || !isClock ? 0 : beat.frame - beat.firstFrame);
+
+  /** The narration tells of the whole step, also under its earlier frames. */
+  const ahead = $derived(beat !== null && frame.index < beat.frame);
+
+  /** The entry of the glossary that is open, and the link that opened it: only at its frame. */
+  let opened = $state.raw<{ id: string; link: HTMLElement; frame: number } | null>(null);
+  const entry = $derived(
+    opened === null || opened.frame !== frame.index ? null : termOf(opened.id),
+  );
+
+  function open(id: string, link: HTMLElement): void {
+    opened = { id, link, frame: frame.index };
+  }
+
+  function close(): void {
+    opened?.link.focus();
+    opened = null;
+  }
+
+  function nameOf(selected: Selection): string {
+    switch (selected.kind) {
+      case 'frame':
+        return t().thisFrame;
+      case 'broker':
+        return t().broker(selected.broker);
+      case 'record':
+        return t().offsetOnBroker(selected.offset, selected.broker);
+      case 'highWatermark':
+        return t().theHighWatermark;
+      case 'isr':
+        return selected.broker === null ? t().theIsr : t().brokerAndTheIsr(selected.broker);
+      case 'request':
+        return t().theRequestOfStep(selected.request);
+      case 'message':
+        return t().aMessage;
+      case 'controller':
+        return t().theController;
+      case 'metadata':
+        return t().recordOfTheMetadata(selected.offset);
+      case 'parkedFetch':
+        return t().theFetchOfBroker(selected.follower, selected.broker);
+      default:
+        return selected satisfies never;
+    }
+  }
+</script>
+
+<div class="why" data-testid="why">
+  {#if !isFrame}
+    <p class="selected">
+      <span>{t().selected} <b>{nameOf(selection)}</b></span>
+      <button type="button" onclick={onclear}>{t().backToTheFrame}</button>
+    </p>
+  {/if}
+  {#if answer === null}
+    <p>{t().thereIsNothingTo(nameOf(selection))}</p>
+  {:else}
+    <h2 class:clock={isClock && (beat?.text ?? null) !== null}>
+      <Terms text={answer.sentence} onterm={open} />
+    </h2>
+    {#if entry !== null}
+      {#await import('../glossary/TermEntry.svelte') then { default: TermEntry }}
+        {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
+      {/await}
+    {/if}
+    {#if !isClock || answer.why.compared.length > 0}
+      <div class:error={isFrame && error !== null} class="rule">
+        {#if isFrame && error !== null}<code class="name">{error}</code>{/if}
+        <WhyTable
+          compared={answer.why.compared}
+          caption={t().ruleWhatItCompared(answer.why.rule)}
+        />
+        {#if answer.why.compared.length === 0}
+          <p class="quiet">
+            {t().rule} <code>{answer.why.rule}</code>
+            {t().comparesNothingItAlways}
+          </p>
+        {/if}
+      </div>
+    {/if}
+    {#each answer.notes as note, index (index)}<p><Terms text={note} onterm={open} /></p>{/each}
+    {#if (answer.facts ?? []).length > 0}
+      <dl class="facts" aria-label={t().inDetail}>
+        {#each answer.facts ?? [] as { name, value }, index (index)}
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        {/each}
+      </dl>
+    {/if}
+    {#if answer.cause !== null}
+      {@const { frame: cause, sentence } = answer.cause}
+      <button
+        type="button"
+        class="cause"
+        onclick={() => {
+          onseek(cause);
+        }}
+      >
+        <span>{t().causedByFrame(cause)}</span>
+        <span class="quiet">{sentence}</span>
+      </button>
+    {/if}
+  {/if}
+  {#each broken as invariant (invariant.id)}
+    <p class="broken">
+      <span aria-hidden="true">⊠</span>
+      <span>
+        <b>{invariant.claim}</b>
+        {t().thisBreaksHere(
+          invariant.broken?.expected === true ? t().asThisScenarioMeans : '',
+          invariant.broken?.finding ?? '',
+        )}
+      </span>
+    </p>
+  {/each}
+  {#if isFrame && beat !== null && beat.text !== null}
+    <p class="narration" lang={foreign(language)}>
+      {#if ahead}<span class="ahead">{t().byTheEndOf}</span>{/if}
+      <Terms text={beat.text} onterm={open} />
+    </p>
+  {/if}
+  {#if beat !== null && before > 0}
+    <button
+      type="button"
+      class="steps"
+      onclick={() => {
+        onseek(beat.firstFrame);
+      }}>{t().ofThisStepOne(before === 1 ? t().theEvent : t().events(before))}</button
+    >
+  {/if}
+  {#if question !== null}
+    <Prediction {question} {language} {chosen} {onchoose} {onforget} {onreveal} />
+  {/if}
+</div>
+
+<style>
+  .ahead {
+    color: var(--ink2);
+  }
+  .why {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 15px;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  h2.clock {
+    font: 400 12px/1.4 var(--mono);
+    color: var(--ink2);
+  }
+  .clock ~ .narration {
+    font-size: 15px;
+  }
+  .steps {
+    align-self: flex-start;
+    font-size: 12px;
+  }
+  p {
+    margin: 0;
+    font-size: 13px;
+    color: var(--ink2);
+  }
+  .narration {
+    color: var(--ink);
+  }
+  .selected {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+    gap: 8px;
+  }
+  .rule {
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+  }
+  .error {
+    background: var(--bad-bg);
+    border-left: 3px solid var(--bad);
+    border-radius: 4px;
+    padding: 8px 10px;
+  }
+  .name {
+    font: 600 12px var(--mono);
+    color: var(--bad);
+    overflow-wrap: anywhere;
+  }
+  .facts {
+    display: grid;
+    grid-template-columns: minmax(7em, auto) 1fr;
+    gap: 3px 12px;
+    margin: 0;
+    font-size: 12px;
+  }
+  dt {
+    color: var(--ink2);
+  }
+  dd {
+    margin: 0;
+    font-family: var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .cause {
+    display: flex;
+    flex-direction: column;
+    align-items: flex-start;
+    text-align: left;
+    gap: 2px;
+    color: var(--accent);
+    font-weight: 600;
+  }
+  .quiet {
+    color: var(--ink2);
+    font-weight: 400;
+    font-size: 12px;
+  }
+  .broken {
+    display: flex;
+    gap: 8px;
+    color: var(--ink);
+    border: 1px solid var(--bad);
+    border-radius: 8px;
+    padding: 8px 10px;
+  }
+  .broken > span:first-child {
+    color: var(--bad);
+  }
+</style>

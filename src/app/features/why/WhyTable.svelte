@@ -1,0 +1,104 @@
+<script lang="ts">
+  import { why as t } from './messages/why';
+  import { whyTable, type WhyCell } from './layout/why-table';
+  import type { Comparison } from '../../../core/why';
+
+  const { compared, caption }: { compared: readonly Comparison[]; caption: string } = $props();
+  const table = $derived(whyTable(compared));
+</script>
+
+{#snippet verdict(cell: WhyCell)}
+  <td class={cell.holds ? 'holds' : 'fails'}>
+    <span role="img" aria-label={cell.holds ? t().holds : t().fails}>{cell.holds ? '✓' : '✗'}</span>
+    {cell.text}
+  </td>
+{/snippet}
+
+{#if table.columns.length > 0}
+  <!-- Several columns: what is compared stands above its numbers, so that all are seen in a narrow panel. -->
+  <table>
+    <caption>{caption}</caption>
+    <thead>
+      <tr
+        >{#each table.columns as column (column)}<th scope="col">{column}</th>{/each}</tr
+      >
+    </thead>
+    {#each table.rows as row, index (index)}
+      <tbody>
+        <tr><th class="above" scope="rowgroup" colspan={table.columns.length}>{row.title}</th></tr>
+        <tr class="below">
+          {#each row.cells as cell, column (column)}{@render verdict(cell)}{/each}
+        </tr>
+      </tbody>
+    {/each}
+  </table>
+{:else if table.rows.length > 0}
+  <div class="scroll">
+    <table>
+      <caption>{caption}</caption>
+      <tbody>
+        {#each table.rows as row, index (index)}
+          <tr>
+            <th class="beside" scope="row">{row.title}</th>
+            {#each row.cells as cell, column (column)}{@render verdict(cell)}{/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+{/if}
+
+<style>
+  .scroll {
+    overflow-x: auto;
+  }
+  table {
+    border-collapse: collapse;
+    width: 100%;
+    font-size: 13px;
+  }
+  caption {
+    text-align: left;
+    color: var(--ink2);
+    font-size: 12px;
+    padding-bottom: 4px;
+  }
+  th,
+  td {
+    text-align: left;
+    padding: 4px 6px 4px 0;
+    border-bottom: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  th {
+    font-weight: 400;
+    color: var(--ink);
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  /* The verdicts beside it must be seen without scrolling. */
+  .beside {
+    min-width: 9em;
+  }
+  .above {
+    border-bottom: 0;
+    padding-bottom: 0;
+  }
+  .below td {
+    white-space: normal;
+    padding-top: 2px;
+  }
+  thead th {
+    color: var(--ink2);
+    font-size: 12px;
+  }
+  td {
+    font-family: var(--mono);
+  }
+  .holds {
+    color: var(--ok);
+  }
+  .fails {
+    color: var(--bad);
+  }
+</style>

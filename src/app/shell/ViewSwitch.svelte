@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { page as t } from './messages/page';
+  import type { Controls, View } from './controls.svelte';
+
+  const { controls }: { controls: Controls } = $props();
+
+  const views: readonly { readonly view: View; readonly name: string }[] = $derived([
+    { view: 'stage', name: t().stage },
+    { view: 'space-time', name: t().spaceTime },
+  ]);
+</script>
+
+<div class="switch" role="group" aria-label={t().view} title="s">
+  {#each views as { view, name } (view)}
+    <button
+      type="button"
+      aria-pressed={controls.view === view}
+      onclick={() => {
+        controls.view = view;
+      }}>{name}</button
+    >
+  {/each}
+</div>
+
+<style>
+  .switch {
+    display: flex;
+  }
+  button {
+    border-radius: 0;
+    min-height: 26px;
+    padding: 2px 10px;
+    color: var(--ink2);
+  }
+  button:first-child {
+    border-radius: 7px 0 0 7px;
+  }
+  button:last-child {
+    border-radius: 0 7px 7px 0;
+    margin-left: -1px;
+  }
+  button[aria-pressed='true'] {
+    background: var(--accent);
+    border-color: var(--accent);
+    color: var(--on-accent);
+    font-weight: 600;
+  }
+  @media (width < 1024px) {
+    button {
+      flex: 1;
+      min-height: 44px;
+    }
+  }
+</style>

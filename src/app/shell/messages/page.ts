@@ -1,0 +1,52 @@
+import { messages, type Value } from '../../../i18n/messages';
+
+/** The page’s frame: bar, list buttons, first visit, free play, predictions. */
+export const page = messages('page', {
+  frame: (index: Value, sentence: Value) => `Frame ${index}. ${sentence}`,
+  thisPartOfThe: 'This part of the page could not be loaded. Check the network and try again.',
+  scenarios: 'Scenarios',
+  followingAnotherTab: 'following another tab',
+  ofInvariantsHold: (total: Value) => `${total} of ${total} invariants hold`,
+  ofBrokenFirstAt: (count: Value, total: Value, frame: Value) =>
+    `${count} of ${total} broken, first at frame ${frame}`,
+  moreActions: 'More actions',
+  branchHere: 'Branch here',
+  share: 'Share',
+  video: 'Video',
+  present: 'Present',
+  whatEachKipChanged: 'What each KIP changed, questions, what is checked',
+  learn: 'Learn',
+  theme: (theme: Value) => `Theme: ${theme}`,
+  keys: 'Keys',
+  stage: 'Stage',
+  openingTheCluster: 'Opening the cluster…',
+  whyAndMore: 'Why and more',
+  timeline: 'Timeline',
+  closeThisMessage: 'Close this message',
+  view: 'View',
+  spaceTime: 'Space-time',
+  spaceTimeCouldNot: 'Space-time could not be loaded. Check the network and try again.',
+  aBranchStartsAfter: (frame: number) =>
+    `A branch starts after frame ${frame}. The run it left is kept.`,
+  takenBack: (name: string) => `Taken back: ${name}.`,
+  again: (name: string) => `Again: ${name}.`,
+  nothingHappensByItself: 'Nothing happens by itself in this model: there is nothing to wait for.',
+  exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
+  wasAnsweredWith: (type: string, type2: string) => `${type} was answered with ${type2}`,
+  cannotBeDecoded: (text: string) => `“${text}” cannot be decoded`,
+  isMoreThanModel: (value: string) => `“${value}” is more than model, scenario and frame`,
+  isNotAName: (model: string) => `“${model}” is not a name`,
+  isNotAFrame: (at: string) => `“${at}” is not a frame number`,
+  theStageCouldNot: 'The stage could not be loaded.',
+  aMessageOfThe: 'a message of the worker could not be read',
+  theWorkerCouldNot: 'the worker could not be started',
+  reloadThePage: 'Reload the page.',
+  reloadThePageWhat: 'Reload the page; what was stored is still there.',
+  // By its code, which every font has, and in the other language: whoever looks for it reads that one.
+  otherLanguage: 'ZH',
+  otherLanguageTag: 'zh-CN',
+  switchTo: 'ZH: 切换到中文',
+  languageNotLoaded: 'The language could not be loaded. Check the network and try again.',
+  frameOfT: (index: Value, lastFrame: Value, milliseconds: Value) =>
+    `frame ${index} of ${lastFrame} · t = ${milliseconds}`,
+});

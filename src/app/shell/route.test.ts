@@ -1,0 +1,72 @@
+import { describe, expect, test } from 'vitest';
+import { formatContentRoute } from './content-route';
+import { formatRoute, parseRoute, splitView, withView } from './route';
+
+describe('link', () => {
+  test('an empty address names nothing', () => {
+    expect(parseRoute('')).toEqual({ kind: 'none' });
+    expect(parseRoute('#/')).toEqual({ kind: 'none' });
+  });
+
+  test('model, scenario and frame come back as they were written', () => {
+    const place = {
+      modelId: 'minikafka',
+      scenarioId: 'shrink-recover-fence',
+      runId: 'x',
+      ownRun: false,
+      frame: 5,
+    };
+    expect(formatRoute(place)).toBe('#/minikafka/shrink-recover-fence/5');
+    expect(parseRoute(formatRoute(place))).toEqual({
+      kind: 'scenario',
+      modelId: 'minikafka',
+      scenarioId: 'shrink-recover-fence',
+      at: 5,
+    });
+  });
+
+  test('the place may be a beat or be left out', () => {
+    expect(parseRoute('#/minikafka/a-b/refuse')).toMatchObject({ kind: 'scenario', at: 'refuse' });
+    expect(parseRoute('#/minikafka/a-b')).toMatchObject({ kind: 'scenario', at: null });
+  });
+
+  test('a run of one’s own is named by its id', () => {
+    const place = {
+      modelId: 'minikafka',
+      scenarioId: 's',
+      runId: 'run-1@x',
+      ownRun: true,
+      frame: 0,
+    };
+    expect(parseRoute(formatRoute(place))).toEqual({ kind: 'run', runId: 'run-1@x', frame: 0 });
+    expect(parseRoute('#/run/run-1')).toEqual({ kind: 'run', runId: 'run-1', frame: null });
+  });
+
+  test('the view comes after the place, and the stage is not named', () => {
+    expect(withView('#/kafka/x/5', 'stage')).toBe('#/kafka/x/5');
+    const address = withView('#/kafka/x/5', 'space-time');
+    expect(splitView(address)).toEqual({ place: '#/kafka/x/5', view: 'space-time' });
+    expect(splitView('#/kafka/x/5')).toEqual({ place: '#/kafka/x/5', view: 'stage' });
+  });
+
+  test('a wrong address says which part is wrong', () => {
+    expect(parseRoute('#/run/x/later')).toMatchObject({ kind: 'wrong', field: 'frame' });
+    expect(parseRoute('#/minikafka/%00')).toMatchObject({ kind: 'wrong', field: 'scenario' });
+    expect(parseRoute('#/minikafka/x/1/2')).toMatchObject({ kind: 'wrong', field: 'address' });
+    expect(parseRoute('#/%E0%A4%A')).toMatchObject({ kind: 'wrong', field: 'address' });
+    expect(parseRoute('#/a b/x')).toMatchObject({ kind: 'wrong', field: 'model' });
+  });
+
+  test('a page to read is named with a part of it, and a comparison with its instant', () => {
+    const place = { page: 'kips', id: 'lost-record', at: 35 } as const;
+    expect(formatContentRoute(place)).toBe('#/kips/lost-record/35');
+    expect(parseRoute('#/kips/lost-record/35')).toEqual({ kind: 'learn', place });
+    expect(parseRoute('#/questions')).toEqual({
+      kind: 'learn',
+      place: { page: 'questions', id: null, at: null },
+    });
+    expect(formatContentRoute({ page: 'fidelity', id: 'left-out', at: null })).toBe(
+      '#/fidelity/left-out',
+    );
+  });
+});

@@ -1,9 +1,0 @@
-/** Copies a text; false where the browser refuses. */
-export async function copied(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-}

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import { dialogs as t } from '../shell/messages/dialogs';
+  import type { Snippet } from 'svelte';
+  import { rememberFocus } from './keep-focus';
+
+  const { title, onclose, children }: { title: string; onclose: () => void; children: Snippet } =
+    $props();
+
+  /** Asked for now: an input of the dialog takes the focus before the dialog is shown as one. */
+  const giveBack = rememberFocus();
+
+  /** The browser's own modal dialog: it keeps the focus inside and closes on Esc. */
+  function modal(node: HTMLDialogElement): () => void {
+    node.showModal();
+    return () => {
+      node.close();
+      giveBack();
+    };
+  }
+</script>
+
+<dialog
+  {@attach modal}
+  aria-labelledby="dialog-title"
+  oncancel={(event) => {
+    event.preventDefault();
+    onclose();
+  }}
+  onclick={(event) => {
+    if (event.target === event.currentTarget) onclose();
+  }}
+>
+  <div class="body">
+    <header>
+      <h2 id="dialog-title">{title}</h2>
+      <button type="button" aria-label={t().close} onclick={onclose}>×</button>
+    </header>
+    {@render children()}
+  </div>
+</dialog>
+
+<style>
+  dialog {
+    width: min(560px, calc(100vw - 24px));
+    max-height: calc(100vh - 24px);
+    border: 1px solid var(--line2);
+    border-radius: 12px;
+    background: var(--surface);
+    color: var(--ink);
+    padding: 0;
+    overflow: auto;
+  }
+  dialog::backdrop {
+    background: rgb(10 16 24 / 45%);
+  }
+  .body {
+    padding: 14px 18px 18px;
+  }
+  header {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+    margin-bottom: 10px;
+  }
+  h2 {
+    font-size: 16px;
+    margin: 0;
+  }
+  header button {
+    min-width: 32px;
+    font-size: 18px;
+    line-height: 1;
+  }
+</style>

@@ -1,0 +1,275 @@
+import type { LinkState } from './command';
+import type { ControllerView, Registration } from './controller-view';
+import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
+import type { MessageSummary } from './message-summary';
+import type { Batch, Log, LogRecord, RecordValue } from './log';
+
+/**
+ * A cluster as it can be drawn, questioned and checked, whatever the model. Where a model has no such thing the
+ * field is null or empty. `L` is how logs are held: whole (`Log`) in the worker, a window (`LogWindow`) on the page.
+ */
+export interface ClusterView<L = Log> {
+  readonly nowMs: Ms;
+  /** False between the closing and the opening of a restart. */
+  readonly open: boolean;
+  readonly settings: Settings;
+  /** Ascending by id; lanes never change places. */
+  readonly brokers: readonly BrokerView<L>[];
+  readonly partition: PartitionView;
+  /** Broker whose log answers ordinary reads; reads end at the lower of its log end and the high watermark. */
+  readonly reader: BrokerId;
+  readonly waiters: readonly WaiterView[];
+  readonly messages: readonly MessageView[];
+  readonly timers: readonly TimerView[];
+  readonly saved: SavedMetadata;
+  readonly producers: readonly ProducerView[];
+  /** Null where there is none (MiniKafka). */
+  readonly controller: ControllerView | null;
+  /** Links that are not simply open. */
+  readonly links: readonly LinkView[];
+}
+
+/** What a broker's process has counted since it started (specs/kafka.md section 4); a pause keeps the counts. */
+export interface BrokerMeters {
+  /** Proposals that this leader's answer from the controller settled (LR-3). */
+  readonly isrShrinks: number;
+  readonly isrExpands: number;
+  /** Answers that did not settle the proposal they belong to, each retry included (LR-2, LR-4 to LR-6). */
+  readonly failedIsrUpdates: number;
+  /** Waiting produce requests that ended in REQUEST_TIMED_OUT (PR-8). */
+  readonly expiredProduces: number;
+  /** Followers' long polls whose time was over (FF-8). */
+  readonly expiredFollowerFetches: number;
+}
+
+/** The metadata that a broker has applied: what it answers clients from. Null before it has any. */
+export interface AppliedMetadata {
+  readonly partition: Registration | null;
+  /** Registered brokers that are fenced, ascending. */
+  readonly fenced: readonly BrokerId[];
+  readonly minInsyncReplicas: number;
+}
+
+/** One direction of a link that is not simply open. */
+export interface LinkView {
+  readonly from: EndPoint;
+  readonly to: EndPoint;
+  readonly state: LinkState;
+  readonly delayMs: Ms | null;
+}
+
+/** What a leader keeps of one follower (specs/kafka.md section 1.2). */
+export interface FollowerView {
+  readonly brokerId: BrokerId;
+  /** The offset it last fetched from; null when it has not fetched in this leadership. */
+  readonly logEndOffset: Offset | null;
+  readonly lastCaughtUpMs: Ms;
+  readonly lastFetchMs: Ms;
+  /** Epoch of the leadership that this position is known in: its last fetch's; null when it has not fetched. */
+  readonly leaderEpoch: LeaderEpoch | null;
+}
+
+/** A follower's fetch that a leader answers when there is something to tell, at the latest at its deadline. */
+export interface ParkedFetchView {
+  readonly follower: BrokerId;
+  readonly fetchOffset: Offset;
+  /** The leader epoch that it names. */
+  readonly leaderEpoch: LeaderEpoch;
+  readonly deadlineMs: Ms;
+}
+
+/** An ISR that a leader asked for and that is not settled yet. */
+interface ProposalView {
+  readonly change: 'shrink' | 'expand';
+  readonly isr: readonly BrokerId[];
+}
+
+/** The settings that rules compare with. Null: the model has no such setting. */
+export interface Settings {
+  readonly minInsyncReplicas: number;
+  readonly replicaLagTimeMaxMs: Ms;
+  /** The offset cap (MiniKafka; Kafka before 0.9). */
+  readonly replicaLagMaxOffsets: number | null;
+  readonly replicaFetchMaxBytes: number;
+}
+
+/** One broker and its replica of the partition. */
+export interface BrokerView<L = Log> {
+  readonly brokerId: BrokerId;
+  readonly state: 'running' | 'paused' | 'crashed' | 'stopped';
+  readonly log: L;
+  /** What this replica knows of the high watermark (MiniKafka: the one there is). */
+  readonly highWatermark: Offset;
+  /** Leader and epoch this broker believes in; null where brokers hold no belief of their own (MiniKafka). */
+  readonly believes: { readonly leader: BrokerId | null; readonly leaderEpoch: LeaderEpoch } | null;
+  /** When it last fetched, as its leader knows; null when it never did. */
+  readonly lastFetchMs: Ms | null;
+  /** When it was last provably at the leader's end; null where the model has no such time. */
+  readonly lastCaughtUpMs: Ms | null;
+  readonly leaderEpochStartOffset: Offset | null;
+  /** Null where a model has no more to tell than the fields above (MiniKafka). */
+  readonly internals: BrokerInternals | null;
+}
+
+/** What a Kafka broker holds beside its log. */
+export interface BrokerInternals {
+  readonly role: 'leader' | 'follower' | 'none';
+  readonly partitionEpoch: number;
+  /** The registered records it has applied, as an offset of the metadata log. */
+  readonly metadataOffset: number;
+  readonly brokerEpoch: number;
+  readonly checkpointedHighWatermark: Offset;
+  readonly cleanShutdown: boolean;
+  readonly epochs: readonly { readonly epoch: LeaderEpoch; readonly startOffset: Offset }[];
+  /** While it leads: the committed ISR it counts with, what it asked for, and its book on the followers. */
+  readonly isr: readonly BrokerId[];
+  readonly proposal: ProposalView | null;
+  /** The ISR that its high watermark counts with while it leads. */
+  readonly maximalIsr: readonly BrokerId[];
+  readonly followers: readonly FollowerView[];
+  /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
+  readonly parked: readonly ParkedFetchView[];
+  readonly minInsyncReplicas: number;
+  readonly applied: AppliedMetadata | null;
+  readonly meters: BrokerMeters;
+  /** acks=all requests that wait at this leader. */
+  readonly waiting: number;
+  /** High watermark of the leader's last good reply less the own LEO, at least 0; null: no such reply in this fetch state. */
+  readonly fetchLag: Offset | null;
+  /** It has given up fetching until new metadata comes (FF-13). */
+  readonly fetchFailed: boolean;
+  /** Producer ids of which the replica's log holds a state. */
+  readonly producerIds: number;
+}
+
+/** What is registered for the partition: by the controller, or by MiniKafka's replica set. */
+export interface PartitionView {
+  readonly leader: BrokerId | null;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly partitionEpoch: number | null;
+  /** Committed ISR, ascending. */
+  readonly isr: readonly BrokerId[];
+  /**
+   * Whom the registered leader counts with (ascending; fewer than the ISR only with the rule switched off). Null when
+   * that is the ISR both for it and for the controller, and when nobody leads.
+   */
+  readonly maximalIsr: readonly BrokerId[] | null;
+  /** Null where there is none: MiniKafka, and Kafka with the feature off. */
+  readonly eligibleLeaderReplicas: readonly BrokerId[] | null;
+  readonly lastKnownLeader: BrokerId | null;
+  /** The controller's leader recovery state; null where there is none. */
+  readonly recovering: boolean | null;
+  /** Brokers that hold a replica, in assignment order. */
+  readonly replicas: readonly BrokerId[];
+  /** The leader's high watermark, exclusive. */
+  readonly highWatermark: Offset;
+}
+
+/** An acks=all request that waits for its answer. */
+export interface WaiterView {
+  readonly request: StepNumber;
+  readonly target: Offset;
+  /** Broker at which it waits. */
+  readonly broker: BrokerId;
+  /** Brokers that must reach the target (MiniKafka); null where the high watermark decides (Kafka). */
+  readonly captured: readonly BrokerId[] | null;
+  readonly deadlineMs: Ms | null;
+}
+
+/** Something that travels. MiniKafka has none: its calls are atomic. */
+export interface MessageView {
+  readonly id: number;
+  readonly kind: string;
+  readonly from: EndPoint;
+  readonly to: EndPoint;
+  readonly sentMs: Ms;
+  /** When it arrives; null while it is held. A receiver that is paused takes it when it resumes. */
+  readonly dueMs: Ms | null;
+  readonly saying: MessageSummary;
+  /** The first records in it, or those that a reply to a producer is about; at most `MESSAGE_RECORDS_SHOWN`. */
+  readonly records: readonly CarriedRecord[];
+}
+
+/** A record on its way; a producer's has neither offset nor epoch yet. */
+export interface CarriedRecord {
+  readonly value: RecordValue;
+  readonly offset: Offset | null;
+  readonly leaderEpoch: LeaderEpoch | null;
+}
+
+/** A timer that is running. MiniKafka has none. */
+export interface TimerView {
+  readonly owner: NodeId;
+  readonly name: string;
+  readonly dueMs: Ms;
+}
+
+/** What a restart of the cluster keeps beside the logs. */
+export interface SavedMetadata {
+  readonly leader: BrokerId;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly producerNames: readonly {
+    readonly name: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+  }[];
+}
+
+/** What the partition knows of one producer id. */
+export interface ProducerView {
+  readonly producerId: number;
+  readonly fenceEpoch: number;
+  readonly producerEpoch: number | null;
+  readonly lastSequence: number | null;
+}
+
+/** The part of a log that a page asked for: as many records as fit from `from` on, and the log's exclusive end. */
+export interface LogWindow {
+  readonly from: Offset;
+  readonly records: readonly LogRecord[];
+  readonly endOffset: Offset;
+  /** Exclusive ends of the batches inside the window, ascending. */
+  readonly batchEnds: readonly Offset[];
+}
+
+/** How a produce request stands. `lost` was acknowledged and is not in the log of the newest leader. */
+export type ProduceStatus =
+  'pending' | 'acknowledged' | 'refused' | 'fenced' | 'unknown' | 'unanswered' | 'lost';
+
+/** One line of the promise ledger: a produce request from its sending to its outcome. */
+export interface TrackedProduce {
+  readonly request: StepNumber;
+  readonly values: readonly RecordValue[];
+  readonly acks: string;
+  /** Broker that it was sent to; null where requests do not travel (MiniKafka). */
+  readonly broker: BrokerId | null;
+  readonly status: ProduceStatus;
+  readonly error: string | null;
+  readonly baseOffset: Offset | null;
+  readonly nextOffset: Offset | null;
+  readonly duplicate: boolean;
+  /** What was stored for it, by which it is known in any log; absent before the append. */
+  readonly batch?: Batch | undefined;
+  /** How often it was lost or came back with a later leader; absent: never. */
+  readonly turns?: number;
+}
+
+/** The broker with this id, or undefined. */
+export function brokerOf<L>(
+  view: ClusterView<L>,
+  brokerId: BrokerId | null,
+): BrokerView<L> | undefined {
+  return view.brokers.find((broker) => broker.brokerId === brokerId);
+}
+
+/** The registered min.insync.replicas as it counts: Kafka never asks for more than there are replicas, MiniKafka does. */
+export function effectiveMinIsrOf({
+  settings,
+  partition,
+  controller,
+}: ClusterView<unknown>): number {
+  const { minInsyncReplicas } = settings;
+  return controller === null
+    ? minInsyncReplicas
+    : Math.min(minInsyncReplicas, partition.replicas.length);
+}

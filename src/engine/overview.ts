@@ -1,0 +1,170 @@
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids';
+import { eventMarks, type Mark } from './event-marks';
+import type { Rows } from './rows';
+
+/**
+ * A whole run at the width of the timeline. A run of more than twice `columns` frames is sampled: bands and
+ * steps then begin and end at sampled frames. `frames` is the number of all frames.
+ */
+export interface Overview {
+  readonly frames: number;
+  readonly brokers: readonly BrokerId[];
+  /** Stretches in which a broker was in the ISR. */
+  readonly isrBands: readonly BrokerBand[];
+  /** Stretches in which a broker led in one epoch. */
+  readonly leaderBands: readonly (BrokerBand & { readonly leaderEpoch: LeaderEpoch })[];
+  /** Stretches in which a broker was paused; `ms` is null where the pause has not ended or the run is sampled. */
+  readonly pauses: readonly (BrokerBand & { readonly ms: Ms | null })[];
+  /** Stretches in which a running broker believed that it led, and was not the registered leader. */
+  readonly beliefs: readonly BrokerBand[];
+  /** Steps of the leader's LEO and of the high watermark: value from `frame` on. */
+  readonly logEndOffset: readonly Level[];
+  readonly highWatermark: readonly Level[];
+  /** Marks at their own frames, at most one a column when the run is long (the most telling one). */
+  readonly marks: readonly { readonly frame: FrameIndex; readonly mark: Mark }[];
+  /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
+  readonly gaps: readonly Gap[];
+}
+
+/** A stretch of a broker's row; `from` inclusive, `to` exclusive. */
+interface BrokerBand {
+  readonly broker: BrokerId;
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
+}
+
+/** So many virtual ms pass between the frame before and `frame`, and nothing in them has a frame. */
+export interface Gap {
+  readonly frame: FrameIndex;
+  readonly ms: Ms;
+}
+
+/** A value from `frame` on; null: there is none, as no leader's LEO while nobody leads. */
+interface Level {
+  readonly frame: FrameIndex;
+  readonly value: Offset | null;
+}
+
+/** Samples a run to `columns` (at least 1) columns; reads rows only. */
+export function overviewOf(rows: Rows, columns: number): Overview {
+  const samples = sampledFrames(rows.kinds.length, 2 * columns);
+  return {
+    frames: rows.kinds.length,
+    brokers: rows.brokers,
+    isrBands: maskBands(rows, samples, rows.isrMasks),
+    leaderBands: leaderBands(rows, samples),
+    pauses: pauses(rows, samples),
+    beliefs: maskBands(rows, samples, rows.believerMasks),
+    logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
+    highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
+    marks: eventMarks(rows, columns),
+    gaps: gaps(rows, columns),
+  };
+}
+
+/** More virtual ms than this without a frame are worth a word: nothing that is under way takes so long by itself. */
+export const LONG_WAIT_MS = 800;
+
+function gaps({ nowMs }: Rows, columns: number): readonly Gap[] {
+  const frames = nowMs.length;
+  const longest = new Map<number, Gap>();
+  for (let frame = 1; frame < frames; frame += 1) {
+    const ms = (nowMs[frame] ?? 0) - (nowMs[frame - 1] ?? 0);
+    if (ms <= LONG_WAIT_MS) continue;
+    const column = Math.floor((frame * Math.min(frames, columns)) / frames);
+    if (ms > (longest.get(column)?.ms ?? 0)) longest.set(column, { frame, ms });
+  }
+  return [...longest.values()];
+}
+
+/** At most `most` (at least 2) frames in ascending order, evenly spread, always with the first and the last. */
+function sampledFrames(frames: number, most: number): readonly FrameIndex[] {
+  if (frames <= most) return Array.from({ length: frames }, (_, at) => at);
+  const last = Math.max(1, most - 1);
+  return Array.from({ length: last + 1 }, (_, at) => Math.round((at * (frames - 1)) / last));
+}
+
+function leaderEnd(rows: Rows, at: FrameIndex): Offset | null {
+  const leader = rows.leaders[at] ?? null;
+  if (leader === null) return null;
+  return rows.logEndOffsets[rows.brokers.indexOf(leader)]?.[at] ?? 0;
+}
+
+interface Band<Key> {
+  readonly key: Key;
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
+}
+
+/** Runs of samples with equal keys; a null key makes a gap. Keys are compared by identity. */
+function bands<Key>(
+  samples: readonly FrameIndex[],
+  frames: number,
+  keyAt: (at: FrameIndex) => Key | null,
+): readonly Band<Key>[] {
+  const found: Band<Key>[] = [];
+  let key: Key | null = null;
+  let from = 0;
+  const close = (to: FrameIndex): void => {
+    if (key !== null) found.push({ key, from, to });
+  };
+  for (const at of samples) {
+    const next = keyAt(at);
+    if (next === key) continue;
+    close(at);
+    key = next;
+    from = at;
+  }
+  close(frames);
+  return found;
+}
+
+function maskBands(
+  rows: Rows,
+  samples: readonly FrameIndex[],
+  masks: readonly number[],
+): readonly BrokerBand[] {
+  return rows.brokers.flatMap((broker, column) => {
+    const memberAt = (at: FrameIndex): true | null =>
+      ((masks[at] ?? 0) & (1 << column)) === 0 ? null : true;
+    return bands(samples, rows.kinds.length, memberAt).map(({ from, to }) => ({
+      broker,
+      from,
+      to,
+    }));
+  });
+}
+
+function pauses(rows: Rows, samples: readonly FrameIndex[]): Overview['pauses'] {
+  const { nowMs } = rows;
+  return maskBands(rows, samples, rows.pausedMasks).map((band) => {
+    const end = nowMs[band.to];
+    const isKnown = end !== undefined && samples.length === nowMs.length;
+    return { ...band, ms: isKnown ? end - (nowMs[band.from] ?? 0) : null };
+  });
+}
+
+function leaderBands(rows: Rows, samples: readonly FrameIndex[]): Overview['leaderBands'] {
+  const keyAt = (at: FrameIndex): string | null => {
+    const leader = rows.leaders[at] ?? null;
+    return leader === null ? null : `${leader}/${rows.leaderEpochs[at] ?? 0}`;
+  };
+  return bands(samples, rows.kinds.length, keyAt).map(({ from, to }) => ({
+    broker: rows.leaders[from] ?? 0,
+    leaderEpoch: rows.leaderEpochs[from] ?? 0,
+    from,
+    to,
+  }));
+}
+
+function levels(
+  samples: readonly FrameIndex[],
+  valueAt: (at: FrameIndex) => Offset | null,
+): readonly Level[] {
+  const found: Level[] = [];
+  for (const frame of samples) {
+    const value = valueAt(frame);
+    if (found.at(-1)?.value !== value) found.push({ frame, value });
+  }
+  return found;
+}

@@ -1,0 +1,97 @@
+import type { FrameIndex, Offset, StepNumber } from '../core/ids';
+import type { ProduceRequests } from '../core/produce-requests';
+import type { RecordValue } from '../core/log';
+import { at, search } from '../core/vector';
+import type { TrackedProduce, ProduceStatus } from '../core/view';
+import type { Frame } from './track';
+
+/** A produce request from its sending to its outcome. */
+export interface ProduceSpan {
+  readonly request: StepNumber;
+  /** At most the first two. */
+  readonly values: readonly RecordValue[];
+  readonly acks: string;
+  readonly sentFrame: FrameIndex;
+  /** The frame of its outcome; null while it is open. */
+  readonly settled: {
+    readonly frame: FrameIndex;
+    readonly status: Exclude<ProduceStatus, 'pending' | 'lost'>;
+    readonly offset: Offset | null;
+    readonly error: string | null;
+  } | null;
+  /** The frames of this stretch at which it is lost and comes back, in turn. */
+  readonly turnFrames: readonly FrameIndex[];
+}
+
+/** Newest requests in which one that is open, or has just been lost, is looked for. */
+const LOOK_BACK = 400;
+
+/** Requests that were open at some of the frames, oldest first. `stepStarts`: first frame of each step. */
+export function produceSpans(
+  frames: readonly Frame[],
+  stepStarts: readonly FrameIndex[],
+): readonly ProduceSpan[] {
+  const spans = new Map<StepNumber, ProduceSpan>();
+  const [first] = frames;
+  if (first === undefined) return [];
+  for (const promise of newest(first.before.history.ledger)) {
+    if (promise.status === 'pending') spans.set(promise.request, open(promise, stepStarts));
+  }
+  for (const frame of frames) {
+    const { before, after, event, index } = frame;
+    const { ledger } = after.history;
+    if (ledger === before.history.ledger) continue;
+    if ('request' in event) {
+      const promise = promiseOf(ledger, event.request);
+      if (promise !== null) {
+        const known = spans.get(event.request) ?? open(promise, stepStarts);
+        spans.set(event.request, settled(known, promise, index));
+      }
+      if (ledger.counts.lost === before.history.ledger.counts.lost) continue;
+    }
+    for (const { request, turns = 0 } of newest(ledger)) {
+      const known = spans.get(request);
+      if (known !== undefined && known.turnFrames.length < turns) {
+        spans.set(request, { ...known, turnFrames: [...known.turnFrames, index] });
+      }
+    }
+  }
+  return [...spans.values()].sort((one, other) => one.request - other.request);
+}
+
+function open(promise: TrackedProduce, stepStarts: readonly FrameIndex[]): ProduceSpan {
+  const { request, values, acks } = promise;
+  const sentFrame = stepStarts[request] ?? 0;
+  return {
+    request,
+    values: values.slice(0, 2),
+    acks,
+    sentFrame,
+    settled: null,
+    turnFrames: [],
+  };
+}
+
+function settled(span: ProduceSpan, promise: TrackedProduce, frame: FrameIndex): ProduceSpan {
+  const { baseOffset, error } = promise;
+  const status = promise.status === 'lost' ? 'acknowledged' : promise.status;
+  if (span.settled !== null || status === 'pending') return span;
+  return { ...span, settled: { frame, status, offset: baseOffset, error } };
+}
+
+function promiseOf({ promises }: ProduceRequests, request: StepNumber): TrackedProduce | null {
+  const found = at(
+    promises,
+    search(promises, (promise) => promise.request >= request),
+  );
+  return found?.request === request ? found : null;
+}
+
+function newest({ promises }: ProduceRequests): readonly TrackedProduce[] {
+  const found: TrackedProduce[] = [];
+  for (let index = Math.max(0, promises.size - LOOK_BACK); index < promises.size; index += 1) {
+    const promise = at(promises, index);
+    if (promise !== undefined) found.push(promise);
+  }
+  return found;
+}

@@ -1,0 +1,121 @@
+import type { EventType, SimulationEvent } from '../core/event';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
+import type { ClusterView } from '../core/view';
+
+/**
+ * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
+ * is the frame. Broker columns are in the order of `brokers` (ascending).
+ */
+export interface Rows {
+  /** Whether the model is one of processes and a controller (Kafka). */
+  readonly isCluster: boolean;
+  readonly brokers: readonly BrokerId[];
+  readonly kinds: EventType[];
+  /** Broker the event is about (whose log, whose visit, who leads); null when it is about none or several. */
+  readonly subjects: (BrokerId | null)[];
+  /** What happened to the subject, where one kind of event tells several things (`crashed`, `fenced`, `shrink`). */
+  readonly changes: (string | null)[];
+  readonly nowMs: Ms[];
+  readonly leaders: (BrokerId | null)[];
+  readonly leaderEpochs: LeaderEpoch[];
+  readonly highWatermarks: Offset[];
+  /** Bit i is set when `brokers[i]` is in the ISR. */
+  readonly isrMasks: number[];
+  /** Likewise: it is paused; it runs and believes that it leads, and is not the registered leader. */
+  readonly pausedMasks: number[];
+  readonly believerMasks: number[];
+  /** Frames whose ISR is another than before, ascending: it may stay for a whole run, too far to search back. */
+  readonly isrChanges: FrameIndex[];
+  /** Log end offsets, one list per broker. */
+  readonly logEndOffsets: Offset[][];
+}
+
+/** No frames yet, of a run that starts with `view`. */
+export function emptyRows(view: ClusterView): Rows {
+  const brokers = view.brokers.map(({ brokerId }) => brokerId);
+  return {
+    isCluster: view.controller !== null,
+    brokers,
+    kinds: [],
+    subjects: [],
+    changes: [],
+    nowMs: [],
+    leaders: [],
+    leaderEpochs: [],
+    highWatermarks: [],
+    isrMasks: [],
+    pausedMasks: [],
+    believerMasks: [],
+    isrChanges: [],
+    logEndOffsets: brokers.map(() => []),
+  };
+}
+
+/** Adds the numbers of the next frame. */
+export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): void {
+  const { partition } = view;
+  rows.kinds.push(event.type);
+  rows.subjects.push(subjectOf(event));
+  rows.changes.push(changeOf(event));
+  rows.nowMs.push(view.nowMs);
+  rows.leaders.push(partition.leader);
+  rows.leaderEpochs.push(partition.leaderEpoch);
+  rows.highWatermarks.push(partition.highWatermark);
+  let mask = 0;
+  for (const member of partition.isr) mask |= 1 << rows.brokers.indexOf(member);
+  if (mask !== (rows.isrMasks.at(-1) ?? 0)) rows.isrChanges.push(rows.isrMasks.length);
+  rows.isrMasks.push(mask);
+  let paused = 0;
+  let believers = 0;
+  view.brokers.forEach(({ brokerId, state, believes, log }, index) => {
+    rows.logEndOffsets[index]?.push(log.endOffset);
+    if (state === 'paused') paused |= 1 << index;
+    if (state === 'running' && believes?.leader === brokerId && partition.leader !== brokerId)
+      believers |= 1 << index;
+  });
+  rows.pausedMasks.push(paused);
+  rows.believerMasks.push(believers);
+}
+
+/** The fields by which events name whom they are about. */
+interface About {
+  readonly type: EventType;
+  readonly follower?: BrokerId;
+  readonly node?: NodeId;
+  readonly broker?: BrokerId | null;
+  readonly leader?: BrokerId | null;
+  readonly change?: string;
+  readonly acks?: string;
+}
+
+/** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */
+function subjectOf({ follower, node, broker, leader = null }: About): BrokerId | null {
+  if (follower !== undefined) return follower;
+  if (node !== undefined) return node === 'controller' ? null : node;
+  return broker === undefined ? leader : broker;
+}
+
+function changeOf(event: About): string | null {
+  if (event.type === 'ProduceAcknowledged' && event.acks === '0') return 'unanswered';
+  return event.change ?? null;
+}
+
+/** The first `frames` frames of the rows, as rows of their own. */
+export function rowsUpTo(rows: Rows, frames: number): Rows {
+  return {
+    isCluster: rows.isCluster,
+    brokers: rows.brokers,
+    kinds: rows.kinds.slice(0, frames),
+    subjects: rows.subjects.slice(0, frames),
+    changes: rows.changes.slice(0, frames),
+    nowMs: rows.nowMs.slice(0, frames),
+    leaders: rows.leaders.slice(0, frames),
+    leaderEpochs: rows.leaderEpochs.slice(0, frames),
+    highWatermarks: rows.highWatermarks.slice(0, frames),
+    isrMasks: rows.isrMasks.slice(0, frames),
+    pausedMasks: rows.pausedMasks.slice(0, frames),
+    believerMasks: rows.believerMasks.slice(0, frames),
+    isrChanges: rows.isrChanges.filter((frame) => frame < frames),
+    logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
+  };
+}

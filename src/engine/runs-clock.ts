@@ -1,0 +1,23 @@
+import type { FrameIndex, StepNumber } from '../core/ids';
+import type { TrackHandle } from './track-handle';
+
+/** Whether a step lets a cluster's clock run: then one thing happens after another. Any other step happens at once. */
+export function runsClock({ rows, commands }: TrackHandle, step: StepNumber): boolean {
+  const type = commands[step - 1]?.type;
+  return rows.isCluster && (type === 'advanceClock' || type === 'runUntil');
+}
+
+/** The first frame at which a command comes after all of the run. */
+export function endsFrom(track: TrackHandle): FrameIndex {
+  const step = track.commands.length;
+  const first = track.stepStarts[step] ?? 0;
+  if (!runsClock(track, step)) return first;
+  // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
+  const last = track.frameCount - 1;
+  const { nowMs } = track.rows;
+  if (last === first || nowMs[last - 1] !== nowMs[last]) return last;
+  // Routine makes no frame, but it takes a message or a timer.
+  const { before, after } = track.frame(last);
+  const [was, is] = [before, after].map(({ view }) => JSON.stringify([view.messages, view.timers]));
+  return was === is ? last - 1 : last;
+}

@@ -1,0 +1,49 @@
+import type { FrameIndex } from '../core/ids';
+import type { Selection } from '../core/model';
+import type { Rows } from './rows';
+import {
+  lastElection,
+  lastEnd,
+  lastHighWatermark,
+  lastIsr,
+  lastMember,
+  newest,
+} from './search-back';
+
+/**
+ * The frame, at or before `at`, that made the selected thing what it is, or null. `stepStarts` is the first frame
+ * of each step. A selection of the frame itself has its own question: `causeOfFrame`.
+ */
+export function causeOfSelection(
+  rows: Rows,
+  selection: Exclude<Selection, { kind: 'frame' }>,
+  place: { at: FrameIndex; stepStarts: readonly FrameIndex[] },
+): FrameIndex | null {
+  const { at, stepStarts } = place;
+  switch (selection.kind) {
+    case 'broker':
+      return rows.leaders[at] === selection.broker
+        ? lastElection(rows, at)
+        : lastMember(rows, selection.broker, at);
+    case 'isr':
+      return selection.broker === null ? lastIsr(rows, at) : lastMember(rows, selection.broker, at);
+    case 'highWatermark':
+      return lastHighWatermark(rows, at);
+    case 'record':
+      return lastEnd(rows, { ...selection, from: at });
+    case 'request': {
+      // The first event of a produce request's step is its sending, its append or its refusal.
+      const first = stepStarts[selection.request];
+      return first === undefined || first > at ? null : first;
+    }
+    case 'controller':
+      return newest([lastElection(rows, at), lastIsr(rows, at)]);
+    // Rows do not know them; a message's own times say when it was sent.
+    case 'message':
+    case 'metadata':
+    case 'parkedFetch':
+      return null;
+    default:
+      return selection satisfies never;
+  }
+}

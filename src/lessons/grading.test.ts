@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { miniKafka } from '../models/minikafka/model';
+import { appendStep, createTrack, frameCount, framesBetween } from '../engine/track';
+import { gradeQuestions } from './grading';
+import { scenario as template } from './scenario-template';
+import type { Question } from './scenario';
+
+const track = createTrack(miniKafka, template.config);
+for (const { command } of template.steps) appendStep(track, miniKafka, command);
+const frames = framesBetween(track, miniKafka, { from: 0, to: frameCount(track) });
+
+const question: Question = {
+  ask: 'Who is in the ISR?',
+  corrects: 'M17',
+  about: { of: 'isr' },
+  choices: [{ answer: [2], ifOnly: 'the leader were no member' }, { answer: [1, 2] }],
+};
+
+describe('gradeQuestions', () => {
+  it('finds the choice that the model confirms, with words and the belief it corrects', () => {
+    expect(gradeQuestions(template, question, frames)).toEqual({
+      choices: [
+        { answer: [1, 2], label: '{1, 2}', ifOnly: null },
+        { answer: [2], label: '{2}', ifOnly: 'the leader were no member' },
+      ],
+      right: 0,
+      corrects: 'M17',
+    });
+  });
+
+  it('puts the choices in their natural order, however they are listed', () => {
+    const choices = ['none', 10, 1, 2].map((answer) => ({ answer }));
+    for (const listed of [choices, choices.toReversed()]) {
+      const judged = gradeQuestions(
+        template,
+        { ...question, about: { of: 'leader' }, choices: listed },
+        frames,
+      );
+      expect(judged.choices.map(({ answer }) => answer)).toEqual([1, 2, 10, 'none']);
+    }
+  });
+
+  it('throws when no choice is right', () => {
+    const wrong = { ...question, choices: [{ answer: [2] }] };
+    expect(() => gradeQuestions(template, wrong, frames)).toThrow('“Who is in the ISR?” is [1,2]');
+  });
+});

@@ -1,0 +1,84 @@
+import { stepOfLabel } from './check';
+import { grading as t } from './messages/grading';
+import type { MisconceptionId } from './misconceptions';
+import { probeStep, sameValue, type LessonFrame } from './probe';
+import type { Probe, ProbeValue, Question, Scenario } from './scenario';
+
+/** A question with what the model says of it. */
+export interface GradedQuestion {
+  /** In the natural order of their answers, whichever is right and however the scenario lists them. */
+  readonly choices: readonly JudgedChoice[];
+  /** Index of the choice that the model confirms. */
+  readonly right: number;
+  /** What people often believe here (misconceptions.ts has its words, which the page fetches); null where no common belief is met. */
+  readonly corrects: MisconceptionId | null;
+}
+
+/** A choice with its words. */
+interface JudgedChoice {
+  readonly answer: ProbeValue;
+  readonly label: string;
+  readonly ifOnly: string | null;
+}
+
+/** {@link grading}, as it is handed on: it comes with the content, not with the program. */
+export type Grader = typeof gradeQuestions;
+
+/** Judges a question of `scenario` by the frames of its step. Throws when no choice is right: our bug. */
+export function gradeQuestions(
+  scenario: Scenario,
+  question: Question,
+  frames: readonly LessonFrame[],
+): GradedQuestion {
+  const { ask, about, corrects } = question;
+  const choices = question.choices.toSorted((one, other) =>
+    sortKey(one.answer) < sortKey(other.answer) ? -1 : 1,
+  );
+  const value = probeStep(about, frames, stepOfLabel(scenario));
+  const right = choices.findIndex(({ answer }) => sameValue(answer, value));
+  if (right === -1) throw new Error(`no choice of “${ask}” is ${JSON.stringify(value)}`);
+  return {
+    choices: choices.map(({ answer, ifOnly }) => ({
+      answer,
+      label: labelOf(about, answer),
+      ifOnly: ifOnly ?? null,
+    })),
+    right,
+    corrects: corrects ?? null,
+  };
+}
+
+/** Numbers ascend and stand before words, lists go member by member; no language or locale has a say. */
+function sortKey(answer: ProbeValue): string {
+  return String(answer)
+    .toLowerCase()
+    .replace(/\d+/g, (digits) => digits.padStart(9, '0'));
+}
+
+/** A choice in words: sets in braces, values and offsets plainly, an answer that has not come as such. */
+function labelOf(about: Probe, answer: ProbeValue): string {
+  if (typeof answer === 'object') {
+    const members = answer.join(', ');
+    if (about.of === 'isr' || about.of === 'elr') return `{${members}}`;
+    return members === '' ? t().nothing : members;
+  }
+  if ((about.of === 'answer' || about.of === 'reply') && answer === 'none') return t().noAnswerYet;
+  return isWord(answer) ? t()[answer] : String(answer);
+}
+
+/** Answers that are words, not names of errors or values: how a request ended or stands. */
+const WORDS = {
+  waiting: true,
+  done: true,
+  pending: true,
+  acknowledged: true,
+  refused: true,
+  fenced: true,
+  unknown: true,
+  unanswered: true,
+  lost: true,
+} as const;
+
+function isWord(answer: ProbeValue): answer is keyof typeof WORDS {
+  return typeof answer === 'string' && Object.hasOwn(WORDS, answer);
+}

@@ -1,0 +1,46 @@
+import type { Invariant } from '../../../core/invariant';
+import {
+  epochsNeverFall,
+  oneLeaderPerEpoch,
+  quorumSuperset,
+  registrationShape,
+  uncleanExclusion,
+} from './controller';
+import { ackedAllDurable, consistentRead, isrHoldsCommitted, noCommittedLoss } from './durability';
+import {
+  countsSameEpochOnly,
+  highWatermarkInsideLog,
+  highWatermarkNeedsMinIsr,
+  highWatermarkNeverFallsInEpoch,
+} from './high-watermark';
+import {
+  epochCacheFits,
+  epochOffsetUnique,
+  epochsRiseAlongLog,
+  idempotence,
+  logMatching,
+} from './logs';
+
+/**
+ * The claims that are evaluated on Kafka (specs/kafka.md 5.2), what it promises first. The comment of each says when it may break.
+ */
+export const INVARIANTS: readonly Invariant[] = [
+  noCommittedLoss,
+  ackedAllDurable,
+  consistentRead,
+  isrHoldsCommitted,
+  logMatching,
+  epochOffsetUnique,
+  highWatermarkInsideLog,
+  highWatermarkNeverFallsInEpoch,
+  highWatermarkNeedsMinIsr,
+  countsSameEpochOnly,
+  quorumSuperset,
+  oneLeaderPerEpoch,
+  epochsRiseAlongLog,
+  epochsNeverFall,
+  registrationShape,
+  epochCacheFits,
+  idempotence,
+  uncleanExclusion,
+];

@@ -1,0 +1,31 @@
+import { messages, type Value } from '../../../i18n/messages';
+
+/** What messages between processes say (`MessageSaying`), in a few words: whole and short. */
+export const messageLabels = messages('message-label', {
+  records: (count: number) => `${count} ${count === 1 ? 'record' : 'records'}`,
+  rec: (count: Value) => `${count} rec`,
+  nothing: 'nothing',
+  divergingAt: (offset: Value) => `diverging at ${offset}`,
+  cutTo: (offset: Value) => `cut to ${offset}`,
+  fetchFrom: (offset: Value, epoch: Value) => `from ${offset}, epoch ${epoch}`,
+  from: (offset: Value) => `from ${offset}`,
+  upTo: (offset: Value) => `up to ${offset}`,
+  to: (offset: Value) => `to ${offset}`,
+  offset: (offset: Value) => `offset ${offset}`,
+  endOfTheLog: 'end of the log?',
+  end: (offset: Value) => `end ${offset}`,
+  unregister: (broker: Value) => `unregister ${broker}`,
+  preferred: 'preferred election',
+  unclean: 'unclean election',
+  preferredWord: 'preferred',
+  uncleanWord: 'unclean',
+  wantsToStop: 'wants to stop',
+  starting: 'starting',
+  alive: 'alive',
+  mayStop: 'may stop',
+  fenced: 'fenced',
+  ok: 'ok',
+  register: 'register',
+  answer: 'answer',
+  done: 'done',
+});

@@ -1,0 +1,136 @@
+import { replication as t } from '../messages/replication';
+import type {
+  FetchAnswered,
+  FetchFailed,
+  FollowerHighWatermarkMoved,
+  FollowerProgressed,
+} from '../events';
+import type { FollowerFetched, LogTruncated } from '../../../core/event';
+import type { BrokerId } from '../../../core/ids';
+import { recordsBetween } from '../../../core/log';
+import { brokerOf, type ClusterView } from '../../../core/view';
+import { removedValues } from '../../common/removed-values';
+import { milliseconds, offsetsNamed, quoted } from '../../../i18n/words';
+
+/** What a leader answers to a follower's fetch. */
+export function fetchResponseSentence(event: FetchAnswered): string {
+  const { leader, follower, fetchOffset: offset, records, highWatermark, diverging, error } = event;
+  if (error !== null) {
+    return t().refused(leader, follower, offset, fetchErrorOf(error, { leader, follower }));
+  }
+  if (diverging !== null) {
+    const { epoch, endOffset } = diverging;
+    return epoch === null
+      ? t().lastEpochParts(leader, follower, offset, endOffset)
+      : t().epochParts(leader, follower, offset, epoch, endOffset);
+  }
+  const some = records === 1 ? t().oneRecord : t().records(records);
+  const what = records === 0 ? t().noRecords : some;
+  return highWatermark === null
+    ? t().answers(leader, follower, offset, what)
+    : t().answersWithMark(leader, follower, offset, what, highWatermark);
+}
+
+/** What an error of a fetch means, as the end of a sentence. */
+function fetchErrorOf(
+  error: NonNullable<FetchAnswered['error']>,
+  { leader, follower }: { leader: BrokerId; follower: BrokerId },
+): string {
+  switch (error) {
+    case 'FENCED_LEADER_EPOCH':
+      return t().olderEpoch;
+    case 'UNKNOWN_LEADER_EPOCH':
+      return t().newerEpoch(leader);
+    case 'NOT_LEADER_OR_FOLLOWER':
+      return t().notLeader(leader, follower);
+    case 'OFFSET_OUT_OF_RANGE':
+      return t().outsideLog(leader);
+    default:
+      return error;
+  }
+}
+
+/** How far a leader now knows a follower to be. */
+export function progressedSentence(event: FollowerProgressed, after: ClusterView): string {
+  const { leader, follower, from, to, lastCaughtUpMs } = event;
+  const end = brokerOf(after, leader)?.log.endOffset;
+  if (from !== null && to < from) return t().wentBack(leader, follower, to, from);
+  const has = to === 0 ? t().hasNothing : t().hasBelow;
+  const behind =
+    lastCaughtUpMs === 0
+      ? t().notYetAtEnd(has)
+      : t().lastCaughtUp(has, milliseconds(lastCaughtUpMs));
+  const sees = from === null ? t().seesFirst : t().sees;
+  return sees(leader, follower, to, end === to ? t().hasEverything : behind);
+}
+
+/** Who answered a follower: its leader, or one that it follows no longer. */
+function senderNamed(
+  { broker, leader }: Pick<LogTruncated, 'broker' | 'leader'>,
+  before: ClusterView,
+): string {
+  const followed = brokerOf(before, broker)?.believes?.leader ?? null;
+  const sender = leader ?? followed;
+  if (sender === null) return t().theLeader;
+  return sender === followed ? t().leader(sender) : t().formerLeader(sender);
+}
+
+/** A follower stores what its leader answered. */
+export function storedSentence(event: FollowerFetched, before: ClusterView): string {
+  const { broker, leader, fetchOffset, batches } = event;
+  const values = batches.flatMap((batch) => batch.values);
+  if (values.length === 0) return t().nothingNew(broker, leader);
+  const place = offsetsNamed({ from: fetchOffset, to: fetchOffset + values.length });
+  return t().appends(broker, quoted(values), senderNamed(event, before), place);
+}
+
+/** A follower's own high watermark follows the leader's answer, also downwards. */
+export function followerHighWatermarkSentence(
+  event: FollowerHighWatermarkMoved,
+  before: ClusterView,
+): string {
+  const { broker, from, to } = event;
+  const moves = to < from ? t().lowersMark : t().raisesMark;
+  return moves(broker, from, to, senderNamed(event, before));
+}
+
+/** A fetch that came to nothing, and when the follower tries again. */
+export function fetchFailedSentence({ broker, leader, error, retryMs }: FetchFailed): string {
+  const fails =
+    error === 'CONNECTION_LOST'
+      ? t().connectionLost(broker, leader)
+      : t().isRefused(broker, leader, error);
+  return retryMs === null
+    ? t().fetchesNoMore(fails)
+    : t().fetchesAgain(fails, milliseconds(retryMs));
+}
+
+/** Whether the last record that a cut leaves is not the leader's either. */
+function partsEarlier({ broker, leader, to }: LogTruncated, before: ClusterView): boolean {
+  const [own, other] = [broker, leader ?? broker].map((id) => {
+    const log = brokerOf(before, id)?.log;
+    return log && recordsBetween(log, { from: Math.max(0, to - 1), to })[0]?.leaderEpoch;
+  });
+  return own !== other;
+}
+
+/** Records that a broker of a cluster loses, and why. */
+export function clusterTruncatedSentence(event: LogTruncated, before: ClusterView): string {
+  const { broker, from, to, cause } = event;
+  const removed = removedValues(event.removed);
+  const name = senderNamed(event, before);
+  switch (cause) {
+    case 'divergence':
+      return partsEarlier(event, before)
+        ? t().cuts(broker, from, to, removed)
+        : t().cutWhereParts(broker, from, to, name, removed);
+    case 'highWatermark':
+      return t().cutToMark(broker, from, to, removed);
+    case 'leaderEnd':
+      return t().cutToEnd(broker, from, to, name, removed);
+    case 'lostLog':
+      return to === 0 ? t().losesLog(broker, from, removed) : t().losesTail(broker, to, removed);
+    default:
+      return t().cuts(broker, from, to, removed);
+  }
+}

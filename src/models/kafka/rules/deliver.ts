@@ -1,0 +1,94 @@
+import { handleAlterPartitionResponse } from './alter-partition';
+import { serveAlterPartition } from './alter-validation';
+import { serveClient } from './consumer';
+import {
+  handleFetchResponse,
+  handleReplicaListOffsetsResponse,
+  serveReplicaListOffsets,
+} from './follower-fetch';
+import { serveHeartbeat } from './heartbeat';
+import { handleHeartbeatResponse } from './lifecycle';
+import type { Message } from '../protocol';
+import { applyMetadata } from './metadata';
+import { serveAlterConfig, serveElectLeaders } from './operator';
+import { receiveProduceResponse, serveProduce } from './produce';
+import { handleRegistrationResponse, serveRegistration, serveUnregister } from './registration';
+import { serveFetch } from './serve-fetch';
+import type { Sim } from '../sim';
+
+/** Hands a message to the rule that its receiver has for it. */
+export function deliver(sim: Sim, message: Message): void {
+  const { to, content } = message;
+  if (to === 'client') deliverToClient(sim, content);
+  else if (to === 'controller') deliverToController(sim, content);
+  else deliverToBroker(sim, to, message);
+}
+
+function deliverToClient(sim: Sim, content: Message['content']): void {
+  if (content.kind === 'ProduceReply') receiveProduceResponse(sim, content);
+  else if (content.kind === 'ClientReply') sim.emit(content.answer, content.why);
+  else if (content.kind === 'ElectLeadersReply') {
+    const { request, election, error, why } = content;
+    sim.emit({ type: 'ElectionAnswered', request, election, error }, why);
+  }
+}
+
+function deliverToController(sim: Sim, content: Message['content']): void {
+  switch (content.kind) {
+    case 'Heartbeat':
+      serveHeartbeat(sim, content);
+      return;
+    case 'AlterPartition':
+      serveAlterPartition(sim, content);
+      return;
+    case 'BrokerRegistration':
+      serveRegistration(sim, content);
+      return;
+    case 'AlterConfig':
+      serveAlterConfig(sim, content.command);
+      return;
+    case 'ElectLeaders':
+      serveElectLeaders(sim, content);
+      return;
+    case 'UnregisterBroker':
+      serveUnregister(sim, content.broker);
+      return;
+    default:
+  }
+}
+
+function deliverToBroker(sim: Sim, broker: number, { from, content }: Message): void {
+  switch (content.kind) {
+    case 'Produce':
+      serveProduce(sim, broker, content);
+      return;
+    case 'Fetch':
+      serveFetch(sim, broker, content.request);
+      return;
+    case 'FetchReply':
+      if (typeof from === 'number') handleFetchResponse(sim, broker, content, from);
+      return;
+    case 'ListOffsets':
+      serveReplicaListOffsets(sim, broker, content.request);
+      return;
+    case 'ListOffsetsReply':
+      handleReplicaListOffsetsResponse(sim, broker, content);
+      return;
+    case 'AlterPartitionReply':
+      handleAlterPartitionResponse(sim, broker, content);
+      return;
+    case 'HeartbeatReply':
+      handleHeartbeatResponse(sim, broker, content);
+      return;
+    case 'BrokerRegistrationReply':
+      handleRegistrationResponse(sim, broker, content);
+      return;
+    case 'Metadata':
+      applyMetadata(sim, broker, content.image);
+      return;
+    case 'ClientRequest':
+      serveClient(sim, broker, content);
+      return;
+    default:
+  }
+}
