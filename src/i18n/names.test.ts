@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { zh } from './zh';
 
 const sources = import.meta.glob<string>(
-  ['../models/**/*.ts', '!../**/*.test.ts', '!../**/{messages,scenarios,oracle}/**'],
+  ['../models/**/*.ts', '!../**/*.test.ts', '!../**/{messages,narration,scenarios,oracle}/**'],
   { eager: true, query: '?raw', import: 'default' },
 );
 
