@@ -57,7 +57,7 @@ export default defineConfig(
   },
   {
     files: ['src/app/**'],
-    ignores: ['src/app/shell/App.svelte', 'src/app/features/embed/Embed.svelte'],
+    ignores: ['src/app/shell/App.svelte', 'src/app/shell/embed/Embed.svelte'],
     rules: { 'no-restricted-syntax': ['error', ENUM, EFFECT] },
   },
   {

@@ -1,13 +1,13 @@
 import { mount } from 'svelte';
 import './app/shell/app.css';
 import App from './app/shell/App.svelte';
-import { pageLanguage } from './app/shell/language.svelte';
-import { page as t } from './app/shell/messages/page';
+import { pageLanguage } from './app/ui/language.svelte';
+import { page as t } from './app/ui/messages/page';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no element with the id "app"');
 if (new URLSearchParams(location.search).get('embed') === '1') {
-  void import('./app/features/embed/start').then(
+  void import('./app/shell/embed/start').then(
     ({ start }) => start(target),
     () => {
       target.textContent = t().thisPartOfThe;

@@ -8,7 +8,7 @@ import {
   type WorkerResponse,
   type Request,
 } from './protocol';
-import { page as t } from '../app/shell/messages/page';
+import { page as t } from '../app/ui/messages/page';
 
 /** Type of the reply to each request, when it does not fail. */
 interface ReplyTypes {

@@ -1,6 +1,6 @@
 import type { Command, CommandType, RunCondition } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
-import { page as t } from '../shell/messages/page';
+import { page as t } from '../ui/messages/page';
 import type { Outcome, Preview } from '../../worker/protocol';
 import type { Controls } from '../shell/controls.svelte';
 import type { FieldValues } from '../features/sandbox/form-values';

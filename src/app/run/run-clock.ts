@@ -1,7 +1,7 @@
 import type { Command, RunCondition } from '../../core/command';
 import { RUN_LIMIT_MS } from '../features/sandbox/field';
 import type { Session } from './session.svelte';
-import { panels as t } from '../shell/messages/panels';
+import { panels as t } from '../ui/messages/panels';
 
 /**
  * The command that lets a cluster's clock run for so many ms, until something is so, or (null) until something

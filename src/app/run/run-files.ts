@@ -3,7 +3,7 @@ import type { RunInfo } from '../../worker/protocol';
 import type { Controls, Offer } from '../shell/controls.svelte';
 import { copyToClipboard } from '../ui/clipboard';
 import type { Session } from './session.svelte';
-import { panels as t } from '../shell/messages/panels';
+import { panels as t } from '../ui/messages/panels';
 
 /** Hands a run to the person as a file; null means the open one. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {

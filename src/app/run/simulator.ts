@@ -1,5 +1,5 @@
 import type { Failure, Notice, WorkerResponse, Request } from '../../worker/protocol';
-import { page as t } from '../shell/messages/page';
+import { page as t } from '../ui/messages/page';
 
 /** The worker as the page sees it: one reply to each request, and notices that nobody asked for. */
 export interface Simulator {

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import MainLayout from './MainLayout.svelte';
   import LiveRegion from './LiveRegion.svelte';
-  import ErrorMessage from './ErrorMessage.svelte';
+  import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
   import { performKeyAction } from './key-actions';
   import { connect } from '../run/connect';
-  import { actionOf, pressOf } from './keys';
+  import { actionOf, pressOf } from '../ui/keys';
   import { Page } from './page.svelte';
-  import { pageLanguage } from './language.svelte';
-  import { isRecorded, isPresenterWindow } from './window-url';
+  import { pageLanguage } from '../ui/language.svelte';
+  import { isRecorded, isPresenterWindow } from '../ui/routes/window-url';
   import type { Updates } from './updates.svelte';
 
   const reduced = matchMedia('(prefers-reduced-motion: reduce)');
@@ -193,7 +193,7 @@
       {@render notLoaded()}
     {/await}
   {/if}
-  <ErrorMessage
+  <ToastMessage
     text={controls.message}
     offer={controls.offer}
     onclose={() => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from './messages/panels';
+  import { panels as t } from '../ui/messages/panels';
   import type { Failure, StorageInfo } from '../../worker/protocol';
   import { fieldName } from '../features/configuration/field-names';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { pages as t } from './messages/pages';
+  import { pages as t } from '../ui/messages/pages';
   import LanguageButton from './LanguageButton.svelte';
-  import { contentPages, contentTitle } from './content-pages';
-  import type { ContentRoute } from './content-route';
+  import { contentPages, contentTitle } from '../ui/routes/content-pages';
+  import type { ContentRoute } from '../ui/routes/content-route';
   import type { Page } from './page.svelte';
   import { keepScrollPosition } from './keep-scroll-position';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from './messages/dialogs';
-  import { contentPages } from './content-pages';
+  import { dialogs as t } from '../ui/messages/dialogs';
+  import { contentPages } from '../ui/routes/content-pages';
   import Dialog from '../ui/Dialog.svelte';
 
   const {

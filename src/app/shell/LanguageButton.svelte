@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
 
   /** Shows the page in the other language; it names that one, in that one. */
   const { onlanguage }: { onlanguage: () => void } = $props();

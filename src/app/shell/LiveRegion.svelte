@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import { foreign } from '../../i18n/format';
   import type { Page } from './page.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import { milliseconds } from '../../i18n/words';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
-  import Footer from './Footer.svelte';
+  import TimelineFooter from './TimelineFooter.svelte';
   import MainView from './MainView.svelte';
   import ActionBar from './ActionBar.svelte';
   import type { Page } from './page.svelte';
@@ -129,7 +129,7 @@
 {/if}
 <footer aria-label={t().timeline} bind:clientWidth={footWidth}>
   {#if run !== null && session.overview !== null}
-    <Footer
+    <TimelineFooter
       {page}
       {run}
       overview={session.overview}

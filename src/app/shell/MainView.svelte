@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import type { Moment } from '../run/moment';
   import Stage from '../features/stage/Stage.svelte';
   import type { Page } from './page.svelte';

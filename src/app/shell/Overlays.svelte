@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from './messages/dialogs';
+  import { dialogs as t } from '../ui/messages/dialogs';
   import type { Command } from '../../core/command';
   import type { Page } from './page.svelte';
   import { offerOf } from '../features/sandbox/field';

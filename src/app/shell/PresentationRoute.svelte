@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import type { Page } from './page.svelte';
-  import { isRecorded, isPresenterWindow } from './window-url';
+  import { isRecorded, isPresenterWindow } from '../ui/routes/window-url';
 
   /** One of the two windows of a talk, or what a recorder films: the address says which. */
   const { page }: { page: Page } = $props();

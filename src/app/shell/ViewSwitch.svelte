@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import type { Controls, View } from './controls.svelte';
 
   const { controls }: { controls: Controls } = $props();

@@ -1,6 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
-import { contentTitle } from './content-pages';
-import { formatContentRoute, type ContentRoute } from './content-route';
+import { contentTitle } from '../ui/routes/content-pages';
+import { formatContentRoute, type ContentRoute } from '../ui/routes/content-route';
 
 interface Left {
   readonly top: number;

@@ -1,4 +1,4 @@
-import type { KeyAction } from './keys';
+import type { KeyAction } from '../ui/keys';
 import type { Page } from './page.svelte';
 
 /** Does what a key asks for. */

@@ -4,15 +4,22 @@ import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import { Commands } from '../run/commands.svelte';
 import { Controls, type Offer } from './controls.svelte';
-import { formatContentRoute, type ContentRoute } from './content-route';
-import { pageLanguage } from './language.svelte';
+import { formatContentRoute, type ContentRoute } from '../ui/routes/content-route';
+import { pageLanguage } from '../ui/language.svelte';
 import { LessonProgress } from '../features/library/progress.svelte';
-import { formatRoute, parseRoute, requestOf, splitView, withView, type Route } from './route';
+import {
+  formatRoute,
+  parseRoute,
+  requestOf,
+  splitView,
+  withView,
+  type Route,
+} from '../ui/routes/route';
 import type { PlaylistPosition } from '../features/present/window-messages';
 import { Player } from '../run/player.svelte';
 import { Session } from '../run/session.svelte';
 import type { Simulator } from '../run/simulator';
-import { page as t } from './messages/page';
+import { page as t } from '../ui/messages/page';
 
 /** Lines of the Events list on each side of the playhead. */
 const EVENTS_AROUND = 150;

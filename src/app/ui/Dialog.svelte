@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../shell/messages/dialogs';
+  import { dialogs as t } from './messages/dialogs';
   import type { Snippet } from 'svelte';
   import { rememberFocus } from './keep-focus';
 

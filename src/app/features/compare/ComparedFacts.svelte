@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pages as t } from '../../shell/messages/pages';
+  import { pages as t } from '../../ui/messages/pages';
   import type { ComparedFact, ComparisonSummary } from '../../../worker/protocol';
 
   /** What both runs show, row by row; rows that differ are marked. At the end, how each of them ends. */

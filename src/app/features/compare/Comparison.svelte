@@ -1,9 +1,9 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { pages as t } from '../../shell/messages/pages';
+  import { pages as t } from '../../ui/messages/pages';
   import { untrack } from 'svelte';
-  import type { ContentRoute } from '../../shell/content-route';
-  import { actionOf } from '../../shell/keys';
+  import type { ContentRoute } from '../../ui/routes/content-route';
+  import { actionOf } from '../../ui/keys';
   import { ComparedRuns } from './compared-runs.svelte';
   import type { Page } from '../../shell/page.svelte';
   import Changes from '../reference/Changes.svelte';

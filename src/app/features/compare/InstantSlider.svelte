@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pages as t } from '../../shell/messages/pages';
+  import { pages as t } from '../../ui/messages/pages';
   import { milliseconds } from '../../../i18n/words';
   /** Steps and scrubs both runs together, along their common virtual time. */
   const {

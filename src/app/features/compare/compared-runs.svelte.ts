@@ -1,5 +1,5 @@
 import type { Compared } from '../../../worker/protocol';
-import type { ContentRoute } from '../../shell/content-route';
+import type { ContentRoute } from '../../ui/routes/content-route';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { series } from '../../../i18n/words';
-  import { panels as t } from '../../shell/messages/panels';
+  import { panels as t } from '../../ui/messages/panels';
   import type { ClusterConfig } from '../../../core/model';
   import type { ConfigValues } from './config-field';
   import { configFields, configFrom } from './config-form';

@@ -1,5 +1,5 @@
 import type { Session } from '../../run/session.svelte';
-import { panels as t } from '../../shell/messages/panels';
+import { panels as t } from '../../ui/messages/panels';
 
 /** End of the title of a run that shows routine. */
 const routineWords = () => t().routineShown;

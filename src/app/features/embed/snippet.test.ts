@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { longest } from './longest';
+import { longest } from '../../shell/embed/longest';
 import { frameHtml, sizeOf, usualHeight } from './snippet';
 
 test('the HTML of a frame names title and size, and escapes what stands in attributes', () => {

@@ -2,7 +2,7 @@ import type { Problem } from './host-message';
 import { embed as t } from './messages/embed';
 import type { Language } from '../../../i18n/messages';
 import type { Theme, View } from '../../shell/controls.svelte';
-import { parseRoute, splitView } from '../../shell/route';
+import { parseRoute, splitView } from '../../ui/routes/route';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
 export const PARTS = ['stage', 'sentence', 'timeline', 'panel'] as const;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from '../../shell/messages/panels';
+  import { panels as t } from '../../ui/messages/panels';
   import { milliseconds } from '../../../i18n/words';
   import type { FrameSentence } from '../../../worker/protocol';
   import { durationText } from '../timeline/layout/folds';

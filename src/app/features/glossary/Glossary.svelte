@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { page as t } from '../../shell/messages/page';
-  import { pageLanguage } from '../../shell/language.svelte';
+  import { page as t } from '../../ui/messages/page';
+  import { pageLanguage } from '../../ui/language.svelte';
   import { glossaryParts } from './glossary';
   import { glossaryText } from './glossary-text';
   import InlineText from '../reference/InlineText.svelte';

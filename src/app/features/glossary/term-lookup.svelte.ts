@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import type { Language } from '../../../i18n/messages';
 import type { Marked, Term } from './glossary';
-import { pageLanguage } from '../../shell/language.svelte';
+import { pageLanguage } from '../../ui/language.svelte';
 
 interface Loaded {
   readonly language: Language;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../../shell/messages/dialogs';
+  import { dialogs as t } from '../../ui/messages/dialogs';
   import type { ExerciseSummary } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
 

@@ -5,7 +5,7 @@
   import { reachedStep } from '../../../engine/reached-step';
   import type { Catalogue, RunInfo } from '../../../worker/protocol';
   import { fetchStages } from '../stage/fetch-stages';
-  import { contentPages } from '../../shell/content-pages';
+  import { contentPages } from '../../ui/routes/content-pages';
   import type { Progress } from './progress.svelte';
   import ExerciseList from './ExerciseList.svelte';
   import ListRow from '../../ui/ListRow.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from '../../shell/messages/panels';
+  import { panels as t } from '../../ui/messages/panels';
   import { foreign } from '../../../i18n/format';
   import { reachedStep } from '../../../engine/reached-step';
   import type { RunInfo } from '../../../worker/protocol';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from '../../shell/messages/panels';
+  import { panels as t } from '../../ui/messages/panels';
   import type { Source } from '../../../worker/protocol';
   import { sourceLink } from './layout/source-link';
 

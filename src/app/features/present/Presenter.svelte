@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import type { Page } from '../../shell/page.svelte';
   import { connect } from '../../run/connect';
-  import { pageLanguage } from '../../shell/language.svelte';
+  import { pageLanguage } from '../../ui/language.svelte';
   import { clockText } from './faults';
   import type { PresentAction } from './keys';
   import { Lookahead } from './lookahead';

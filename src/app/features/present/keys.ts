@@ -1,4 +1,4 @@
-import type { KeyPress } from '../../shell/keys';
+import type { KeyPress } from '../../ui/keys';
 
 /** What a key asks for while presenting; everything else keeps its meaning of the page. */
 export type PresentAction =

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { pages as t } from '../../shell/messages/pages';
+  import { pages as t } from '../../ui/messages/pages';
   import { untrack } from 'svelte';
   import type { ComparisonSummary } from '../../../worker/protocol';
-  import { formatContentRoute } from '../../shell/content-route';
+  import { formatContentRoute } from '../../ui/routes/content-route';
   import type { Session } from '../../run/session.svelte';
   import Changes from './Changes.svelte';
   import { generationsOf } from './versions';

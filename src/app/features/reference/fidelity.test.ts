@@ -3,7 +3,7 @@ import blocks from 'virtual:fidelity';
 import { lessonStepsOf } from '../../../lessons/check';
 import { comparisons } from '../../../lessons/comparisons';
 import { scenarios } from '../../../lessons/catalogue';
-import { isContentPage } from '../../shell/content-route';
+import { isContentPage } from '../../ui/routes/content-route';
 import { plainText, type Block, type Inline } from './document';
 
 function textsOf(block: Block): readonly (readonly Inline[])[] {

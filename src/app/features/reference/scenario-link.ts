@@ -1,9 +1,9 @@
 import type { Shown } from '../../../lessons/faq-entry';
 import type { Catalogue, ComparisonSummary, ScenarioSummary } from '../../../worker/protocol';
-import { contentTitle } from '../../shell/content-pages';
-import { formatContentRoute, isContentPage } from '../../shell/content-route';
+import { contentTitle } from '../../ui/routes/content-pages';
+import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
 import { scenarioOf } from '../../run/scenario-of';
-import { pages as t } from '../../shell/messages/pages';
+import { pages as t } from '../../ui/messages/pages';
 
 /** A link with its words. */
 export interface PlaceLink {

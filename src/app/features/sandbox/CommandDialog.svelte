@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../../shell/messages/dialogs';
+  import { dialogs as t } from '../../ui/messages/dialogs';
   import type { Command, CommandType } from '../../../core/command';
   import { fieldsOf } from './command-fields';
   import { commandFrom } from './command-form';

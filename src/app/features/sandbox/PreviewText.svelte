@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../../shell/messages/dialogs';
+  import { dialogs as t } from '../../ui/messages/dialogs';
   import { milliseconds } from '../../../i18n/words';
   import type { Preview } from '../../../worker/protocol';
 

@@ -3,7 +3,7 @@ import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import { capitalized, nodeNamed } from '../../../i18n/words';
 import { brokerOf, type ClusterView, type LogWindow, type MessageView } from '../../../core/view';
 import type { FieldValues } from './form-values';
-import { panels as t } from '../../shell/messages/panels';
+import { panels as t } from '../../ui/messages/panels';
 
 /** One thing that can be done with what is selected. */
 export interface MenuItem {

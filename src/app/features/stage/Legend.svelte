@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../../shell/messages/dialogs';
+  import { dialogs as t } from '../../ui/messages/dialogs';
   import Terms from '../glossary/Terms.svelte';
 
   const { modelId, onmarks }: { modelId: string; onmarks: () => void } = $props();

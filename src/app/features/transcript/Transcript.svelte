@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { pages as t } from '../../shell/messages/pages';
+  import { pages as t } from '../../ui/messages/pages';
   import { foreign } from '../../../i18n/format';
   import { untrack } from 'svelte';
   import { milliseconds } from '../../../i18n/words';
   import type { FrameSentence } from '../../../worker/protocol';
   import { transcriptParts, transcriptText } from './layout/transcript';
-  import { formatRoute } from '../../shell/route';
+  import { formatRoute } from '../../ui/routes/route';
   import type { Page } from '../../shell/page.svelte';
 
   /** The open run in words: the sentence of every frame, under its beats. To read aloud, to copy, to print. */

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { EmbedMessage } from './host-message';
+import type { EmbedMessage } from '../../features/embed/host-message';
 import { loadLanguage } from '../../../i18n/load';
 import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
 import type { Request } from '../../../worker/protocol';
 import { realSimulator } from '../../run/testing/real-simulator';
-import { parseEmbedUrl } from './url';
+import { parseEmbedUrl } from '../../features/embed/url';
 import { Embedding } from './embedding.svelte';
 
 const LESSON = '#/minikafka/lesson';

@@ -1,5 +1,5 @@
-import type { KeyAction } from '../../shell/keys';
-import type { Page } from '../../shell/page.svelte';
+import type { KeyAction } from '../../ui/keys';
+import type { Page } from '../page.svelte';
 
 /**
  * Does what a key asks for where that belongs to an embedded page: moving, playing, the view, why, and letting go of

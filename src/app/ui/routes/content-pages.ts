@@ -1,5 +1,5 @@
 import type { ContentRoute } from './content-route';
-import { list as t } from '../features/library/messages/list';
+import { list as t } from '../../features/library/messages/list';
 
 /** The pages beside the runs, in the order of their menu. */
 export const contentPages = () =>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { embed as embedTexts } from './messages/embed';
-  import { page as t } from '../../shell/messages/page';
+  import { embed as embedTexts } from '../../features/embed/messages/embed';
+  import { page as t } from '../../ui/messages/page';
   import { milliseconds } from '../../../i18n/words';
   import type { Overview, RunInfo } from '../../../worker/protocol';
-  import PhoneTransport from '../timeline/PhoneTransport.svelte';
-  import RunTimeline from '../timeline/RunTimeline.svelte';
-  import type { Page } from '../../shell/page.svelte';
+  import PhoneTransport from '../../features/timeline/PhoneTransport.svelte';
+  import RunTimeline from '../../features/timeline/RunTimeline.svelte';
+  import type { Page } from '../page.svelte';
 
   /** The timeline of an embedded page; on a phone with the buttons to play below it, within reach. */
   interface Props {

@@ -1,13 +1,18 @@
-import { readHostMessage, type Problem } from './host-message';
-import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from './error-reasons';
-import { embed as t } from './messages/embed';
+import { readHostMessage, type Problem } from '../../features/embed/host-message';
+import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
+import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '../../../i18n/messages';
 import type { StepInfo, FrameSentence } from '../../../worker/protocol';
-import { pageLanguage } from '../../shell/language.svelte';
-import { Page } from '../../shell/page.svelte';
+import { pageLanguage } from '../../ui/language.svelte';
+import { Page } from '../page.svelte';
 import type { Simulator } from '../../run/simulator';
-import { parseEmbedUrl, type EmbedUrl, type EmbedPosition, type Part } from './url';
-import type { Host } from './host';
+import {
+  parseEmbedUrl,
+  type EmbedUrl,
+  type EmbedPosition,
+  type Part,
+} from '../../features/embed/url';
+import type { Host } from '../../features/embed/host';
 
 /** What came of opening a place: whether a run was opened, and what is wrong with the place. */
 interface Opening {

@@ -1,7 +1,7 @@
 import { mount } from 'svelte';
 import { disableStorage } from '../../ui/local-storage';
-import { pageLanguage } from '../../shell/language.svelte';
-import { parseEmbedUrl } from './url';
+import { pageLanguage } from '../../ui/language.svelte';
+import { parseEmbedUrl } from '../../features/embed/url';
 import Embed from './Embed.svelte';
 
 /** Shows the scenario that the address names inside another page; stores nothing unless the address says so. */

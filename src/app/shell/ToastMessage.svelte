@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from './messages/page';
+  import { page as t } from '../ui/messages/page';
   import type { Offer } from './controls.svelte';
   /** A short message that nobody has to answer: it goes with the next click beside it. Null shows none. */
   const {

@@ -1,21 +1,21 @@
 <script lang="ts">
-  import { embed as t } from './messages/embed';
-  import { page as pageTexts } from '../../shell/messages/page';
+  import { embed as t } from '../../features/embed/messages/embed';
+  import { page as pageTexts } from '../../ui/messages/page';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { stageColumns } from '../stage/layout/columns';
-  import { phoneStageHeight } from '../stage/layout/layout';
-  import MainView from '../../shell/MainView.svelte';
+  import { stageColumns } from '../../features/stage/layout/columns';
+  import { phoneStageHeight } from '../../features/stage/layout/layout';
+  import MainView from '../MainView.svelte';
   import { connect } from '../../run/connect';
-  import LiveRegion from '../../shell/LiveRegion.svelte';
-  import { actionOf, pressOf } from '../../shell/keys';
-  import { pageLanguage } from '../../shell/language.svelte';
-  import type { EmbedUrl } from './url';
+  import LiveRegion from '../LiveRegion.svelte';
+  import { actionOf, pressOf } from '../../ui/keys';
+  import { pageLanguage } from '../../ui/language.svelte';
+  import type { EmbedUrl } from '../../features/embed/url';
   import { Embedding, ownUrl } from './embedding.svelte';
   import EmbedFooter from './EmbedFooter.svelte';
   import EmbedSentence from './EmbedSentence.svelte';
   import EmbedTimeline from './EmbedTimeline.svelte';
-  import { hostOf } from './host';
+  import { hostOf } from '../../features/embed/host';
   import { actInFrame } from './keys';
   import { observeSize } from '../../ui/observe-size';
 
@@ -165,7 +165,7 @@
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
-        {#await import('../../shell/Panel.svelte') then { default: Panel }}
+        {#await import('../Panel.svelte') then { default: Panel }}
           <Panel {page} {run} moment={session.told.current ?? moment} />
         {:catch}
           <p role="alert">{pageTexts().thisPartOfThe}</p>

@@ -1,7 +1,7 @@
-import type { Request } from '../../worker/protocol';
-import type { View } from './controls.svelte';
+import type { Request } from '../../../worker/protocol';
+import type { View } from '../../shell/controls.svelte';
 import { isContentPage, type ContentRoute } from './content-route';
-import { page as t } from './messages/page';
+import { page as t } from '../messages/page';
 
 /**
  * What an address names: `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, `#/run/ID/5` a run that

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { embed as t } from './messages/embed';
+  import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
-  import { why as whyTexts } from '../why/messages/why';
+  import { why as whyTexts } from '../../features/why/messages/why';
   import { milliseconds } from '../../../i18n/words';
   import type { Moment } from '../../run/moment';
   import type { RunInfo } from '../../../worker/protocol';

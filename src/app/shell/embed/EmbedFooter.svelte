@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { embed as t } from './messages/embed';
-  import type { EmbedUrl } from './url';
+  import { embed as t } from '../../features/embed/messages/embed';
+  import type { EmbedUrl } from '../../features/embed/url';
   import { ownUrl, type Embedding } from './embedding.svelte';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play where no timeline has it. */
