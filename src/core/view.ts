@@ -3,12 +3,15 @@ import type { ControllerView, Registration } from './controller-view';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
 import type { MessageSummary } from './message-summary';
 import type { Batch, Log, LogRecord, RecordValue } from './log';
+import type { Capabilities } from './capabilities';
 
 /**
  * A cluster as it can be drawn, questioned and checked, whatever the model. Where a model has no such thing the
  * field is null or empty. `L` is how logs are held: whole (`Log`) in the worker, a window (`LogWindow`) on the page.
  */
 export interface ClusterView<L = Log> {
+  readonly modelId: string;
+  readonly capabilities: Capabilities;
   readonly nowMs: Ms;
   /** False between the closing and the opening of a restart. */
   readonly open: boolean;
@@ -266,10 +269,10 @@ export function brokerOf<L>(
 export function effectiveMinIsrOf({
   settings,
   partition,
-  controller,
+  capabilities,
 }: ClusterView<unknown>): number {
   const { minInsyncReplicas } = settings;
-  return controller === null
+  return !capabilities.controller
     ? minInsyncReplicas
     : Math.min(minInsyncReplicas, partition.replicas.length);
 }

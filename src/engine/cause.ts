@@ -146,7 +146,7 @@ function fetchCause(
   before: FrameIndex,
 ): FrameIndex | null {
   const { broker, leader, fetchOffset, batches } = event;
-  if (rows.isCluster) return lastAbout(rows, broker, before, 'FetchAnswered');
+  if (rows.capabilities.network) return lastAbout(rows, broker, before, 'FetchAnswered');
   return batches.length === 0
     ? null
     : lastEnd(rows, { broker: leader, offset: fetchOffset, from: before });

@@ -1,14 +1,14 @@
 import type { EventType, SimulationEvent } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
 import type { ClusterView } from '../core/view';
+import type { Capabilities } from '../core/capabilities';
 
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
  * is the frame. Broker columns are in the order of `brokers` (ascending).
  */
 export interface Rows {
-  /** Whether the model is one of processes and a controller (Kafka). */
-  readonly isCluster: boolean;
+  readonly capabilities: Capabilities;
   readonly brokers: readonly BrokerId[];
   readonly kinds: EventType[];
   /** Broker the event is about (whose log, whose visit, who leads); null when it is about none or several. */
@@ -34,7 +34,7 @@ export interface Rows {
 export function emptyRows(view: ClusterView): Rows {
   const brokers = view.brokers.map(({ brokerId }) => brokerId);
   return {
-    isCluster: view.controller !== null,
+    capabilities: view.capabilities,
     brokers,
     kinds: [],
     subjects: [],
@@ -103,7 +103,7 @@ function changeOf(event: About): string | null {
 /** The first `frames` frames of the rows, as rows of their own. */
 export function rowsUpTo(rows: Rows, frames: number): Rows {
   return {
-    isCluster: rows.isCluster,
+    capabilities: rows.capabilities,
     brokers: rows.brokers,
     kinds: rows.kinds.slice(0, frames),
     subjects: rows.subjects.slice(0, frames),

@@ -19,7 +19,7 @@ export interface SpaceTime {
   readonly frames: number;
   readonly brokers: readonly BrokerId[];
   /** Whether the model has a controller and messages (Kafka). */
-  readonly isCluster: boolean;
+  readonly hasController: boolean;
   readonly before: SpaceTimeRow | null;
   readonly rows: readonly SpaceTimeRow[];
   /** In the order of sending. */
@@ -76,10 +76,10 @@ export function spaceTimeOf(
     to,
     frames: track.frameCount,
     brokers: track.rows.brokers,
-    isCluster: track.rows.isCluster,
+    hasController: track.rows.capabilities.controller,
     before: from === 0 || first === undefined ? null : rowOf(track, first),
     rows: shown.map((frame) => rowOf(track, frame)),
-    journeys: track.rows.isCluster ? journeysIn(track, { from, to }, frames) : [],
+    journeys: track.rows.capabilities.network ? journeysIn(track, { from, to }, frames) : [],
     promises: produceSpans(shown, track.stepStarts),
   };
 }

@@ -2,7 +2,12 @@ import { expect, test } from 'vitest';
 import { zh } from './zh';
 
 const sources = import.meta.glob<string>(
-  ['../models/**/*.ts', '!../**/*.test.ts', '!../**/{messages,narration,scenarios,oracle}/**'],
+  [
+    '../models/**/*.ts',
+    '!../**/*.test.ts',
+    '!../**/comparison-text.ts',
+    '!../**/{messages,narration,scenarios,oracle}/**',
+  ],
   { eager: true, query: '?raw', import: 'default' },
 );
 

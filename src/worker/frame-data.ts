@@ -29,7 +29,7 @@ export function frameData(
   { columns: asked, heldAt }: { columns: number; heldAt?: Offset | undefined },
 ): FrameData {
   const { view, history } = frame.after;
-  const columns = Math.max(asked, view.controller === null ? 1 : CLUSTER_COLUMNS);
+  const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
   const answer = frameAnswer(track, frame);
   return {

@@ -14,10 +14,10 @@ export function checkGrowth(track: TrackHandle, next: Command, path: string): vo
     throw new InputError(path, t().commandsMost(RUN_STEPS_MAX));
   }
   if (next.type !== 'advanceClock') return;
-  if (!track.rows.isCluster && next.stopAfter !== undefined) {
+  if (!track.rows.capabilities.network && next.stopAfter !== undefined) {
     throw new InputError(`${path}.stopAfter`, t().nothingToStopAfter);
   }
-  if (track.rows.isCluster && next.ms > CLUSTER_STEP_MS_MAX) {
+  if (track.rows.capabilities.network && next.ms > CLUSTER_STEP_MS_MAX) {
     throw new InputError(`${path}.ms`, t().timeMost(milliseconds(CLUSTER_STEP_MS_MAX)));
   }
   const nowMs = track.rows.nowMs.at(-1) ?? 0;

@@ -28,7 +28,7 @@ export function previewResponse(run: TrackHandle, request: RequestOf<'preview'>)
   const command = checkCommand(request.command, 'command');
   const { track, step, frame } = forkAt(run, after);
   checkGrowth(track, command, 'command');
-  const nearer = track.rows.isCluster ? nearerOf(command) : command;
+  const nearer = track.rows.capabilities.network ? nearerOf(command) : command;
   const found = track.preview(step, nearer);
   const end = found.at(-1)?.event;
   // What ends the run before the look ahead does ends it as the command itself would.
@@ -57,7 +57,7 @@ function ownError(
   events: readonly Pick<PreviewedEvent, 'event' | 'step'>[],
   command: Command,
 ): string | null {
-  const own = track.rows.isCluster
+  const own = track.rows.capabilities.network
     ? events.filter(
         ({ event, step }) => event.type === 'CommandRejected' || isAnswer(event, command, step),
       )
@@ -72,7 +72,7 @@ function failures(
   track: TrackHandle,
   events: readonly Pick<PreviewedEvent, 'event'>[],
 ): readonly string[] {
-  if (!track.rows.isCluster) return [];
+  if (!track.rows.capabilities.network) return [];
   const errors = events.flatMap(({ event }) =>
     FAILS.has(event.type) ? (errorOf(event) ?? []) : [],
   );
@@ -151,7 +151,7 @@ export function outcomeResponse(track: TrackHandle, at: FrameIndex): WorkerRespo
   const first = track.frame(track.stepStarts[step] ?? 0);
   const last = track.frame(track.lastFrameOf(step));
   const command = track.commands[step - 1];
-  const inCluster = track.rows.isCluster && command !== undefined;
+  const inCluster = track.rows.capabilities.network && command !== undefined;
   // There the command's own event comes first, then what others meet because of it; only the clock sums up at its end.
   const told = inCluster && !runsClock(track, step) ? first : last;
   const failed = track.rows.kinds

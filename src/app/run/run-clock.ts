@@ -14,7 +14,7 @@ export async function clockCommand(
 ): Promise<Command | string> {
   const { run, moment, index } = session;
   if (run === null || moment === null) return t().noRunIsOpen;
-  if (moment.frame.view.controller === null) {
+  if (!moment.frame.view.capabilities.network) {
     return t().nothingIsOnIts(run.modelTitle);
   }
   if (typeof to === 'number') return { type: 'advanceClock', ms: to };

@@ -78,6 +78,8 @@ export function clusterView(picture: ClusterPicture): ClusterView {
   const registration = registered({ replicas: ids, isr: ids, ...picture.registration });
   const { marks = {}, waiters = [], nowMs = 1_000_000 } = picture;
   return {
+    modelId: 'kafka',
+    capabilities: { controller: true, network: true },
     nowMs,
     open: true,
     settings: {

@@ -25,6 +25,7 @@ import {
   type Remote,
 } from './state';
 import { visitTimers } from './rules/timers';
+import { CAPABILITIES } from './capabilities';
 
 /** One list for every view: views are made for every frame. */
 const NONE: readonly never[] = [];
@@ -256,6 +257,8 @@ export function view(state: KafkaState): ClusterView {
   const counts = { maximal: state.settings.behaviour.maximalIsr };
   const waiting = state.brokers.filter(({ leading }) => (leading?.waiters.length ?? 0) > 0);
   return {
+    modelId: 'kafka',
+    capabilities: CAPABILITIES,
     nowMs: state.nowMs,
     open: state.open,
     settings: settingsView(state),

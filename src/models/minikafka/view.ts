@@ -8,6 +8,7 @@ import type {
 } from '../../core/view';
 import type { ClusterConfig } from '../../core/model';
 import type { AckWaiter, MiniKafkaState, ProducerState, Replica, Saved } from './state';
+import { CAPABILITIES } from './capabilities';
 
 const settingsOf = new WeakMap<ClusterConfig, Settings>();
 
@@ -47,6 +48,8 @@ function brokerView(replica: Replica, state: MiniKafkaState): BrokerView {
 /** The state as it can be drawn. MiniKafka has one high watermark, no beliefs, no messages and no timers. */
 export function view(state: MiniKafkaState): ClusterView {
   return {
+    modelId: 'minikafka',
+    capabilities: CAPABILITIES,
     nowMs: state.nowMs,
     open: state.open,
     settings: settings(state.config),

@@ -22,7 +22,7 @@
       brokers[0] ??
       0,
   );
-  const isKafka = $derived(view.controller !== null);
+  const hasNetwork = $derived(view.capabilities.network);
   const described = $derived(describeTopic(view, asked));
   const epoch = $derived(described.kind === 'answered' ? described.description.leaderEpoch : null);
   const lines = $derived(consumerLines(view, { offset: frame.readableEnd, leaderEpoch: epoch }));
@@ -36,7 +36,7 @@
 </script>
 
 <div class="client" data-testid="client">
-  {#if isKafka}
+  {#if hasNetwork}
     <label class="choose">
       <span>{t().metadataFrom}</span>
       <select

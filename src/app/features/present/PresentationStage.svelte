@@ -41,7 +41,7 @@
       scale,
       phone,
       brokers: moment?.frame.view.brokers.map(({ brokerId }) => brokerId) ?? [],
-      isKafka: (moment?.frame.view.controller ?? null) !== null,
+      hasController: moment?.frame.view.capabilities.controller ?? false,
       broker: talk.zoom,
     }),
   );

@@ -7,11 +7,11 @@
     /** Of the run. */
     readonly frames: number;
     readonly phone: boolean;
-    readonly isCluster: boolean;
+    readonly hasController: boolean;
     /** Prints the whole run, so many frames a strip. */
     readonly onprintrun: (count: number) => Promise<void>;
   }
-  const { controls, frames, phone, isCluster, onprintrun }: Props = $props();
+  const { controls, frames, phone, hasController, onprintrun }: Props = $props();
 
   /** Longer runs would fill too many sheets. */
   const PRINTED_MAX = 400;
@@ -56,7 +56,7 @@
   </span>
   {#if !phone}
     <p>
-      {isCluster ? t().secondsStepsAreEven : t().minikafkasCallsAreAtomic}
+      {hasController ? t().secondsStepsAreEven : t().minikafkasCallsAreAtomic}
     </p>
   {/if}
 </div>

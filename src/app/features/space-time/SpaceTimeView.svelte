@@ -36,7 +36,7 @@
     scale,
     phone,
     brokers: run.config.brokers.toSorted((one, other) => one - other),
-    hasController: (session.moment?.frame.view.controller ?? null) !== null,
+    hasController: session.moment?.frame.view.capabilities.controller ?? false,
   });
   const room = $derived(frameSpacing(size, controls.frameSize));
   /** While one drags, the page stays under the pointer. */
@@ -113,7 +113,7 @@
     {controls}
     frames={run.frames}
     {phone}
-    isCluster={size.hasController}
+    hasController={size.hasController}
     onprintrun={printRun}
   />
   {#if data !== null && layout !== null}

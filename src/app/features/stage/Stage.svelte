@@ -31,7 +31,7 @@
 
   const patterns = $props.id();
   /** On its own, so that `load` stays the same promise from frame to frame: another one mounts the stage anew. */
-  const hasController = $derived(moment.frame.view.controller !== null);
+  const hasController = $derived(moment.frame.view.capabilities.controller);
   const load = $derived(stageOf({ hasController }));
 </script>
 

@@ -29,7 +29,7 @@
   const all = $derived(upcoming(view));
   const told = $derived(all.filter(({ isQuiet }) => !isQuiet));
   const quiet = $derived(all.filter(({ isQuiet }) => isQuiet));
-  const isCluster = $derived(view.controller !== null);
+  const hasNetwork = $derived(view.capabilities.network);
 
   function when({ inMs }: Upcoming): string {
     if (inMs === null) return t().waits;
@@ -61,7 +61,7 @@
 
 <div class="next" data-testid="next">
   <p class="clock">{t().theClockShows} <b>{milliseconds(view.nowMs)}</b>.</p>
-  {#if !isCluster}
+  {#if !hasNetwork}
     <p class="note">
       {t().hasNoTimersAnd(modelTitle)}
     </p>

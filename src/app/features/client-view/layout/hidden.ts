@@ -15,7 +15,7 @@ type View = FrameData['view'];
 /** What an operator's tools cannot see at this frame; empty where everything shows. */
 export function hiddenFacts(frame: FrameData): readonly HiddenFact[] {
   const { view } = frame;
-  if (view.controller === null) return [];
+  if (!view.capabilities.controller) return [];
   return [
     ...zombies(view),
     ...proposals(view),

@@ -27,7 +27,7 @@ export interface ProduceLine {
 export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[] {
   return ledger.promises.toReversed().map((promise) => {
     // PR-5: Kafka tells a producer with acks=0 of no error, it closes the connection.
-    const isUntold = promise.acks === '0' && view.controller !== null;
+    const isUntold = promise.acks === '0' && view.capabilities.network;
     const error = isUntold ? null : promise.error;
     const known = error === null ? null : clientError(error);
     return {
@@ -78,7 +78,7 @@ function nextOf({ status, error }: TrackedProduce, view: FrameData['view']): str
   if (error === null) {
     switch (status) {
       case 'pending':
-        return view.controller === null ? t().waitsWithoutTimeout : t().waitsAfterRequestTimeout;
+        return view.capabilities.network ? t().waitsAfterRequestTimeout : t().waitsWithoutTimeout;
       case 'unanswered':
         return t().takesTheRecordAs;
       case 'unknown':

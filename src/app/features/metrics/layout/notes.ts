@@ -6,7 +6,7 @@ import { metrics as t } from '../messages/metrics';
 
 /** Why the metrics of this frame do not show what one may look for in them. Empty where they do. */
 export function metricNotes({ frame }: Pick<Moment, 'frame'>): readonly string[] {
-  if (frame.view.controller === null) {
+  if (!frame.view.capabilities.controller) {
     return [t().minikafkaReportsNoMetrics];
   }
   return [

@@ -9,10 +9,10 @@ test('the type is 1.6 times that of the desk and grows with the projector', () =
 });
 
 test('a zoom shows the whole lane and never what is outside of the stage', () => {
-  for (const isKafka of [true, false]) {
+  for (const hasController of [true, false]) {
     for (const broker of [1, 2, 3]) {
       const room = { width: 1280, height: 480 };
-      const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], scale: 1.6, isKafka, broker });
+      const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], scale: 1.6, hasController, broker });
       expect(zoom.times).toBeGreaterThan(1);
       expect(zoom.x).toBeLessThanOrEqual(0);
       expect(zoom.x + room.width * zoom.times).toBeGreaterThanOrEqual(room.width);
@@ -27,7 +27,7 @@ test('a zoom shows the whole lane and never what is outside of the stage', () =>
 test('a zoom of a stage that scrolls shows the lane in the part that is seen', () => {
   const room = { width: 400, height: 600, seen: 300, scale: 1, phone: true };
   for (const broker of [1, 2, 3]) {
-    const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], isKafka: true, broker });
+    const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], hasController: true, broker });
     const { lanes } = kafkaLayout({ ...room, brokers: [1, 2, 3] });
     const lane = lanes.find(({ brokerId }) => brokerId === broker)?.box;
     if (lane === undefined) throw new Error('no lane');

@@ -53,14 +53,14 @@ export function brokerZoom(given: {
   readonly seen?: number;
   readonly brokers: readonly BrokerId[];
   readonly scale: number;
-  readonly isKafka: boolean;
+  readonly hasController: boolean;
   readonly phone?: boolean;
   readonly broker: BrokerId | null;
 }): Zoom {
-  const { width, height, broker, isKafka } = given;
+  const { width, height, broker, hasController } = given;
   if (broker === null || width === 0 || height === 0) return WHOLE;
   const size = { ...given, phone: given.phone ?? false };
-  const layout = isKafka ? kafkaLayout(size) : stageLayout(size);
+  const layout = hasController ? kafkaLayout(size) : stageLayout(size);
   const lane = layout.lanes.find(({ brokerId }) => brokerId === broker);
   if (lane === undefined) return WHOLE;
   return zoomTo(grow(lane.box, layout.pad + layout.pillHeight / 2), {

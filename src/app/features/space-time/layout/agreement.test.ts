@@ -97,7 +97,7 @@ describe.each([
       const size = SIZES[next(SIZES.length)] ?? SIZES[0];
       const frame = await run.frame(index);
       const { brokers } = await run.page(0, 1);
-      const desk = sizeFor(size, { brokers, isCluster: frame.view.controller !== null });
+      const desk = sizeFor(size, { brokers, hasController: frame.view.capabilities.controller });
       const page = pageAround(index, {
         count: frameSpacing(desk, 8 + next(60)),
         frames: run.frames,

@@ -71,7 +71,7 @@ export function lineMarks(
   const words: Word[] = [];
   const nodes: readonly (BrokerId | 'controller')[] = [
     ...data.brokers,
-    ...(data.isCluster ? ['controller' as const] : []),
+    ...(data.hasController ? ['controller' as const] : []),
   ];
   for (const node of nodes) {
     const segments = segmentsOf(data, layout, (row) => stateOf(data, row, node), until);

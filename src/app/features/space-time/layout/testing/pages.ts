@@ -35,10 +35,10 @@ export const SIZES = [
 
 export function sizeFor(
   { width, height, scale, phone }: (typeof SIZES)[number],
-  data: Pick<SpaceTime, 'brokers' | 'isCluster'>,
+  data: Pick<SpaceTime, 'brokers' | 'hasController'>,
 ): SpaceTimeSize {
-  const { brokers, isCluster } = data;
-  return { width, height, scale, phone, brokers, hasController: isCluster };
+  const { brokers, hasController } = data;
+  return { width, height, scale, phone, brokers, hasController };
 }
 
 /** All pages of a scenario at a size, with their layouts. */

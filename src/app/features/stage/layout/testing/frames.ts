@@ -46,6 +46,8 @@ function frameFrom(picture: StageSnapshot): FrameData {
   const { leader = ids[0] ?? 1, isr = ids, highWatermark = 0, windowFrom = 0 } = picture;
   const { nowMs = 0, lastFetchMs = 0, cap = 0, open = true, event = OPENED } = picture;
   const view: ClusterView<LogWindow> = {
+    modelId: 'minikafka',
+    capabilities: { controller: false, network: false },
     nowMs,
     open,
     settings: {

@@ -18,7 +18,7 @@ export interface KafkaSnapshot extends StageSnapshot {
   readonly partition?: Partial<PartitionView>;
   readonly controller?: Partial<ControllerView>;
   readonly registered?: Readonly<Record<number, Partial<ControllerView['brokers'][number]>>>;
-  readonly brokers?: Readonly<Record<number, Partial<Omit<Broker, 'kafka'>>>>;
+  readonly brokers?: Readonly<Record<number, Partial<Omit<Broker, 'internals'>>>>;
   readonly internals?: Readonly<Record<number, Partial<BrokerInternals>>>;
   readonly messages?: readonly Partial<MessageView>[];
   readonly links?: readonly LinkView[];
@@ -72,6 +72,8 @@ function frameFrom(picture: KafkaSnapshot): FrameData {
     ...frame,
     view: {
       ...view,
+      modelId: 'kafka',
+      capabilities: { controller: true, network: true },
       brokers: view.brokers.map((broker) => ({
         ...broker,
         believes: { leader, leaderEpoch: 0 },
