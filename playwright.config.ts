@@ -2,11 +2,17 @@ import { existsSync } from 'node:fs';
 import { defineConfig, devices } from '@playwright/test';
 import { SLOW_MS } from './e2e/slow';
 
-// The system's browsers where they exist, else Playwright's own.
-const installed = (variable: string, path: string): string | undefined =>
-  process.env[variable] ?? (existsSync(path) ? path : undefined);
-const chromiumPath = installed('CHROMIUM_PATH', '/usr/bin/chromium');
-const firefoxPath = installed('FIREFOX_PATH', '/usr/bin/firefox-esr');
+/** The browser that `variable` names, else the first of `paths` that exists, else undefined: Playwright's own. */
+function findBrowser(variable: string, ...paths: string[]): string | undefined {
+  return process.env[variable] ?? paths.find((path) => existsSync(path));
+}
+
+// Worker processes load this file again without the command line, so the choice travels in the environment.
+if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
+// The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.
+const headlessShell = process.env['HEADED'] ? [] : ['/usr/lib/chromium/chromium-headless-shell'];
+const chromiumPath = findBrowser('CHROMIUM_PATH', ...headlessShell, '/usr/bin/chromium');
+const firefoxPath = findBrowser('FIREFOX_PATH', '/usr/bin/firefox-esr');
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
 const viewport = { width: 1280, height: 720 };
@@ -16,7 +22,7 @@ export default defineConfig({
   fullyParallel: true,
   workers: 2,
   forbidOnly: Boolean(process.env['CI']),
-  // Patience, not a measure of speed: on two busy cores a first visit can take more than 5 s.
+  // Generous on purpose: on two busy cores a first visit can take more than 5 s.
   timeout: slowly ? 120_000 : 60_000,
   expect: { timeout: slowly ? 30_000 : 15_000 },
   // scripts/test.mjs sums the JSON reports.
@@ -24,7 +30,8 @@ export default defineConfig({
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     viewport,
-    trace: 'retain-on-failure',
+    // Tracing every test costs too much CPU. `npm test` retries a failed test, and that run is traced.
+    trace: 'on-first-retry',
     // Every test begins as a first visit; offline.spec.ts is about later ones.
     serviceWorkers: 'block',
   },
@@ -34,6 +41,8 @@ export default defineConfig({
       use: {
         ...devices['Desktop Chrome'],
         viewport,
+        // An animated step costs five times the CPU. Tests that depend on animation turn it back on.
+        reducedMotion: 'reduce',
         launchOptions: {
           ...(chromiumPath ? { executablePath: chromiumPath } : {}),
           args: ['--disable-gpu', '--disable-quic', '--font-render-hinting=none'],
@@ -57,7 +66,7 @@ export default defineConfig({
     },
   ],
   webServer: {
-    command: `npx vite preview --host 127.0.0.1 --port ${port} --strictPort`,
+    command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
     url: `http://127.0.0.1:${port}/`,
     // A server that already runs may show another working tree.
     reuseExistingServer: false,

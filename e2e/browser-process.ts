@@ -13,7 +13,7 @@ export interface BrowserProcess {
 }
 
 /** Starts Chromium on a profile folder. */
-export async function startProcess(
+export async function startBrowserProcess(
   profile: string,
   { executablePath, args = [] }: LaunchOptions,
 ): Promise<BrowserProcess> {

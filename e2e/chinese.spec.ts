@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
-import { latinWords } from './latin';
+import { violations } from './axe';
+import { untranslatedTexts } from './untranslated';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 // The page in Chinese: what a person reads has no English word but those that Chinese texts on Kafka keep.
@@ -13,7 +13,7 @@ async function open(simulator: SimulatorPage, hash: string): Promise<void> {
 test('the experiment: list, stage, timeline, every tab and space-time', async ({ simulator }) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
-  const words = (): Promise<readonly string[]> => latinWords(page);
+  const words = (): Promise<readonly string[]> => untranslatedTexts(page);
   expect(await words(), 'first').toEqual([]);
   for (const tab of ['接下来', '事件', '指标', '客户端', '配置', '备注']) {
     await simulator.tab(tab);
@@ -39,7 +39,7 @@ test('the first five scenarios are told to their ends', async ({ simulator }) =>
     await simulator.idle();
     await simulator.tab('备注');
     await simulator.press('End');
-    expect(await latinWords(page), id).toEqual([]);
+    expect(await untranslatedTexts(page), id).toEqual([]);
     await expect(page.getByTestId('title')).toContainText(/\p{Script=Han}/u);
   }
 });
@@ -48,7 +48,7 @@ test('dialogs: keys, commands with their forms, a film', async ({ simulator }) =
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
   const dialog = page.getByRole('dialog');
-  const words = (): Promise<readonly string[]> => latinWords(page, { within: 'dialog' });
+  const words = (): Promise<readonly string[]> => untranslatedTexts(page, { within: 'dialog' });
   await page.keyboard.press('?');
   await expect(dialog).toBeVisible();
   expect(await words(), 'keys').toEqual([]);
@@ -70,15 +70,15 @@ test('in front of a room, and in the presenter’s window', async ({ simulator, 
   await open(simulator, '#/minikafka/shrink-recover-fence/shrink');
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: '退出' })).toBeVisible();
-  expect(await latinWords(page), 'room').toEqual([]);
+  expect(await untranslatedTexts(page), 'room').toEqual([]);
   const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
   await expect(presenter.getByTestId('notes')).toContainText('刷新用三个条件检查');
-  expect(await latinWords(presenter), 'presenter').toEqual([]);
+  expect(await untranslatedTexts(presenter), 'presenter').toEqual([]);
 });
 
 test('a sentence in quotes is read, a value in quotes is not', async ({ page }) => {
   await page.setContent('<p>broker 1 追加“zz”，按“Step forward”继续</p><p>broker 1 追加“zz”</p>');
-  expect(await latinWords(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
+  expect(await untranslatedTexts(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
 });
 
 for (const name of ['playlists', 'transcript', 'glossary', 'questions', 'kips', 'fidelity']) {
@@ -90,7 +90,7 @@ for (const name of ['playlists', 'transcript', 'glossary', 'questions', 'kips', 
     await expect(page.getByTestId(name)).not.toContainText('正在加载');
     // Terms of the glossary are named in both; scenarios and comparisons that have no Chinese are named in English.
     const except = '.shown, dt, option, optgroup';
-    expect(await latinWords(page, { except })).toEqual([]);
+    expect(await untranslatedTexts(page, { except })).toEqual([]);
   });
 }
 
@@ -98,14 +98,14 @@ test('Kafka’s stage, what is next, settings and commands', async ({ simulator 
   const { page } = simulator;
   await open(simulator, '#/kafka/slow-follower/38');
   const stage = { within: '[data-testid="stage"]' };
-  expect(await latinWords(page, stage), 'stage').toEqual([]);
+  expect(await untranslatedTexts(page, stage), 'stage').toEqual([]);
   for (const tab of ['接下来', '配置', '客户端']) {
     await simulator.tab(tab);
-    expect(await latinWords(page, { within: '[role="tabpanel"]' }), tab).toEqual([]);
+    expect(await untranslatedTexts(page, { within: '[role="tabpanel"]' }), tab).toEqual([]);
   }
   await page.keyboard.press('/');
   await expect(page.getByRole('dialog')).toBeVisible();
-  expect(await latinWords(page, { within: 'dialog' }), 'commands').toEqual([]);
+  expect(await untranslatedTexts(page, { within: 'dialog' }), 'commands').toEqual([]);
 });
 
 for (const size of [
@@ -121,9 +121,7 @@ for (const size of [
     await page.evaluate(() => {
       scrollTo(0, document.documentElement.scrollHeight);
     });
-    const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-    const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
-    expect(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
+    expect(await violations(page)).toEqual([]);
     // Nothing is wider than the page.
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
   });

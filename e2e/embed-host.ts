@@ -3,13 +3,13 @@ import type { AddressInfo } from 'node:net';
 import { expect, type FrameLocator, type Page } from '@playwright/test';
 
 /** A message of the embedded page as its host heard it. */
-export interface Heard {
+export interface ReceivedMessage {
   readonly origin: string;
   readonly data: Readonly<Record<string, unknown>>;
 }
 
 /** A page of a school that shows `frame` (its HTML) and notes what the frame tells it. */
-export function lesson(frame: string): string {
+export function hostHtml(frame: string): string {
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>A lesson</title><style>
 body { margin: 8px } iframe { display: block }
@@ -22,7 +22,7 @@ addEventListener('message', ({ origin, data, source }) => {
 }
 
 /** A web server with one page, of an origin of its own; the page may be put in place later. */
-export async function lessonServer(): Promise<{
+export async function hostServer(): Promise<{
   readonly origin: string;
   html: string;
   close(): Promise<void>;
@@ -46,8 +46,8 @@ export async function lessonServer(): Promise<{
   });
 }
 
-/** A host page that is open, with what a lesson's own script would do. */
-export class Lesson {
+/** A host page that is openEmbed, with what a lesson's own script would do. */
+export class HostPage {
   readonly frame: FrameLocator;
 
   constructor(readonly page: Page) {
@@ -67,30 +67,33 @@ export class Lesson {
   }
 
   /** All messages so far. */
-  heard(): Promise<readonly Heard[]> {
-    return this.page.evaluate(() => (window as unknown as { heard: Heard[] }).heard);
+  messages(): Promise<readonly ReceivedMessage[]> {
+    return this.page.evaluate(() => (window as unknown as { heard: ReceivedMessage[] }).heard);
   }
 
   /** Waits for a message that comes after the first `after` ones; answers it. */
-  async hears(part: Readonly<Record<string, unknown>>, after = 0): Promise<Heard> {
-    const found = async (): Promise<Heard | undefined> =>
-      (await this.heard()).slice(after).find(({ data }) => matches(data, part));
+  async waitForMessage(
+    part: Readonly<Record<string, unknown>>,
+    after = 0,
+  ): Promise<ReceivedMessage> {
+    const found = async (): Promise<ReceivedMessage | undefined> =>
+      (await this.messages()).slice(after).find(({ data }) => matches(data, part));
     await expect.poll(found, { message: JSON.stringify(part) }).toBeTruthy();
-    return (await found()) as Heard;
+    return (await found()) as ReceivedMessage;
   }
 
   /** Number of the frame at the playhead inside. */
-  async at(): Promise<number> {
+  async currentFrame(): Promise<number> {
     return Number(await this.frame.getByRole('slider').getAttribute('aria-valuenow'));
   }
 }
 
-function matches(data: Heard['data'], part: Readonly<Record<string, unknown>>): boolean {
+function matches(data: ReceivedMessage['data'], part: Readonly<Record<string, unknown>>): boolean {
   return Object.entries(part).every(([name, value]) => data[name] === value);
 }
 
 /** The HTML of a frame that shows an address. */
-export function embedded(address: string): string {
+export function iframeHtml(address: string): string {
   const src = address.replaceAll('&', '&amp;');
   return `<iframe src="${src}" title="A scenario" width="1100" height="640"></iframe>`;
 }

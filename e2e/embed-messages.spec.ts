@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { embedded, Lesson, lesson, lessonServer } from './embed-host';
-import { SLOW } from './embedded-page';
+import { iframeHtml, HostPage, hostHtml, hostServer } from './embed-host';
+import { KAFKA_SCENARIO } from './embedded-page';
 import { expect, test } from './simulator-page';
 import { staticHost } from './static-host';
 
@@ -9,11 +9,13 @@ async function crossOrigin(
   page: Page,
   baseURL: string | undefined,
   query: (host: string) => string,
-): Promise<Lesson & { close(): Promise<void> }> {
-  const server = await lessonServer();
-  server.html = lesson(embedded(`${baseURL ?? ''}?embed=1${query(server.origin)}${SLOW}`));
+): Promise<HostPage & { close(): Promise<void> }> {
+  const server = await hostServer();
+  server.html = hostHtml(
+    iframeHtml(`${baseURL ?? ''}?embed=1${query(server.origin)}${KAFKA_SCENARIO}`),
+  );
   await page.goto(server.origin);
-  const host = new Lesson(page);
+  const host = new HostPage(page);
   await host.idle();
   return Object.assign(host, { close: () => server.close() });
 }
@@ -23,7 +25,7 @@ test('a page of another origin drives the frame by messages, and is told where i
   baseURL,
 }) => {
   const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
-  const ready = await host.hears({ type: 'ready' });
+  const ready = await host.waitForMessage({ type: 'ready' });
   expect(ready.origin).toBe(new URL(baseURL ?? '').origin);
   expect(ready.data).toMatchObject({
     isrscope: 1,
@@ -33,8 +35,12 @@ test('a page of another origin drives the frame by messages, and is told where i
     frames: 64,
   });
   expect(ready.data['beats']).toContainEqual({ label: 'before', name: 'before', frame: 37 });
-  const first = await host.hears({ type: 'frame', frame: 12 });
-  expect((await host.heard()).map(({ data }) => data['type'])).toEqual(['ready', 'frame', 'beat']);
+  const first = await host.waitForMessage({ type: 'frame', frame: 12 });
+  expect((await host.messages()).map(({ data }) => data['type'])).toEqual([
+    'ready',
+    'frame',
+    'beat',
+  ]);
   expect(first.data['sentence']).toBe(
     await host.frame.getByTestId('sentence').evaluate((node) =>
       [...node.childNodes]
@@ -44,27 +50,27 @@ test('a page of another origin drives the frame by messages, and is told where i
         .trim(),
     ),
   );
-  await host.hears({ type: 'beat', label: 'healthy' });
+  await host.waitForMessage({ type: 'beat', label: 'healthy' });
   // Seek by frame and by beat.
   await host.send({ isrscope: 1, type: 'seek', frame: 38 });
-  const asked = await host.hears({ type: 'frame', frame: 38 });
+  const asked = await host.waitForMessage({ type: 'frame', frame: 38 });
   expect(asked.data).toMatchObject({ isrscope: 1, timeMs: 115_650 });
-  expect(await host.at()).toBe(38);
+  expect(await host.currentFrame()).toBe(38);
   await host.send({ isrscope: 1, type: 'seek', beat: 'cut' });
-  const cut = await host.hears({ type: 'beat', label: 'cut' });
+  const cut = await host.waitForMessage({ type: 'beat', label: 'cut' });
   expect(cut.data['text']).toContain('link');
-  expect(await host.at()).toBe(cut.data['frame']);
+  expect(await host.currentFrame()).toBe(cut.data['frame']);
   // Play until the next frame is told, then pause: nothing moves any more.
   const from = cut.data['frame'] as number;
-  const before = (await host.heard()).length;
+  const before = (await host.messages()).length;
   await host.send({ isrscope: 1, type: 'play' });
-  await host.hears({ type: 'frame', frame: from + 1 }, before);
+  await host.waitForMessage({ type: 'frame', frame: from + 1 }, before);
   await host.send({ isrscope: 1, type: 'pause' });
   await expect(host.frame.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
   await host.idle();
-  const stood = await host.at();
+  const stood = await host.currentFrame();
   await page.waitForTimeout(1_500);
-  expect(await host.at()).toBe(stood);
+  expect(await host.currentFrame()).toBe(stood);
   await host.close();
 });
 
@@ -73,7 +79,7 @@ test('a bad message is answered with the field and the reason, and changes nothi
   baseURL,
 }) => {
   const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
-  await host.hears({ type: 'beat' });
+  await host.waitForMessage({ type: 'beat' });
   const cases = [
     [{ isrscope: 1, type: 'fly' }, 'type', /^The type of the message must be play/],
     [{ isrscope: 2, type: 'play' }, 'isrscope', /^The version of the message must be the number 1/],
@@ -90,20 +96,20 @@ test('a bad message is answered with the field and the reason, and changes nothi
     [{ isrscope: 1, type: 'seek', beat: 'nowhere' }, 'beat', /has no beat “nowhere”/],
   ] as const;
   for (const [message, field, reason] of cases) {
-    const before = (await host.heard()).length;
+    const before = (await host.messages()).length;
     await host.send(message);
-    const { data } = await host.hears({ type: 'error', field }, before);
+    const { data } = await host.waitForMessage({ type: 'error', field }, before);
     expect(data['reason']).toMatch(reason);
   }
   // What is none of ours is not answered: the answer to the next message is the next that is heard.
-  const before = (await host.heard()).length;
+  const before = (await host.messages()).length;
   await host.send({ source: 'another library' });
   await host.send('text');
   await host.send({ isrscope: 1, type: 'error', field: 'a', reason: 'sent back' });
   await host.send({ isrscope: 1, type: 'seek', frame: 13 });
-  await host.hears({ type: 'frame', frame: 13 }, before);
-  expect((await host.heard())[before]?.data).toMatchObject({ type: 'frame', frame: 13 });
-  expect(await host.at()).toBe(13);
+  await host.waitForMessage({ type: 'frame', frame: 13 }, before);
+  expect((await host.messages())[before]?.data).toMatchObject({ type: 'frame', frame: 13 });
+  expect(await host.currentFrame()).toBe(13);
   await host.close();
 });
 
@@ -119,8 +125,8 @@ for (const [name, query] of [
     const host = await crossOrigin(page, baseURL, query);
     await host.send({ isrscope: 1, type: 'seek', frame: 20 });
     await page.waitForTimeout(500);
-    expect(await host.at()).toBe(12);
-    expect(await host.heard()).toEqual([]);
+    expect(await host.currentFrame()).toBe(12);
+    expect(await host.messages()).toEqual([]);
     await host.close();
   });
 }
@@ -139,16 +145,16 @@ test('another window of the host’s origin is not heard', async ({ page, baseUR
   const other = page.locator('iframe').last().contentFrame();
   await expect(other.locator('body')).toHaveAttribute('data-sent', 'true');
   await page.waitForTimeout(500);
-  expect(await host.at()).toBe(12);
+  expect(await host.currentFrame()).toBe(12);
   await host.send({ isrscope: 1, type: 'seek', frame: 13 });
-  await host.hears({ type: 'frame', frame: 13 });
+  await host.waitForMessage({ type: 'frame', frame: 13 });
   await host.close();
 });
 
 test('a page of another path embeds it with the HTML that Share gives', async ({ page }) => {
   const site = await staticHost('/tools/isrscope/');
   const origin = new URL(site.url).origin;
-  await page.goto(`${site.url}${SLOW}/38`);
+  await page.goto(`${site.url}${KAFKA_SCENARIO}/38`);
   await expect(page.locator('[data-idle="true"]')).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
@@ -162,11 +168,11 @@ test('a page of another path embeds it with the HTML that Share gives', async ({
   await expect(dialog.getByLabel('HTML')).toBeHidden();
   await dialog.getByLabel('Origin of your page').fill(origin);
   const html = await dialog.getByLabel('HTML').inputValue();
-  await page.goto(site.put('lessons/one/index.html', lesson(html)));
-  const host = new Lesson(page);
+  await page.goto(site.put('lessons/one/index.html', hostHtml(html)));
+  const host = new HostPage(page);
   await host.idle();
-  await host.hears({ type: 'ready', scenario: 'slow-follower' });
-  await host.hears({ type: 'frame', frame: 37 });
+  await host.waitForMessage({ type: 'ready', scenario: 'slow-follower' });
+  await host.waitForMessage({ type: 'frame', frame: 37 });
   const frame = page.locator('iframe');
   await expect(frame).toHaveAttribute('title', 'A follower falls behind · isrscope');
   const document = host.frame.locator('html');
@@ -174,6 +180,6 @@ test('a page of another path embeds it with the HTML that Share gives', async ({
   await expect(document).toHaveAttribute('data-theme', 'dark');
   await expect(host.frame.getByTestId('why')).toBeVisible();
   await host.send({ isrscope: 1, type: 'seek', beat: 'cut' });
-  await host.hears({ type: 'beat', label: 'cut' });
+  await host.waitForMessage({ type: 'beat', label: 'cut' });
   await site.close();
 });

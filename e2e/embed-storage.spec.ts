@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { CHAPTER, frameOf, open, SLOW } from './embedded-page';
+import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './embedded-page';
 import { expect, test } from './simulator-page';
 import { staticHost } from './static-host';
 
@@ -28,7 +28,7 @@ test.describe('what the browser keeps', () => {
   };
 
   test('is nothing, unless the address asks for it', async ({ page }) => {
-    await open(page, '&frame=12&theme=dark&lang=zh&parts=stage,sentence,timeline,panel');
+    await openEmbed(page, '&frame=12&theme=dark&lang=zh&parts=stage,sentence,timeline,panel');
     for (const key of ['ArrowRight', 'Shift+ArrowRight', 's', 's', '3', 'End', 'Home']) {
       await page.keyboard.press(key);
     }
@@ -37,7 +37,7 @@ test.describe('what the browser keeps', () => {
     await page.waitForTimeout(600);
     expect(await keptHere(page)).toEqual(NOTHING);
     // The same look finds what is kept when it is asked for.
-    await open(page, '&frame=12&store=1');
+    await openEmbed(page, '&frame=12&store=1');
     await page.keyboard.press('ArrowRight');
     await page.waitForTimeout(600);
     const kept = await keptHere(page);
@@ -51,7 +51,7 @@ test.describe('what the browser keeps', () => {
       localStorage.setItem('isrscope.theme', 'dark');
       localStorage.setItem('isrscope.language', 'zh');
     });
-    await open(page, '');
+    await openEmbed(page, '');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'system');
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   });
@@ -63,15 +63,17 @@ test.describe('what the browser keeps', () => {
   }) => {
     test.skip(browserName !== 'chromium', 'going offline is Chromium’s own switch');
     const site = await staticHost('/some/deep/path/');
-    await page.goto(`${site.url}${SLOW}`);
+    await page.goto(`${site.url}${KAFKA_SCENARIO}`);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await context.setOffline(true);
     for (const file of ['', 'index.html']) {
-      await page.goto(`${site.url}${file}?embed=1&frame=12&parts=timeline,panel${CHAPTER}`);
+      await page.goto(
+        `${site.url}${file}?embed=1&frame=12&parts=timeline,panel${MINIKAFKA_SCENARIO}`,
+      );
       await expect(page.getByTestId('why')).toBeVisible();
-      await page.goto(`${site.url}${file}?embed=1&frame=12${SLOW}`);
+      await page.goto(`${site.url}${file}?embed=1&frame=12${KAFKA_SCENARIO}`);
       await expect(page.locator('[data-idle="true"]')).toBeVisible();
-      expect(await frameOf(page)).toBe(12);
+      expect(await currentFrame(page)).toBe(12);
     }
     await context.setOffline(false);
     await site.close();

@@ -1,11 +1,11 @@
-import AxeBuilder from '@axe-core/playwright';
-import { CHAPTER, frameOf, open, SLOW } from './embedded-page';
+import { violationsInBothThemes } from './axe';
+import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './embedded-page';
 import { expect, test } from './simulator-page';
 
 test('what is wrong with the address is said with its field, and the scenario shown from its start', async ({
   page,
 }) => {
-  await open(page, '&frame=999&theme=blue&parts=stage,timeline,words&x=1');
+  await openEmbed(page, '&frame=999&theme=blue&parts=stage,timeline,words&x=1');
   const problems = page.getByRole('alert').getByRole('listitem');
   await expect(problems).toHaveText([
     'x: is not a parameter of an embedded page',
@@ -13,14 +13,14 @@ test('what is wrong with the address is said with its field, and the scenario sh
     'theme: “blue” is not one of system, light, dark',
     /^frame: 999 .*63; the scenario is shown from its start$/,
   ]);
-  expect(await frameOf(page)).toBe(0);
-  await open(page, '&beat=nowhere');
+  expect(await currentFrame(page)).toBe(0);
+  await openEmbed(page, '&beat=nowhere');
   await expect(problems).toHaveText([/^beat: “nowhere” is not a beat/]);
-  expect(await frameOf(page)).toBe(0);
-  await open(page, '', '#/kafka/no-such-scenario');
+  expect(await currentFrame(page)).toBe(0);
+  await openEmbed(page, '', '#/kafka/no-such-scenario');
   await expect(problems).toHaveText([/^scenario: .*“no-such-scenario”/]);
   await expect(page.getByText('The address names no scenario that can be shown.')).toBeVisible();
-  await open(page, '', '#/kips');
+  await openEmbed(page, '', '#/kips');
   await expect(problems).toHaveText(['address: names no scenario; only scenarios can be embedded']);
 });
 
@@ -32,7 +32,7 @@ test('only the chosen parts are there', async ({ page }) => {
     panel: page.getByTestId('why'),
   };
   for (const chosen of ['stage', 'sentence', 'timeline', 'panel', 'stage,panel']) {
-    await open(page, `&frame=12&parts=${chosen}`);
+    await openEmbed(page, `&frame=12&parts=${chosen}`);
     for (const [name, part] of Object.entries(PARTS)) {
       await expect(part, `${name} of ${chosen}`).toHaveCount(
         chosen.split(',').includes(name) ? 1 : 0,
@@ -44,10 +44,10 @@ test('only the chosen parts are there', async ({ page }) => {
 test('keys work as in the page, and a link opens it in a new tab at the same frame', async ({
   page,
 }) => {
-  await open(page, '&frame=12&parts=stage,sentence,timeline,panel');
+  await openEmbed(page, '&frame=12&parts=stage,sentence,timeline,panel');
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-idle="true"]')).toBeVisible();
-  expect(await frameOf(page)).toBe(13);
+  expect(await currentFrame(page)).toBe(13);
   await page.keyboard.press('Shift+ArrowRight');
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /cut/);
   await page.keyboard.press('Home');
@@ -76,7 +76,7 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
   await link.click();
   const whole = await opened;
   await expect(whole.getByRole('button', { name: 'Share' })).toBeVisible();
-  await expect.poll(() => new URL(whole.url()).hash).toBe(`${SLOW}/0`);
+  await expect.poll(() => new URL(whole.url()).hash).toBe(`${KAFKA_SCENARIO}/0`);
   expect(new URL(whole.url()).search).toBe('');
 });
 
@@ -85,14 +85,14 @@ test('it plays by itself only where that was asked for and motion is wanted', as
   browserName,
 }) => {
   test.skip(browserName === 'firefox', 'its media cannot be emulated');
-  await open(page, '&frame=12');
+  await openEmbed(page, '&frame=12');
   await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
-  await open(page, '&frame=12&autoplay=1&parts=stage');
+  await openEmbed(page, '&frame=12&autoplay=1&parts=stage');
   await page.getByRole('button', { name: 'Pause (Space)' }).click();
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '&frame=12&autoplay=1');
+  await openEmbed(page, '&frame=12&autoplay=1');
   await page.waitForTimeout(1_500);
-  expect(await frameOf(page)).toBe(12);
+  expect(await currentFrame(page)).toBe(12);
 });
 
 for (const [width, height] of [
@@ -106,10 +106,10 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     for (const [query, hash] of [
-      ['&frame=38&parts=stage,sentence,timeline,panel', SLOW],
-      ['&beat=refuse', CHAPTER],
+      ['&frame=38&parts=stage,sentence,timeline,panel', KAFKA_SCENARIO],
+      ['&beat=refuse', MINIKAFKA_SCENARIO],
     ] as const) {
-      await open(page, query, hash);
+      await openEmbed(page, query, hash);
       const stage = await page.getByTestId('stage').boundingBox();
       const cut = await page.evaluate(() => {
         const root = document.documentElement;
@@ -135,31 +135,23 @@ for (const [width, height] of [
   });
 }
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`axe finds nothing, ${colorScheme}`, async ({ page }) => {
-    test.setTimeout(120_000);
-    await page.emulateMedia({ colorScheme });
-    const look = async (): Promise<readonly string[]> => {
-      const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-      const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
-      return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
-    };
-    await open(page, '&frame=38&parts=stage,sentence,timeline,panel');
-    expect(await look()).toEqual([]);
-    await page.setViewportSize({ width: 390, height: 844 });
-    await open(page, '&frame=999', CHAPTER);
-    // At the end of the page the bar at the bottom covers no button by half.
-    await page.evaluate(() => {
-      scrollTo(0, document.documentElement.scrollHeight);
-    });
-    expect(await look()).toEqual([]);
-    await page.goto(`./${SLOW}/38`);
-    // Before a run is open there is nothing to share.
-    await expect(page.locator('[data-idle]')).toBeVisible();
-    await page.getByRole('button', { name: 'More actions' }).click();
-    await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
-    await expect(page.getByRole('dialog')).toBeVisible();
-    expect(await look()).toEqual([]);
+test('axe finds nothing in an embed or in the embed dialog', async ({ page }) => {
+  test.setTimeout(120_000);
+  await openEmbed(page, '&frame=38&parts=stage,sentence,timeline,panel');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openEmbed(page, '&frame=999', MINIKAFKA_SCENARIO);
+  // At the end of the page the bar at the bottom covers no button by half.
+  await page.evaluate(() => {
+    scrollTo(0, document.documentElement.scrollHeight);
   });
-}
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.goto(`./${KAFKA_SCENARIO}/38`);
+  // Before a run is open there is nothing to share.
+  await expect(page.locator('[data-idle]')).toBeVisible();
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+});

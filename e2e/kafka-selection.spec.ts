@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 /** Two messages of clients and a fetch reply are under way, and a fetch is parked. */
@@ -92,27 +92,16 @@ for (const modelId of ['kafka/leader-crash', 'minikafka/shrink-recover-fence']) 
   });
 }
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`axe finds nothing on Kafka’s stage and in the list of marks, ${colorScheme}`, async ({
-    simulator,
-  }) => {
-    test.setTimeout(120_000);
-    await simulator.page.emulateMedia({ colorScheme });
-    const violations = async (): Promise<readonly string[]> => {
-      const { violations: found } = await new AxeBuilder({ page: simulator.page }).analyze();
-      return found.flatMap(({ id, nodes }) =>
-        nodes.map(({ html }) => `${id}: ${html.slice(0, 120)}`),
-      );
-    };
-    await simulator.open(BUSY);
-    expect(await violations()).toEqual([]);
-    await choose(simulator, /^The controller is running/);
-    expect(await violations(), 'selected').toEqual([]);
-    await simulator.page.keyboard.press('?');
-    await expect(simulator.page.getByTestId('marks')).toBeVisible();
-    expect(await violations(), 'marks').toEqual([]);
-  });
-}
+test('axe finds nothing on Kafka’s stage or in the list of marks', async ({ simulator }) => {
+  test.setTimeout(120_000);
+  await simulator.open(BUSY);
+  expect(await violationsInBothThemes(simulator.page)).toEqual([]);
+  await choose(simulator, /^The controller is running/);
+  expect(await violationsInBothThemes(simulator.page), 'selected').toEqual([]);
+  await simulator.page.keyboard.press('?');
+  await expect(simulator.page.getByTestId('marks')).toBeVisible();
+  expect(await violationsInBothThemes(simulator.page), 'marks').toEqual([]);
+});
 
 test('Why answers for an answer that has arrived', async ({ simulator }) => {
   await simulator.open('#/kafka/a-late-answer/24');

@@ -1,11 +1,10 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violations } from './axe';
 import { expect, test } from './simulator-page';
 
 for (const model of ['MiniKafka', 'Apache Kafka']) {
   test(`the mini-map leads to every record of ${model}`, async ({ simulator, page }) => {
     const record = (value: string) =>
       page.getByRole('button', { name: `Record ${value} at` }).first();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await simulator.open('#/kafka/dead-follower/start');
     await page.getByTestId('free-play').getByRole('button', { name: model }).click();
     await expect(simulator.title).toContainText('Free play');
@@ -22,8 +21,7 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
     await map.press('ArrowRight');
     await expect(map).toHaveAttribute('aria-valuenow', '1');
     expect(await simulator.frame()).toBe(frame);
-    const axe = await new AxeBuilder({ page }).include('[data-testid="stage"]').analyze();
-    expect(axe.violations).toEqual([]);
+    expect(await violations(page, '[data-testid="stage"]')).toEqual([]);
 
     await map.hover();
     await page.mouse.down();

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 const MANAGER = 'kafka.server:type=ReplicaManager';
@@ -173,27 +173,18 @@ test.describe('client', () => {
   });
 });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test.describe(`axe, ${colorScheme}`, () => {
-    test.use({ colorScheme });
-    test.setTimeout(120_000);
-
-    test('finds nothing on both panels, on the desk and on a phone', async ({ simulator }) => {
-      const { page } = simulator;
-      for (const viewport of [
-        { width: 1280, height: 720 },
-        { width: 390, height: 844 },
-      ]) {
-        await page.setViewportSize(viewport);
-        for (const tab of ['Metrics', 'Client']) {
-          await at(simulator, 'leader-crash/36', tab);
-          const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-          const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
-          expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-        }
-        const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-        expect(wide).toBeLessThanOrEqual(viewport.width);
-      }
-    });
-  });
-}
+test('axe finds nothing in either panel, on a desktop or on a phone', async ({ simulator }) => {
+  const { page } = simulator;
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
+    for (const tab of ['Metrics', 'Client']) {
+      await at(simulator, 'leader-crash/36', tab);
+      expect(await violationsInBothThemes(page)).toEqual([]);
+    }
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth);
+    expect(wide).toBeLessThanOrEqual(viewport.width);
+  }
+});

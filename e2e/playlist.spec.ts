@@ -1,8 +1,8 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
+import { violationsInBothThemes } from './axe';
 import { savedFile } from './saved-file';
 import { expect, SimulatorPage, test } from './simulator-page';
-import { currentBeat, presenterOf, sentenceOf } from './talk';
+import { currentStep, openPresenterWindow, audienceCaption } from './presentation';
 
 const items = (page: Page): Locator => page.getByTestId('playlist-items').getByRole('listitem');
 const beats = (page: Page): Promise<readonly string[]> =>
@@ -140,8 +140,8 @@ test('room and presenter follow it: the next press leads into the next scenario'
   const { page } = simulator;
   await make(simulator);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(currentBeat(page)).toHaveText('append');
-  const presenter = await presenterOf(simulator);
+  await expect(currentStep(page)).toHaveText('append');
+  const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
   const list = presenter.page.getByTestId('playlist');
   await expect(number).toHaveText('beat 1 of 5');
@@ -150,12 +150,12 @@ test('room and presenter follow it: the next press leads into the next scenario'
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(currentBeat(page)).toHaveText('shrink');
+  await expect(currentStep(page)).toHaveText('shrink');
   await expect(number).toHaveText('beat 2 of 5');
   await expect(presenter.page.getByTestId('notes')).toHaveText('Why may it leave?');
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
-  await expect(currentBeat(page)).toHaveText('refuse');
+  await expect(currentStep(page)).toHaveText('refuse');
   // Pressed twice at once, into another scenario and on in it, to the question before its second beat.
   await expect(presenter.page.getByText('Another scenario begins.')).toBeVisible();
   await page.keyboard.press('PageDown');
@@ -163,25 +163,25 @@ test('room and presenter follow it: the next press leads into the next scenario'
   await expect(page.getByTestId('room-question')).toContainText('min.insync.replicas is 2');
   await expect(number).toHaveText('beat 5 of 5');
   await presenter.page.keyboard.press('PageDown');
-  await expect(currentBeat(page)).toHaveText('waits');
+  await expect(currentStep(page)).toHaveText('waits');
   await expect(list.locator('[aria-current="step"]')).toContainText('waits');
   // A fault is a branch; Back leads to the item, and further back into the scenario before.
   await presenter.page.getByRole('button', { name: 'Crash leader 1' }).click();
-  await expect(sentenceOf(page)).toContainText('the connection is lost');
+  await expect(audienceCaption(page)).toContainText('the connection is lost');
   await page.keyboard.press('PageUp');
-  for (const shown of [sentenceOf(page), presenter.page.getByTestId('now-sentence')]) {
+  for (const shown of [audienceCaption(page), presenter.page.getByTestId('now-sentence')]) {
     await expect(shown).toContainText('Broker 2 has “b”');
   }
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('PageUp');
-  await expect(currentBeat(page)).toHaveText('healthy');
+  await expect(currentStep(page)).toHaveText('healthy');
   await page.keyboard.press('PageUp');
-  await expect(currentBeat(page)).toHaveText('refuse');
+  await expect(currentStep(page)).toHaveText('refuse');
   await expect(number).toHaveText('beat 3 of 5');
   await presenter.idle();
   await list.getByRole('button', { name: /healthy/ }).click();
-  await expect(currentBeat(page)).toHaveText('healthy');
+  await expect(currentStep(page)).toHaveText('healthy');
   await page.keyboard.press('Escape');
   await page.goBack();
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
@@ -196,8 +196,8 @@ test('the presenter knows the question of the next scenario before the room is a
   await add(page, 'shrink-recover-fence', ['append']);
   await add(page, 'slow-follower', ['waits']);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(currentBeat(page)).toHaveText('append');
-  const presenter = await presenterOf(simulator);
+  await expect(currentStep(page)).toHaveText('append');
+  const presenter = await openPresenterWindow(simulator);
   const card = presenter.page.getByRole('region', { name: 'Question' });
   await expect(card).toContainText('What is the high watermark once brokers 1 and 2 have “b”');
   await expect(card.getByText('✓ right')).toBeVisible();
@@ -205,7 +205,7 @@ test('the presenter knows the question of the next scenario before the room is a
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('once brokers 1 and 2 have “b”');
   await presenter.page.keyboard.press('PageDown');
-  await expect(currentBeat(page)).toHaveText('waits');
+  await expect(currentStep(page)).toHaveText('waits');
   await expect(page.getByTestId('answer')).toHaveText(right.trim().charAt(0));
 });
 
@@ -228,29 +228,22 @@ test('an item that this version does not have is named, and is not presented', a
   await expect(page.getByText('items[1].beat: “gone” is not a beat of')).toBeVisible();
 });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`axe finds nothing in the list and in a playlist, ${colorScheme}`, async ({ simulator }) => {
-    test.setTimeout(90_000);
-    const { page } = simulator;
-    await page.emulateMedia({ colorScheme });
-    for (const viewport of [
-      { width: 1280, height: 720 },
-      { width: 390, height: 844 },
-    ]) {
-      await page.setViewportSize(viewport);
-      await make(simulator);
-      for (const place of ['a playlist', 'the list']) {
-        const { violations } = await new AxeBuilder({ page }).analyze();
-        expect(
-          violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)),
-          `${place} at ${viewport.width}`,
-        ).toEqual([]);
-        const over = await page.evaluate(
-          () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-        );
-        expect(over, place).toBeLessThanOrEqual(0);
-        if (place === 'a playlist') await page.getByRole('link', { name: 'All playlists' }).click();
-      }
+test('axe finds nothing in the list or in a playlist', async ({ simulator }) => {
+  test.setTimeout(90_000);
+  const { page } = simulator;
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await make(simulator);
+    for (const place of ['a playlist', 'the list']) {
+      expect(await violationsInBothThemes(page), `${place} at ${viewport.width}`).toEqual([]);
+      const over = await page.evaluate(
+        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+      );
+      expect(over, place).toBeLessThanOrEqual(0);
+      if (place === 'a playlist') await page.getByRole('link', { name: 'All playlists' }).click();
     }
-  });
-}
+  }
+});

@@ -1,8 +1,14 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violations } from './axe';
 import { expect, test } from './simulator-page';
-import { currentBeat, keepFirefoxInItsWindow, present, presenterOf, sentenceOf } from './talk';
+import {
+  currentStep,
+  preventFirefoxFullscreen,
+  present,
+  openPresenterWindow,
+  audienceCaption,
+} from './presentation';
 
-test.beforeEach(keepFirefoxInItsWindow);
+test.beforeEach(preventFirefoxFullscreen);
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
@@ -11,19 +17,19 @@ test('a clicker moves by one beat or question, also when its key repeats', async
 }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  await expect(currentBeat(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('append');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('.');
-  await expect(currentBeat(page)).toHaveText('shrink');
+  await expect(currentStep(page)).toHaveText('shrink');
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(currentBeat(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('append');
   // Held down: every repetition counts, and none waits for a frame.
   for (let i = 0; i < 4; i += 1) await page.keyboard.down('ArrowRight');
   await page.keyboard.up('ArrowRight');
-  await expect(currentBeat(page)).toHaveText('refuse');
+  await expect(currentStep(page)).toHaveText('refuse');
   await simulator.idle();
 });
 
@@ -83,7 +89,7 @@ test('a question fills the lower third and the next press answers it', async ({ 
   await expect(question).toBeHidden();
   await expect(page.getByTestId('answer')).toHaveText('B');
   await expect(page.getByTestId('lead')).toHaveText('Answer: NOT_ENOUGH_REPLICAS');
-  await expect(sentenceOf(page)).toContainText('Broker 1 refuses “two”');
+  await expect(audienceCaption(page)).toContainText('Broker 1 refuses “two”');
 });
 
 test('the stage is zoomed to a broker, the laser follows the pointer', async ({ simulator }) => {
@@ -118,7 +124,7 @@ test('the stage is zoomed to a broker, the laser follows the pointer', async ({ 
 test('either window drives both, and one goes on without the other', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
   await expect(number).toHaveText('beat 2 of 7');
   await expect(presenter.page.getByText('the room has not seen it')).toBeVisible();
@@ -133,9 +139,9 @@ test('either window drives both, and one goes on without the other', async ({ si
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   // A fault is a branch in both; Back leads to the beat.
   await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
-  await expect(currentBeat(page)).toHaveText('promote');
+  await expect(currentStep(page)).toHaveText('promote');
   await presenter.page.keyboard.press('PageUp');
-  await expect(currentBeat(page)).toHaveText('shrink');
+  await expect(currentStep(page)).toHaveText('shrink');
   await expect(number).toHaveText('beat 3 of 7');
   await presenter.page.close();
   await page.keyboard.press('PageUp');
@@ -145,7 +151,7 @@ test('either window drives both, and one goes on without the other', async ({ si
 test('a press on the stage gives the keys back to the talk', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
   await presenter.page.getByRole('spinbutton').click();
   await presenter.page.keyboard.press('PageDown');
@@ -156,7 +162,7 @@ test('a press on the stage gives the keys back to the talk', async ({ simulator 
 
 test('the presenter goes on when the room is lost', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/append`);
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
   // It has followed the room to the end of the step.
   await presenter.idle();
@@ -175,7 +181,7 @@ test('without a second window the notes are shown in the room’s own', async ({
   await page.keyboard.press('o');
   await expect(page.getByTestId('message')).toContainText('no second window');
   await page.keyboard.press('o');
-  await expect(sentenceOf(page)).toContainText('acks=1 would have been accepted here');
+  await expect(audienceCaption(page)).toContainText('acks=1 would have been accepted here');
 });
 
 for (const theme of ['light', 'dark']) {
@@ -186,13 +192,9 @@ for (const theme of ['light', 'dark']) {
       if (origin !== 'null') localStorage.setItem('isrscope.theme', chosen);
     }, theme);
     await present(simulator, `${EXPERIMENT}/shrink`);
-    const presenter = await presenterOf(simulator);
+    const presenter = await openPresenterWindow(simulator);
     for (const shown of [page, presenter.page, page]) {
-      const { violations } = await new AxeBuilder({ page: shown }).analyze();
-      const found = violations.flatMap(({ id, nodes }) =>
-        nodes.map(({ target, html }) => `${id}: ${target.join(' ')} ${html.slice(0, 120)}`),
-      );
-      expect(found).toEqual([]);
+      expect(await violations(shown)).toEqual([]);
       if (shown === presenter.page) await page.keyboard.press('PageDown');
     }
   });

@@ -1,6 +1,6 @@
 import { allScenarios } from './scenario-files';
 import { expect, test } from './simulator-page';
-import { walkScenarios } from './stop-walk';
+import { presentationProblems } from './presentation-layout';
 
 const SIZES = [
   { width: 1024, height: 768 },
@@ -27,7 +27,7 @@ for (const size of SIZES) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const scenarios = await allScenarios();
     expect(scenarios.length).toBeGreaterThan(80);
-    const problems = await walkScenarios(simulator, scenarios, { leastPx: LEAST_PX });
+    const problems = await presentationProblems(simulator, scenarios, { leastPx: LEAST_PX });
     expect(problems).toEqual([]);
   });
 }

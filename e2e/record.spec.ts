@@ -10,9 +10,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import AxeBuilder from '@axe-core/playwright';
 import { preview } from 'vite';
-import { record as recordTo, type Recorded } from './recorder';
+import { violations } from './axe';
+import { record as recordTo, type RecorderResult } from './recorder';
 import { expect, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
@@ -32,7 +32,7 @@ test.afterEach(() => {
 });
 
 /** Runs the recorder; films go to the test's own folder. */
-function record(args: readonly string[], stopAt?: RegExp): Promise<Recorded> {
+function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResult> {
   return recordTo(folder, args, stopAt);
 }
 
@@ -66,8 +66,7 @@ test('a film is the same in two browser starts, byte for byte, and the gallery p
   const [url = ''] = server.resolvedUrls?.local ?? [];
   try {
     await page.goto(url);
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    expect(violations).toEqual([]);
+    expect(await violations(page)).toEqual([]);
     // The words are in the picture already: captions would cover them.
     await expect(page.locator('track[default]')).toHaveCount(0);
     const told = await page.evaluate(async () => {

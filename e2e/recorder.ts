@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 
 /** What a run of the recorder wrote and how it ended. */
-export interface Recorded {
+export interface RecorderResult {
   readonly code: number | null;
   readonly text: string;
 }
@@ -13,7 +13,7 @@ export function record(
   folder: string,
   args: readonly string[],
   stopAt?: RegExp,
-): Promise<Recorded> {
+): Promise<RecorderResult> {
   const program = ['scripts/record.mjs', '--built', 'dist', '--out', folder, ...args];
   return new Promise((resolve) => {
     const child = spawn(process.execPath, program);

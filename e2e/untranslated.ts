@@ -26,7 +26,7 @@ const STAYS: readonly RegExp[] = [
  * Texts that are shown below `within` on a page in Chinese and hold a word of two Latin letters that no list lets stay.
  * What says that it is English (`lang`), keys, the output of tools and what matches `except` are passed over.
  */
-export async function latinWords(
+export async function untranslatedTexts(
   page: Page,
   { within = 'body', except = '' } = {},
 ): Promise<readonly string[]> {

@@ -2,19 +2,19 @@ import type { Page } from '@playwright/test';
 import { expect, SimulatorPage } from './simulator-page';
 
 /** What the room reads, and the beat or question that its rail marks. */
-export const sentenceOf = (page: Page) => page.getByTestId('room-sentence');
-export const currentBeat = (page: Page) =>
+export const audienceCaption = (page: Page) => page.getByTestId('room-sentence');
+export const currentStep = (page: Page) =>
   page.locator('[aria-label="Beats"] [aria-current="step"]');
 
 /** Opens a place and presents it. */
 export async function present(simulator: SimulatorPage, hash: string): Promise<void> {
   await simulator.open(hash);
   await simulator.page.keyboard.press('p');
-  await expect(currentBeat(simulator.page)).toBeVisible();
+  await expect(currentStep(simulator.page)).toBeVisible();
 }
 
 /** Opens the presenter's window from the room's; answers it once both are joined. */
-export async function presenterOf(simulator: SimulatorPage): Promise<SimulatorPage> {
+export async function openPresenterWindow(simulator: SimulatorPage): Promise<SimulatorPage> {
   const opening = simulator.page.context().waitForEvent('page');
   await simulator.page.keyboard.press('o');
   const presenter = new SimulatorPage(await opening);
@@ -23,7 +23,7 @@ export async function presenterOf(simulator: SimulatorPage): Promise<SimulatorPa
 }
 
 /** Before a test. Even a headless Firefox really fills its screen: that is another size, and takes the first Esc. */
-export async function keepFirefoxInItsWindow({
+export async function preventFirefoxFullscreen({
   page,
   browserName,
 }: {

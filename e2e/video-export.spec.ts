@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
+import { violations } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 test.skip(
@@ -224,6 +224,5 @@ test('what cannot be exported is refused with the reason', async ({ simulator, p
   await dialog.getByRole('radio', { name: 'GIF' }).check();
   await dialog.getByRole('radio', { name: 'the whole run' }).check();
   await expect(dialog.getByTestId('export-plan')).toContainText('A GIF has at most 1 min');
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations).toEqual([]);
+  expect(await violations(page)).toEqual([]);
 });

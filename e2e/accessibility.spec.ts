@@ -1,61 +1,49 @@
-import AxeBuilder from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
+import { violations, violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-async function violations(page: Page): Promise<readonly string[]> {
-  const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-  const { violations: found } = await new AxeBuilder({ page }).withTags(tags).analyze();
-  return found.flatMap(({ id, nodes }) =>
-    nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.html.slice(0, 120)}`),
-  );
-}
+test.describe('axe', () => {
+  test.slow();
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test.describe(`axe, ${colorScheme}`, () => {
-    test.use({ colorScheme });
-    test.setTimeout(300_000);
-
-    test('finds nothing on the first visit', async ({ simulator }) => {
-      await simulator.open();
-      expect(await violations(simulator.page)).toEqual([]);
-    });
-
-    test('finds nothing on any tab, in the dialogs and while presenting', async ({ simulator }) => {
-      await simulator.open(`${EXPERIMENT}/fence`);
-      for (const tab of ['Why', 'Events', 'Metrics', 'Client', 'Config', 'Notes']) {
-        await simulator.tab(tab);
-        expect(await violations(simulator.page), tab).toEqual([]);
-      }
-      await simulator.page.keyboard.press('?');
-      await expect(simulator.page.getByRole('dialog')).toBeVisible();
-      expect(await violations(simulator.page), 'keys').toEqual([]);
-      await simulator.page.keyboard.press('Escape');
-      await expect(simulator.page.getByRole('dialog')).toBeHidden();
-      await simulator.page.keyboard.press('/');
-      const commands = simulator.page.getByRole('dialog');
-      await commands.getByRole('button', { name: 'produce', exact: true }).click();
-      expect(await violations(simulator.page), 'command').toEqual([]);
-      await simulator.page.keyboard.press('Escape');
-      await expect(simulator.page.getByRole('dialog')).toBeHidden();
-      await simulator.page.keyboard.press('p');
-      await expect(simulator.page.getByRole('button', { name: 'Leave' })).toBeVisible();
-      expect(await violations(simulator.page), 'present').toEqual([]);
-    });
-
-    test('finds nothing on a phone and on a broken invariant', async ({ simulator }) => {
-      await simulator.page.setViewportSize({ width: 390, height: 844 });
-      await simulator.open('#/minikafka/acked-and-lost');
-      await simulator.press('End');
-      // At the end of the page the bar at the bottom covers no button by half.
-      await simulator.page.evaluate(() => {
-        scrollTo(0, document.documentElement.scrollHeight);
-      });
-      expect(await violations(simulator.page)).toEqual([]);
-    });
+  test('finds nothing on the first visit', async ({ simulator }) => {
+    await simulator.open();
+    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
   });
-}
+
+  test('finds nothing on any tab, in the dialogs and while presenting', async ({ simulator }) => {
+    await simulator.open(`${EXPERIMENT}/fence`);
+    for (const tab of ['Why', 'Events', 'Metrics', 'Client', 'Config', 'Notes']) {
+      await simulator.tab(tab);
+      expect(await violationsInBothThemes(simulator.page), tab).toEqual([]);
+    }
+    await simulator.page.keyboard.press('?');
+    await expect(simulator.page.getByRole('dialog')).toBeVisible();
+    expect(await violationsInBothThemes(simulator.page), 'keys').toEqual([]);
+    await simulator.page.keyboard.press('Escape');
+    await expect(simulator.page.getByRole('dialog')).toBeHidden();
+    await simulator.page.keyboard.press('/');
+    const commands = simulator.page.getByRole('dialog');
+    await commands.getByRole('button', { name: 'produce', exact: true }).click();
+    expect(await violationsInBothThemes(simulator.page), 'command').toEqual([]);
+    await simulator.page.keyboard.press('Escape');
+    await expect(simulator.page.getByRole('dialog')).toBeHidden();
+    await simulator.page.keyboard.press('p');
+    await expect(simulator.page.getByRole('button', { name: 'Leave' })).toBeVisible();
+    expect(await violationsInBothThemes(simulator.page), 'present').toEqual([]);
+  });
+
+  test('finds nothing on a phone and on a broken invariant', async ({ simulator }) => {
+    await simulator.page.setViewportSize({ width: 390, height: 844 });
+    await simulator.open('#/minikafka/acked-and-lost');
+    await simulator.press('End');
+    // At the end of the page the bar at the bottom covers no button by half.
+    await simulator.page.evaluate(() => {
+      scrollTo(0, document.documentElement.scrollHeight);
+    });
+    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
+  });
+});
 
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;

@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 const PAGES = [
@@ -153,16 +153,11 @@ test('a part of a page has an address', async ({ simulator }) => {
   await expect(heading).toBeInViewport();
 });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  for (const hash of PLACES) {
-    test(`axe finds nothing on ${hash}, ${colorScheme}`, async ({ simulator }) => {
-      await simulator.page.emulateMedia({ colorScheme });
-      await read(simulator, hash);
-      const { violations } = await new AxeBuilder({ page: simulator.page }).analyze();
-      const found = violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)]);
-      expect(found).toEqual([]);
-    });
-  }
+for (const hash of PLACES) {
+  test(`axe finds nothing on ${hash}`, async ({ simulator }) => {
+    await read(simulator, hash);
+    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
+  });
 }
 
 test('on a phone nothing is cut off sideways, and both stages are there', async ({ simulator }) => {

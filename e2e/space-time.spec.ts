@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 const VIEW = '?view=space-time';
@@ -145,26 +145,19 @@ test('an open prediction leaves what comes blank, in space-time and on the timel
   expect(await tracks.locator('path').count()).toBeGreaterThan(marksWhileAsked);
 });
 
+test('axe finds nothing, on a desktop or on a phone', async ({ simulator }) => {
+  test.slow();
+  const { page } = simulator;
+  await openSpaceTime(simulator, 'kafka/leader-crash/38');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.idle();
+  expect(await violationsInBothThemes(page), 'phone').toEqual([]);
+});
+
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in ${colorScheme}`, () => {
     test.use({ colorScheme });
-
-    test('axe finds nothing, on a desk and on a phone', async ({ simulator }) => {
-      test.slow();
-      const { page } = simulator;
-      const check = async (): Promise<readonly string[]> => {
-        const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-        const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
-        return violations.flatMap(({ id, nodes }) =>
-          nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.html.slice(0, 120)}`),
-        );
-      };
-      await openSpaceTime(simulator, 'kafka/leader-crash/38');
-      expect(await check()).toEqual([]);
-      await page.setViewportSize({ width: 390, height: 844 });
-      await simulator.idle();
-      expect(await check(), 'phone').toEqual([]);
-    });
 
     test('prints black on white, the window or the whole run', async ({
       simulator,

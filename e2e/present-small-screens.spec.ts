@@ -1,10 +1,15 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violations } from './axe';
 import { allScenarios } from './scenario-files';
 import { expect, test } from './simulator-page';
-import { walkScenarios } from './stop-walk';
-import { currentBeat, keepFirefoxInItsWindow, present, presenterOf } from './talk';
+import { presentationProblems } from './presentation-layout';
+import {
+  currentStep,
+  preventFirefoxFullscreen,
+  present,
+  openPresenterWindow,
+} from './presentation';
 
-test.beforeEach(keepFirefoxInItsWindow);
+test.beforeEach(preventFirefoxFullscreen);
 
 const SIZES = [
   { width: 390, height: 844 },
@@ -27,14 +32,17 @@ for (const size of SIZES) {
     // Every eighth of the list: both models, two to five brokers.
     const scenarios = (await allScenarios()).filter((_, at) => at % 8 === 0);
     expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
-    const problems = await walkScenarios(simulator, scenarios, { leastPx: LEAST_PX, small: true });
+    const problems = await presentationProblems(simulator, scenarios, {
+      leastPx: LEAST_PX,
+      small: true,
+    });
     expect(problems).toEqual([]);
   });
 }
 
 test('at 200 % the presenter’s window is one column that scrolls', async ({ simulator }) => {
   await present(simulator, '#/minikafka/shrink-recover-fence/append');
-  const { page } = await presenterOf(simulator);
+  const { page } = await openPresenterWindow(simulator);
   await page.setViewportSize({ width: 640, height: 360 });
   await expect(page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
   const main = page.getByTestId('presenter');
@@ -51,7 +59,7 @@ test('at 200 % the presenter’s window is one column that scrolls', async ({ si
   );
   expect(cut).toEqual([]);
   await page.getByRole('button', { name: 'Promote broker 2' }).click();
-  await expect(currentBeat(simulator.page)).toHaveText('promote');
+  await expect(currentStep(simulator.page)).toHaveText('promote');
 });
 
 test('axe finds nothing in a small room', async ({ simulator }) => {
@@ -61,8 +69,7 @@ test('axe finds nothing in a small room', async ({ simulator }) => {
   for (const size of SIZES) {
     await page.setViewportSize(size);
     for (const key of ['PageDown', 'PageUp']) {
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations, `${size.width}x${size.height}, before ${key}`).toEqual([]);
+      expect(await violations(page), `${size.width}x${size.height}, before ${key}`).toEqual([]);
       await page.keyboard.press(key);
     }
   }

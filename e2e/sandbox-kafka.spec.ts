@@ -1,4 +1,4 @@
-import AxeBuilder from '@axe-core/playwright';
+import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 /** Starts an empty cluster of three brokers. */
@@ -164,31 +164,23 @@ test('what is next is listed with its time, and routine can be shown', async ({ 
   await expect(page.getByTestId('events')).toContainText('heartbeat');
 });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`axe finds nothing in free play, ${colorScheme}`, async ({ simulator }) => {
-    test.setTimeout(120_000);
-    const { page } = simulator;
-    await page.emulateMedia({ colorScheme });
-    const violations = async () => {
-      const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-      const found = await new AxeBuilder({ page }).withTags(tags).analyze();
-      return found.violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html.slice(0, 100) ?? ''}`);
-    };
-    await freePlay(simulator);
-    await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-    await until(simulator, 'settled');
-    await simulator.tab('Next');
-    expect(await violations(), 'next').toEqual([]);
-    await selectBroker(simulator, 1);
-    expect(await violations(), 'menu').toEqual([]);
-    await page.keyboard.press('u');
-    await expect(page.getByRole('dialog')).toContainText('What the model would say');
-    expect(await violations(), 'run until').toEqual([]);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('?');
-    expect(await violations(), 'keys').toEqual([]);
-  });
-}
+test('axe finds nothing in the sandbox', async ({ simulator }) => {
+  test.setTimeout(120_000);
+  const { page } = simulator;
+  await freePlay(simulator);
+  await give(simulator, 'produce', { Records: 'a', acks: 'all' });
+  await until(simulator, 'settled');
+  await simulator.tab('Next');
+  expect(await violationsInBothThemes(page), 'next').toEqual([]);
+  await selectBroker(simulator, 1);
+  expect(await violationsInBothThemes(page), 'menu').toEqual([]);
+  await page.keyboard.press('u');
+  await expect(page.getByRole('dialog')).toContainText('What the model would say');
+  expect(await violationsInBothThemes(page), 'run until').toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('?');
+  expect(await violationsInBothThemes(page), 'keys').toEqual([]);
+});
 
 test('on a phone menus, undo and run until are as high as a finger and nothing is cut off', async ({
   simulator,

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { violations } from './axe';
 import { expect, test } from './simulator-page';
 
 const ASKED = '#/kafka/frozen-leader/resume';
@@ -22,7 +22,7 @@ test('narration and question are spoken, and in view on a phone', async ({ simul
   const told = page.getByRole('region', { name: 'About this frame' });
   await expect(told.getByText('goes on where it stopped')).toBeInViewport({ ratio: 1 });
   await expect(told.getByRole('button')).toBeInViewport({ ratio: 1 });
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await violations(page)).toEqual([]);
   await simulator.tab('Events');
   await told.getByRole('button').click();
   const choice = page.getByRole('button', { name: 'acknowledged', exact: true });

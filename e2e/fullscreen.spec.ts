@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './simulator-page';
-import { currentBeat, present } from './talk';
+import { currentStep, present } from './presentation';
 
 const PLACE = '#/minikafka/shrink-recover-fence/append';
 
@@ -39,7 +39,7 @@ test('presenting fills the screen and gives it back', async ({ simulator }) => {
   // Out of it and into it again in the middle of a talk.
   await page.keyboard.press('f');
   await expect.poll(() => isFull(page)).toBe(false);
-  await expect(currentBeat(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('append');
   await page.keyboard.press('f');
   await expect.poll(() => isFull(page)).toBe(true);
   await page.keyboard.press('p');
@@ -53,7 +53,7 @@ test('a screen that was full before the talk stays so after it', async ({ simula
   await page.locator('body').press('Shift');
   await page.evaluate(() => document.documentElement.requestFullscreen());
   await page.keyboard.press('p');
-  await expect(currentBeat(page)).toBeVisible();
+  await expect(currentStep(page)).toBeVisible();
   await page.keyboard.press('p');
   await expect(simulator.title).toBeVisible();
   await simulator.idle();

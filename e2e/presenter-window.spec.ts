@@ -1,5 +1,5 @@
 import { expect, SimulatorPage, test } from './simulator-page';
-import { currentBeat, present, presenterOf, sentenceOf } from './talk';
+import { currentStep, present, openPresenterWindow, audienceCaption } from './presentation';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
@@ -7,18 +7,18 @@ test('two rooms in two tabs go their own ways, each with its presenter', async (
   const other = new SimulatorPage(await simulator.page.context().newPage());
   await present(simulator, `${EXPERIMENT}/append`);
   await present(other, '#/kafka/slow-follower/cut');
-  const one = await presenterOf(simulator);
-  const two = await presenterOf(other);
+  const one = await openPresenterWindow(simulator);
+  const two = await openPresenterWindow(other);
   await expect(one.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
   await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
   await two.press('PageDown');
-  await expect(currentBeat(other.page)).toHaveText('send b');
+  await expect(currentStep(other.page)).toHaveText('send b');
   await one.press('PageUp');
-  await expect(currentBeat(simulator.page)).toHaveText('start');
+  await expect(currentStep(simulator.page)).toHaveText('start');
   // Longer than a window waits before it says what is new.
   await simulator.page.waitForTimeout(600);
-  await expect(currentBeat(simulator.page)).toHaveText('start');
-  await expect(currentBeat(other.page)).toHaveText('send b');
+  await expect(currentStep(simulator.page)).toHaveText('start');
+  await expect(currentStep(other.page)).toHaveText('send b');
 });
 
 test('a presenter’s window opened by hand finds the room and keeps to it', async ({
@@ -37,7 +37,7 @@ test('a presenter’s window that stayed open speaks the language of the next ta
 }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   await page.keyboard.press('p');
   await page.getByRole('button', { name: '切换到中文' }).click();
   await simulator.open('#/kafka/slow-follower/cut');
@@ -46,10 +46,10 @@ test('a presenter’s window that stayed open speaks the language of the next ta
   await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
   await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
   // It follows the room to its new run, and does not lead it back to the old one.
-  const here = await sentenceOf(page).innerText();
+  const here = await audienceCaption(page).innerText();
   await page.waitForTimeout(1_500);
   expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
-  await expect(sentenceOf(page)).toHaveText(here);
+  await expect(audienceCaption(page)).toHaveText(here);
   await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
 });
 
@@ -60,8 +60,8 @@ test('between two beats timeline, notes and talk name the same one', async ({ si
   await simulator.tab('Notes');
   await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText('start');
   await page.keyboard.press('p');
-  await expect(currentBeat(page)).toHaveText('start');
-  const presenter = await presenterOf(simulator);
+  await expect(currentStep(page)).toHaveText('start');
+  const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('notes')).toContainText('Three brokers are in the ISR');
   await page.keyboard.press('n');
   await expect(page.getByTestId('room-sentence')).toContainText('Three brokers are in the ISR');
@@ -70,7 +70,7 @@ test('between two beats timeline, notes and talk name the same one', async ({ si
 test('the presenter reads before what the room reads next', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, '#/kafka/slow-follower/0');
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toContainText('beat 1 of');
   await presenter.idle();
   const next = presenter.page.getByRole('region', { name: 'Next' }).locator('.body p').first();
@@ -82,7 +82,7 @@ test('the presenter reads before what the room reads next', async ({ simulator }
     await simulator.idle();
     if (await asked.isVisible()) await presenter.press('PageDown');
     await expect(presenter.page.getByTestId('beat-number')).toContainText(`beat ${beat} of`);
-    await expect(sentenceOf(page)).toHaveText(told);
+    await expect(audienceCaption(page)).toHaveText(told);
     // What comes next follows the frame.
     await expect(next).not.toHaveText(told);
   }
@@ -90,7 +90,7 @@ test('the presenter reads before what the room reads next', async ({ simulator }
 
 test('a beat of which more is said gets more of the time', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/start`);
-  const presenter = await presenterOf(simulator);
+  const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 1 of 7');
   const times = await presenter.page.locator('[aria-label="Beats"] small').allTextContents();
   const seconds = times.map((text) => Number(text.slice(0, 2)) * 60 + Number(text.slice(3)));

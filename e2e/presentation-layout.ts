@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { Scenario } from '../src/lessons/scenario';
 import { expect, type SimulatorPage } from './simulator-page';
-import { currentBeat, present } from './talk';
+import { currentStep, present } from './presentation';
 
 /** What a walk through a scenario's stops found. */
 interface Walked {
@@ -14,7 +14,7 @@ interface Walked {
  * Presents scenarios, one after the other, and goes through all their stops; answers what is wrong, each with its
  * place. `leastPx` and `small` as for `walk`.
  */
-export async function walkScenarios(
+export async function presentationProblems(
   simulator: SimulatorPage,
   scenarios: readonly Scenario[],
   { leastPx, small = false }: { leastPx: number; small?: boolean },
@@ -29,7 +29,7 @@ export async function walkScenarios(
     }, hash);
     await simulator.expectHash(hash);
     await simulator.idle();
-    await expect(currentBeat(page)).toBeVisible();
+    await expect(currentStep(page)).toBeVisible();
     // Each model's stage is fetched with its first scenario.
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, leastPx, small);

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { Page } from '@playwright/test';
+import type Axe from 'axe-core';
+
+const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+const ALL_RULES: Axe.RunOnly = {
+  type: 'tag',
+  values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
+};
+/** A theme changes only colours, so only these rules can have a different result in another theme. */
+const COLOR_RULES: Axe.RunOnly = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
+
+/** Violations of WCAG 2.2 AA and of axe's best practices, one line each. `within` is a CSS selector. */
+export function violations(page: Page, within = 'html'): Promise<readonly string[]> {
+  return runAxe(page, within, ALL_RULES);
+}
+
+/** Violations in the light theme, followed by the colour violations in the dark theme. */
+export async function violationsInBothThemes(page: Page): Promise<readonly string[]> {
+  const light = await violations(page);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const dark = await runAxe(page, 'html', COLOR_RULES);
+  await page.emulateMedia({ colorScheme: 'light' });
+  return [...light, ...dark.map((line) => `dark theme: ${line}`)];
+}
+
+/**
+ * Injects axe once per document. `@axe-core/playwright` injects it on every call, and again into a second page that
+ * merges the results of iframes. That costs six times the CPU, and no page that is checked here has an iframe.
+ */
+async function runAxe(page: Page, within: string, runOnly: Axe.RunOnly): Promise<string[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE);
+  return await page.evaluate(
+    async ({ within, runOnly }) => {
+      const { axe } = window as unknown as { axe: typeof Axe };
+      const results = await axe.run(within, { runOnly, resultTypes: ['violations'] });
+      return results.violations.flatMap(({ id, nodes }) =>
+        nodes.map(({ target, html }) => `${id}: ${target.join(' ')} ${html.slice(0, 120)}`),
+      );
+    },
+    { within, runOnly },
+  );
+}
