@@ -60,7 +60,7 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts'],
+    include: ['src/**/*.test.ts', 'compatibility/*.test.ts'],
     passWithNoTests: false,
     // Random walks differ much in length, and no test is about time.
     testTimeout: 120_000,

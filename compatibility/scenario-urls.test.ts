@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { parseLink, splitView } from '../src/app/state/link';
+import { scenarios } from '../src/content';
+import { openTab } from '../src/worker/testing/worlds';
+import { releasedRunIds, releasedScenarios } from './release';
+
+test.each(releasedScenarios)(
+  '$id keeps its commands, frame count and step labels',
+  async ({ modelId, id, frames, beats }) => {
+    const tab = openTab({ scenarios });
+    const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
+    expect(run).toMatchObject({ modelId, frames, runId: releasedRunIds[id] });
+    expect(run.beats.map(({ label, frame }) => [label, frame])).toEqual(beats);
+    for (const [at, frame] of [...beats, [frames - 1, frames - 1] as const]) {
+      const route = parseLink(`#/${modelId}/${id}/${encodeURIComponent(at)}`);
+      expect(route).toEqual({ kind: 'scenario', modelId, scenarioId: id, at });
+      const opened = await tab.ask({ type: 'openScenario', scenarioId: id, at });
+      expect(opened.frame, String(at)).toBe(frame);
+    }
+  },
+);
+
+test.each(['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'])(
+  '#/%s is a page',
+  (page) => {
+    expect(parseLink(`#/${page}`)).toMatchObject({ place: { page, id: null } });
+  },
+);
+
+test('a URL selects the space-time view', () => {
+  expect(splitView('#/kafka/slow-follower/38?view=space-time').view).toBe('space-time');
+});

@@ -1,0 +1,116 @@
+import {
+  expected,
+  releasedPath,
+  releasedScenarios,
+  restoreDatabases,
+  storageDump,
+} from '../compatibility/release';
+import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
+import { expect, test } from './simulator-page';
+
+// See compatibility/README.md. The methods of `tour` are checked in record-live.spec.ts.
+
+test.beforeEach(async ({ page }) => {
+  // The icon has the origin of the app but runs none of its code. Browsers request a favicon for it.
+  await page.route('**/favicon.ico', (route) => route.fulfill({ status: 204 }));
+  await page.goto('./icon.svg');
+});
+
+test('the runs, progress and playlist that the release stored open', async ({
+  simulator,
+  page,
+}) => {
+  await page.evaluate(restoreDatabases, storageDump.indexedDB);
+  await page.evaluate((items) => Object.assign(localStorage, items), storageDump.localStorage);
+  await simulator.open();
+  await expect(simulator.title).toHaveText('Branch 1 of Shrink, recover, fence');
+  // This visit has not opened the scenario, so its progress mark comes from localStorage.
+  const visited = page
+    .getByTestId('scenarios')
+    .getByRole('button', { name: /A follower falls behind/ });
+  await expect(visited.locator('.begun')).toHaveCount(1);
+
+  for (const { address, title, frames, end } of expected.runs) {
+    await simulator.open(`${address}/${frames - 1}`);
+    await expect(simulator.title).toHaveText(title);
+    await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(frames - 1));
+    await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(
+      new RegExp(
+        `Broker ${end.leader} leads in epoch ${end.leaderEpoch}.*High watermark ${end.highWatermark}\\.`,
+      ),
+    );
+    await expect(page.getByTestId('storage')).toBeHidden();
+  }
+
+  const { address, link, file, title, note, items } = expected.playlist;
+  const listed = page.getByTestId('playlist-items').getByRole('listitem');
+  const expectEditor = async (): Promise<void> => {
+    await expect(page.getByLabel('Title')).toHaveValue(title);
+    await expect(listed).toHaveCount(items);
+    await expect(listed.nth(1).getByRole('textbox')).toHaveValue(note);
+  };
+  await simulator.open(address);
+  await expectEditor();
+  await simulator.open(link);
+  await expect(page.getByTestId('playlist-title')).toHaveText(title);
+  await expect(listed).toHaveCount(items);
+  await expect(listed.nth(1)).toContainText(note);
+  await simulator.open('#/playlists');
+  await page.getByLabel('Open a playlist file').setInputFiles(releasedPath(file));
+  await expectEditor();
+});
+
+test('the preferences that the release stored apply', async ({ simulator, page }) => {
+  await page.evaluate((items) => Object.assign(localStorage, items), {
+    'isrscope.theme': 'dark',
+    'isrscope.language': 'zh',
+    'isrscope.visited': 'yes',
+    'isrscope.talk-minutes': '17',
+    'isrscope.export': '{"format":"gif","height":540,"fps":20,"pace":2,"theme":"dark"}',
+  });
+  await simulator.open();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await page.getByRole('button', { name: 'Switch to English' }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await simulator.idle();
+  await expect(page.getByRole('button', { name: /Play from the start/ })).toBeHidden();
+
+  await page.keyboard.press('v');
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('radio', { name: 'GIF' })).toBeChecked();
+  await expect(dialog.getByLabel('Size')).toHaveValue('540');
+  await expect(dialog.getByLabel('Speed')).toHaveValue('2');
+
+  await page.goto('./?presenter');
+  await expect(page.getByRole('spinbutton')).toHaveValue('17');
+});
+
+test('an embed sends its host the released messages', async ({ page, baseURL }) => {
+  const released = releasedScenarios.find(({ id }) => id === 'slow-follower');
+  const text = expect.stringMatching(/\S/);
+  const server = await hostServer();
+  server.html = hostHtml(
+    iframeHtml(`${baseURL ?? ''}?embed=1&beat=before&origin=${server.origin}#/kafka/slow-follower`),
+  );
+  await page.goto(server.origin);
+  const host = new HostPage(page);
+  await host.waitForMessage({ type: 'beat' });
+  await host.send({ isrscope: 1, type: 'seek', beat: 'no such step' });
+  await host.waitForMessage({ type: 'error' });
+  expect((await host.messages()).map(({ data }) => data)).toMatchObject([
+    {
+      isrscope: 1,
+      type: 'ready',
+      model: 'kafka',
+      scenario: 'slow-follower',
+      title: text,
+      frames: released?.frames,
+      beats: released?.beats.map(([label, frame]) => ({ label, name: text, frame })),
+    },
+    { isrscope: 1, type: 'frame', frame: 37, timeMs: expect.any(Number), sentence: text },
+    { isrscope: 1, type: 'beat', label: 'before', name: text, frame: 37, text },
+    { isrscope: 1, type: 'error', field: 'beat', reason: text },
+  ]);
+  await server.close();
+});
