@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readEmbedAddress } from '../src/app/embed/address';
-import { readHostMessage } from '../src/content/embed-message';
+import { parseEmbedUrl } from '../src/app/features/embed/url';
+import { readHostMessage } from '../src/app/features/embed/host-message';
 
 // The messages that an embed sends to its host are checked in e2e/compatibility.spec.ts.
 
@@ -25,7 +25,7 @@ test.each([
   ['&store=0', { stores: false }],
   ['&store=1', { stores: true }],
 ])('?embed=1%s means %j', (query, meaning) => {
-  const parsed = readEmbedAddress(`?embed=1${query}`, '#/kafka/slow-follower');
+  const parsed = parseEmbedUrl(`?embed=1${query}`, '#/kafka/slow-follower');
   expect(parsed).toMatchObject({ ...meaning, problems: [] });
 });
 

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
-import { textOfCode } from '../src/app/state/playlist/link-code';
-import { scenarios } from '../src/content';
-import { problemOf, readPlaylist, writePlaylist } from '../src/content/playlist-file';
+import { textOfCode } from '../src/app/features/playlists/link-code';
+import { scenarios } from '../src/lessons/catalogue';
+import {
+  problemOf,
+  readPlaylist,
+  writePlaylist,
+} from '../src/app/features/playlists/playlist-file';
 import { openTab } from '../src/worker/testing/worlds';
 import { expected, releasedText } from './release';
 

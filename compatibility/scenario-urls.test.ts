@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLink, splitView } from '../src/app/state/link';
-import { scenarios } from '../src/content';
+import { parseRoute, splitView } from '../src/app/shell/route';
+import { scenarios } from '../src/lessons/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { releasedRunIds, releasedScenarios } from './release';
 
@@ -12,7 +12,7 @@ test.each(releasedScenarios)(
     expect(run).toMatchObject({ modelId, frames, runId: releasedRunIds[id] });
     expect(run.beats.map(({ label, frame }) => [label, frame])).toEqual(beats);
     for (const [at, frame] of [...beats, [frames - 1, frames - 1] as const]) {
-      const route = parseLink(`#/${modelId}/${id}/${encodeURIComponent(at)}`);
+      const route = parseRoute(`#/${modelId}/${id}/${encodeURIComponent(at)}`);
       expect(route).toEqual({ kind: 'scenario', modelId, scenarioId: id, at });
       const opened = await tab.ask({ type: 'openScenario', scenarioId: id, at });
       expect(opened.frame, String(at)).toBe(frame);
@@ -23,7 +23,7 @@ test.each(releasedScenarios)(
 test.each(['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'])(
   '#/%s is a page',
   (page) => {
-    expect(parseLink(`#/${page}`)).toMatchObject({ place: { page, id: null } });
+    expect(parseRoute(`#/${page}`)).toMatchObject({ place: { page, id: null } });
   },
 );
 

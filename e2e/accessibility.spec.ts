@@ -86,6 +86,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
 });
 
 test('each frame’s sentence is spoken once the frame rests', async ({ simulator }) => {
+  await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/0`);
   const spoken = simulator.page.getByTestId('spoken');
   await expect(spoken).toHaveAttribute('aria-live', 'polite');
@@ -96,6 +97,7 @@ test('each frame’s sentence is spoken once the frame rests', async ({ simulato
 test('reduced motion shows the same frames without anything between them', async ({
   simulator,
 }) => {
+  await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/6`);
   const moved = await simulator.stage.innerHTML();
   await simulator.page.emulateMedia({ reducedMotion: 'reduce' });

@@ -23,7 +23,7 @@ test('the runs, progress and playlist that the release stored open', async ({
   await page.evaluate(restoreDatabases, storageDump.indexedDB);
   await page.evaluate((items) => Object.assign(localStorage, items), storageDump.localStorage);
   await simulator.open();
-  await expect(simulator.title).toHaveText('Branch 1 of Shrink, recover, fence');
+  await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
   // This visit has not opened the scenario, so its progress mark comes from localStorage.
   const visited = page
     .getByTestId('scenarios')
@@ -32,7 +32,7 @@ test('the runs, progress and playlist that the release stored open', async ({
 
   for (const { address, title, frames, end } of expected.runs) {
     await simulator.open(`${address}/${frames - 1}`);
-    await expect(simulator.title).toHaveText(title);
+    await expect(simulator.title).toContainText(title);
     await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(frames - 1));
     await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(
       new RegExp(

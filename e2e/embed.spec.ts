@@ -85,6 +85,7 @@ test('it plays by itself only where that was asked for and motion is wanted', as
   browserName,
 }) => {
   test.skip(browserName === 'firefox', 'its media cannot be emulated');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openEmbed(page, '&frame=12');
   await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
   await openEmbed(page, '&frame=12&autoplay=1&parts=stage');

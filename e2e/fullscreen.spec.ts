@@ -71,7 +71,13 @@ test('where the browser refuses the full screen, the talk goes on', async ({ sim
   await expect(page.getByTestId('room-question')).toBeVisible();
 });
 
-test('the screen stays awake for as long as one presents', async ({ simulator }) => {
+test('the screen stays awake for as long as one presents', async ({
+  simulator,
+  context,
+  browserName,
+}) => {
+  // The headless shell denies every permission that was not granted.
+  if (browserName === 'chromium') await context.grantPermissions(['screen-wake-lock']);
   const { page } = simulator;
   await noteLocks(page);
   await present(simulator, PLACE);

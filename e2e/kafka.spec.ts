@@ -197,6 +197,7 @@ test('a message that is dropped by hand changes what comes of the run', async ({
 test('a step of one frame stays where it is, and more time goes on at the end', async ({
   simulator,
 }) => {
+  await simulator.enableAnimation();
   await freePlay(simulator);
   for (const record of ['a', 'b']) {
     await simulator.command('produce', { Records: record, acks: '1' });

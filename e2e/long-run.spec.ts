@@ -39,6 +39,7 @@ test('the sentence follows a dragged playhead at a pace, and at once when it is 
   page,
   simulator,
 }) => {
+  await simulator.enableAnimation();
   const spoken = page.getByTestId('spoken');
   const dragTo = async (x: number): Promise<void> => {
     const from = await simulator.frame();

@@ -136,6 +136,7 @@ test('a link opens it in another browser; a damaged link says what is wrong', as
 test('room and presenter follow it: the next press leads into the next scenario', async ({
   simulator,
 }) => {
+  await simulator.enableAnimation();
   test.setTimeout(90_000);
   const { page } = simulator;
   await make(simulator);

@@ -66,6 +66,8 @@ test('axe finds nothing in a small room', async ({ simulator }) => {
   test.setTimeout(120_000);
   const { page } = simulator;
   await present(simulator, '#/minikafka/shrink-recover-fence/append');
+  // A full-screen window cannot be resized.
+  await page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
   for (const size of SIZES) {
     await page.setViewportSize(size);
     for (const key of ['PageDown', 'PageUp']) {

@@ -15,6 +15,7 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 test('a clicker moves by one beat or question, also when its key repeats', async ({
   simulator,
 }) => {
+  await simulator.enableAnimation();
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
   await expect(currentStep(page)).toHaveText('append');
@@ -93,6 +94,7 @@ test('a question fills the lower third and the next press answers it', async ({ 
 });
 
 test('the stage is zoomed to a broker, the laser follows the pointer', async ({ simulator }) => {
+  await simulator.enableAnimation();
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/fence`);
   const picture = page.getByTestId('stage').locator('svg').first();
@@ -122,6 +124,7 @@ test('the stage is zoomed to a broker, the laser follows the pointer', async ({ 
 });
 
 test('either window drives both, and one goes on without the other', async ({ simulator }) => {
+  await simulator.enableAnimation();
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
@@ -161,6 +164,7 @@ test('a press on the stage gives the keys back to the talk', async ({ simulator 
 });
 
 test('the presenter goes on when the room is lost', async ({ simulator }) => {
+  await simulator.enableAnimation();
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');

@@ -219,6 +219,7 @@ test('commands given during a replay continue the run, and a resting pointer is 
   simulator,
   page,
 }) => {
+  await simulator.enableAnimation();
   await freePlay(simulator);
   await give(simulator, 'produce');
   const run = page.getByRole('button', { name: 'Run 1 s' });

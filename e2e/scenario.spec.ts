@@ -33,6 +33,7 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
 test('the chapter’s experiment plays to its end and shows its six facts in their order', async ({
   simulator,
 }) => {
+  await simulator.enableAnimation();
   const { page, stage, timeline } = simulator;
   await simulator.open(`${EXPERIMENT}/0`);
   await simulator.tab('Events');
@@ -75,6 +76,7 @@ test('the chapter’s experiment plays to its end and shows its six facts in the
 });
 
 test('playing goes to the end by itself and can be paused', async ({ simulator }) => {
+  await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/8`);
   await simulator.page.keyboard.press('5');
   await simulator.page.keyboard.press('Space');
@@ -87,6 +89,7 @@ test('playing goes to the end by itself and can be paused', async ({ simulator }
 });
 
 test('scrubbing back and forth gives the same picture', async ({ simulator }) => {
+  await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/7`);
   const first = await simulator.stage.innerHTML();
   await simulator.press('ArrowLeft', 5);
@@ -101,6 +104,7 @@ for (const hash of [EXPERIMENT, '#/kafka/slow-follower']) {
   test(`a step changes the stage in place and leaves the focus on it, ${hash}`, async ({
     simulator,
   }) => {
+    await simulator.enableAnimation();
     const { page, stage } = simulator;
     await simulator.open(`${hash}/3`);
     const broker = stage.getByRole('button', { name: /^Broker 2/ }).first();

@@ -21,6 +21,11 @@ export class SimulatorPage {
     await this.idle();
   }
 
+  /** Tests run with reduced motion unless they call this. */
+  async enableAnimation(): Promise<void> {
+    await this.page.emulateMedia({ reducedMotion: 'no-preference' });
+  }
+
   /** What is shown is what was asked for, and nothing moves. */
   async idle(): Promise<void> {
     await expect(this.page.locator('[data-idle="true"]')).toBeVisible();
