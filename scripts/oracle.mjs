@@ -1,4 +1,4 @@
-// npm run oracle -- MODEL DIR: replays the recorded traces in DIR and compares every field.
+// npm run oracle -- MODEL [DIR]: replays the recordings in DIR, or the repository's own, and compares every field.
 import { importTypeScript } from './typescript.mjs';
 
 process.setSourceMapsEnabled(true);

@@ -1,17 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { main } from './oracle';
+import { packRecordings, recordingText, unpackRecordings } from './recordings';
 import { firstUnequal } from '../models/common/difference';
 import { replayTrace } from '../models/minikafka/oracle/replay';
 
-const testdata = fileURLToPath(new URL('../models/minikafka/oracle/recordings', import.meta.url));
-const experiment = readFileSync(
-  join(testdata, 'chapter-experiment-shrink-recover-fence.jsonl'),
-  'utf8',
-);
+const experiment = recordingText('minikafka', 'named/chapter-experiment-shrink-recover-fence');
 
 /** The experiment with the first `from` in it replaced by `to`. */
 function corrupted(from: string, to: string): string {
@@ -35,9 +31,36 @@ describe('oracle', () => {
   });
 
   it('counts the traces that are equal and exits with 0', () => {
-    const { code, lines } = run('minikafka', testdata);
-    expect(code).toBe(0);
-    expect(lines).toEqual(['17 traces, 17 equal']);
+    mkdirSync(join(folder, 'named'));
+    writeFileSync(join(folder, 'one.jsonl'), experiment);
+    writeFileSync(join(folder, 'named', 'two.jsonl'), experiment);
+    expect(run('minikafka', folder)).toEqual({ code: 0, lines: ['2 traces, 2 equal'] });
+  });
+
+  it('reads an archive, names the entry that differs, and unpacks it unchanged', () => {
+    const plain = join(folder, 'plain');
+    const wrong = corrupted('"isr":[1],"hw":1', '"isr":[1],"hw":7');
+    mkdirSync(join(plain, 'named'), { recursive: true });
+    writeFileSync(join(plain, 'good.jsonl'), experiment);
+    writeFileSync(join(plain, 'named', 'wrong.jsonl'), wrong);
+    const archive = join(folder, 'runs.json.br');
+    expect(packRecordings(plain, archive)).toBe(2);
+    rmSync(plain, { recursive: true });
+
+    const { code, lines } = run('minikafka', folder);
+    expect(code).toBe(1);
+    expect(lines[0]).toBe(`first difference\n  file      ${join(folder, 'named', 'wrong.jsonl')}`);
+    expect(lines.at(-1)).toBe('2 traces, 1 equal');
+
+    expect(unpackRecordings(archive, plain)).toBe(2);
+    expect(readFileSync(join(plain, 'named', 'wrong.jsonl'), 'utf8')).toBe(wrong);
+  });
+
+  it('reports a damaged archive and exits with 1', () => {
+    writeFileSync(join(folder, 'runs.json.br'), experiment);
+    const { code, lines } = run('minikafka', folder);
+    expect(code).toBe(1);
+    expect(lines[1]).toBe('  problem   the file is not a readable archive of recordings');
   });
 
   it('reports file, line, field, expected and got of a changed field and exits with 1', () => {
@@ -65,7 +88,7 @@ describe('oracle', () => {
     expect(lines[1]).toBe('  problem   format: minikafka-replication-trace/9 is not known');
   });
 
-  it('exits with 2 without traces, without a folder and for an unknown model', () => {
+  it('exits with 2 for an empty folder, a missing folder, and a missing or unknown model', () => {
     expect(run('minikafka', folder)).toEqual({
       code: 2,
       lines: [`DIR: ${folder} holds no *.jsonl trace`],
@@ -75,8 +98,8 @@ describe('oracle', () => {
       code: 2,
       lines: [`DIR: ${missing} is not a folder`],
     });
-    expect(run('minikafka').code).toBe(2);
-    expect(run('zookeeper', testdata).code).toBe(2);
+    expect(run().code).toBe(2);
+    expect(run('zookeeper', folder).code).toBe(2);
   });
 });
 

@@ -1,16 +1,18 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseRecording } from '../models/kafka/oracle/recording';
 import { replayRun } from '../models/kafka/oracle/replay';
 import { replayTrace } from '../models/minikafka/oracle/replay';
+import { listRecordings, recordingsFolder, type RecordingFile } from './recordings';
 
 const USAGE = [
-  'usage: npm run oracle -- MODEL DIR',
+  'usage: npm run oracle -- MODEL [DIR]',
   '  MODEL  minikafka or kafka',
-  '  DIR    holds recorded *.jsonl runs, also in sub-folders',
+  '  DIR    holds recorded *.jsonl runs, also in sub-folders or *.json.br archives',
+  '         (default: the recordings in this repository)',
 ].join('\n');
 
-/** What a model's recordings are called, and how one is replayed: the lines that tell the first difference, or null. */
+/** How to replay a model's recordings. `replay` returns the lines that describe the first difference, or null. */
 interface Oracle {
   readonly plural: string;
   replay(text: string): readonly string[] | null;
@@ -21,23 +23,15 @@ const ORACLES: Readonly<Record<string, Oracle>> = {
   kafka: { plural: 'runs', replay: replayKafka },
 };
 
-/** Every recording below `folder`, in a stable order. */
-export function traceFiles(folder: string): readonly string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.jsonl'))
-    .map((name) => join(folder, name))
-    .sort();
-}
-
 /**
- * `oracle MODEL DIR`: replays every recording below DIR, prints `N traces, N equal` (`N runs, N equal` for Kafka)
- * and, for the first difference, file, place, field and both values. Answers the exit code: 0 all equal, 1 a
- * difference or an unreadable recording, 2 wrong words on the command line or no recording.
+ * `oracle MODEL [DIR]`: replays every recording below DIR and prints `N traces, N equal` (`N runs, N equal` for
+ * Kafka), after the file, position, field and both values of the first difference. Returns the exit code: 0 if all
+ * are equal, 1 for a difference or an unreadable recording, 2 for bad arguments or a folder without recordings.
  */
 export function main(argv: readonly string[], print: (line: string) => void = console.log): number {
-  const [model = '', folder] = argv;
+  const [model = '', folder = recordingsFolder(model)] = argv;
   const oracle = Object.hasOwn(ORACLES, model) ? ORACLES[model] : undefined;
-  if (oracle === undefined || folder === undefined) {
+  if (oracle === undefined) {
     print(USAGE);
     return 2;
   }
@@ -45,22 +39,24 @@ export function main(argv: readonly string[], print: (line: string) => void = co
     print(`DIR: ${folder} is not a folder`);
     return 2;
   }
-  const files = traceFiles(folder);
+  const files = listRecordings(folder);
   if (files.length === 0) {
     print(`DIR: ${folder} holds no *.jsonl ${oracle.plural.slice(0, -1)}`);
     return 2;
   }
-  return replayFiles(oracle, files, print);
+  return replayFiles(oracle, folder, files, print);
 }
 
 function replayFiles(
   oracle: Oracle,
-  files: readonly string[],
+  folder: string,
+  files: readonly RecordingFile[],
   print: (line: string) => void,
 ): number {
   const different: string[] = [];
-  for (const file of files) {
-    const problem = problemOf(oracle, file);
+  for (const { name, read } of files) {
+    const file = join(folder, name);
+    const problem = problemOf(oracle, read);
     if (problem === null) continue;
     different.push(file);
     if (different.length > 1) continue;
@@ -72,9 +68,9 @@ function replayFiles(
   return different.length === 0 ? 0 : 1;
 }
 
-function problemOf(oracle: Oracle, file: string): readonly string[] | null {
+function problemOf(oracle: Oracle, read: () => string): readonly string[] | null {
   try {
-    return oracle.replay(readFileSync(file, 'utf8'));
+    return oracle.replay(read());
   } catch (error) {
     return [`problem   ${error instanceof Error ? error.message : String(error)}`];
   }

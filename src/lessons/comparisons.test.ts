@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { listRecordings, recordingsFolder } from '../cli/recordings';
 import type { KafkaBehaviour } from '../core/config';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
 import { kafka } from '../models/kafka/model';
@@ -83,13 +83,10 @@ describe('the comparisons', () => {
     expect(new Set(comparisons.map(({ id }) => id)).size).toBe(comparisons.length);
   });
 
-  const folder = new URL('../../../shared/oracle/kafka/', import.meta.url);
-
-  it.skipIf(!existsSync(folder))('name recordings that lie beside the repository', () => {
-    for (const { recordings } of comparisons) {
-      for (const name of recordings) {
-        expect(existsSync(new URL(`${name}.jsonl`, folder)), name).toBe(true);
-      }
+  it('name recordings that are in the repository', () => {
+    const names = listRecordings(recordingsFolder('kafka')).map(({ name }) => name);
+    for (const name of comparisons.flatMap(({ recordings }) => recordings)) {
+      expect(names).toContain(`${name}.jsonl`);
     }
   });
 

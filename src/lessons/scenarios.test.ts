@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { recordingText } from '../cli/recordings';
 import type { Model } from '../core/model';
 import { parseAcks } from '../models/minikafka/rules/append';
 import { kafka } from '../models/kafka/model';
@@ -237,8 +238,7 @@ describe('a scenario that claims to be a recorded run', () => {
     ['acked-and-lost', 'acks-all-answered-record-lost-by-clean-promotion'],
   ])('gives the commands of that run: %s', (id, trace) => {
     const scenario = scenarios.find((one) => one.id === id);
-    const file = new URL(`../models/minikafka/oracle/recordings/${trace}.jsonl`, import.meta.url);
-    const [head, , ...lines] = readFileSync(file, 'utf8')
+    const [head, , ...lines] = recordingText('minikafka', `named/${trace}`)
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as TraceHead & TraceLine);

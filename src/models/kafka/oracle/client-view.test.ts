@@ -1,7 +1,4 @@
 import fc from 'fast-check';
-import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import {
   consumerLines,
@@ -15,7 +12,7 @@ import { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import { anyWalk, walk } from '../testing/walk';
 import { view } from '../view';
-import { traceFiles } from '../../../cli/oracle';
+import { listRecordings, recordingsFolder } from '../../../cli/recordings';
 import { compareOutcome } from './compare';
 import type { Nudge } from './nudge';
 import { parseRecording, type Recording } from './recording';
@@ -24,10 +21,6 @@ import { scheduleOf } from './schedule';
 
 // Random runs and recordings take their time on a busy machine.
 vi.setConfig({ testTimeout: 240_000 });
-
-const committed = fileURLToPath(new URL('./recordings', import.meta.url));
-/** All recorded runs; beside the repository where they were recorded, absent in a clone. */
-const all = fileURLToPath(new URL('../../../../shared/oracle/kafka', import.meta.url));
 
 /** What a broker answered a client, as it is recorded. */
 interface DescribeLine {
@@ -90,17 +83,15 @@ function answersOf(recording: Recording): readonly { line: DescribeLine; ours: o
 }
 
 describe('what a broker answers kafka-topics --describe', () => {
-  const files = existsSync(all) ? traceFiles(all) : traceFiles(committed);
+  const files = listRecordings(recordingsFolder('kafka'));
 
   it('is what the recorded brokers answered', () => {
     let compared = 0;
-    for (const file of files) {
-      const recording = parseRecording(readFileSync(file, 'utf8'));
+    for (const { name, read } of files) {
+      const recording = parseRecording(read());
       if (describesOf(recording).length === 0) continue;
       for (const { line, ours } of answersOf(recording) ?? []) {
-        expect(ours, `${basename(file)} at ${line.t}, broker ${line.node}`).toEqual(
-          comparable(line),
-        );
+        expect(ours, `${name} at ${line.t}, broker ${line.node}`).toEqual(comparable(line));
         compared += 1;
       }
     }

@@ -1,18 +1,14 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { main, traceFiles } from '../../../cli/oracle';
+import { main } from '../../../cli/oracle';
+import { listRecordings, recordingsFolder, recordingText } from '../../../cli/recordings';
 import { parseRecording } from './recording';
 import { replayRun } from './replay';
 
-const committed = fileURLToPath(new URL('./recordings', import.meta.url));
-/** All recorded runs; beside the repository where they were recorded, absent in a clone. */
-const all = fileURLToPath(new URL('../../../../shared/oracle/kafka', import.meta.url));
-
 function recorded(name: string): string {
-  return readFileSync(join(committed, `${name}.jsonl`), 'utf8');
+  return recordingText('kafka', name);
 }
 
 /** The recording with the first `from` in it replaced by `to`. */
@@ -23,24 +19,18 @@ function corrupted(name: string, from: string, to: string): string {
 }
 
 describe('Kafka, as recorded from real clusters', () => {
-  it.each(traceFiles(committed).map((file) => [relative(committed, file), file] as const))(
-    'is reproduced in %s',
-    (_name, file) => {
-      expect(replayRun(parseRecording(readFileSync(file, 'utf8')))).toBeNull();
+  const recordings = listRecordings(recordingsFolder('kafka'));
+
+  it('has 121 recordings', () => {
+    expect(recordings).toHaveLength(121);
+  });
+
+  it.each(recordings)(
+    'is reproduced in $name',
+    ({ read }) => {
+      expect(replayRun(parseRecording(read()))).toBeNull();
     },
     60_000,
-  );
-
-  it.skipIf(!existsSync(all))(
-    'is reproduced in every recorded run (skipped where ../shared/oracle/kafka is absent)',
-    () => {
-      const different = traceFiles(all).filter(
-        (file) => replayRun(parseRecording(readFileSync(file, 'utf8'))) !== null,
-      );
-      expect(different).toEqual([]);
-      expect(traceFiles(all).length).toBeGreaterThanOrEqual(121);
-    },
-    240_000,
   );
 });
 

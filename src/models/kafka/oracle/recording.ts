@@ -1,6 +1,6 @@
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
 
-/** First line of a recorded run (oracle/kafka/README.md). */
+/** First line of a recorded run (see recordings/README.md). */
 export interface RunHead {
   readonly kind: 'run';
   readonly name: string;

@@ -2,7 +2,7 @@ import type { Command } from '../../../core/command';
 import type { ClusterConfig } from '../../../core/model';
 import type { ProducerStamp, RecordValue } from '../../../core/log';
 
-/** First line of a recorded MiniKafka trace (oracle/minikafka/README.md). */
+/** First line of a recorded MiniKafka trace (see recordings/README.md). */
 export interface TraceHead {
   readonly format: string;
   readonly name: string;
