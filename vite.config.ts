@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { documents } from './vite/documents.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
+import { ruleNames } from './vite/rule-names.ts';
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -38,7 +39,14 @@ const port = process.env['PORT'];
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
-  plugins: [svelte(), documents(), contentSecurityPolicy(), portableNames(), offline()],
+  plugins: [
+    svelte(),
+    documents(),
+    ruleNames(),
+    contentSecurityPolicy(),
+    portableNames(),
+    offline(),
+  ],
   // Who names a port means that one; otherwise the first free one from 4173 on is taken.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {

@@ -1,7 +1,10 @@
-/**
- * Ids of the rules in `specs/kafka.md`, as the reasons of events name them. The README of this folder maps them to
- * files.
- */
+import type { RuleIdOf } from '../common/rule-reference';
+import type { kafkaRules } from './rule-reference';
+
+/** The id of a rule that has an entry in rule-reference.ts. */
+export type KafkaRuleId = RuleIdOf<typeof kafkaRules>;
+
+/** The rules that events and explanations cite. An id without an entry in rule-reference.ts does not compile. */
 export const RULES = {
   acks: 'PR-2.2',
   notHosted: 'PR-2.3',
@@ -87,4 +90,4 @@ export const RULES = {
   publish: '0.4',
   network: '0.4',
   clock: '0.4',
-} as const;
+} as const satisfies Record<string, KafkaRuleId>;

@@ -1,7 +1,10 @@
-/**
- * Rule ids of MiniKafka: the section of `specs/minikafka.md` and the step within it. The README of this folder
- * maps them to files and to the original's source.
- */
+import type { RuleIdOf } from '../common/rule-reference';
+import type { miniKafkaRules } from './rule-reference';
+
+/** The id of a rule that has an entry in rule-reference.ts. */
+type MiniKafkaRuleId = RuleIdOf<typeof miniKafkaRules>;
+
+/** The rules that events and explanations cite. An id without an entry in rule-reference.ts does not compile. */
 export const RULES = {
   open: 'MK-1.1',
   clock: 'MK-1.5',
@@ -35,4 +38,4 @@ export const RULES = {
   producerSequence: 'MK-8.4',
   registerEpoch: 'MK-8.5',
   openProducer: 'MK-8.6',
-} as const;
+} as const satisfies Record<string, MiniKafkaRuleId>;

@@ -11,7 +11,7 @@ import {
 import { changePartition, publish, registeredPartition } from './controller';
 import { standing } from './isr-eligible';
 import type { AlterPartitionContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
+import { RULES, type KafkaRuleId } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import { type KafkaState } from '../state';
@@ -22,8 +22,13 @@ interface Refusal {
   readonly why: Why;
 }
 
-function row(number: number, ...compared: readonly Comparison[]): Why {
-  return because(`${RULES.alterValidate}.${number}`, ...compared);
+/** Cites one of the numbered checks of AP-2. */
+function row(
+  number: 1 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 13 | 14,
+  ...compared: readonly Comparison[]
+): Why {
+  const rule: KafkaRuleId = `${RULES.alterValidate}.${number}`;
+  return because(rule, ...compared);
 }
 
 /** AP-2 rows 1 to 13: the first that fails, or null. */

@@ -1,0 +1,62 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { rulesOf } from './common/rule-reference';
+import { RULES as KAFKA_RULES } from './kafka/rule-catalogue';
+import { RULE_REFERENCES } from './rule-references';
+
+const entries = RULE_REFERENCES.flatMap(rulesOf);
+const names = new Map(entries.map(([id, { name }]) => [id, name]));
+
+/** Every source file, with its path below src/. */
+const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((path) => /\.(ts|svelte)$/.test(path))
+  .map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(`src/${path}`, 'utf8') }));
+const modelFiles = files.filter(
+  ({ path }) => path.startsWith('models/') && !/\.test\.ts$|\/testing\//.test(path),
+);
+
+describe('the rules reference', () => {
+  it('has each id once', () => {
+    expect(names.size).toBe(entries.length);
+  });
+
+  it.each(RULE_REFERENCES)('gives each rule of $title a name of its own', (reference) => {
+    const own = rulesOf(reference).map(([, { name }]) => name);
+    expect(own).toEqual([...new Set(own)]);
+  });
+
+  it('states each rule in one to three sentences', () => {
+    const wrong = entries.filter(
+      ([, { statement }]) => !statement.endsWith('.') || statement.split('. ').length > 3,
+    );
+    expect(wrong).toEqual([]);
+  });
+
+  it('has an entry for every id that the code or its comments mention', () => {
+    const prefixes = new Set(entries.flatMap(([id]) => /^[A-Z]+(?=-)/.exec(id) ?? []));
+    const mention = new RegExp(`\\b(?:${[...prefixes].join('|')})-\\d+(?:\\.\\d+)*`, 'g');
+    const mentions = files.flatMap(({ path, text }) =>
+      [...text.matchAll(mention)].map(([id]) => ({ path, id })),
+    );
+    expect(mentions.length).toBeGreaterThan(entries.length);
+    expect(mentions.filter(({ id }) => !names.has(id))).toEqual([]);
+  });
+});
+
+describe('the models', () => {
+  it('cite rules through their typed catalogues, never as a literal', () => {
+    const literal = /(?:because\(\s*|\brule: )['"`]/;
+    expect(modelFiles.filter(({ text }) => literal.test(text)).map(({ path }) => path)).toEqual([]);
+  });
+
+  it('cite every rule in the Kafka catalogue', () => {
+    const code = modelFiles
+      .filter(({ path }) => path.startsWith('models/kafka/'))
+      .map(({ text }) => text)
+      .join('\n');
+    const unused = Object.keys(KAFKA_RULES).filter(
+      (key) => !new RegExp(`RULES\\.${key}\\b`).test(code),
+    );
+    expect(unused).toEqual([]);
+  });
+});
