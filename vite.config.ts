@@ -34,6 +34,19 @@ const startInOneFile = {
   ],
 };
 
+/**
+ * One chunk for each chapter of scenarios, going by the prefix of the file name (`k2-02-slow-follower.ts`). A lesson
+ * then waits for a few kB, and the list for about ten requests instead of one for each scenario.
+ */
+const scenariosByChapter = {
+  name: (id: string) => {
+    const [, model, chapter = ''] =
+      /models[\\/](\w+)[\\/]scenarios[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
+    return model === undefined ? null : `${model}-${chapter}scenarios`;
+  },
+  includeDependenciesRecursively: false,
+};
+
 const port = process.env['PORT'];
 
 export default defineConfig({
@@ -54,7 +67,7 @@ export default defineConfig({
     plugins: () => [portableNames()],
     rolldownOptions: {
       output: {
-        codeSplitting: startInOneFile,
+        codeSplitting: { groups: [...startInOneFile.groups, scenariosByChapter] },
         postBanner: compileHint,
         chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId),
       },

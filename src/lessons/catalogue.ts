@@ -1,13 +1,7 @@
 import type { Scenario } from './scenario';
+import { scenarioLoaders } from './scenario-loaders';
 
-const files = import.meta.glob<Scenario>('../models/*/scenarios/*.ts', {
-  eager: true,
-  import: 'scenario',
-});
-
-const fileName = (path: string): string => path.slice(path.lastIndexOf('/'));
-
-/** Every scenario, in the order of its chapter: a file in scenarios/ is all it takes. */
-export const scenarios: readonly Scenario[] = Object.keys(files)
-  .sort((one, other) => (fileName(one) < fileName(other) ? -1 : 1))
-  .flatMap((path) => files[path] ?? []);
+/** Every scenario, in the order of the list, for tests and scripts. The worker loads scenarios on demand instead. */
+export const scenarios: readonly Scenario[] = await Promise.all(
+  [...scenarioLoaders.values()].map((load) => load()),
+);

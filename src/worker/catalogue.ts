@@ -6,29 +6,25 @@ import { charactersOf } from '../i18n/characters';
 import type { RunRepository } from './storage/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from './protocol';
 
-/**
- * What can be opened: scenarios by chapter, exercises, and the runs of one's own. `chapters`: of {@link chaptersOf}, for
- * they are the same from list to list.
- */
+/** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */
 export function catalogueOf(
-  chapters: Catalogue['chapters'],
+  scenarios: readonly Scenario[],
   exercises: readonly Exercise[],
-  library: RunRepository,
+  repository: RunRepository,
 ): Catalogue {
   return {
     models: modelNames,
-    chapters,
+    chapters: chaptersOf(scenarios),
     exercises: exercises.map((exercise) => {
       const { id, number, scenarioId } = exercise;
-      const solvedBy = library.solutions.get(id) ?? null;
+      const solvedBy = repository.solutions.get(id) ?? null;
       return { id, number, scenarioId, solvedBy, ...localizeExercise(exercise) };
     }),
-    runs: library.summaries(),
+    runs: repository.summaries(),
   };
 }
 
-/** Scenarios by chapter, in the language that is chosen. */
-export function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
+function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
   const chapters = new Map<string, ScenarioSummary[]>();
   for (const scenario of scenarios) {
     const listed = chapters.get(scenario.chapter) ?? [];
@@ -39,17 +35,17 @@ export function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'
 
 function summaryOf(scenario: Scenario): ScenarioSummary {
   const { id, number, modelId, start, steps } = scenario;
-  const told = localizeScenario(scenario);
+  const localized = localizeScenario(scenario);
   const beats: StepSummary[] = [];
   // A question is asked on the way to the next beat, also where its own step has none.
   let asked = '';
   for (const { beat, question } of [{ beat: start, question: undefined }, ...steps]) {
-    asked += question === undefined ? '' : told.question(question, beat).ask;
+    asked += question === undefined ? '' : localized.question(question, beat).ask;
     if (beat === undefined) continue;
-    const { label, name, text } = told.beat(beat);
+    const { label, name, text } = localized.beat(beat);
     beats.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
     asked = '';
   }
-  const { language, title, summary } = told;
+  const { language, title, summary } = localized;
   return { id, number, title, summary, language, modelId, beats };
 }

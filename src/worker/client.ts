@@ -10,41 +10,6 @@ import {
 } from './protocol';
 import { page as t } from '../app/ui/messages/page';
 
-/** Type of the reply to each request, when it does not fail. */
-interface ReplyTypes {
-  readonly language: 'done';
-  readonly catalogue: 'catalogue';
-  readonly openLast: 'opened';
-  readonly openScenario: 'opened';
-  readonly openRun: 'opened';
-  readonly createRun: 'opened';
-  readonly perform: 'opened';
-  readonly branch: 'opened';
-  readonly undo: 'opened';
-  readonly redo: 'opened';
-  readonly importRun: 'opened';
-  readonly frames: 'frames';
-  readonly overview: 'overview';
-  readonly spaceTime: 'spaceTime';
-  readonly sentences: 'sentences';
-  readonly explain: 'explained';
-  readonly metricChanges: 'metricChanges';
-  readonly preview: 'previewed';
-  readonly outcome: 'outcome';
-  readonly nextEvent: 'nextEvent';
-  readonly comparisons: 'comparisons';
-  readonly compare: 'compared';
-  readonly savePlayhead: 'done';
-  readonly deleteRun: 'done';
-  readonly exportRun: 'file';
-}
-
-/** What a request is answered with: its own reply, or `failed`. */
-export type ResponseTo<Type extends Request['type']> = Extract<
-  WorkerResponse,
-  { type: ReplyTypes[Type] | 'failed' }
->;
-
 /** The part of a Worker that the client needs; tests bring their own. */
 export interface WorkerPort {
   postMessage(message: Envelope): void;
@@ -54,13 +19,13 @@ export interface WorkerPort {
 }
 
 /**
- * The page's side of the protocol. `ask` never rejects: when the worker itself breaks, all that waits and all
- * that is asked later is answered with `failed`, and a `crashed` notice says so.
+ * The page's side of the protocol, which any number of sessions can share. `ask` never rejects: if the worker breaks,
+ * every pending and later request gets `failed`, and a `crashed` notice is sent.
  */
 export class SimulatorClient {
   private readonly port: WorkerPort;
-  private readonly waiting = new Map<number, (reply: WorkerResponse) => void>();
-  private readonly listeners: ((notice: Notice) => void)[] = [];
+  private readonly waiting = new Map<number, (response: WorkerResponse) => void>();
+  private readonly listeners = new Set<(notice: Notice) => void>();
   private lastId = 0;
   private broken: Failure | null = null;
 
@@ -78,11 +43,7 @@ export class SimulatorClient {
     };
   }
 
-  /** Sends a request and answers its reply. */
-  ask<Type extends Request['type']>(
-    request: Extract<Request, { type: Type }>,
-  ): Promise<ResponseTo<Type>>;
-  ask(request: Request): Promise<WorkerResponse>;
+  /** Sends a request and resolves with its response. */
   ask(request: Request): Promise<WorkerResponse> {
     if (this.broken !== null) return Promise.resolve({ type: 'failed', failure: this.broken });
     this.lastId += 1;
@@ -93,9 +54,12 @@ export class SimulatorClient {
     });
   }
 
-  /** Hears what the worker says on its own. */
-  onNotice(listener: (notice: Notice) => void): void {
-    this.listeners.push(listener);
+  /** Subscribes to notices. Returns a function that unsubscribes. */
+  onNotice(listener: (notice: Notice) => void): () => void {
+    this.listeners.add(listener);
+    return () => {
+      this.listeners.delete(listener);
+    };
   }
 
   private receive(message: FromWorker): void {
@@ -105,7 +69,7 @@ export class SimulatorClient {
     }
     const resolve = this.waiting.get(message.id);
     this.waiting.delete(message.id);
-    resolve?.(message.reply);
+    resolve?.(message.response);
   }
 
   private breakDown(reason: string): void {
@@ -118,16 +82,17 @@ export class SimulatorClient {
     this.broken = failure;
     for (const resolve of this.waiting.values()) resolve({ type: 'failed', failure });
     this.waiting.clear();
-    for (const listener of this.listeners) listener({ type: 'crashed', failure, text: null });
+    for (const listener of this.listeners)
+      listener({ type: 'crashed', runId: null, failure, text: null });
   }
 }
 
-/** Starts the worker of this page. With `stores` false it keeps runs as long as it lives, and hears no other tab. */
+/** Starts the worker of this page. With `stores` false it keeps runs in memory only and ignores other tabs. */
 export function startSimulator(stores = true): SimulatorClient {
   // Written literally, so that the bundler finds the worker.
   const worker = new Worker(new URL('./simulator.worker.ts', import.meta.url), {
     type: 'module',
-    // The worker is told by its name: it opens its store before the first request.
+    // Passed as the name, because the worker opens its store before the first request.
     name: stores ? 'simulator' : NO_STORE,
   });
   return new SimulatorClient(worker);

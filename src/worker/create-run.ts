@@ -1,21 +1,29 @@
 import type { Command } from '../core/command';
 import type { FrameIndex } from '../core/ids';
-import { InputError } from '../core/model';
+import { InputError, type ClusterConfig } from '../core/model';
 import type { TrackHandle } from '../engine/track-handle';
 import { checkConfig, checkTitle } from './check-input';
 import { sharedSteps } from './lesson';
 import { replay } from './storage/load-run';
 import type { OpenRun } from './open-run';
-import type { Request } from './protocol';
 import { checkFrame } from './queries';
 import { notFound } from './rejection';
 import type { Run } from './run';
 import type { Scenarios } from './scenarios';
 import { readRunFile } from './run-file';
 
-/** Runs that a person makes from a form or a file. Loaded with the first of them. */
+/** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
+export interface NewRunOptions {
+  readonly title: string;
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  readonly scenarioId: string | null;
+  /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
+  readonly copyAt?: FrameIndex;
+  readonly runId?: string;
+}
 
-/** A run that has no name of its own yet. */
+/** A run that has no id yet. */
 export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;
 
 /** A new run, replayed. Frames before `from` are a scenario's and solve nothing. */
@@ -28,38 +36,37 @@ export interface CreatedRun {
 }
 
 /**
- * An empty run, a scenario's commands with another configuration, or those of the run on the page (`open`) with
- * another one, shown at the step at which one was. Rejects with InputError that names the field,
- * with a Refusal for an unknown scenario.
+ * Creates a run; `open` is the run to copy, if any. Rejects with an InputError that names the field, or with a
+ * Rejection for an unknown scenario.
  */
 export async function createdRun(
   { scenarios, open }: { scenarios: Scenarios; open: OpenRun | null },
-  request: Extract<Request, { type: 'createRun' }>,
+  options: NewRunOptions,
   named: (run: NewRun) => Run,
 ): Promise<CreatedRun> {
-  if (open !== null) return await copiedRun(scenarios, { open, request }, named);
-  const { modelId, scenarioId } = request;
+  if (open !== null) return await copiedRun(scenarios, { open, options }, named);
+  const { modelId, scenarioId } = options;
   const scenario = await scenarios.find(scenarioId);
   if (scenarioId !== null && scenario === null) throw notFound('scenario', scenarioId);
-  const title = checkTitle(request.title);
-  const config = checkConfig(request.config);
+  const title = checkTitle(options.title);
+  const config = checkConfig(options.config);
   const commands = scenario?.steps.map((step) => step.command) ?? [];
   const run = named({ title, scenarioId, modelId, config, forkedFrom: null });
-  return await made(scenarios, run, commands);
+  return await replayNew(scenarios, run, commands);
 }
 
 async function copiedRun(
   scenarios: Scenarios,
-  of: { open: OpenRun; request: Extract<Request, { type: 'createRun' }> },
+  of: { open: OpenRun; options: NewRunOptions },
   named: (run: NewRun) => Run,
 ): Promise<CreatedRun> {
   const { track, run } = of.open;
-  const step = track.stepOf(checkFrame(track, of.request.copyAt ?? 0, 'copyAt'));
-  const title = checkTitle(of.request.title);
-  const config = checkConfig(of.request.config);
+  const step = track.stepOf(checkFrame(track, of.options.copyAt ?? 0, 'copyAt'));
+  const title = checkTitle(of.options.title);
+  const config = checkConfig(of.options.config);
   const { scenarioId, modelId } = run;
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
-  const result = await made(scenarios, copy, track.commands);
+  const result = await replayNew(scenarios, copy, track.commands);
   return { ...result, playhead: result.track.lastFrameOf(step) };
 }
 
@@ -72,10 +79,10 @@ export async function importedRun(
   const { title, modelId, scenarioId, config, commands } = readRunFile(text);
   const known = (await scenarios.find(scenarioId))?.id ?? null;
   const run = named({ title, scenarioId: known, modelId, config, forkedFrom: null });
-  return await made(scenarios, run, commands);
+  return await replayNew(scenarios, run, commands);
 }
 
-async function made(
+async function replayNew(
   scenarios: Scenarios,
   run: Run,
   commands: readonly Command[],

@@ -77,7 +77,7 @@ test('a branch inside the clock is stored, exported and taken back like any othe
   const { run } = await tab.ask({ type: 'perform', command: CRASH, after: 6 });
   expect(run.beats.at(-1)?.nowMs).toBe(100_004);
   const frames = await allFrames(tab, run.frames);
-  const { text } = await tab.ask({ type: 'exportRun', runId: null });
+  const { text } = await tab.ask({ type: 'exportRun' });
   const reloaded = openTab(world);
   expect((await reloaded.ask({ type: 'openLast' })).run.storage.trouble).toBeNull();
   expect(await allFrames(reloaded, run.frames)).toEqual(frames);
@@ -109,7 +109,7 @@ test('one frame before the end of one’s own clock, a command branches only if 
 test('a file in which MiniKafka’s clock is cut short is refused', async () => {
   const tab = openTab();
   await tab.ask({ type: 'openLast' });
-  const file = await tab.ask({ type: 'exportRun', runId: null });
+  const file = await tab.ask({ type: 'exportRun' });
   const text = file.text.replace(
     '"commands": [',
     '$&{"type":"advanceClock","ms":1,"stopAfter":1},',

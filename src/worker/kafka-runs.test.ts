@@ -80,7 +80,7 @@ describe('a run of the Kafka model', () => {
     const tab = openTab();
     const { frames } = await playedRun(tab);
     const before = await allFrames(tab, frames);
-    const { text } = await tab.ask({ type: 'exportRun', runId: null });
+    const { text } = await tab.ask({ type: 'exportRun' });
     const imported = await openTab().ask({ type: 'importRun', text });
     expect(imported.run).toMatchObject({ frames, config: CONFIG, steps: COMMANDS.length });
 

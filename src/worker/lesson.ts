@@ -30,7 +30,7 @@ export interface Lesson {
  * numbers. All further steps were given by hand and are called by their command. Throws when no choice of a
  * question is right: our bug.
  */
-export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: Grader): Lesson {
+export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
   const shared = sharedSteps(taught, track);
   return {
@@ -38,7 +38,7 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, judge: G
       ...scenarioBeats(taught, track, shared),
       ...handBeats(track, Math.max(shared, track.commands.length - HAND_BEATS_MAX)),
     ],
-    questions: taught === null ? [] : questionsOf(taught, track, { shared, judge }),
+    questions: taught === null ? [] : questionsOf(taught, track, { shared, grade }),
     language: taught === null ? chosen().language : localizeScenario(taught).language,
     sources: taught?.sources ?? [],
     isExpected: (invariant, frame) =>
@@ -108,7 +108,7 @@ function beatAt(
 function questionsOf(
   scenario: Scenario,
   track: TrackHandle,
-  { shared, judge }: { shared: StepNumber; judge: Grader },
+  { shared, grade }: { shared: StepNumber; grade: Grader },
 ): readonly QuestionInfo[] {
   const told = localizeScenario(scenario);
   return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
@@ -117,7 +117,7 @@ function questionsOf(
     const step = index + 1;
     const from = track.stepStarts[step] ?? 0;
     const answeredAt = track.lastFrameOf(step);
-    const judged = judge(scenario, question, track.frames({ from, to: answeredAt + 1 }));
+    const judged = grade(scenario, question, track.frames({ from, to: answeredAt + 1 }));
     return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...judged }];
   });
 }

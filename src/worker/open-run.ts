@@ -3,7 +3,7 @@ import type { TrackHandle } from '../engine/track-handle';
 import type { StorageTrouble } from './protocol';
 import type { Run } from './run';
 import type { RunWriter } from './storage/run-writer';
-import type { Claim, Role } from './tabs';
+import type { RunLock, Role } from './tabs';
 
 /** A run that was opened in this tab: what it is, its frames, and where it is kept. */
 export interface OpenRun {
@@ -43,9 +43,11 @@ export function retryWriting(open: OpenRun): void {
   open.retry = null;
 }
 
-/** The run that is on the page, with this tab's place at it. */
-export interface Stage {
+/** A run that at least one session shows, with this tab's lock on it. */
+export interface ActiveRun {
   open: OpenRun;
-  readonly claim: Claim;
+  readonly lock: RunLock;
   role: Role;
+  /** How many `opened` responses the page has not yet released with `closeRun`. */
+  references: number;
 }

@@ -91,7 +91,7 @@ describe('run files', () => {
     const tab = openTab();
     await tab.ask({ type: 'openLast' });
     await tab.ask({ type: 'perform', command: produceAll, after: 7 });
-    const file = await tab.ask({ type: 'exportRun', runId: null });
+    const file = await tab.ask({ type: 'exportRun' });
     expect(file.name).toBe('branch-1-of-shrink-and-recover.isrscope.json');
     const other = openTab();
     const { run } = await other.ask({ type: 'importRun', text: file.text });
@@ -109,7 +109,7 @@ describe('run files', () => {
     const titles = async () =>
       (await tab.ask({ type: 'catalogue' })).catalogue.runs.map(({ title }) => title);
     await tab.ask({ type: 'openLast' });
-    const { text } = await tab.ask({ type: 'exportRun', runId: null });
+    const { text } = await tab.ask({ type: 'exportRun' });
     for (let times = 0; times < 3; times += 1) await tab.ask({ type: 'importRun', text });
     expect(await titles()).toEqual([
       'Shrink and recover (3)',
@@ -139,7 +139,7 @@ describe('run files', () => {
     };
     const other = openTab({ scenarios: [answered] });
     await other.ask({ type: 'openLast' });
-    const { text } = await other.ask({ type: 'exportRun', runId: null });
+    const { text } = await other.ask({ type: 'exportRun' });
     const { run } = await other.ask({ type: 'importRun', text });
     expect(run.exercises).toEqual([]);
     const longer = await other.ask({ type: 'perform', command: produce, after: run.frames - 1 });

@@ -1,145 +1,97 @@
-import type { Command } from '../core/command';
-import type { FrameIndex, Ms } from '../core/ids';
-import type { ClusterConfig, Selection } from '../core/model';
-import type { Language } from '../i18n/messages';
-import type { ComparisonSummary } from '../lessons/comparison';
-import type { Overview } from '../engine/overview';
-import type { SpaceTime } from '../engine/space-time';
-import type {
-  Answer,
-  Catalogue,
-  Compared,
-  FrameData,
-  FrameSentence,
-  Outcome,
-  Preview,
-  RunInfo,
-} from './protocol-data';
+import type { FrameIndex } from '../core/ids';
+import type { handlers } from './handlers';
+import type { RunInfo } from './protocol-data';
 
 export type * from './protocol-data';
 
 /**
- * What page and worker say to each other. The worker holds model, run, history and storage; the page asks for
- * frames and never holds the whole run. Every request has an id and gets exactly one reply with that id.
+ * The messages between the page and the worker. The worker holds the models, the runs and the storage; the page
+ * requests frames and never holds a whole run. Every request has an id and gets exactly one response with that id.
+ * The request and response types derive from the table in handlers.ts.
  */
 
-/** Raised when a message changes its shape; a worker answers another version with `failed`. */
-export const PROTOCOL_VERSION = 4;
+/** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
+export const PROTOCOL_VERSION = 5;
 
-/** The name of a worker that stores nothing and knows no other tab. */
+/** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';
 
-/** A request as it travels. */
+type Handlers = typeof handlers;
+
+export type RequestType = keyof Handlers;
+
+/** A request of the given type: its name and the parameters of its handler. */
+export type RequestOf<Type extends RequestType> = {
+  [Name in Type]: { readonly type: Name } & Parameters<Handlers[Name]>[1];
+}[Type];
+
+export type Request = RequestOf<RequestType>;
+
+type WithOptionalRunId<Each> = Each extends { readonly runId: string }
+  ? Omit<Each, 'runId'> & { readonly runId?: string }
+  : Each;
+
+/** A request as it is passed to a session, which fills in the id of its own run where none is given. */
+export type SessionRequest = WithOptionalRunId<Request>;
+
+/** The response to a request of the given type that succeeded. */
+export type ResponseTo<Type extends RequestType> = Awaited<ReturnType<Handlers[Type]>>;
+
+/** Any request can be answered with this instead. A request that fails changes nothing. */
+export interface Failed {
+  readonly type: 'failed';
+  readonly failure: Failure;
+}
+
+export type WorkerResponse = ResponseTo<RequestType> | Failed;
+
+/** A request as it is posted to the worker. */
 export interface Envelope {
   readonly version: number;
   readonly id: number;
   readonly request: Request;
 }
 
-/** What the page asks. */
-export type Request =
-  /** The language in which everything is answered from now on; the run on the page is computed again for it. */
-  | { readonly type: 'language'; readonly language: Language }
-  /** What is there to open. */
-  | { readonly type: 'catalogue' }
-  /** Opens the run that was open last, else the first scenario. */
-  | { readonly type: 'openLast' }
-  /** Opens a scenario's own run; `at` is a frame, a beat's label, or null for where the scenario opens. */
-  | {
-      readonly type: 'openScenario';
-      readonly scenarioId: string;
-      readonly at: FrameIndex | string | null;
-    }
-  | { readonly type: 'openRun'; readonly runId: string; readonly frame: FrameIndex | null }
-  /** Starts a run of one's own: an empty one, or a scenario's commands (`scenarioId`) with another configuration. */
-  | {
-      readonly type: 'createRun';
-      readonly title: string;
-      readonly modelId: string;
-      readonly config: ClusterConfig;
-      readonly scenarioId: string | null;
-      /** Instead: the commands of the run on the page, with the playhead at the step of this frame of it. */
-      readonly copyAt?: FrameIndex;
-    }
-  /** Gives a command after frame `after`. In the middle of a run, or on a scenario's own run, it starts a branch. */
-  | { readonly type: 'perform'; readonly command: Command; readonly after: FrameIndex }
-  /** Starts a branch after frame `after` without a command. */
-  | { readonly type: 'branch'; readonly after: FrameIndex }
-  /** Takes the newest command of a run of one's own back, or gives the one again that was taken back last. */
-  | { readonly type: 'undo' }
-  | { readonly type: 'redo' }
-  | {
-      readonly type: 'frames';
-      readonly from: FrameIndex;
-      readonly to: FrameIndex;
-      readonly columns: number;
-      /** Offset that the window of the logs is moved back to; without one it shows their end. */
-      readonly heldAt?: number | undefined;
-    }
-  | { readonly type: 'overview'; readonly columns: number }
-  /** What space-time draws of frames `from` (inclusive) to `to` (exclusive), clamped to the run; at most 400. */
-  | { readonly type: 'spaceTime'; readonly from: FrameIndex; readonly to: FrameIndex }
-  /** Sentences of frames `from` (inclusive) to `to` (exclusive), for the Events list. */
-  | { readonly type: 'sentences'; readonly from: FrameIndex; readonly to: FrameIndex }
-  | { readonly type: 'explain'; readonly frame: FrameIndex; readonly selection: Selection }
-  /** When each metric last changed, up to and including `frame`. */
-  | { readonly type: 'metricChanges'; readonly frame: FrameIndex }
-  /** What a command would do after frame `after`; the model computes it on a copy. */
-  | { readonly type: 'preview'; readonly command: Command; readonly after: FrameIndex }
-  /** What the step of frame `at` did, in short. */
-  | { readonly type: 'outcome'; readonly at: FrameIndex }
-  /** How long the clock must run after frame `after` until something happens that has a frame. */
-  | { readonly type: 'nextEvent'; readonly after: FrameIndex }
-  /** What can be compared: the same commands before and after a change of Kafka. */
-  | { readonly type: 'comparisons' }
-  /** One instant of a comparison; `at` null: where its runs part. It needs no open run. */
-  | {
-      readonly type: 'compare';
-      readonly id: string;
-      readonly at: number | null;
-      readonly columns: number;
-    }
-  | { readonly type: 'savePlayhead'; readonly frame: FrameIndex }
-  /** The open run as the text of a file; `runId` null means the open one. */
-  | { readonly type: 'exportRun'; readonly runId: string | null }
-  | { readonly type: 'importRun'; readonly text: string }
-  | { readonly type: 'deleteRun'; readonly runId: string };
-
-/** What the worker answers. `failed` is for every request: something to show, with what to do. */
-export type WorkerResponse =
-  | { readonly type: 'catalogue'; readonly catalogue: Catalogue }
-  | { readonly type: 'opened'; readonly run: RunInfo; readonly frame: FrameIndex }
-  | { readonly type: 'frames'; readonly frames: readonly FrameData[] }
-  | { readonly type: 'overview'; readonly overview: Overview }
-  | { readonly type: 'spaceTime'; readonly spaceTime: SpaceTime }
-  | { readonly type: 'sentences'; readonly sentences: readonly FrameSentence[] }
-  | { readonly type: 'explained'; readonly answer: Answer | null }
-  /** The newest frame of a change, in the order of `listMetrics`; null: as at the start. */
-  | {
-      readonly type: 'metricChanges';
-      readonly last: readonly (FrameIndex | null)[];
-    }
-  | ({ readonly type: 'previewed' } & Preview)
-  | ({ readonly type: 'outcome' } & Outcome)
-  /** Virtual ms; null when nothing happens for longer than one looks ahead. */
-  | { readonly type: 'nextEvent'; readonly ms: Ms | null }
-  | { readonly type: 'comparisons'; readonly comparisons: readonly ComparisonSummary[] }
-  | { readonly type: 'compared'; readonly compared: Compared }
-  | { readonly type: 'file'; readonly name: string; readonly text: string }
-  | { readonly type: 'done' }
-  | { readonly type: 'failed'; readonly failure: Failure };
-
-/** A reply as it travels, or a notice that nobody asked for. */
+/** A response as it is posted to the page, or a notice. */
 export type FromWorker =
-  | { readonly version: number; readonly id: number; readonly reply: WorkerResponse }
+  | { readonly version: number; readonly id: number; readonly response: WorkerResponse }
   | { readonly version: number; readonly id: null; readonly notice: Notice };
 
-/** What the worker says on its own. */
-export type Notice =
-  /** The open run grew, changed its role or its storage: another tab wrote, or this one took over. */
-  | { readonly type: 'runChanged'; readonly run: RunInfo; readonly frame: FrameIndex | null }
-  /** The worker itself broke; the run can still be exported if `text` is there. */
-  | { readonly type: 'crashed'; readonly failure: Failure; readonly text: string | null };
+/** The state of an open run at one moment. */
+export interface RunSnapshot {
+  readonly run: RunInfo;
+  /** Increases with every snapshot that a worker takes, so that the page can discard an outdated one. */
+  readonly revision: number;
+}
+
+/**
+ * The response to every request that opens or changes a run. Each such response adds one reference to the run, and
+ * `closeRun` releases one. The run stays in memory, and keeps its Web Lock, until its last reference is released.
+ */
+export interface Opened extends RunSnapshot {
+  readonly type: 'opened';
+  readonly frame: FrameIndex;
+}
+
+/** Another tab or session changed an open run, or this tab became its writer. */
+export interface RunChanged extends RunSnapshot {
+  readonly type: 'runChanged';
+  /** The playhead of the tab that writes the run; null if the playhead should stay where it is. */
+  readonly frame: FrameIndex | null;
+}
+
+/** The worker hit a bug. */
+export interface Crashed {
+  readonly type: 'crashed';
+  /** The open run that the worker was working on; null if the failure concerns every session. */
+  readonly runId: string | null;
+  readonly failure: Failure;
+  /** The run as a file, if it can still be exported. */
+  readonly text: string | null;
+}
+
+/** A message that the worker sends without a request. */
+export type Notice = RunChanged | Crashed;
 
 /**
  * Why something could not be done. `field` names the input at fault (a path such as `steps[3].broker`), `reason`

@@ -1,102 +1,107 @@
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex, Offset } from '../core/ids';
 import { WINDOW_RECORDS_MAX } from '../core/limits';
+import type { Selection } from '../core/model';
 import { overviewOf } from '../engine/overview';
+import { spaceTimeOf } from '../engine/space-time';
 import type { TrackHandle } from '../engine/track-handle';
+import { explainSelection } from './explain-selection';
 import { frameData, frameSentence } from './frame-data';
 import { wrongInput } from './rejection';
-import type { WorkerResponse, Request } from './protocol';
 
-/** Frames of one reply; more do not fit any screen, and the page asks again. */
+/** Read-only requests about one run. Each rejects bad input and names the field. */
+
+/** Frames per response. More do not fit on any screen, and the page can request the rest. */
 const FRAMES_MAX = 400;
-/** Sentences of one reply. */
+/** Sentences per response. */
 const SENTENCES_MAX = 1_000;
 /** Columns of the widest timeline. */
 const COLUMNS_MAX = 8_000;
 
-type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
+/** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
+interface FrameRange {
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
+}
 
-/** Questions about the run on the page; each changes nothing and refuses wrong input by its field. */
+interface FramesParams extends FrameRange {
+  /** How many offsets of each log to include. */
+  readonly columns: number;
+  /** The first offset to include; by default the window shows the end of the logs. */
+  readonly heldAt?: Offset | undefined;
+}
 
-/** The frames that were asked for, at most {@link FRAMES_MAX} from `from` on. */
-export function framesResponse(track: TrackHandle, request: RequestOf<'frames'>): WorkerResponse {
-  const { heldAt } = request;
+/** At most {@link FRAMES_MAX} frames. */
+export function framesResponse(track: TrackHandle, params: FramesParams) {
+  const { heldAt } = params;
   if (heldAt !== undefined && !Number.isInteger(heldAt)) {
     throw wrongInput('heldAt', (t) => t.notWhole(String(heldAt)));
   }
-  const cut = { columns: columnsOf(request.columns), heldAt };
-  const frames = track.frames(rangeOf(request, FRAMES_MAX));
-  return { type: 'frames', frames: frames.map((frame) => frameData(track, frame, cut)) };
+  const window = { columns: columnsOf(params.columns), heldAt };
+  const frames = track.frames(rangeOf(params, FRAMES_MAX));
+  return {
+    type: 'frames',
+    frames: frames.map((frame) => frameData(track, frame, window)),
+  } as const;
 }
 
-/** A number of offsets that a frame may be cut to. Throws a Refusal for what is no number. */
+/** Clamps the width of a log window. Throws a Rejection if it is not a number. */
 export function columnsOf(columns: number): number {
   return clamp(columns, 'columns', WINDOW_RECORDS_MAX);
 }
 
-/** What space-time draws of the frames that were asked for; its program comes with the first of these questions. */
-export async function spaceTimeResponse(
-  track: TrackHandle,
-  request: RequestOf<'spaceTime'>,
-): Promise<WorkerResponse> {
-  const range = rangeOf(request, FRAMES_MAX);
-  const { spaceTimeOf } = await import('../engine/space-time');
-  return { type: 'spaceTime', spaceTime: spaceTimeOf(track, range) };
+/** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
+export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
+  return { type: 'spaceTime', spaceTime: spaceTimeOf(track, rangeOf(range, FRAMES_MAX)) } as const;
 }
 
-/** The sentences that were asked for, at most {@link SENTENCES_MAX} from `from` on. */
-export function sentencesResponse(
-  track: TrackHandle,
-  request: RequestOf<'sentences'>,
-): WorkerResponse {
-  const frames = track.frames(rangeOf(request, SENTENCES_MAX));
-  return { type: 'sentences', sentences: frames.map((frame) => frameSentence(track, frame)) };
+/** At most {@link SENTENCES_MAX} lines of the Events list. */
+export function sentencesResponse(track: TrackHandle, range: FrameRange) {
+  const frames = track.frames(rangeOf(range, SENTENCES_MAX));
+  return {
+    type: 'sentences',
+    sentences: frames.map((frame) => frameSentence(track, frame)),
+  } as const;
 }
 
-export function overviewResponse(track: TrackHandle, columns: number): WorkerResponse {
+/** The whole run, sampled to the columns of the timeline. */
+export function overviewResponse(track: TrackHandle, { columns }: { columns: number }) {
   const overview = overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX));
-  return { type: 'overview', overview };
+  return { type: 'overview', overview } as const;
 }
 
-/** When each metric last changed, up to the frame that was asked for. */
-export function metricChangesResponse(
-  track: TrackHandle,
-  request: RequestOf<'metricChanges'>,
-): WorkerResponse {
-  const frame = checkFrame(track, request.frame, 'frame');
-  return { type: 'metricChanges', last: track.lastChanges(frame) };
+/** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */
+export function metricChangesResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
+  const last = track.lastChanges(checkFrame(track, frame, 'frame'));
+  return { type: 'metricChanges', last } as const;
 }
 
-/** Why something is as it is; what answers that comes with the first of these questions. */
+/** Why the selected thing is in its state at a frame. */
 export async function explainResponse(
   track: TrackHandle,
-  request: RequestOf<'explain'>,
-): Promise<WorkerResponse> {
-  const frame = checkFrame(track, request.frame, 'frame');
-  const { explainSelection } = await import('./explain-selection');
-  return { type: 'explained', answer: await explainSelection(track, frame, request.selection) };
+  { frame, selection }: { frame: FrameIndex; selection: Selection },
+) {
+  const answer = await explainSelection(track, checkFrame(track, frame, 'frame'), selection);
+  return { type: 'explained', answer } as const;
 }
 
-/** A frame of the run; throws a Refusal naming `field`. */
+/** Returns `value` if it is a frame of the run; otherwise throws a Rejection that names `field`. */
 export function checkFrame(track: TrackHandle, value: FrameIndex, field: string): FrameIndex {
   if (Number.isInteger(value) && value >= 0 && value < track.frameCount) return value;
   const last = track.frameCount - 1;
   throw wrongInput(field, (t) => t.notAFrame(String(value), last));
 }
 
-function rangeOf(
-  range: { from: FrameIndex; to: FrameIndex },
-  most: number,
-): { from: FrameIndex; to: FrameIndex } {
+function rangeOf(range: FrameRange, maxLength: number): FrameRange {
   for (const field of ['from', 'to'] as const) {
     if (!Number.isInteger(range[field])) {
       throw wrongInput(field, (t) => t.notWhole(String(range[field])));
     }
   }
   const from = Math.max(0, range.from);
-  return { from, to: Math.min(range.to, from + most) };
+  return { from, to: Math.min(range.to, from + maxLength) };
 }
 
-function clamp(value: number, field: string, most: number): number {
+function clamp(value: number, field: string, max: number): number {
   if (!Number.isFinite(value)) throw wrongInput(field, (t) => t.notANumber(String(value)));
-  return Math.min(most, Math.max(1, Math.floor(value)));
+  return Math.min(max, Math.max(1, Math.floor(value)));
 }

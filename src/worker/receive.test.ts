@@ -1,33 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { gradeQuestions } from '../lessons/grading';
-import { exercise, lesson } from './testing/lesson';
-import { MemoryKeyValue } from './storage/memory-key-value';
 import { SimulatorClient, type WorkerPort } from './client';
 import { PROTOCOL_VERSION, type Envelope, type FromWorker, type Notice } from './protocol';
 import { receive } from './receive';
-import { Simulation } from './simulation';
-import { OnlyTab } from './tabs';
-
-function simulation(notify: (notice: Notice) => void = () => undefined): Simulation {
-  return new Simulation({
-    scenarios: [lesson],
-    allScenarios: () => Promise.resolve([lesson]),
-    exercises: [exercise],
-    judge: gradeQuestions,
-    openStore: () => Promise.resolve(new MemoryKeyValue()),
-    tabs: new OnlyTab(),
-    notify,
-    newId: () => '1',
-  });
-}
+import { scenarioRunId } from './run';
+import { lesson } from './testing/lesson';
+import { testSimulation } from './testing/worlds';
 
 describe('what arrives at the worker', () => {
   test('a request is answered under its id', async () => {
     const message = { version: PROTOCOL_VERSION, id: 7, request: { type: 'openLast' } };
-    expect(await receive(simulation(), message)).toMatchObject({
+    expect(await receive(testSimulation(), message)).toMatchObject({
       version: PROTOCOL_VERSION,
       id: 7,
-      reply: { type: 'opened' },
+      response: { type: 'opened' },
     });
   });
 
@@ -50,29 +35,30 @@ describe('what arrives at the worker', () => {
     ['hello', -1, 'input', 'id'],
     [null, -1, 'input', 'id'],
   ])('%j is answered clearly', async (message, id, kind, field) => {
-    const answer = await receive(simulation(), message);
-    expect(answer).toMatchObject({ id, reply: { type: 'failed', failure: { kind, field } } });
+    const answer = await receive(testSimulation(), message);
+    expect(answer).toMatchObject({ id, response: { type: 'failed', failure: { kind, field } } });
   });
 
   test('after an unknown message the worker goes on', async () => {
-    const worker = simulation();
+    const worker = testSimulation();
     await receive(worker, { version: PROTOCOL_VERSION, id: 1, request: { type: 'fly' } });
     const answer = await receive(worker, {
       version: PROTOCOL_VERSION,
       id: 2,
       request: { type: 'openLast' },
     });
-    expect(answer).toMatchObject({ reply: { type: 'opened' } });
+    expect(answer).toMatchObject({ response: { type: 'opened' } });
   });
 
   test('a mistake of ours is told with the run as a file, and the worker goes on', async () => {
     const notices: Notice[] = [];
-    const worker = simulation((notice) => notices.push(notice));
+    const worker = testSimulation({ notify: (notice) => notices.push(notice) });
     await worker.handle({ type: 'openLast' });
-    const broken = { type: 'explain', frame: 0, selection: null } as never;
-    const reply = await worker.handle(broken);
-    expect(reply).toMatchObject({ type: 'failed', failure: { kind: 'bug' } });
-    expect(notices).toMatchObject([{ type: 'crashed', failure: { kind: 'bug' } }]);
+    const runId = scenarioRunId(lesson);
+    const broken = { type: 'explain', runId, frame: 0, selection: null } as never;
+    const response = await worker.handle(broken);
+    expect(response).toMatchObject({ type: 'failed', failure: { kind: 'bug' } });
+    expect(notices).toMatchObject([{ type: 'crashed', runId, failure: { kind: 'bug' } }]);
     expect(notices[0]).toHaveProperty('text', expect.stringContaining('isrscope-run/1'));
     expect(await worker.handle({ type: 'openLast' })).toMatchObject({ type: 'opened' });
   });
@@ -93,10 +79,10 @@ describe('the client', () => {
     port.onmessage?.({ data: message } as MessageEvent<FromWorker>);
   };
 
-  test('matches replies by id, in whatever order they come', async () => {
+  test('matches responses by id, in whatever order they come', async () => {
     const { client, port, sent } = connected();
     const first = client.ask({ type: 'openLast' });
-    const second = client.ask({ type: 'exportRun', runId: null });
+    const second = client.ask({ type: 'exportRun', runId: 'run-1' });
     expect(sent.map(({ id, version }) => [id, version])).toEqual([
       [1, PROTOCOL_VERSION],
       [2, PROTOCOL_VERSION],
@@ -104,10 +90,10 @@ describe('the client', () => {
     deliver(port, {
       version: PROTOCOL_VERSION,
       id: 2,
-      reply: { type: 'file', name: 'n', text: 't' },
+      response: { type: 'file', name: 'n', text: 't' },
     });
     const failure = { kind: 'bug', field: null, reason: 'r', advice: 'a' } as const;
-    deliver(port, { version: PROTOCOL_VERSION, id: 1, reply: { type: 'failed', failure } });
+    deliver(port, { version: PROTOCOL_VERSION, id: 1, response: { type: 'failed', failure } });
     expect(await second).toMatchObject({ name: 'n' });
     expect(await first).toEqual({ type: 'failed', failure });
   });
@@ -120,7 +106,7 @@ describe('the client', () => {
     deliver(port, {
       version: PROTOCOL_VERSION,
       id: null,
-      notice: { type: 'crashed', failure, text: null },
+      notice: { type: 'crashed', runId: null, failure, text: null },
     });
     expect(heard).toMatchObject([{ type: 'crashed' }]);
   });

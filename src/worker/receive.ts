@@ -1,53 +1,26 @@
+import { handlers } from './handlers';
+import { rejections } from './messages/rejections';
 import {
   PROTOCOL_VERSION,
   type Envelope,
   type Failure,
   type FromWorker,
-  type Request,
+  type WorkerResponse,
 } from './protocol';
-import { rejectionMessages } from './rejection';
 import type { Simulation } from './simulation';
 
-const REQUEST_TYPES: Readonly<Record<Request['type'], true>> = {
-  language: true,
-  catalogue: true,
-  openLast: true,
-  openScenario: true,
-  openRun: true,
-  createRun: true,
-  perform: true,
-  branch: true,
-  undo: true,
-  redo: true,
-  outcome: true,
-  frames: true,
-  overview: true,
-  spaceTime: true,
-  sentences: true,
-  explain: true,
-  metricChanges: true,
-  preview: true,
-  nextEvent: true,
-  comparisons: true,
-  compare: true,
-  savePlayhead: true,
-  exportRun: true,
-  importRun: true,
-  deleteRun: true,
-};
-
-/** Answers whatever message arrives: a request of this version by the simulation, all else by `failed`. */
+/** Responds to any message: the simulation handles requests of this protocol version, and all else gets `failed`. */
 export async function receive(simulation: Simulation, message: unknown): Promise<FromWorker> {
   const id = idOf(message);
-  const failure = id === null ? await notAnEnvelope() : await problemOf(message);
+  const failure = id === null ? notAnEnvelope() : problemOf(message);
   if (failure !== null) return wrap(id ?? -1, { type: 'failed', failure });
-  // Checked above, field by field as far as every request needs; the rest is checked where it is used.
+  // The envelope was checked above. Each handler checks its own parameters.
   const { request } = message as Envelope;
   return wrap(id ?? -1, await simulation.handle(request));
 }
 
-function wrap(id: number, reply: Extract<FromWorker, { id: number }>['reply']): FromWorker {
-  return { version: PROTOCOL_VERSION, id, reply };
+function wrap(id: number, response: WorkerResponse): FromWorker {
+  return { version: PROTOCOL_VERSION, id, response };
 }
 
 function fieldOf(value: unknown, name: string): unknown {
@@ -60,10 +33,10 @@ function idOf(message: unknown): number | null {
   return typeof id === 'number' ? id : null;
 }
 
-async function problemOf(message: unknown): Promise<Failure | null> {
+function problemOf(message: unknown): Failure | null {
   const version = fieldOf(message, 'version');
   if (version !== PROTOCOL_VERSION) {
-    const t = await rejectionMessages();
+    const t = rejections();
     return {
       kind: 'version',
       field: 'version',
@@ -72,8 +45,8 @@ async function problemOf(message: unknown): Promise<Failure | null> {
     };
   }
   const type = fieldOf(fieldOf(message, 'request'), 'type');
-  if (typeof type === 'string' && Object.hasOwn(REQUEST_TYPES, type)) return null;
-  const t = await rejectionMessages();
+  if (typeof type === 'string' && Object.hasOwn(handlers, type)) return null;
+  const t = rejections();
   return {
     kind: 'input',
     field: 'request.type',
@@ -82,8 +55,8 @@ async function problemOf(message: unknown): Promise<Failure | null> {
   };
 }
 
-async function notAnEnvelope(): Promise<Failure> {
-  const t = await rejectionMessages();
+function notAnEnvelope(): Failure {
+  const t = rejections();
   return {
     kind: 'input',
     field: 'id',

@@ -1,28 +1,22 @@
 import { InputError } from '../core/model';
-import type { rejections } from './messages/rejections';
+import { rejections } from './messages/rejections';
 import type { Failure } from './protocol';
 
-/** The words of refusals, in the language that is chosen. */
-type Words = ReturnType<typeof rejections>;
+type Messages = ReturnType<typeof rejections>;
 
-/** Fetches the words of refusals: a page that works well needs none. */
-export async function rejectionMessages(): Promise<Words> {
-  return (await import('./messages/rejections')).rejections();
-}
-
-/** Something that cannot be done, with what to show. Thrown anywhere below Simulation, which answers `failed`. */
+/** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
     readonly of: Pick<Failure, 'kind' | 'field'>,
-    readonly say: (t: Words) => Pick<Failure, 'reason' | 'advice'>,
+    readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
-    this.name = 'Refusal';
+    this.name = 'Rejection';
   }
 }
 
 /** Wrong input of `field`. */
-export function wrongInput(field: string, reason: (t: Words) => string): Rejection {
+export function wrongInput(field: string, reason: (t: Messages) => string): Rejection {
   return new Rejection({ kind: 'input', field }, (t) => ({
     reason: reason(t),
     advice: t.correctTheField,
@@ -37,7 +31,7 @@ export function notFound(what: 'scenario' | 'run', id: string): Rejection {
   }));
 }
 
-/** There is no command to take back or to give again. */
+/** There is no command to undo or to redo. */
 export function nothingTo(
   what: 'nothingToTakeBack' | 'nothingToGiveAgain',
   advice: 'nothingGivenByHand' | 'nothingTakenBack' | 'scenarioNeverChanges',
@@ -69,20 +63,14 @@ function nameOf(error: unknown): string {
   return error instanceof Error ? error.name : String(error);
 }
 
-/**
- * The failure that an error stands for: a refusal as it is, wrong input by field, anything else as our bug. Never
- * rejects: without its words a failure is told by its name.
- */
-export async function failureOf(error: unknown): Promise<Failure> {
-  const words = await rejectionMessages().catch(() => null);
-  if (error instanceof Rejection) {
-    const said = words === null ? { reason: error.message, advice: '' } : error.say(words);
-    return { ...error.of, ...said };
-  }
+/** The failure to show for an error. Anything but a Rejection or an InputError is a bug. */
+export function failureOf(error: unknown): Failure {
+  const t = rejections();
+  if (error instanceof Rejection) return { ...error.of, ...error.describe(t) };
   if (error instanceof InputError) {
     const { field, reason } = error;
-    return { kind: 'input', field, reason, advice: words?.correctTheField ?? '' };
+    return { kind: 'input', field, reason, advice: t.correctTheField };
   }
   const reason = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return { kind: 'bug', field: null, reason, advice: words?.ourMistake ?? '' };
+  return { kind: 'bug', field: null, reason, advice: t.ourMistake };
 }

@@ -5,26 +5,26 @@ import type { Scenario } from '../lessons/scenario';
 import { endsFrom } from '../engine/runs-clock';
 import { givenSteps, lessonOf } from './lesson';
 import type { RunRepository } from './storage/run-repository';
-import type { Stage } from './open-run';
+import type { ActiveRun } from './open-run';
 import type { RunInfo } from './protocol';
 
 /** Everything about the run on the page that does not depend on the frame. */
 export function runInfo(
-  stage: Stage,
+  active: ActiveRun,
   around: {
-    library: RunRepository;
+    repository: RunRepository;
     /** What the run is taken from; null for one that began empty. */
     scenario: Scenario | null;
-    judge: Grader;
+    grade: Grader;
   },
 ): RunInfo {
-  const { run, track, writer, trouble, solved } = stage.open;
+  const { run, track, writer, trouble, solved } = active.open;
   const { scenario } = around;
-  const lesson = lessonOf(scenario, track, around.judge);
-  const isStored = writer !== null || (stage.role === 'reader' && trouble === null);
+  const lesson = lessonOf(scenario, track, around.grade);
+  const isStored = writer !== null || (active.role === 'reader' && trouble === null);
   return {
     runId: run.runId,
-    title: around.library.titleOf(run),
+    title: around.repository.titleOf(run),
     isOwn: run.kind === 'own',
     modelId: track.modelId,
     modelTitle: track.modelTitle,
@@ -47,18 +47,18 @@ export function runInfo(
       return { ...invariant, broken: { frame, finding, expected } };
     }),
     forkedFrom: run.forkedFrom,
-    family: around.library.family(run),
+    family: around.repository.family(run),
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
       .map(([exerciseId, frame]) => ({ exerciseId, frame })),
-    role: stage.role,
-    ...ends(stage, givenSteps(scenario, track)),
+    role: active.role,
+    ...ends(active, givenSteps(scenario, track)),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
   };
 }
 
 /** What undo and redo would do: only the writer of a run of one's own has either, and the scenario's steps stay. */
-function ends({ open, role }: Stage, given: StepNumber): Pick<RunInfo, 'undo' | 'redo'> {
+function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo' | 'redo'> {
   const { run, track, whole } = open;
   if (run.kind !== 'own' || role !== 'writer') return { undo: null, redo: null };
   const { length } = track.commands;

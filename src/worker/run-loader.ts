@@ -1,107 +1,109 @@
 import type { Scenario } from '../lessons/scenario';
 import type { Command } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
+import { forkAt } from '../engine/fork';
 import { endsFrom } from '../engine/runs-clock';
 import type { TrackHandle } from '../engine/track-handle';
 import { givenSteps } from './lesson';
 import type { RunRepository } from './storage/run-repository';
-import type { CreatedRun, NewRun } from './create-run';
-import { undoneOf, type OpenRun, type Stage } from './open-run';
-import type { Request, StorageTrouble } from './protocol';
-import { checkGrowth } from './growth-limits';
-import { checkFrame } from './queries';
+import { checkCommand } from './check-input';
 import {
-  notFound,
-  nothingTo,
-  readerOnly,
-  Rejection,
-  rejectionMessages,
-  wrongInput,
-} from './rejection';
+  createdRun,
+  importedRun,
+  type CreatedRun,
+  type NewRun,
+  type NewRunOptions,
+} from './create-run';
+import { undoneOf, type OpenRun, type ActiveRun } from './open-run';
+import type { StorageTrouble } from './protocol';
+import { checkGrowth } from './growth-limits';
+import { rejections } from './messages/rejections';
+import { checkFrame } from './queries';
+import { notFound, nothingTo, readerOnly, Rejection, wrongInput } from './rejection';
 import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
 import type { Scenarios } from './scenarios';
 import { UnusableRun } from './storage/store-problem';
-import type { ActiveRun } from './active-run';
+import type { ActiveRuns } from './active-runs';
 
-/** Everything that puts a run on the page: opening, making, importing, branching, and giving a command. */
+interface Dependencies {
+  readonly scenarios: Scenarios;
+  readonly repository: RunRepository;
+  readonly runs: ActiveRuns;
+  readonly newId: () => string;
+}
+
+/** Decides which run a request results in: opening, creating, importing, branching, commands, undo and redo. */
 export class RunLoader {
   private readonly scenarios: Scenarios;
+  private readonly repository: RunRepository;
+  private readonly runs: ActiveRuns;
   private readonly newId: () => string;
-  private readonly library: RunRepository;
-  private readonly workbench: ActiveRun;
 
-  constructor(
-    scenarios: Scenarios,
-    newId: () => string,
-    of: { readonly library: RunRepository; readonly workbench: ActiveRun },
-  ) {
+  constructor({ scenarios, repository, runs, newId }: Dependencies) {
     this.scenarios = scenarios;
+    this.repository = repository;
+    this.runs = runs;
     this.newId = newId;
-    this.library = of.library;
-    this.workbench = of.workbench;
   }
 
   /** The run that was open last; the first scenario if there is none or it cannot be opened. */
-  async openLast(): Promise<Stage> {
-    const last = await this.library.store?.lastOpened().catch(() => null);
-    const open = (this.workbench.isEmpty ? last : this.workbench.current.open.run.runId) ?? null;
+  async openLast(): Promise<ActiveRun> {
+    const last = await this.repository.store?.lastOpened().catch(() => null);
+    const open = this.runs.lastOpened?.open.run.runId ?? last ?? null;
     if (open === null) return await this.openFirst();
     try {
       return await this.openRun(open, null);
     } catch (error) {
       // Whatever is wrong with that run, the page must open.
-      const stage = await this.openFirst();
-      if (error instanceof Rejection) return stage;
-      return withTrouble(stage, await unplayable(error, open));
+      const active = await this.openFirst();
+      if (error instanceof Rejection) return active;
+      return withTrouble(active, unplayable(error, open));
     }
   }
 
-  /** A scenario's own run at a frame, at a beat, or where the scenario opens. */
-  async openScenario(scenarioId: string, at: FrameIndex | string | null): Promise<Stage> {
+  /** A scenario's own run at a frame, at a step label, or at its opening step. */
+  async openScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
-    return await this.openOwnRunOf(scenario, (track) => placeIn(scenario, track, at));
+    return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
   }
 
   /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
-  async openRun(runId: string, frame: FrameIndex | null): Promise<Stage> {
-    await this.library.refresh();
+  async openRun(runId: string, frame: FrameIndex | null): Promise<ActiveRun> {
+    await this.repository.refresh();
     const frameOf = (track: TrackHandle): FrameIndex | null =>
       frame === null ? null : checkFrame(track, frame, 'frame');
     const scenario = await this.scenarios.find(scenarioIdOf(runId));
     if (scenario !== null && scenarioRunId(scenario) === runId) {
-      const isKnown = this.library.has(runId);
+      const isKnown = this.repository.has(runId);
       return await this.openOwnRunOf(scenario, (track) =>
-        frame === null && !isKnown ? placeIn(scenario, track, null) : frameOf(track),
+        frame === null && !isKnown ? frameIn(scenario, track, null) : frameOf(track),
       );
     }
     try {
-      return await this.workbench.open(runId, null, frameOf);
+      return await this.runs.open(runId, null, frameOf);
     } catch (error) {
       if (error instanceof UnusableRun) return await this.openInstead(error);
       throw error;
     }
   }
 
-  /** A run of one's own: an empty one, or a scenario's commands with another configuration. */
-  async createRun(request: Extract<Request, { type: 'createRun' }>): Promise<Stage> {
-    const { createdRun } = await import('./create-run');
-    const open = request.copyAt === undefined ? null : this.workbench.current.open;
+  /** Creates a user's run: an empty one, or existing commands with another configuration. */
+  async createRun(options: NewRunOptions): Promise<ActiveRun> {
+    const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
     return await this.add(
-      await createdRun({ scenarios: this.scenarios, open }, request, (run) => this.named(run)),
+      await createdRun({ scenarios: this.scenarios, open }, options, (run) => this.named(run)),
     );
   }
 
-  /** The run of a file as a run of one's own. */
-  async importRun(text: string): Promise<Stage> {
-    const { importedRun } = await import('./create-run');
+  /** Imports a run file as a user's run. */
+  async importRun(text: string): Promise<ActiveRun> {
     return await this.add(await importedRun(this.scenarios, text, (run) => this.named(run)));
   }
 
-  /** Starts a branch as soon after frame `after` as there can be one, with a command if one is given. */
-  async branch(after: FrameIndex, command?: Command): Promise<Stage> {
-    const { run, track } = this.workbench.current.open;
-    const { forkAt } = await import('../engine/fork');
+  /** Starts a branch at the first possible point after frame `after`, optionally with a command. */
+  async branch(parent: ActiveRun, after: FrameIndex, command?: Command): Promise<ActiveRun> {
+    const { run, track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
     const branch = fork.track.upTo(fork.step);
     const from = branch.frameCount;
@@ -109,98 +111,94 @@ export class RunLoader {
       checkGrowth(branch, command, 'command');
       branch.perform(command);
     }
-    return await this.workbench.add(this.branchOf(run, fork.step, fork.frame), branch, {
+    return await this.runs.add(this.branchOf(run, fork.step, fork.frame), branch, {
       playhead: branch.frameCount - 1,
       from,
     });
   }
 
-  /** Gives a command: at the end of a run of one's own that this tab writes, else on a new branch. */
-  async perform(given: Command, after: FrameIndex): Promise<Stage> {
-    const { open, role } = this.workbench.current;
+  /** Runs a command: at the end of a user's run that this tab writes, otherwise on a new branch. */
+  async perform(active: ActiveRun, input: Command, after: FrameIndex): Promise<ActiveRun> {
+    const { open, role } = active;
     const { run, track } = open;
-    const { checkCommand } = await import('./check-input');
-    const command = checkCommand(given, 'command');
+    const command = checkCommand(input, 'command');
     if (!track.commandTypes.includes(command.type)) {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
     const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneOf(open) === 0;
     if (isEnd && run.kind === 'own' && role === 'writer')
-      return await this.workbench.extend(command);
-    return await this.branch(after, command);
+      return await this.runs.extend(active, command);
+    return await this.branch(active, after, command);
   }
 
-  /** Takes the newest command of a run of one's own back; what the scenario gave stays. */
-  async undo(): Promise<Stage> {
-    const { run, track } = this.ownRun();
-    const given = givenSteps(this.scenarios.knownOf(run.scenarioId), track);
+  /** Undoes the newest command of a user's run. Commands that came from the scenario cannot be undone. */
+  async undo(active: ActiveRun): Promise<ActiveRun> {
+    const { run, track } = this.editable(active);
+    const given = givenSteps(this.scenarios.cached(run.scenarioId), track);
     const { length } = track.commands;
     if (length <= given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
-    return await this.workbench.showStep(length - 1);
+    return await this.runs.showStep(active, length - 1);
   }
 
-  /** Gives the command again that was taken back last. */
-  async redo(): Promise<Stage> {
-    const { track, whole } = this.ownRun();
+  /** Redoes the command that was undone last. */
+  async redo(active: ActiveRun): Promise<ActiveRun> {
+    const { track, whole } = this.editable(active);
     const { length } = track.commands;
     if (length === whole.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
     }
-    return await this.workbench.showStep(length + 1);
+    return await this.runs.showStep(active, length + 1);
   }
 
-  /** The run on the page, if it is one's own and this tab writes it. */
-  private ownRun(): OpenRun {
-    const { open, role } = this.workbench.current;
-    if (role === 'reader') throw readerOnly(this.library.titleOf(open.run));
+  /** Throws a Rejection unless this is a user's run and this tab writes it. */
+  private editable({ open, role }: ActiveRun): OpenRun {
+    if (role === 'reader') throw readerOnly(this.repository.titleOf(open.run));
     if (open.run.kind === 'own') return open;
     throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
   }
 
-  private async openFirst(): Promise<Stage> {
-    const { first } = this.scenarios;
-    if (first === null) throw notFound('scenario', '');
-    return await this.openScenario(first.id, null);
+  private async openFirst(): Promise<ActiveRun> {
+    return await this.openScenario(this.scenarios.firstId, null);
   }
 
   private async openOwnRunOf(
     scenario: Scenario,
     frameOf: (track: TrackHandle) => FrameIndex | null,
-  ): Promise<Stage> {
-    return await this.workbench.open(scenarioRunId(scenario), scenarioRun(scenario), frameOf);
+  ): Promise<ActiveRun> {
+    return await this.runs.open(scenarioRunId(scenario), scenarioRun(scenario), frameOf);
   }
 
   /** The scenario of a run that cannot be used, with the reason to show. */
-  private async openInstead({ scenarioId, trouble }: UnusableRun): Promise<Stage> {
+  private async openInstead({ scenarioId, trouble }: UnusableRun): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
-    const stage =
+    const active =
       scenario === null ? await this.openFirst() : await this.openScenario(scenario.id, null);
-    return withTrouble(stage, trouble);
+    return withTrouble(active, trouble);
   }
 
-  private async add({ run, track, from, playhead }: CreatedRun): Promise<Stage> {
-    return await this.workbench.add(run, track, { playhead, from });
+  private async add({ run, track, from, playhead }: CreatedRun): Promise<ActiveRun> {
+    return await this.runs.add(run, track, { playhead, from });
   }
 
   private branchOf(parent: Run, step: StepNumber, frame: FrameIndex): Run {
     const { runId, scenarioId, modelId, config } = parent;
-    const title = this.library.branchTitle(parent);
+    const title = this.repository.branchTitle(parent);
     return this.named({ title, scenarioId, modelId, config, forkedFrom: { runId, step, frame } });
   }
 
   private named(run: NewRun): Run {
     let runId = `run-${this.newId()}`;
-    while (this.library.has(runId)) runId = `run-${this.newId()}`;
-    const title = this.library.freeTitle(run.title);
-    return { ...run, runId, kind: 'own', createdSeq: this.library.nextSeq(), title };
+    while (this.repository.has(runId)) runId = `run-${this.newId()}`;
+    const title = this.repository.freeTitle(run.title);
+    return { ...run, runId, kind: 'own', createdSeq: this.repository.nextSeq(), title };
   }
 }
 
-async function unplayable(error: unknown, runId: string): Promise<StorageTrouble> {
+function unplayable(error: unknown, runId: string): StorageTrouble {
   const reason = error instanceof Error ? error.message : String(error);
   return {
     kind: 'damaged',
-    sentence: (await rejectionMessages()).lastNotReplayed(reason),
+    sentence: rejections().lastNotReplayed(reason),
     field: runId,
     stored: null,
     replayed: null,
@@ -208,13 +206,13 @@ async function unplayable(error: unknown, runId: string): Promise<StorageTrouble
   };
 }
 
-function withTrouble(stage: Stage, trouble: StorageTrouble): Stage {
-  stage.open.trouble = trouble;
-  return stage;
+function withTrouble(active: ActiveRun, trouble: StorageTrouble): ActiveRun {
+  active.open.trouble = trouble;
+  return active;
 }
 
-/** A frame as it is, or the last one of a beat; the beat at which the scenario opens when nothing is named. */
-function placeIn(
+/** Resolves a frame number, a step label (to the step's last frame) or null (to the scenario's opening step). */
+function frameIn(
   scenario: Scenario,
   track: TrackHandle,
   at: FrameIndex | string | null,

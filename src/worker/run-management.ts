@@ -1,79 +1,69 @@
 import type { RunRepository } from './storage/run-repository';
 import { runOf } from './storage/load-run';
-import type { WorkerResponse } from './protocol';
 import { notFound, readerOnly, Rejection, storageFailed, wrongInput } from './rejection';
 import { fileNameOf } from '../i18n/file-name';
 import { writeRunFile } from './run-file';
 import type { RunSource } from './run';
 import { StoreProblem } from './storage/store-problem';
 import type { TabCoordinator } from './tabs';
-import type { ActiveRun } from './active-run';
+import type { ActiveRuns } from './active-runs';
 
-/** What can be done with runs in the list, opened or not: save as a file, delete. */
+/** Exports and deletes the runs of the list. */
 export class RunManagement {
-  private readonly library: RunRepository;
-  private readonly workbench: ActiveRun;
-  private readonly tabs: TabCoordinator;
+  constructor(
+    private readonly repository: RunRepository,
+    private readonly runs: ActiveRuns,
+    private readonly tabs: TabCoordinator,
+  ) {}
 
-  constructor(library: RunRepository, workbench: ActiveRun, tabs: TabCoordinator) {
-    this.library = library;
-    this.workbench = workbench;
-    this.tabs = tabs;
-  }
-
-  /** A run as a file; null means the open one. One that cannot be used is given as it is stored. */
-  async exportRun(runId: string | null): Promise<WorkerResponse> {
-    const source = await this.sourceOf(runId ?? this.workbench.current.open.run.runId);
+  /** A run as a file. A run that cannot be used is exported as its raw stored values. */
+  async exportRun(runId: string): Promise<{ type: 'file'; name: string; text: string }> {
+    const source = await this.sourceOf(runId);
     if (typeof source !== 'string') {
       const name = fileNameOf(source.run.title, 'isrscope.json');
       return { type: 'file', name, text: writeRunFile(source) };
     }
-    const text = (await stored(this.library.store?.raw(source))) ?? '';
+    const text = (await stored(this.repository.store?.raw(source))) ?? '';
     return { type: 'file', name: fileNameOf(source, 'stored.json'), text };
   }
 
-  /** Deletes a run for good, as the person asked; never the one on the page. */
-  async deleteRun(runId: string): Promise<WorkerResponse> {
-    await this.library.refresh();
-    if (!this.library.has(runId)) throw notFound('run', runId);
-    if (this.isOpen(runId)) {
+  /** Deletes a run permanently. A run that any session has open is rejected. */
+  async deleteRun(runId: string): Promise<void> {
+    await this.repository.refresh();
+    if (!this.repository.has(runId)) throw notFound('run', runId);
+    if (this.runs.find(runId) !== null) {
       throw wrongInput('runId', (t) => t.openNow);
     }
-    const head = this.library.head(runId);
+    const head = this.repository.head(runId);
     if (head?.kind === 'scenario') {
       throw wrongInput('runId', (t) => t.ofAScenario);
     }
     await this.asWriter(runId, head?.title ?? runId, async () => {
-      await stored(this.library.store?.delete(runId));
+      await stored(this.repository.store?.delete(runId));
     });
-    this.library.forget(runId);
-    return { type: 'done' };
+    this.repository.forget(runId);
   }
 
-  private isOpen(runId: string): boolean {
-    return !this.workbench.isEmpty && this.workbench.current.open.run.runId === runId;
-  }
-
-  /** Does something to a stored run that no other tab writes meanwhile; refuses when one does. */
+  /** Runs an action while holding the run's lock. Throws a Rejection if another tab holds it. */
   private async asWriter(runId: string, title: string, action: () => Promise<void>): Promise<void> {
-    const claim = await this.tabs.claim(runId, () => undefined);
+    const lock = await this.tabs.lock(runId, () => undefined);
     try {
-      if (claim.role === 'reader') throw readerOnly(title);
+      if (lock.role === 'reader') throw readerOnly(title);
       await action();
     } finally {
-      claim.release();
+      lock.release();
     }
   }
 
-  /** The run's commands, or its id when only its stored texts can be given. */
+  /** The run's commands, or its id when only its raw stored values can be exported. */
   private async sourceOf(runId: string): Promise<RunSource | string> {
-    const kept = this.isOpen(runId) ? this.workbench.current.open : this.library.memory.get(runId);
+    const kept = this.runs.find(runId)?.open ?? this.repository.memory.get(runId);
     if (kept !== undefined) return { run: kept.run, commands: kept.track.commands };
     try {
-      const stored = (await this.library.store?.read(runId)) ?? null;
+      const stored = (await this.repository.store?.read(runId)) ?? null;
       if (stored === null) throw notFound('run', runId);
       const { head, commands, undone } = stored;
-      // What is taken back is not in the file, as it is not on the page.
+      // Undone commands are left out of the file, as they are on the page.
       return {
         run: runOf(head),
         commands: commands.slice(0, Math.max(0, commands.length - undone)),
@@ -85,7 +75,7 @@ export class RunManagement {
   }
 }
 
-/** What the store answers; its failure as a refusal that says so. */
+/** Turns a failure of the store into a Rejection. */
 async function stored<Value>(answer: Promise<Value> | undefined): Promise<Value | undefined> {
   try {
     return await answer;

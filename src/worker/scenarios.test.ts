@@ -1,7 +1,15 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import type { Scenario } from '../lessons/scenario';
 import { MemoryKeyValue } from './storage/memory-key-value';
 import { breaking, lesson } from './testing/lesson';
 import { openTab } from './testing/worlds';
+
+/** Loaders for both test scenarios; the second one loads as the test says. */
+const loaders = (loadSecond: () => Promise<Scenario>) =>
+  new Map([
+    [lesson.id, () => Promise.resolve(lesson)],
+    [breaking.id, loadSecond],
+  ]);
 
 const ids = (tab: ReturnType<typeof openTab>) =>
   tab
@@ -13,8 +21,7 @@ test('the list waits for what is fetched, and frames do not wait for the list', 
   let arrive = (): void => undefined;
   const fetched = new Promise<void>((done) => (arrive = done));
   const tab = openTab({
-    scenarios: [lesson],
-    allScenarios: () => fetched.then(() => [lesson, breaking]),
+    loaders: loaders(() => fetched.then(() => breaking)),
   });
   await tab.ask({ type: 'openLast' });
   const list = ids(tab);
@@ -24,12 +31,12 @@ test('the list waits for what is fetched, and frames do not wait for the list', 
   expect(await list).toEqual(['lesson', 'breaking']);
 });
 
-test('without a network the list has what is here, another scenario is refused, and both come later', async () => {
+test('without a network the list has the loaded scenarios, another one is rejected, and both work later', async () => {
   let online = false;
   const tab = openTab({
-    scenarios: [lesson],
-    allScenarios: () =>
-      online ? Promise.resolve([lesson, breaking]) : Promise.reject(new TypeError('no network')),
+    loaders: loaders(() =>
+      online ? Promise.resolve(breaking) : Promise.reject(new TypeError('no network')),
+    ),
   });
   await tab.ask({ type: 'openLast' });
   expect(await ids(tab)).toEqual(['lesson']);
@@ -37,7 +44,7 @@ test('without a network the list has what is here, another scenario is refused, 
   expect(await tab.fail(open)).toMatchObject({
     kind: 'not-found',
     field: 'scenario',
-    reason: 'the scenarios of Kafka could not be fetched',
+    reason: 'the scenario could not be loaded',
   });
   expect(tab.notices).toEqual([]);
   online = true;
@@ -53,10 +60,20 @@ test('a branch opens also where its scenario cannot be fetched', async () => {
   const { run } = await tab.ask({ type: 'branch', after: 0 });
   const later = openTab({
     openStore,
-    scenarios: [lesson],
-    allScenarios: () => Promise.reject(new TypeError('no network')),
+    loaders: loaders(() => Promise.reject(new TypeError('no network'))),
   });
   const { run: opened } = await later.ask({ type: 'openRun', runId: run.runId, frame: null });
   expect(opened).toMatchObject({ runId: run.runId, frames: run.frames, scenarioId: 'breaking' });
   expect(later.notices).toEqual([]);
+});
+
+test('opening a scenario loads no other scenario', async () => {
+  const loadSecond = vi.fn(() => Promise.resolve(breaking));
+  const tab = openTab({ loaders: loaders(loadSecond) });
+  await tab.ask({ type: 'openLast' });
+  await tab.fail({ type: 'openScenario', scenarioId: 'unknown', at: null });
+  expect(loadSecond).not.toHaveBeenCalled();
+  await tab.ask({ type: 'openScenario', scenarioId: 'breaking', at: null });
+  await ids(tab);
+  expect(loadSecond).toHaveBeenCalledOnce();
 });

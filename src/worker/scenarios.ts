@@ -1,49 +1,46 @@
 import type { Scenario } from '../lessons/scenario';
 import { Rejection } from './rejection';
 
-/** The scenarios: the first ones are here from the start, all of them once somebody asks for one that is not. */
+/** A loader for each scenario, by id, in the order of the list. */
+export type ScenarioLoaders = ReadonlyMap<string, () => Promise<Scenario>>;
+
+/** Loads scenarios on demand and caches them. A load that failed is tried again on the next use. */
 export class Scenarios {
-  private known: readonly Scenario[];
-  private readonly load: () => Promise<readonly Scenario[]>;
+  private readonly cache = new Map<string, Scenario>();
 
-  constructor(first: readonly Scenario[], load: () => Promise<readonly Scenario[]>) {
-    this.known = first;
-    this.load = load;
+  constructor(private readonly loaders: ScenarioLoaders) {}
+
+  /** The scenario that a first visit opens. */
+  get firstId(): string {
+    const [first = ''] = this.loaders.keys();
+    return first;
   }
 
-  /** The one with which a new page opens; null when there is none at all. */
-  get first(): Scenario | null {
-    return this.known[0] ?? null;
+  /** A scenario that has been loaded; null for any other. */
+  cached(id: string | null): Scenario | null {
+    return id === null ? null : (this.cache.get(id) ?? null);
   }
 
-  /** One that is here; null for one that was never asked for. */
-  knownOf(id: string | null): Scenario | null {
-    return this.known.find((scenario) => scenario.id === id) ?? null;
-  }
-
-  /** Those that are here, in the order of the list. */
-  get here(): readonly Scenario[] {
-    return this.known;
-  }
-
-  /** Fetches all of them. Throws a Refusal when the network does not give them; those that are here stay. */
-  async fetchAll(): Promise<void> {
+  /** A scenario by id; null if there is none. Throws a Rejection if it cannot be loaded. */
+  async find(id: string | null): Promise<Scenario | null> {
+    const load = id === null ? undefined : this.loaders.get(id);
+    if (load === undefined) return null;
     try {
-      this.known = await this.load();
+      const scenario = this.cached(id) ?? (await load());
+      this.cache.set(scenario.id, scenario);
+      return scenario;
     } catch {
       throw new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
-        reason: t.scenariosNotFetched,
+        reason: t.scenarioNotLoaded,
         advice: t.fetchAgain,
       }));
     }
   }
 
-  /** One by its id, fetched if need be; null when there is none. Throws as {@link fetchAll}. */
-  async find(id: string | null): Promise<Scenario | null> {
-    if (id === null) return null;
-    const known = this.knownOf(id);
-    if (known !== null) return known;
-    await this.fetchAll();
-    return this.knownOf(id);
+  /** All scenarios that can be loaded, in the order of the list. */
+  async loadAll(): Promise<readonly Scenario[]> {
+    const ids = [...this.loaders.keys()];
+    const found = await Promise.all(ids.map((id) => this.find(id).catch(() => null)));
+    return found.filter((scenario) => scenario !== null);
   }
 }

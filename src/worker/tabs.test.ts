@@ -18,12 +18,12 @@ function browser(keyValue = new MemoryKeyValue()): () => Tab & { close(): void }
       openStore: () => Promise.resolve(keyValue),
       tabs: {
         ...tabs,
-        claim: async (runId, promoted) => {
-          const claim = await tabs.claim(runId, promoted);
+        lock: async (runId, promoted) => {
+          const lock = await tabs.lock(runId, promoted);
           releases.push(() => {
-            claim.release();
+            lock.release();
           });
-          return claim;
+          return lock;
         },
       },
     });
@@ -175,10 +175,10 @@ describe('a run that another tab writes meanwhile', () => {
       openStore: () => Promise.resolve(keyValue),
       tabs: {
         ...tabs,
-        claim: async (claimed, promoted) => {
+        lock: async (claimed, promoted) => {
           await first.ask({ type: 'perform', command: append, after: frame });
           await first.ask({ type: 'openScenario', scenarioId: 'breaking', at: null });
-          return await tabs.claim(claimed, promoted);
+          return await tabs.lock(claimed, promoted);
         },
       },
     });
@@ -250,25 +250,25 @@ describe('tabs of a browser', () => {
   const tabsOf = (locks: FakeLocks, of = channel()): BrowserTabs =>
     new BrowserTabs(locks as never, of as never);
 
-  test('the first claim writes, the next reads until the first is released', async () => {
+  test('the first lock writes, the next reads until the first is released', async () => {
     const locks = new FakeLocks();
     const [one, other] = [tabsOf(locks), tabsOf(locks)];
-    const first = await one.claim('r', () => undefined);
+    const first = await one.lock('r', () => undefined);
     let promotions = 0;
-    const second = await other.claim('r', () => (promotions += 1));
+    const second = await other.lock('r', () => (promotions += 1));
     expect([first.role, second.role]).toEqual(['writer', 'reader']);
-    expect((await other.claim('s', () => undefined)).role).toBe('writer');
+    expect((await other.lock('s', () => undefined)).role).toBe('writer');
     first.release();
     await new Promise((resolve) => setTimeout(resolve, 5));
     expect(promotions).toBe(1);
-    expect((await one.claim('r', () => undefined)).role).toBe('reader');
+    expect((await one.lock('r', () => undefined)).role).toBe('reader');
   });
 
   test('a reader that leaves is not promoted', async () => {
     const locks = new FakeLocks();
-    const first = await tabsOf(locks).claim('r', () => undefined);
+    const first = await tabsOf(locks).lock('r', () => undefined);
     let promotions = 0;
-    const second = await tabsOf(locks).claim('r', () => (promotions += 1));
+    const second = await tabsOf(locks).lock('r', () => (promotions += 1));
     second.release();
     first.release();
     await new Promise((resolve) => setTimeout(resolve, 5));
@@ -286,7 +286,7 @@ describe('tabs of a browser', () => {
     await vi.waitFor(() => {
       expect(heard).toEqual([message]);
     });
-    tabs.tell(message);
+    tabs.broadcast(message);
     expect(of.sent).toEqual([message]);
   });
 });

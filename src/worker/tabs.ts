@@ -1,10 +1,10 @@
-import type { TabMessage } from './tab-message';
+import { readTabMessage, type TabMessage } from './tab-message';
 
 /** Writes the run, or follows the tab that does. */
 export type Role = 'writer' | 'reader';
 
 /** A tab's place at a run, from the moment it opens it until it releases it. */
-export interface Claim {
+export interface RunLock {
   readonly role: Role;
   release(): void;
 }
@@ -13,17 +13,17 @@ export interface Claim {
 export interface TabCoordinator {
   /**
    * Takes the place of the writer if it is free, else one among the readers. `promoted` is called once, when a
-   * reader's claim has become the writer's.
+   * reader's lock has become the writer's.
    */
-  claim(runId: string, promoted: () => void): Promise<Claim>;
-  tell(message: TabMessage): void;
+  lock(runId: string, promoted: () => void): Promise<RunLock>;
+  broadcast(message: TabMessage): void;
   /** The listener of what other tabs tell; there is one. */
   listen(listener: (message: TabMessage) => void): void;
 }
 
 /** For a browser without locks: this tab always writes and nobody else is heard. */
 export class OnlyTab implements TabCoordinator {
-  claim(): Promise<Claim> {
+  lock(): Promise<RunLock> {
     return Promise.resolve({
       role: 'writer',
       release: () => {
@@ -32,7 +32,7 @@ export class OnlyTab implements TabCoordinator {
     });
   }
 
-  tell(): void {
+  broadcast(): void {
     // Nobody hears.
   }
 
@@ -51,7 +51,7 @@ export class BrowserTabs implements TabCoordinator {
     this.channel = channel;
   }
 
-  async claim(runId: string, promoted: () => void): Promise<Claim> {
+  async lock(runId: string, promoted: () => void): Promise<RunLock> {
     const name = `isrscope-run-${runId}`;
     const { promise: held, resolve: release } = withResolvers();
     if (await this.isFree(name, held)) return { role: 'writer', release };
@@ -62,7 +62,7 @@ export class BrowserTabs implements TabCoordinator {
         return held;
       })
       .catch(() => {
-        // The claim was released before its turn came.
+        // The lock was released before its turn came.
       });
     return {
       role: 'reader',
@@ -73,16 +73,14 @@ export class BrowserTabs implements TabCoordinator {
     };
   }
 
-  tell(message: TabMessage): void {
+  broadcast(message: TabMessage): void {
     this.channel.postMessage(message);
   }
 
   listen(listener: (message: TabMessage) => void): void {
     this.channel.onmessage = ({ data }) => {
-      void import('./tab-message').then(({ readTabMessage }) => {
-        const message = readTabMessage(data);
-        if (message !== null) listener(message);
-      });
+      const message = readTabMessage(data);
+      if (message !== null) listener(message);
     };
   }
 

@@ -125,7 +125,7 @@ describe('undo', () => {
     const tab = openTab({ openStore: () => Promise.reject(new Error('refused')) });
     const runId = await grownBranch(tab);
     await tab.ask({ type: 'undo' });
-    const { text } = await tab.ask({ type: 'exportRun', runId: null });
+    const { text } = await tab.ask({ type: 'exportRun' });
     expect(text).toContain('"kept"');
     expect(text.match(/fetchFollowers/g)).toHaveLength(1);
     await tab.ask({ type: 'openScenario', scenarioId: 'lesson', at: null });
@@ -219,8 +219,8 @@ describe('a branch of a run of which commands are taken back', () => {
     let refuses = false;
     const tabs: TabCoordinator = {
       ...claims,
-      claim: (runId, promoted) =>
-        refuses ? Promise.reject(new Error('no locks')) : claims.claim(runId, promoted),
+      lock: (runId, promoted) =>
+        refuses ? Promise.reject(new Error('no locks')) : claims.lock(runId, promoted),
     };
     const tab = openTab({ tabs });
     await open(tab, await grownBranch(tab));

@@ -7,6 +7,7 @@ import type { FieldValues } from '../features/sandbox/form-values';
 import type { Player } from './player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue } from './action-queue';
+import { clockCommand } from './run-clock';
 
 /** Free play: what a person does to the open run, and what is said of it before and after. */
 export class Commands {
@@ -105,7 +106,6 @@ export class Commands {
   /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
   readonly runClock = (to: number | RunCondition | null): void => {
     this.inTurn(async () => {
-      const { clockCommand } = await import('./run-clock');
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.controls.say(command);
       else await this.give(command);

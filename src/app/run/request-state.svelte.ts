@@ -1,16 +1,16 @@
-import type { Failure, WorkerResponse, Request } from '../../worker/protocol';
+import type { Failure, Request, WorkerResponse } from '../../worker/protocol';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
-/** Asks the worker, and keeps what the page shows of that: whether it waits, and what was refused. */
+/** Sends one session's requests, and tracks how many are pending and which failure to show. */
 export class RequestState {
   failure = $state.raw<Failure | null>(null);
-  /** Requests on their way; 0 means that what is shown is what was asked for. */
+  /** Requests in flight. 0 means that the screen shows what was requested. */
   pending = $state(0);
 
   constructor(private readonly simulator: Simulator) {}
 
-  /** Asks without showing a refusal; for lists and previews. Rejects with Refused. */
-  async ask<Type extends WorkerResponse['type']>(
+  /** Rejects with RejectedRequest, and leaves it to the caller to show the failure. */
+  async send<Type extends WorkerResponse['type']>(
     type: Type,
     request: Request,
   ): Promise<Extract<WorkerResponse, { type: Type }>> {
@@ -22,7 +22,7 @@ export class RequestState {
     }
   }
 
-  /** Runs something that may be refused; a refusal is shown. Answers whether it went well. */
+  /** Runs an action and shows the failure if one of its requests is rejected. Returns whether it succeeded. */
   async attempt(action: () => Promise<void>): Promise<boolean> {
     try {
       await action();

@@ -8,7 +8,10 @@ import { panels as t } from '../ui/messages/panels';
 /** Hands a run to the person as a file; null means the open one. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {
   await session.attempt(async () => {
-    const { name, text } = await session.ask('file', { type: 'exportRun', runId });
+    const { name, text } = await session.ask('file', {
+      type: 'exportRun',
+      ...(runId === null ? {} : { runId }),
+    });
     saveFile(name, text);
   });
 }

@@ -1,56 +1,93 @@
+import { untrack } from 'svelte';
 import type { Command } from '../../core/command';
 import type { BrokerId, Offset } from '../../core/ids';
 import type { ClusterConfig, Selection } from '../../core/model';
-import type { Answer, Catalogue, Notice, Overview, Request, RunInfo } from '../../worker/protocol';
 import type { Language } from '../../i18n/messages';
+import type {
+  Answer,
+  Catalogue,
+  Failure,
+  Notice,
+  Opened,
+  Overview,
+  Request,
+  RunInfo,
+  RunSnapshot,
+  SessionRequest,
+  WorkerResponse,
+} from '../../worker/protocol';
+import { FrameStore, NO_FRAMES } from './frame-store';
 import type { Moment } from './moment';
+import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';
-import { FrameStore } from './frame-store';
-import { Throttled } from './throttled.svelte';
+import { SelectionState } from './selection-state.svelte';
 import type { Simulator } from './simulator';
+import { Throttled } from './throttled.svelte';
 
-/** Pause after a jump, in ms, before what can wait until the picture stands. */
-const PICTURE_MS = 80;
+/** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
+const PREFETCH_DELAY_MS = 80;
 /** Samples of the timeline: about one for each of its pixels. */
 const OVERVIEW_COLUMNS = 1200;
 
-const FRAME: Selection = { kind: 'frame' };
-
 /**
- * The open run and where one is in it. The position is a number of frames; its fraction is motion. It changes
- * only when the frames it needs are here, so there is always something to draw. Everything comes from the worker.
+ * One run on screen and the position in it. Any number of sessions can share a worker. The position counts frames,
+ * and its fraction is the progress of an animation. It changes only once its frames have arrived, so there is always
+ * something to draw.
  */
-export class Session extends RequestState {
+export class Session {
   catalogue = $state.raw<Catalogue | null>(null);
   run = $state.raw<RunInfo | null>(null);
   overview = $state.raw<Overview | null>(null);
-  selection = $state.raw<Selection>(FRAME);
-  /** Answer for the selection at the current frame; null while the frame itself is selected. */
-  selectedAnswer = $state.raw<Answer | null>(null);
-  /** Text of the run, offered as a file after the worker broke. */
+  /** The run as a file, offered after the worker hit a bug. */
   rescued = $state.raw<string | null>(null);
-  private readonly shelf = new FrameStore((request) => this.ask('frames', request));
-  /**
-   * The frames follow the shelf with the position, so that neighbours that arrive draw nothing anew. One value: Svelte
-   * goes through all that is drawn once for each way on which a change reaches it.
-   */
-  private drawn = $state.raw({ frames: this.shelf.frames, position: 0 });
-  private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
-  /** The position that was asked for last; {@link position} follows once its frames are here. */
-  wanted = 0;
-  /** Changes of the run, one after the other: a second click is answered after the first was shown. */
-  private changes: Promise<unknown> = Promise.resolve();
-  /** The timer of a playhead that is not kept yet. */
-  private keeping: ReturnType<typeof setTimeout> | undefined;
-  /** Whether the place follows the tab that writes the run; the windows of a talk agree among themselves. */
+  /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
   followsWriter = true;
-  /** Raised whenever a run is shown anew: whoever moves the position gives up then. */
+  /**
+   * The position that was requested last; {@link position} follows once its frames have arrived. It keeps a seek
+   * whose frames arrive late from overriding a later seek.
+   */
+  wanted = 0;
+  /**
+   * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
+   * run from moving the position afterwards.
+   */
   generation = 0;
-  /** Raised whenever another run is asked for: what waits to be done to the open one is given up then. */
+  /**
+   * Increases whenever another run is requested. It keeps a queued command from being applied to a run that the user
+   * opened after giving the command.
+   */
   departures = 0;
 
+  private readonly requests: RequestState;
+  private readonly frameStore: FrameStore;
+  private readonly selected: SelectionState;
+  private readonly playheadSaver: PlayheadSaver;
+  private readonly unsubscribe: () => void;
+  /** A copy of the cached frames is taken only when the position changes, so prefetched frames cause no redraw. */
+  private drawn = $state.raw({
+    frames: NO_FRAMES,
+    position: 0,
+  });
+  private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
+  /**
+   * Changes of the run, one at a time. Without this queue:
+   *
+   * 1. A command on a scenario's own run starts a branch.
+   * 2. A second command is sent before that branch is shown, so it names the scenario's run.
+   * 3. The user gets two branches with one command each.
+   */
+  private changes: Promise<unknown> = Promise.resolve();
+  /**
+   * The revision of the snapshot on screen. Without it:
+   *
+   * 1. This session sends a command.
+   * 2. A notice of an earlier change arrives and is queued behind the command.
+   * 3. The command's result is shown, and then replaced by the older state from the notice.
+   */
+  private revision = 0;
+
   readonly position = $derived(this.drawn.position);
-  /** Index of the frame that is shown or being reached. */
+  /** The frame that is shown or being animated to. */
   readonly index = $derived(Math.ceil(this.position));
   readonly moment: Moment | null = $derived.by(() => {
     const { frames, position } = this.drawn;
@@ -59,72 +96,122 @@ export class Session extends RequestState {
     if (frame === undefined) return null;
     return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
   });
-  /** The moment that the panels speak of. Under a dragged playhead they follow at a pace, and leave the time to the stage. */
+  /** The moment that the panels show. It is throttled while the playhead is dragged, to leave time for the stage. */
   readonly told = new Throttled(() => this.moment);
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
-    super(simulator);
-    simulator.onNotice((notice) => {
-      void this.noticed(notice);
+    this.requests = new RequestState(simulator);
+    this.frameStore = new FrameStore(this.requests);
+    this.selected = new SelectionState(this.requests);
+    this.playheadSaver = new PlayheadSaver(this.requests);
+    this.unsubscribe = simulator.onNotice((notice) => {
+      void this.onNotice(notice);
     });
   }
 
+  get failure(): Failure | null {
+    return this.requests.failure;
+  }
+
+  set failure(failure: Failure | null) {
+    this.requests.failure = failure;
+  }
+
+  /** Requests in flight. */
+  get pending(): number {
+    return this.requests.pending;
+  }
+
+  get selection(): Selection {
+    return this.selected.current;
+  }
+
+  /** The explanation of the selection at the current frame; null while the frame itself is selected. */
+  get selectedAnswer(): Answer | null {
+    return this.selected.answer;
+  }
+
+  /** Sends a request, about this session's run unless it names another. Rejects with RejectedRequest. */
+  ask<Type extends WorkerResponse['type']>(
+    type: Type,
+    request: SessionRequest,
+  ): Promise<Extract<WorkerResponse, { type: Type }>> {
+    // Untracked, so that an effect does not come to depend on the run just by sending a request.
+    const runId = untrack(() => this.run?.runId ?? '');
+    return this.requests.send(type, { runId, ...request } as Request);
+  }
+
+  /** Runs an action and shows the failure if one of its requests is rejected. Returns whether it succeeded. */
+  attempt(action: () => Promise<void>): Promise<boolean> {
+    return this.requests.attempt(action);
+  }
+
   /**
-   * Opens a run by `request`. A refusal is kept in `failure`; a scenario that lacks the place is then opened at its
-   * start, else what is open stays, or the last run is opened.
+   * Opens a run, with fallbacks that keep the failure on screen. A scenario without the requested position opens at
+   * its start. Otherwise the open run stays, or the last run is opened.
    */
-  async start(request: Request): Promise<void> {
+  async start(request: SessionRequest): Promise<void> {
     if (await this.open(request)) return;
     if (request.type === 'openScenario' && this.failure?.field === 'at') {
       await this.open({ ...request, at: 0 }, { keepFailure: true });
     } else if (this.run === null) await this.open({ type: 'openLast' }, { keepFailure: true });
   }
 
-  /** Tells the worker in which language to answer. */
+  /** Sets the language of the worker, which all of its sessions share. */
   async tellLanguage(language: Language): Promise<void> {
     await this.attempt(async () => {
       await this.ask('done', { type: 'language', language });
     });
   }
 
-  /** Asks again for all that is shown, in another language: the same run at the same frame. */
+  /** Shows the same run at the same frame in another language. Call it on every session of the worker. */
   async speak(language: Language): Promise<void> {
     await this.change(async () => {
       await this.ask('done', { type: 'language', language });
-      // What is open when its turn comes: another run may have been asked for meanwhile.
       if (this.run === null) return;
-      const { runId } = this.run;
-      const { run, frame } = await this.ask('opened', {
-        type: 'openRun',
-        runId,
-        frame: this.wanted,
-      });
-      await this.show(run, frame);
+      await this.adopt(await this.ask('opened', { type: 'openRun', frame: this.wanted }));
     });
     await this.refreshCatalogue();
   }
 
-  /** Opens what the request names (any of the open… and createRun requests). False when it was refused. */
-  async open(request: Request, options: { keepFailure?: boolean } = {}): Promise<boolean> {
+  /** Sends a request that opens or changes a run, and shows the result. Returns false if it was rejected. */
+  async open(request: SessionRequest, options: { keepFailure?: boolean } = {}): Promise<boolean> {
     if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
     const failure = options.keepFailure === true ? this.failure : null;
     const done = await this.change(async () => {
-      const { run, frame } = await this.ask('opened', request);
-      await this.show(run, frame);
+      await this.adopt(await this.ask('opened', request));
     });
     if (done) await this.refreshCatalogue();
     if (failure !== null) this.failure = failure;
     return done;
   }
 
-  /** Gives a command after the current frame. The run grows, or a branch starts. */
+  /** Ends the session and releases its run. The worker frees the run and its lock unless another session shows it. */
+  async close(): Promise<void> {
+    this.departures += 1;
+    this.unsubscribe();
+    await this.change(async () => {
+      const { run } = this;
+      if (run === null) return;
+      this.generation += 1;
+      this.run = null;
+      this.overview = null;
+      this.selected.clear();
+      this.frameStore.replace('', NO_FRAMES);
+      this.drawn = { frames: NO_FRAMES, position: 0 };
+      this.playheadSaver.flush();
+      await this.release(run);
+    });
+  }
+
+  /** Runs a command after the current frame, which extends the run or starts a branch. */
   async perform(command: Command): Promise<boolean> {
     const done = await this.change(async () => {
-      const after = this.index;
-      const { run, frame } = await this.ask('opened', { type: 'perform', command, after });
-      const firstNew = run.beats.find((beat) => beat.frame === frame)?.firstFrame ?? frame;
-      await this.show(run, Math.min(firstNew, frame));
+      const opened = await this.ask('opened', { type: 'perform', command, after: this.index });
+      const { run, frame } = opened;
+      const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
+      await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
     });
     if (done) await this.refreshCatalogue();
     return done;
@@ -135,7 +222,7 @@ export class Session extends RequestState {
     return await this.open({ type: 'branch', after: this.index });
   }
 
-  /** A run of one's own: a scenario's commands with another configuration, or an empty one. */
+  /** Creates a run: an empty one, or the commands of a scenario or (`copyAt`) of this run with another configuration. */
   async create(
     modelId: string,
     config: ClusterConfig,
@@ -146,73 +233,55 @@ export class Session extends RequestState {
 
   /** Moves to a position, clamped to the run. Later calls win over earlier ones that still wait for frames. */
   async seek(position: number): Promise<void> {
+    const { frameStore } = this;
     const target = Math.min(Math.max(0, position), this.lastFrame);
     this.wanted = target;
+    if (this.run === null) return;
     const index = Math.ceil(target);
-    if (!this.shelf.has(index)) {
-      await this.attempt(() => this.shelf.load(index, 1));
-      if (this.wanted !== target || !this.shelf.has(index)) return;
-      // The neighbours come after the picture: a jump draws at once, the next steps find their frames here.
+    if (!frameStore.has(index)) {
+      await this.attempt(() => frameStore.load(index, 1));
+      if (this.wanted !== target || !frameStore.has(index)) return;
+      // A drag jumps many times, and only the last jump needs its neighbours.
       setTimeout(() => {
-        if (this.wanted === target) void this.attempt(() => this.shelf.load(index));
-      }, PICTURE_MS);
-    } else if (!this.shelf.has(index + 1) && index < this.lastFrame) {
-      void this.attempt(() => this.shelf.load(index));
+        if (this.run === null || this.wanted !== target) return;
+        void this.attempt(() => frameStore.load(index));
+      }, PREFETCH_DELAY_MS);
+    } else if (!frameStore.has(index + 1) && index < this.lastFrame) {
+      void this.attempt(() => frameStore.load(index));
     }
     const moved = index !== this.index;
-    const { frames } = this.shelf;
+    const { frames } = frameStore;
     if (frames === this.drawn.frames && target === this.position) return;
     this.drawn = { frames, position: target };
-    if (moved) this.settle();
+    if (moved) this.onFrameChanged();
   }
 
-  /** Motion: to a position between the frame before and the one that is being reached. */
+  /** Animates: sets a position between the previous frame and the current one. */
   glide(position: number): void {
     this.drawn = { ...this.drawn, position };
   }
 
-  /** How many offsets fit the stage for given brokers; the window of every frame follows. */
+  /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
   async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {
     this.columnsFor = columnsFor;
-    const columns = this.run === null ? this.shelf.columns : columnsFor(this.run.config.brokers);
-    if (columns === this.shelf.columns) return;
-    this.shelf.columns = columns;
-    if (this.run !== null) await this.cutAnew();
+    if (this.run === null) return;
+    const columns = columnsFor(this.run.config.brokers);
+    if (columns === this.frameStore.columns) return;
+    this.frameStore.columns = columns;
+    await this.refetchFrames();
   }
 
-  /** Holds the window of the logs at an offset until a run is shown anew; without one it follows their end. */
+  /** Holds the log window at an offset until a run is shown again. Without an offset it follows the end of the logs. */
   readonly holdWindow = (offset?: Offset): void => {
-    if (offset === this.shelf.heldAt) return;
-    this.shelf.heldAt = offset;
-    void this.cutAnew();
+    if (offset === this.frameStore.heldAt) return;
+    this.frameStore.heldAt = offset;
+    void this.refetchFrames();
   };
 
-  private async cutAnew(): Promise<void> {
-    const { columns, heldAt } = this.shelf;
-    await this.change(async () => {
-      if (heldAt !== this.shelf.heldAt) return;
-      const frames = await this.shelf.fetch(this.index);
-      if (columns !== this.shelf.columns) return;
-      // What is drawn follows with the seek: the playhead may have left these frames meanwhile.
-      this.shelf.frames = frames;
-      await this.seek(this.wanted);
-    });
-  }
-
-  /** Selects a thing (again: lets it go) and asks why it is as it is. */
+  /** Selects something, or deselects it if it is already selected, and requests its explanation. */
   async select(selection: Selection): Promise<void> {
-    const same = JSON.stringify(selection) === JSON.stringify(this.selection);
-    this.selection = same ? FRAME : selection;
-    await this.explainSelection();
-  }
-
-  /** Runs a change of the run after those that were asked for before it; a refusal is shown. */
-  private async change(action: () => Promise<void>): Promise<boolean> {
-    // Before another run is open: it would be taken for a place in that one.
-    this.keepPlayhead();
-    const done = this.changes.then(() => this.attempt(action));
-    this.changes = done;
-    return await done;
+    this.selected.toggle(selection);
+    if (this.run !== null) await this.selected.explain(this.run.runId, this.index);
   }
 
   async refreshCatalogue(): Promise<void> {
@@ -221,68 +290,98 @@ export class Session extends RequestState {
     });
   }
 
+  private async refetchFrames(): Promise<void> {
+    const { frameStore } = this;
+    const { columns, heldAt } = frameStore;
+    await this.change(async () => {
+      if (this.run === null || heldAt !== frameStore.heldAt) return;
+      const frames = await frameStore.fetch(this.index);
+      if (columns !== frameStore.columns) return;
+      // Seek instead of drawing these frames, because the playhead may have left them in the meantime.
+      frameStore.frames = frames;
+      await this.seek(this.wanted);
+    });
+  }
+
+  /** Runs a change after all earlier ones, and shows its failure. */
+  private async change(action: () => Promise<void>): Promise<boolean> {
+    // Saved first, so that the old playhead cannot overwrite the one that the change sets.
+    this.playheadSaver.flush();
+    const done = this.changes.then(() => this.attempt(action));
+    this.changes = done;
+    return await done;
+  }
+
   /**
-   * Swaps the run, its overview and its frames at once, so that nothing is drawn half. Without a frame one stays
-   * where one is, or goes on to what is asked for meanwhile.
+   * Shows a run that the worker opened, so that the session again holds exactly one reference. The previous run is
+   * released last, because the page sends requests about it for as long as it is on screen.
    */
-  private async show(run: RunInfo, frame: number | null): Promise<void> {
-    const { wanted } = this;
+  private async adopt(opened: Opened): Promise<void> {
+    const previous = this.run;
+    try {
+      await this.show(opened, opened.frame);
+    } finally {
+      const unused = this.revision === opened.revision ? previous : opened.run;
+      // Not awaited: the worker handles requests in order, and the caller should continue before the next paint.
+      if (unused !== null) void this.release(unused);
+    }
+  }
+
+  private async release({ runId }: RunInfo): Promise<void> {
+    // This fails only if the worker is broken, which a notice reports.
+    await this.ask('done', { type: 'closeRun', runId }).catch(() => undefined);
+  }
+
+  /**
+   * Swaps the run, its overview and its frames at once, so that the screen never mixes two runs. Without a frame the
+   * position stays, or follows a seek that was requested in the meantime.
+   */
+  private async show({ run, revision }: RunSnapshot, frame: number | null): Promise<void> {
+    const { wanted, frameStore } = this;
+    const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
-    this.shelf.heldAt = undefined;
-    this.shelf.columns = this.columnsFor(run.config.brokers);
+    frameStore.heldAt = undefined;
+    frameStore.columns = this.columnsFor(run.config.brokers);
     const [frames, { overview }] = await Promise.all([
-      this.shelf.fetch(target),
-      this.ask('overview', { type: 'overview', columns: OVERVIEW_COLUMNS }),
+      frameStore.fetch(target, { runId }),
+      this.ask('overview', { type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
     ]);
-    const other = run.runId !== this.run?.runId;
-    const later = frame === null && this.wanted !== wanted ? this.wanted : null;
+    if (runId !== this.run?.runId) {
+      this.playheadSaver.flush();
+      this.selected.clear();
+    }
+    const laterSeek = frame === null && this.wanted !== wanted ? this.wanted : null;
     this.generation += 1;
+    this.revision = revision;
     this.run = run;
     this.overview = overview;
-    this.shelf.replace(frames);
+    frameStore.replace(runId, frames);
     this.drawn = { frames, position: target };
     this.told.rest();
     this.wanted = target;
     this.failure = null;
-    if (other) this.selection = FRAME;
-    this.settle();
-    if (later !== null) await this.seek(later);
+    this.onFrameChanged();
+    if (laterSeek !== null) await this.seek(laterSeek);
   }
 
-  /** After the frame changed: keeps the playhead once the picture stands, and asks for the selection again. */
-  private settle(): void {
-    clearTimeout(this.keeping);
-    this.keeping = setTimeout(this.keepPlayhead, PICTURE_MS);
-    void this.explainSelection();
+  private onFrameChanged(): void {
+    if (this.run === null) return;
+    this.playheadSaver.schedule(this.run.runId, this.index);
+    void this.selected.explain(this.run.runId, this.index);
   }
 
-  private readonly keepPlayhead = (): void => {
-    if (this.keeping === undefined) return;
-    clearTimeout(this.keeping);
-    this.keeping = undefined;
-    // A playhead that is not kept costs a place, not a run: storage has its own sentence.
-    this.ask('done', { type: 'savePlayhead', frame: this.index }).catch(() => undefined);
-  };
-
-  private async explainSelection(): Promise<void> {
-    const { selection, index } = this;
-    if (selection.kind === 'frame') {
-      this.selectedAnswer = null;
-      return;
-    }
-    await this.attempt(async () => {
-      const { answer } = await this.ask('explained', { type: 'explain', frame: index, selection });
-      if (this.selection === selection && this.index === index) this.selectedAnswer = answer;
-    });
-  }
-
-  private async noticed(notice: Notice): Promise<void> {
+  private async onNotice(notice: Notice): Promise<void> {
     if (notice.type === 'crashed') {
+      if (notice.runId !== null && notice.runId !== this.run?.runId) return;
       this.failure = notice.failure;
       this.rescued = notice.text;
       return;
     }
     const frame = this.followsWriter ? notice.frame : null;
-    await this.change(() => this.show(notice.run, frame));
+    await this.change(async () => {
+      // Checked in the queue, because the notice can be about a run that this session is still opening.
+      if (notice.run.runId !== this.run?.runId || notice.revision <= this.revision) return;
+      await this.show(notice, frame);
+    });
   }
 }

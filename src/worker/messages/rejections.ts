@@ -2,11 +2,11 @@ import { messages, type Value } from '../../i18n/messages';
 
 const KEPT = 'Nothing that is stored was changed; save it as a file to keep it.';
 
-/** Why the worker cannot do something, and what to do. Fetched with the first refusal. */
+/** Why the worker cannot do something, and what to do. */
 export const rejections = messages('rejections', {
   noneRun: 'no run is open yet',
   openOneFirst: 'Open a scenario or a run first.',
-  scenariosNotFetched: 'the scenarios of Kafka could not be fetched',
+  scenarioNotLoaded: 'the scenario could not be loaded',
   fetchAgain: 'Look whether there is a network, and open it again.',
   noSuch: (what: Value, id: Value) =>
     what === 'scenario'

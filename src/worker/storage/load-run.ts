@@ -7,6 +7,7 @@ import { showUpTo, type OpenRun } from '../open-run';
 import type { StorageTrouble } from '../protocol';
 import { notFound } from '../rejection';
 import type { Run, RunSource } from '../run';
+import { compareStored } from './compare-logs';
 import type { StoredRun } from './stored-run';
 import { RunWriter } from './run-writer';
 import { anyTrouble, damageOf, UnusableRun } from './store-problem';
@@ -23,10 +24,10 @@ export async function replay({ run, commands }: RunSource): Promise<TrackHandle>
 }
 
 /** A run that was just made or is not stored yet; it gets a writer where there is a store. */
-export function newRun(library: RunRepository, run: Run, track: TrackHandle): OpenRun {
-  const { store, trouble } = library;
+export function newRun(repository: RunRepository, run: Run, track: TrackHandle): OpenRun {
+  const { store, trouble } = repository;
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, null);
-  const solved = solvedBy(library, run);
+  const solved = solvedBy(repository, run);
   return { run, track, whole: track, playhead: 0, solved, writer, retry: null, trouble };
 }
 
@@ -36,53 +37,51 @@ export function newRun(library: RunRepository, run: Run, track: TrackHandle): Op
  * `fresh`, which is a scenario's own run. Throws UnusableRun when there is neither, a Refusal for an unknown run.
  */
 export async function loadRun(
-  library: RunRepository,
+  repository: RunRepository,
   runId: string,
   fresh: RunSource | null,
 ): Promise<OpenRun> {
-  const kept = library.memory.get(runId);
+  const kept = repository.memory.get(runId);
   if (kept !== undefined) return kept;
-  if (library.store === null) {
+  if (repository.store === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(library, fresh.run, await replay(fresh));
+    return newRun(repository, fresh.run, await replay(fresh));
   }
   let stored: StoredRun | null;
   try {
-    stored = await library.store.read(runId);
+    stored = await repository.store.read(runId);
   } catch (error) {
-    const trouble = await anyTrouble(error, runId);
+    const trouble = anyTrouble(error, runId);
     if (fresh !== null)
-      return inMemory(library, fresh.run, { track: await replay(fresh), trouble });
-    throw new UnusableRun(trouble, scenarioIdOf(library, runId));
+      return inMemory(repository, fresh.run, { track: await replay(fresh), trouble });
+    throw new UnusableRun(trouble, scenarioIdOf(repository, runId));
   }
   if (stored === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(library, fresh.run, await replay(fresh));
+    return newRun(repository, fresh.run, await replay(fresh));
   }
   try {
-    return await compared(library, stored);
+    return await compared(repository, stored);
   } catch (error) {
     if (fresh === null || !(error instanceof UnusableRun)) throw error;
-    return inMemory(library, fresh.run, { track: await replay(fresh), trouble: error.trouble });
+    return inMemory(repository, fresh.run, { track: await replay(fresh), trouble: error.trouble });
   }
 }
 
-async function compared(library: RunRepository, stored: StoredRun): Promise<OpenRun> {
+async function compared(repository: RunRepository, stored: StoredRun): Promise<OpenRun> {
   const run = runOf(stored.head);
   const track = await replayStored({ run, commands: stored.commands });
   const playhead = Math.min(stored.playhead ?? Infinity, track.frameCount - 1);
-  const { store } = library;
-  // A first visit has nothing stored to compare.
-  const { compareStored } = await import('./compare-logs');
+  const { store } = repository;
   try {
     if (store !== null) await compareStored(store.keyValue, run.runId, track);
     if (stored.problem !== null) throw stored.problem;
   } catch (error) {
-    const trouble = await anyTrouble(error, run.runId);
-    return { ...inMemory(library, run, { track, trouble }), playhead };
+    const trouble = anyTrouble(error, run.runId);
+    return { ...inMemory(repository, run, { track, trouble }), playhead };
   }
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, track);
-  const open = { ...newRun(library, run, track), writer, playhead };
+  const open = { ...newRun(repository, run, track), writer, playhead };
   showUpTo(open, Math.max(0, track.commands.length - stored.undone));
   return open;
 }
@@ -95,27 +94,27 @@ async function replayStored(source: RunSource): Promise<TrackHandle> {
     if (!(error instanceof InputError)) throw error;
     const { runId, scenarioId } = source.run;
     const named = new InputError(`${headKey(runId)}.${error.field}`, error.reason);
-    throw new UnusableRun(await anyTrouble(damageOf(runId, named), runId), scenarioId);
+    throw new UnusableRun(anyTrouble(damageOf(runId, named), runId), scenarioId);
   }
 }
 
 function inMemory(
-  library: RunRepository,
+  repository: RunRepository,
   run: Run,
   of: { track: TrackHandle; trouble: StorageTrouble },
 ): OpenRun {
-  return { ...newRun(library, run, of.track), writer: null, trouble: of.trouble };
+  return { ...newRun(repository, run, of.track), writer: null, trouble: of.trouble };
 }
 
-function scenarioIdOf(library: RunRepository, runId: string): string | null {
-  const listed = library.listed(runId);
+function scenarioIdOf(repository: RunRepository, runId: string): string | null {
+  const listed = repository.listed(runId);
   if (listed === null) return null;
   return listed.problem === null ? listed.head.scenarioId : listed.scenarioId;
 }
 
 /** Exercises that are known to have been solved by this run. */
-function solvedBy(library: RunRepository, run: Run): OpenRun['solved'] {
-  const own = [...library.solutions].filter(([, solution]) => solution.runId === run.runId);
+function solvedBy(repository: RunRepository, run: Run): OpenRun['solved'] {
+  const own = [...repository.solutions].filter(([, solution]) => solution.runId === run.runId);
   return new Map(own.map(([exerciseId, { frame }]) => [exerciseId, frame]));
 }
 

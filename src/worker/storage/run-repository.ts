@@ -35,7 +35,7 @@ export class RunRepository {
       this.take(await store.list());
       this.store = store;
     } catch (error) {
-      this.trouble = await browserTrouble(error, null);
+      this.trouble = browserTrouble(error, null);
     }
   }
 
@@ -112,7 +112,7 @@ export class RunRepository {
 
   /** A run's title; of a scenario's own run in the language that is chosen. */
   titleOf({ kind, title, scenarioId }: Pick<Run, 'kind' | 'title' | 'scenarioId'>): string {
-    const scenario = kind === 'own' ? null : this.scenarios.knownOf(scenarioId);
+    const scenario = kind === 'own' ? null : this.scenarios.cached(scenarioId);
     return scenario === null ? title : localizeScenario(scenario).title;
   }
 

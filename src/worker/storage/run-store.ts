@@ -1,5 +1,6 @@
 import type { Command } from '../../core/command';
 import type { KeyValue } from './key-value';
+import { listed, readCount, readHead, readSegment, readSession, readSolution } from './read-stored';
 import {
   commandsKey,
   exerciseKey,
@@ -12,11 +13,6 @@ import {
   type Head,
 } from './stored-format';
 import type { ListedRun, Solution, StoredRun } from './stored-run';
-
-/** Checks of stored values: on a first visit there is none, and they are not loaded. */
-function loadChecks() {
-  return import('./read-stored');
-}
 
 /**
  * Reads what is stored and checks every value of it: damage and newer versions are thrown as StoreProblem with
@@ -36,7 +32,7 @@ export class RunStore {
   async list(): Promise<readonly ListedRun[]> {
     const keys = (await this.keyValue.keys()).filter((key) => /^run\/[^/]+$/.test(key));
     if (keys.length === 0) return [];
-    const [texts, { listed }] = await Promise.all([this.keyValue.read(keys), loadChecks()]);
+    const texts = await this.keyValue.read(keys);
     const lines = keys.map((key, index) => {
       const text = texts[index];
       const known = this.sound.get(key);
@@ -54,7 +50,6 @@ export class RunStore {
     const keys = [headKey(runId), playheadKey(runId), undoneKey(runId)] as const;
     const [headText, playheadText, undoneText] = await this.keyValue.read(keys);
     if (headText === undefined) return null;
-    const { readHead, readCount } = await loadChecks();
     const found = readHead(runId, headText);
     const commands = await this.readCommands(found, 0);
     const playhead = readCount(runId, keys[1], playheadText);
@@ -75,7 +70,7 @@ export class RunStore {
   ): Promise<Pick<StoredRun, 'head' | 'commands'> | null> {
     const [headText] = await this.keyValue.read([headKey(runId)]);
     if (headText === undefined) return null;
-    const found = (await loadChecks()).readHead(runId, headText);
+    const found = readHead(runId, headText);
     return { head: found, commands: await this.readCommands(found, from) };
   }
 
@@ -95,15 +90,13 @@ export class RunStore {
   /** The run that was open last; null when there is none or it cannot be read. */
   async lastOpened(): Promise<string | null> {
     const [text] = await this.keyValue.read([SESSION_KEY]);
-    return text === undefined ? null : (await loadChecks()).readSession(text);
+    return text === undefined ? null : readSession(text);
   }
 
   /** Solutions of these exercises; a damaged one counts as not solved. */
   async solutions(exerciseIds: readonly string[]): Promise<ReadonlyMap<string, Solution>> {
     const texts = await this.keyValue.read(exerciseIds.map(exerciseKey));
     const found = new Map<string, Solution>();
-    if (texts.every((text) => text === undefined)) return found;
-    const { readSolution } = await loadChecks();
     exerciseIds.forEach((exerciseId, index) => {
       const solved = readSolution(exerciseKey(exerciseId), texts[index]);
       if (solved !== null) found.set(exerciseId, solved);
@@ -123,7 +116,6 @@ export class RunStore {
     const numbers = Array.from({ length: segmentsFor(steps) - first }, (_, at) => first + at);
     const keys = numbers.map((segment) => commandsKey(runId, segment));
     const texts = await this.keyValue.read(keys);
-    const { readSegment } = await loadChecks();
     const commands = keys.flatMap((key, index) => {
       const expected = Math.min(SEGMENT_SIZE, steps - (first + index) * SEGMENT_SIZE);
       return readSegment(runId, { key, text: texts[index], expected });

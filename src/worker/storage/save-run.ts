@@ -2,7 +2,7 @@ import type { Exercise } from '../../lessons/exercise';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { solvedFrames } from '../exercises';
 import type { RunRepository } from './run-repository';
-import type { OpenRun, Stage } from '../open-run';
+import type { OpenRun, ActiveRun } from '../open-run';
 import type { StorageTrouble } from '../protocol';
 import { anyTrouble } from './store-problem';
 import { exerciseKey, SESSION_KEY, undoneKey } from './stored-format';
@@ -12,14 +12,14 @@ export type Puts = readonly (readonly [key: string, text: string])[];
 
 /** Stores the run with `puts`. Without a writer only the puts are stored, and a failure of that is not shown. */
 export async function saveRun(
-  library: RunRepository,
-  { open, role }: Stage,
+  repository: RunRepository,
+  { open, role }: ActiveRun,
   puts: Puts,
 ): Promise<void> {
   const { writer, run, whole, playhead } = open;
-  const { store } = library;
+  const { store } = repository;
   if (writer === null) {
-    if (role === 'writer') library.memory.set(run.runId, open);
+    if (role === 'writer') repository.memory.set(run.runId, open);
     if (puts.length > 0) {
       await store?.keyValue.write({ puts, deletes: [] }).catch(() => undefined);
     }
@@ -28,20 +28,20 @@ export async function saveRun(
   try {
     await writer.commit(run, whole, { playhead, puts });
   } catch (error) {
-    toMemory(library, open, await anyTrouble(error, run.runId));
+    toMemory(repository, open, anyTrouble(error, run.runId));
     return;
   }
   open.trouble = null;
-  library.memory.delete(run.runId);
-  library.note(run, open);
+  repository.memory.delete(run.runId);
+  repository.note(run, open);
 }
 
 /** From now on the run is kept in memory; opening it again may store it after all. */
-export function toMemory(library: RunRepository, open: OpenRun, trouble: StorageTrouble): void {
+export function toMemory(repository: RunRepository, open: OpenRun, trouble: StorageTrouble): void {
   open.retry = open.writer ?? open.retry;
   open.writer = null;
   open.trouble = trouble;
-  library.memory.set(open.run.runId, open);
+  repository.memory.set(open.run.runId, open);
 }
 
 /** Says which run was open last. */
@@ -51,7 +51,7 @@ export function sessionPut(runId: string): Puts {
 
 /** Looks for exercises that the frames from `from` on solve; answers what to store. Lessons solve none. */
 export function solve(
-  library: RunRepository,
+  repository: RunRepository,
   exercises: readonly Exercise[],
   open: OpenRun,
   from: FrameIndex,
@@ -61,8 +61,8 @@ export function solve(
   const left = exercises.filter(({ id }) => !open.solved.has(id));
   const found = solvedFrames(left, open.track, from);
   open.solved = new Map([...open.solved, ...found]);
-  const first = [...found].filter(([id]) => !library.solutions.has(id));
-  for (const [id, frame] of first) library.solutions.set(id, { runId, frame });
+  const first = [...found].filter(([id]) => !repository.solutions.has(id));
+  for (const [id, frame] of first) repository.solutions.set(id, { runId, frame });
   return first.map(([id, frame]) => [exerciseKey(id), JSON.stringify({ runId, frame })]);
 }
 

@@ -1,6 +1,6 @@
 import { InputError } from '../../core/model';
 import { Superseded } from './key-value';
-import { rejectionMessages } from '../rejection';
+import { rejections } from '../messages/rejections';
 import type { StorageTrouble } from '../protocol';
 
 /** What is stored cannot be used. Nothing of it is ever changed because of that. */
@@ -42,8 +42,8 @@ export function damageOf(runId: string, error: unknown): Error {
 }
 
 /** The trouble to show for a problem with what is stored. */
-async function troubleOf(problem: StoreProblem): Promise<StorageTrouble> {
-  const t = await rejectionMessages();
+function troubleOf(problem: StoreProblem): StorageTrouble {
+  const t = rejections();
   const { field, reason, stored, replayed } = problem.detail;
   const sentences = {
     'newer-version': t.newerStored,
@@ -61,25 +61,20 @@ async function troubleOf(problem: StoreProblem): Promise<StorageTrouble> {
 }
 
 /** The trouble to show for whatever went wrong with a run's storage. */
-export async function anyTrouble(error: unknown, runId: string): Promise<StorageTrouble> {
+export function anyTrouble(error: unknown, runId: string): StorageTrouble {
   if (error instanceof UnusableRun) return error.trouble;
   if (error instanceof Superseded) {
-    const t = await rejectionMessages();
+    const t = rejections();
     const reason = t.storedMeanwhile;
     const detail = { field: runId, reason, stored: t.aLongerRun, replayed: t.thisOne };
-    return await troubleOf(new StoreProblem('different', runId, detail));
+    return troubleOf(new StoreProblem('different', runId, detail));
   }
-  return error instanceof StoreProblem
-    ? await troubleOf(error)
-    : await browserTrouble(error, runId);
+  return error instanceof StoreProblem ? troubleOf(error) : browserTrouble(error, runId);
 }
 
 /** The trouble to show when the browser did not store or not read something. */
-export async function browserTrouble(
-  error: unknown,
-  runId: string | null,
-): Promise<StorageTrouble> {
-  const t = await rejectionMessages();
+export function browserTrouble(error: unknown, runId: string | null): StorageTrouble {
+  const t = rejections();
   const name = error instanceof Error ? error.name : 'Error';
   const isQuota = name === 'QuotaExceededError';
   return {

@@ -1,61 +1,85 @@
 import { gradeQuestions } from '../../lessons/grading';
 import type { FrameIndex } from '../../core/ids';
-import type { ResponseTo } from '../client';
+import type { Scenario } from '../../lessons/scenario';
 import type { Change, KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
-import type { Notice, Request } from '../protocol';
+import type {
+  Notice,
+  Request,
+  RequestType,
+  ResponseTo,
+  SessionRequest,
+  WorkerResponse,
+} from '../protocol';
+import type { ScenarioLoaders } from '../scenarios';
 import { Simulation, type SimulationOptions } from '../simulation';
 import type { TabMessage } from '../tab-message';
-import { OnlyTab, type Claim, type TabCoordinator } from '../tabs';
+import { OnlyTab, type RunLock, type TabCoordinator } from '../tabs';
 import { breaking, exercise, lesson } from './lesson';
 
-/** What a request is answered with when it is not refused. */
-type Accepted<Type extends Request['type']> = Exclude<ResponseTo<Type>, { type: 'failed' }>;
-
-/** A simulation as one tab has it, with what it said on its own. */
+/** A simulation with one session. Like a session, it adds the run id to requests and closes the run that it leaves. */
 export interface Tab {
   readonly notices: Notice[];
-  /** The reply, which must not be `failed`. */
-  ask<Type extends Request['type']>(
-    request: Extract<Request, { type: Type }>,
-  ): Promise<Accepted<Type>>;
-  /** The failure, which the reply must be. */
-  fail(request: Request): Promise<{ kind: string; field: string | null; reason: string }>;
-  /** Resolves when all that was asked before is answered. */
+  /** The response, which must not be `failed`. */
+  ask<Type extends RequestType>(
+    request: SessionRequest & { type: Type },
+  ): Promise<ResponseTo<Type>>;
+  /** The failure that the request must end in. */
+  fail(request: SessionRequest): Promise<{ kind: string; field: string | null; reason: string }>;
+  /** Resolves when all earlier requests have been handled. */
   settled(): Promise<void>;
 }
 
+type TestOptions = Partial<Omit<SimulationOptions, 'scenarios'>> & {
+  readonly scenarios?: readonly Scenario[];
+  /** Replaces `scenarios`, for tests of loading. */
+  readonly loaders?: ScenarioLoaders;
+};
+
 let ids = 0;
 
-/** Opens a tab on a store; by default an own one in memory, and no other tabs. */
-export function openTab(options: Partial<SimulationOptions> = {}): Tab {
-  const notices: Notice[] = [];
+/** A simulation with two small scenarios, a store in memory and no other tabs, unless the options say otherwise. */
+export function testSimulation(options: TestOptions = {}): Simulation {
+  const { scenarios = [lesson, breaking], loaders, ...rest } = options;
   const keyValue = new MemoryKeyValue();
-  const simulation = new Simulation({
-    scenarios: [lesson, breaking],
+  return new Simulation({
+    scenarios: loaders ?? new Map(scenarios.map((one) => [one.id, () => Promise.resolve(one)])),
     exercises: [exercise],
-    judge: gradeQuestions,
+    grade: gradeQuestions,
     openStore: () => Promise.resolve(keyValue),
     tabs: new OnlyTab(),
-    notify: (notice) => notices.push(notice),
+    notify: () => undefined,
     newId: () => String((ids += 1)).padStart(8, '0'),
-    allScenarios: () => Promise.resolve(options.scenarios ?? [lesson, breaking]),
-    ...options,
+    ...rest,
   });
+}
+
+export function openTab(options: TestOptions = {}): Tab {
+  const notices: Notice[] = [];
+  const simulation = testSimulation({ notify: (notice) => notices.push(notice), ...options });
+  let runId = '';
+  async function send(request: SessionRequest): Promise<WorkerResponse> {
+    const response = await simulation.handle({ runId, ...request } as Request);
+    if (response.type !== 'opened') return response;
+    const previous = runId;
+    runId = response.run.runId;
+    if (previous !== '') await simulation.handle({ type: 'closeRun', runId: previous });
+    return response;
+  }
   return {
     notices,
     async ask(request) {
-      const reply = await simulation.handle(request);
-      if (reply.type === 'failed') {
-        const { kind, field, reason } = reply.failure;
+      const response = await send(request);
+      if (response.type === 'failed') {
+        const { kind, field, reason } = response.failure;
         throw new Error(`${request.type} failed: ${kind} ${field ?? ''}: ${reason}`);
       }
-      return reply as never;
+      return response as never;
     },
     async fail(request) {
-      const reply = await simulation.handle(request);
-      if (reply.type !== 'failed') throw new Error(`${request.type} was not refused`);
-      return reply.failure;
+      const response = await send(request);
+      if (response.type !== 'failed') throw new Error(`${request.type} was not rejected`);
+      return response.failure;
     },
     async settled() {
       // Twice: what another tab told is put in the queue only now.
@@ -96,8 +120,8 @@ export class FakeBrowser {
   tab(): TabCoordinator {
     const self = {};
     return {
-      claim: (runId, promoted) => Promise.resolve(this.claim(runId, promoted)),
-      tell: (message) => {
+      lock: (runId, promoted) => Promise.resolve(this.lock(runId, promoted)),
+      broadcast: (message) => {
         for (const [tab, listener] of this.listeners) if (tab !== self) listener(message);
       },
       listen: (listener) => {
@@ -106,7 +130,7 @@ export class FakeBrowser {
     };
   }
 
-  private claim(runId: string, promoted: () => void): Claim {
+  private lock(runId: string, promoted: () => void): RunLock {
     const queue = this.queues.get(runId) ?? [];
     this.queues.set(runId, queue);
     const place = { promoted };

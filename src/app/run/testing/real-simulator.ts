@@ -1,43 +1,47 @@
-import { gradeQuestions } from '../../../lessons/grading';
-import { MemoryKeyValue } from '../../../worker/storage/memory-key-value';
-import type { Notice, Request } from '../../../worker/protocol';
-import { Simulation } from '../../../worker/simulation';
-import { OnlyTab } from '../../../worker/tabs';
-import { breaking, lesson } from '../../../worker/testing/lesson';
+import type { Crashed, Notice, Request, RunChanged } from '../../../worker/protocol';
+import { testSimulation } from '../../../worker/testing/worlds';
 import type { Simulator } from '../simulator';
 
 /**
- * A simulation without a worker, as the page asks it. `before` its reply is given something may be waited for; what that
- * throws is thrown instead of the reply. `notify` says something to the page as the worker would on its own.
+ * A real simulation without a Web Worker. Each response waits for `before`, and is replaced by whatever `before`
+ * throws. `notify` sends the page a notice as if it came from the worker.
  */
 export function realSimulator(
   before: (request: Request) => Promise<void> | undefined = () => undefined,
-): { readonly simulator: Simulator; readonly notify: (notice: Notice) => void } {
+  options: Parameters<typeof testSimulation>[0] = {},
+): {
+  readonly simulator: Simulator;
+  readonly notify: (notice: Crashed | Omit<RunChanged, 'revision'>) => void;
+} {
   let ids = 0;
-  const keyValue = new MemoryKeyValue();
-  const scenarios = [lesson, breaking];
-  const simulation = new Simulation({
-    scenarios,
-    allScenarios: () => Promise.resolve(scenarios),
+  let revision = 0;
+  const listeners = new Set<(notice: Notice) => void>();
+  const deliver = (notice: Notice): void => {
+    for (const listener of listeners) listener(notice);
+  };
+  const simulation = testSimulation({
     exercises: [],
-    judge: gradeQuestions,
-    openStore: () => Promise.resolve(keyValue),
-    tabs: new OnlyTab(),
-    notify: () => undefined,
+    notify: deliver,
     newId: () => String((ids += 1)),
+    ...options,
   });
-  const listeners: ((notice: Notice) => void)[] = [];
   return {
     simulator: {
       async ask(request) {
-        const reply = await simulation.handle(request);
+        const response = await simulation.handle(request);
+        if (response.type === 'opened') revision = response.revision;
         await before(request);
-        return reply;
+        return response;
       },
-      onNotice: (listener) => listeners.push(listener),
+      onNotice(listener) {
+        listeners.add(listener);
+        return () => {
+          listeners.delete(listener);
+        };
+      },
     },
     notify: (notice) => {
-      for (const listener of listeners) listener(notice);
+      deliver(notice.type === 'crashed' ? notice : { ...notice, revision: (revision += 1) });
     },
   };
 }

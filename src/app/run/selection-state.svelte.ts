@@ -1,0 +1,42 @@
+import type { FrameIndex } from '../../core/ids';
+import type { Selection } from '../../core/model';
+import type { Answer } from '../../worker/protocol';
+import type { RequestState } from './request-state.svelte';
+
+const FRAME: Selection = { kind: 'frame' };
+
+/** What is selected on the stage, and the worker's explanation of it. */
+export class SelectionState {
+  current = $state.raw<Selection>(FRAME);
+  /** The explanation at the current frame; null while the frame itself is selected. */
+  answer = $state.raw<Answer | null>(null);
+  /** Numbers the explanations, so that a late one for an earlier selection, frame or run is discarded. */
+  private latest = 0;
+
+  constructor(private readonly requests: RequestState) {}
+
+  /** Selects something, or deselects it if it is already selected. */
+  toggle(selection: Selection): void {
+    const isSelected = JSON.stringify(selection) === JSON.stringify(this.current);
+    this.current = isSelected ? FRAME : selection;
+  }
+
+  clear(): void {
+    this.current = FRAME;
+  }
+
+  async explain(runId: string, frame: FrameIndex): Promise<void> {
+    const selection = this.current;
+    this.latest += 1;
+    const { latest, requests } = this;
+    if (selection.kind === 'frame') {
+      this.answer = null;
+      return;
+    }
+    await requests.attempt(async () => {
+      const request = { type: 'explain', runId, frame, selection } as const;
+      const { answer } = await requests.send('explained', request);
+      if (latest === this.latest) this.answer = answer;
+    });
+  }
+}

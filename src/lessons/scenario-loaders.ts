@@ -1,0 +1,16 @@
+import type { Scenario } from './scenario';
+
+const files = import.meta.glob<Scenario>('../models/*/scenarios/*.ts', { import: 'scenario' });
+
+const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/**
+ * A loader for every scenario, by id, in the order of the list. A scenario's file is named `POSITION-ID.ts`, such as
+ * `k2-02-slow-follower.ts` or `04-captured-set.ts`, so both are known without loading the file.
+ */
+export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new Map(
+  Object.entries(files)
+    .map(([path, load]) => ({ name: fileName(path), load }))
+    .sort((one, other) => (one.name < other.name ? -1 : 1))
+    .map(({ name, load }) => [name.replace(/^([a-z]+\d+-)?\d+-|\.ts$/g, ''), load]),
+);

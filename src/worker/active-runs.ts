@@ -1,0 +1,253 @@
+import type { Command } from '../core/command';
+import type { FrameIndex, StepNumber } from '../core/ids';
+import type { TrackHandle } from '../engine/track-handle';
+import type { Exercise } from '../lessons/exercise';
+import { checkGrowth } from './growth-limits';
+import { retryWriting, showUpTo, undoneOf, type ActiveRun, type OpenRun } from './open-run';
+import { Rejection } from './rejection';
+import type { Run, RunSource } from './run';
+import { loadRun, newRun, replay } from './storage/load-run';
+import type { RunRepository } from './storage/run-repository';
+import { saveRun, sessionPut, solve, toMemory, undonePut, type Puts } from './storage/save-run';
+import { anyTrouble, browserTrouble } from './storage/store-problem';
+import type { TabMessage } from './tab-message';
+import type { Role, TabCoordinator } from './tabs';
+
+interface Listeners {
+  /** This tab got the lock of a run that it was following. */
+  promoted(active: ActiveRun): void;
+  /** One session changed a run that another session of this worker also shows. */
+  sharedRunChanged(active: ActiveRun): Promise<void>;
+}
+
+/**
+ * The runs that are open in this worker, and every change to them. A change is stored before its promise resolves,
+ * so the page never shows a step that a reload would lose. If storage fails, the run continues in memory and
+ * records the problem. Sessions that show the same run share one entry and one lock.
+ */
+export class ActiveRuns {
+  private readonly runs = new Map<string, ActiveRun>();
+  private lastOpenedId: string | null = null;
+
+  constructor(
+    private readonly repository: RunRepository,
+    private readonly tabs: TabCoordinator,
+    private readonly exercises: readonly Exercise[],
+    private readonly listeners: Listeners,
+  ) {}
+
+  /** The run that was opened last, if it is still open. */
+  get lastOpened(): ActiveRun | null {
+    return this.lastOpenedId === null ? null : this.find(this.lastOpenedId);
+  }
+
+  find(runId: string): ActiveRun | null {
+    return this.runs.get(runId) ?? null;
+  }
+
+  /** An open run. Throws a Rejection for any other id. */
+  get(runId: string): ActiveRun {
+    const active = this.find(runId);
+    if (active !== null) return active;
+    throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
+      reason: t.noneRun,
+      advice: t.openOneFirst,
+    }));
+  }
+
+  retain(active: ActiveRun): void {
+    active.references += 1;
+    this.lastOpenedId = active.open.run.runId;
+  }
+
+  /** Releases one reference. The last one frees the run's memory and its lock. */
+  release(active: ActiveRun): void {
+    active.references -= 1;
+    if (active.references > 0) return;
+    this.runs.delete(active.open.run.runId);
+    active.lock.release();
+  }
+
+  /**
+   * Opens a stored run, or `fresh` if nothing is stored under the id. `frameOf` chooses the playhead; null leaves it
+   * where it was.
+   */
+  async open(
+    runId: string,
+    fresh: RunSource | null,
+    frameOf: (track: TrackHandle) => FrameIndex | null,
+  ): Promise<ActiveRun> {
+    const active = this.find(runId);
+    const puts = sessionPut(runId);
+    if (active === null) {
+      return await this.activate(runId, puts, async (role) => {
+        const open = await this.load(runId, fresh, role);
+        movePlayhead(open, frameOf(open.whole));
+        return open;
+      });
+    }
+    const { open } = active;
+    movePlayhead(open, frameOf(open.whole));
+    if (active.role === 'writer') retryWriting(open);
+    await saveRun(this.repository, active, puts);
+    return active;
+  }
+
+  /** Opens and stores a run that was just created. Frames before `from` solve no exercise. */
+  async add(
+    run: Run,
+    track: TrackHandle,
+    { playhead, from }: { playhead: FrameIndex; from: FrameIndex },
+  ): Promise<ActiveRun> {
+    const open = newRun(this.repository, run, track);
+    open.playhead = playhead;
+    const parent = this.parentWithUndoneCommands(run);
+    const puts = [
+      ...sessionPut(run.runId),
+      ...solve(this.repository, this.exercises, open, from),
+      ...(parent === null || parent.open.writer === null ? [] : undonePut(parent.open, 0)),
+    ];
+    const active = await this.activate(run.runId, puts, () => Promise.resolve(open));
+    // A stored parent changes only if the transaction that records the change succeeded.
+    if (parent !== null && (open.writer !== null || parent.open.writer === null)) {
+      showUpTo(parent.open, parent.open.whole.commands.length);
+      await this.announce(parent);
+    }
+    return active;
+  }
+
+  /** Appends a command to a run that this tab writes. */
+  async extend(active: ActiveRun, command: Command): Promise<ActiveRun> {
+    const { open } = active;
+    checkGrowth(open.track, command, 'command');
+    const from = open.track.frameCount;
+    open.track.perform(command);
+    open.playhead = open.track.frameCount - 1;
+    await saveRun(this.repository, active, solve(this.repository, this.exercises, open, from));
+    await this.announce(active);
+    return active;
+  }
+
+  /** Undoes or redoes commands so that the run ends with `step`. Only the number of undone commands is changed. */
+  async showStep(active: ActiveRun, step: StepNumber): Promise<ActiveRun> {
+    const { open } = active;
+    showUpTo(open, step);
+    open.playhead = open.track.frameCount - 1;
+    const puts = open.writer === null ? [] : undonePut(open, undoneOf(open));
+    await saveRun(this.repository, active, puts);
+    await this.announce(active);
+    return active;
+  }
+
+  /** Resolves when the playhead is stored. Of several that wait, only the latest is written. */
+  async savePlayhead({ open, role }: ActiveRun, frame: FrameIndex): Promise<void> {
+    open.playhead = frame;
+    if (role === 'reader') return;
+    this.broadcast(open);
+    try {
+      await open.writer?.savePlayhead(frame);
+    } catch (error) {
+      toMemory(this.repository, open, browserTrouble(error, open.run.runId));
+    }
+  }
+
+  /** Applies a change from the tab that writes a run. Returns that run, or null if this tab does not follow it. */
+  async follow(message: TabMessage): Promise<ActiveRun | null> {
+    const active = this.find(message.runId);
+    // A run that fell back to memory in this tab has steps of its own.
+    if (active?.role !== 'reader' || this.repository.memory.has(message.runId)) return null;
+    const { open } = active;
+    const { whole } = open;
+    const known = whole.commands.length;
+    try {
+      if (message.steps > known) {
+        const added = await this.repository.store?.readSince(message.runId, known);
+        for (const command of added?.commands ?? []) whole.perform(command);
+      }
+    } catch (error) {
+      open.trouble = anyTrouble(error, message.runId);
+    }
+    showUpTo(open, message.steps);
+    return active;
+  }
+
+  /** Becomes the writer of a run that this tab followed, and reloads it. False if the run has been closed. */
+  async takeOver(active: ActiveRun): Promise<boolean> {
+    const { run, whole, playhead } = active.open;
+    if (this.find(run.runId) !== active) return false;
+    active.role = 'writer';
+    try {
+      const loaded = await this.load(run.runId, { run, commands: whole.commands }, 'writer');
+      active.open = loaded;
+      loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
+      if (this.repository.memory.has(run.runId)) await saveRun(this.repository, active, []);
+    } catch (error) {
+      toMemory(this.repository, active.open, anyTrouble(error, run.runId));
+    }
+    return true;
+  }
+
+  /** Replays every open run in the current language. */
+  async replayAll(): Promise<void> {
+    for (const { open } of this.runs.values()) {
+      const { run, whole, track } = open;
+      open.whole = await replay({ run, commands: whole.commands });
+      open.track = track === whole ? open.whole : open.whole.upTo(track.commands.length);
+    }
+  }
+
+  /** Branching ends redo on the parent, which shows its undone commands again. Null if there are none to show. */
+  private parentWithUndoneCommands({ forkedFrom }: Run): ActiveRun | null {
+    const parent = forkedFrom === null ? null : this.find(forkedFrom.runId);
+    return parent?.role === 'writer' && undoneOf(parent.open) > 0 ? parent : null;
+  }
+
+  private async load(runId: string, fresh: RunSource | null, role: Role): Promise<OpenRun> {
+    const open = await loadRun(this.repository, runId, fresh);
+    if (role === 'reader') open.writer = null;
+    else retryWriting(open);
+    return open;
+  }
+
+  /** Requests the run's lock before loading it, so that the load includes all that the previous writer stored. */
+  private async activate(
+    runId: string,
+    puts: Puts,
+    load: (role: Role) => Promise<OpenRun>,
+  ): Promise<ActiveRun> {
+    // The other tab can release the lock while the run is still loading here.
+    const loading: { active: ActiveRun | null; wasPromoted: boolean } = {
+      active: null,
+      wasPromoted: false,
+    };
+    const lock = await this.tabs.lock(runId, () => {
+      if (loading.active === null) loading.wasPromoted = true;
+      else this.listeners.promoted(loading.active);
+    });
+    const open = await load(lock.role).catch((error: unknown) => {
+      lock.release();
+      throw error;
+    });
+    const active: ActiveRun = { open, lock, role: lock.role, references: 0 };
+    loading.active = active;
+    this.runs.set(runId, active);
+    await saveRun(this.repository, active, puts);
+    if (loading.wasPromoted) this.listeners.promoted(active);
+    return active;
+  }
+
+  /** Reports a change to other tabs and to the other sessions that show the run. */
+  private async announce(active: ActiveRun): Promise<void> {
+    this.broadcast(active.open);
+    if (active.references > 1) await this.listeners.sharedRunChanged(active);
+  }
+
+  private broadcast({ run, track, playhead }: OpenRun): void {
+    this.tabs.broadcast({ runId: run.runId, steps: track.commands.length, frame: playhead });
+  }
+}
+
+/** Moves the playhead to a frame (null leaves it), but never into undone commands. */
+function movePlayhead(open: OpenRun, frame: FrameIndex | null): void {
+  open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
+}

@@ -1,0 +1,211 @@
+import type { Command } from '../core/command';
+import type { FrameIndex, Ms } from '../core/ids';
+import type { TrackHandle } from '../engine/track-handle';
+import { loadLanguageAndLessons } from '../i18n/load';
+import { choose, chosen, type Language } from '../i18n/messages';
+import { catalogueOf } from './catalogue';
+import type { NewRunOptions } from './create-run';
+import type { ActiveRun } from './open-run';
+import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
+import type { Compared, ComparisonSummary, Opened, Outcome, Preview } from './protocol';
+import {
+  checkFrame,
+  explainResponse,
+  framesResponse,
+  metricChangesResponse,
+  overviewResponse,
+  sentencesResponse,
+  spaceTimeResponse,
+} from './queries';
+import type { WorkerContext } from './worker-context';
+
+/** The parameter of every request about one run. */
+interface OfRun {
+  readonly runId: string;
+}
+
+/** A command that is given after frame `after`. */
+interface CommandAt {
+  readonly command: Command;
+  readonly after: FrameIndex;
+}
+
+type Handler<Params, Response> = (context: WorkerContext, params: Params) => Promise<Response>;
+
+const DONE = { type: 'done' } as const;
+
+type Previewed = Preview & { readonly type: 'previewed' };
+type StepOutcome = Outcome & { readonly type: 'outcome' };
+interface NextEvent {
+  readonly type: 'nextEvent';
+  /** Virtual ms; null if nothing happens within the time that the worker looks ahead. */
+  readonly ms: Ms | null;
+}
+interface ComparisonList {
+  readonly type: 'comparisons';
+  readonly comparisons: readonly ComparisonSummary[];
+}
+interface ComparedInstant {
+  readonly type: 'compared';
+  readonly compared: Compared;
+}
+
+/**
+ * Every request that the worker understands. The key is the request's `type`, the handler's second parameter gives
+ * its other fields, and the handler's result is its response. To add a request, add an entry.
+ */
+export const handlers = {
+  /** Sets the language of all later responses. Open runs are replayed, since their findings hold translated text. */
+  language: queued(async ({ runs }, { language }: { language: Language }) => {
+    if (language === chosen().language) return DONE;
+    choose(await loadLanguageAndLessons(language));
+    await runs.replayAll();
+    return DONE;
+  }),
+
+  /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
+  catalogue: async ({ queue, scenarios, exercises, repository }: WorkerContext, _: object) => {
+    // Outside the queue, so that frames do not wait for the network.
+    const loaded = await scenarios.loadAll();
+    return await queue.run(async () => {
+      await repository.refresh();
+      return { type: 'catalogue', catalogue: catalogueOf(loaded, exercises, repository) } as const;
+    });
+  },
+
+  /** Opens the run that was open last, or else the first scenario. */
+  openLast: opening(({ loader }, _: object) => loader.openLast()),
+
+  /** Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. */
+  openScenario: opening(({ loader }, params: { scenarioId: string; at: number | string | null }) =>
+    loader.openScenario(params.scenarioId, params.at),
+  ),
+
+  /** Opens a run at a frame, or (null) at its saved playhead. */
+  openRun: opening(({ loader }, { runId, frame }: OfRun & { frame: FrameIndex | null }) =>
+    loader.openRun(runId, frame),
+  ),
+
+  createRun: opening(({ loader }, options: NewRunOptions) => loader.createRun(options)),
+
+  importRun: opening(({ loader }, { text }: { text: string }) => loader.importRun(text)),
+
+  /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch. */
+  perform: opening(({ loader, runs }, { runId, command, after }: OfRun & CommandAt) =>
+    loader.perform(runs.get(runId), command, after),
+  ),
+
+  /** Starts a branch after frame `after`, without a command. */
+  branch: opening(({ loader, runs }, { runId, after }: OfRun & { after: FrameIndex }) =>
+    loader.branch(runs.get(runId), after),
+  ),
+
+  undo: opening(({ loader, runs }, { runId }: OfRun) => loader.undo(runs.get(runId))),
+
+  redo: opening(({ loader, runs }, { runId }: OfRun) => loader.redo(runs.get(runId))),
+
+  /** Releases the reference that one {@link Opened} response added. */
+  closeRun: queued(({ runs }, { runId }: OfRun) => {
+    runs.release(runs.get(runId));
+    return DONE;
+  }),
+
+  /** Responds once the playhead is stored. Later requests do not wait for the write. */
+  savePlayhead: async ({ queue, runs }: WorkerContext, params: OfRun & { frame: FrameIndex }) => {
+    const { written } = await queue.run(() => {
+      const active = runs.get(params.runId);
+      const frame = checkFrame(active.open.track, params.frame, 'frame');
+      return { written: runs.savePlayhead(active, frame) };
+    });
+    await written;
+    return DONE;
+  },
+
+  /** Returns a run, open or not, as a file. */
+  exportRun: queued(({ management }, { runId }: OfRun) => management.exportRun(runId)),
+
+  /** Deletes a run that is not open. */
+  deleteRun: queued(async ({ management }, { runId }: OfRun) => {
+    await management.deleteRun(runId);
+    return DONE;
+  }),
+
+  frames: query(framesResponse),
+  overview: query(overviewResponse),
+  spaceTime: query(spaceTimeResponse),
+  sentences: query(sentencesResponse),
+  explain: query(explainResponse),
+  metricChanges: query(metricChangesResponse),
+
+  /** What a command would do, computed on a copy of the run. */
+  preview: whenIdle(
+    query(
+      (track, params: OfRun & CommandAt): Previewed =>
+        previewResponse(track, { type: 'preview', ...params }) as Previewed,
+    ),
+  ),
+
+  /** A summary of what the step of frame `at` did. */
+  outcome: query(
+    (track, { at }: { at: FrameIndex }): StepOutcome => outcomeResponse(track, at) as StepOutcome,
+  ),
+
+  /** How long the clock must run after frame `after` until the next event that has a frame. */
+  nextEvent: query(
+    (track, { after }: { after: FrameIndex }): NextEvent =>
+      nextEventResponse(track, after) as NextEvent,
+  ),
+
+  /** Lists the comparisons: the same commands before and after a change to Kafka. */
+  comparisons: queued(
+    ({ comparisons }, _: object): ComparisonList => comparisons.list() as ComparisonList,
+  ),
+
+  /** One instant of a comparison; null selects the instant at which its runs diverge. */
+  compare: queued(
+    (
+      { comparisons }: WorkerContext,
+      params: { id: string; at: number | null; columns: number },
+    ): Promise<ComparedInstant> =>
+      comparisons.compare({ type: 'compare', ...params }) as Promise<ComparedInstant>,
+  ),
+};
+
+/** A handler that runs after all earlier requests. */
+function queued<Params, Response>(
+  handle: (context: WorkerContext, params: Params) => Response | Promise<Response>,
+): Handler<Params, Response> {
+  return (context, params) => context.queue.run(() => handle(context, params));
+}
+
+/** A handler that reads from an open run and changes nothing. */
+function query<Params, Response>(
+  read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
+): Handler<OfRun & Params, Response> {
+  return queued(({ runs }, params) => read(runs.get(params.runId).open.track, params));
+}
+
+/** A handler that opens or changes a run, and hands the page a reference to the resulting run. */
+function opening<Params>(
+  open: (context: WorkerContext, params: Params) => Promise<ActiveRun>,
+): Handler<Params, Opened> {
+  return queued(async (context, params): Promise<Opened> => {
+    const active = await open(context, params);
+    context.runs.retain(active);
+    try {
+      return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
+    } catch (error) {
+      // The page gets no reference that it could release.
+      context.runs.release(active);
+      throw error;
+    }
+  });
+}
+
+/** Delays a slow handler until the queue is empty, so that frames do not wait for it. */
+function whenIdle<Params, Response>(handle: Handler<Params, Response>): Handler<Params, Response> {
+  return async (context, params) => {
+    await context.queue.idle();
+    return await handle(context, params);
+  };
+}

@@ -1,0 +1,23 @@
+import type { Exercise } from '../lessons/exercise';
+import type { ActiveRuns } from './active-runs';
+import type { ComparisonRunner } from './comparison-runner';
+import type { ActiveRun } from './open-run';
+import type { RunSnapshot } from './protocol';
+import type { RequestQueue } from './request-queue';
+import type { RunLoader } from './run-loader';
+import type { RunManagement } from './run-management';
+import type { Scenarios } from './scenarios';
+import type { RunRepository } from './storage/run-repository';
+
+/** The parts of the worker that request handlers use. */
+export interface WorkerContext {
+  readonly queue: RequestQueue;
+  readonly scenarios: Scenarios;
+  readonly exercises: readonly Exercise[];
+  readonly repository: RunRepository;
+  readonly runs: ActiveRuns;
+  readonly loader: RunLoader;
+  readonly management: RunManagement;
+  readonly comparisons: ComparisonRunner;
+  snapshot(active: ActiveRun): Promise<RunSnapshot>;
+}
