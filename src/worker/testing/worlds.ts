@@ -64,7 +64,8 @@ export function openTab(options: TestOptions = {}): Tab {
     const previous = runId;
     runId = response.run.runId;
     if (previous !== '') await simulation.handle({ type: 'closeRun', runId: previous });
-    return response;
+    // The revision only orders responses. Without it, tests can compare whole responses.
+    return { ...response, revision: 0 };
   }
   return {
     notices,
