@@ -2,6 +2,8 @@
   import { page as t } from '../ui/messages/page';
   import type { RunInfo } from '../../worker/protocol';
   import type { Page } from './page.svelte';
+  import FirstVisit from '../features/tour/FirstVisit.svelte';
+  import FreePlay from '../features/sandbox/FreePlay.svelte';
 
   /** Below the stage: what one can do; on a first visit how to begin. */
   const { page, run, phone }: { page: Page; run: RunInfo | null; phone: boolean } = $props();
@@ -10,8 +12,7 @@
 
 <div class="strip" class:first={controls.firstVisit}>
   {#if run !== null && controls.firstVisit}
-    {#await import('../features/tour/FirstVisit.svelte') then { default: FirstVisit }}
-      <FirstVisit
+    <FirstVisit
         beats={run.beats.length}
         frames={run.frames}
         modelId={run.modelId}
@@ -26,15 +27,8 @@
           player.toggle();
         }}
       />
-    {/await}
   {:else if run !== null}
-    {#await import('../features/sandbox/FreePlay.svelte') then { default: FreePlay }}
-      <FreePlay {page} {run} {phone} />
-    {:catch}
-      <p role="alert">
-        {t().thisPartOfThe}
-      </p>
-    {/await}
+    <FreePlay {page} {run} {phone} />
   {/if}
 </div>
 

@@ -13,6 +13,8 @@
   import { pageLanguage } from '../ui/language.svelte';
   import { isRecorded, isPresenterWindow } from '../ui/routes/window-url';
   import type { Updates } from './updates.svelte';
+  import Banners from './Banners.svelte';
+  import Overlays from './Overlays.svelte';
 
   const reduced = matchMedia('(prefers-reduced-motion: reduce)');
   /** Where the list of scenarios lies over the stage, as in Desk. */
@@ -160,8 +162,7 @@
       onlanguage={page.nextLanguage}
     />
     {#if session.failure !== null || hasTrouble || session.run?.role === 'reader' || offer !== 'none'}
-      {#await import('./Banners.svelte') then { default: Banners }}
-        <Banners
+      <Banners
           failure={session.failure}
           storage={session.run?.storage ?? null}
           rescued={session.rescued}
@@ -180,18 +181,11 @@
           }}
           onexport={page.exportRun}
         />
-      {:catch}
-        <p role="alert">{session.failure?.reason ?? session.run?.storage.trouble?.sentence}</p>
-      {/await}
     {/if}
     <MainLayout {page} />
   {/if}
   {#if controls.overlay.kind !== 'none'}
-    {#await import('./Overlays.svelte') then { default: Overlays }}
-      <Overlays {page} />
-    {:catch}
-      {@render notLoaded()}
-    {/await}
+    <Overlays {page} />
   {/if}
   <ToastMessage
     text={controls.message}

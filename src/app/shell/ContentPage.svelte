@@ -5,6 +5,13 @@
   import type { ContentRoute } from '../ui/routes/content-route';
   import type { Page } from './page.svelte';
   import { keepScrollPosition } from './keep-scroll-position';
+  import Comparison from '../features/compare/Comparison.svelte';
+  import Kips from '../features/reference/Kips.svelte';
+  import Questions from '../features/reference/Questions.svelte';
+  import Playlists from '../features/playlists/Playlists.svelte';
+  import Glossary from '../features/glossary/Glossary.svelte';
+  import Transcript from '../features/transcript/Transcript.svelte';
+  import Fidelity from '../features/reference/Fidelity.svelte';
 
   /** A page to read, in place of the run, with the way back. */
   const { page, place }: { page: Page; place: ContentRoute } = $props();
@@ -14,10 +21,6 @@
   const name = $derived(place.page);
   const id = $derived(place.id);
 </script>
-
-{#snippet notLoaded()}
-  <p role="alert">{t().thisPartOfThe}</p>
-{/snippet}
 
 <header>
   <a class="back" href={page.runHash ?? '#/'}>
@@ -52,52 +55,24 @@
 {#key name === 'kips' ? `kips ${id ?? ''}` : name}
   <main data-testid={name} {@attach keepScrollPosition({ page: name, id })}>
     {#if name === 'kips' && id !== null}
-      {#await import('../features/compare/Comparison.svelte') then { default: Comparison }}
-        <Comparison {page} {place} {id} />
-      {:catch}
-        {@render notLoaded()}
-      {/await}
+      <Comparison {page} {place} {id} />
     {:else}
       <h1 tabindex="-1">{contentTitle(name)}</h1>
       {#if name === 'kips'}
-        {#await import('../features/reference/Kips.svelte') then { default: Kips }}
-          <Kips {session} />
-        {:catch}
-          {@render notLoaded()}
-        {/await}
+        <Kips {session} />
       {:else if name === 'questions'}
-        {#await import('../features/reference/Questions.svelte') then { default: Questions }}
-          <Questions {session} />
-        {:catch}
-          {@render notLoaded()}
-        {/await}
+        <Questions {session} />
       {:else if name === 'playlists'}
-        {#await import('../features/playlists/Playlists.svelte') then { default: Playlists }}
-          <Playlists {page} {id} />
-        {:catch}
-          {@render notLoaded()}
-        {/await}
+        <Playlists {page} {id} />
       {:else if name === 'glossary'}
-        {#await import('../features/glossary/Glossary.svelte') then { default: Glossary }}
-          <Glossary />
-        {:catch}
-          {@render notLoaded()}
-        {/await}
+        <Glossary />
       {:else if name === 'transcript'}
         <!-- Another run has another transcript. -->
         {#key run}
-          {#await import('../features/transcript/Transcript.svelte') then { default: Transcript }}
-            <Transcript {page} />
-          {:catch}
-            {@render notLoaded()}
-          {/await}
+          <Transcript {page} />
         {/key}
       {:else}
-        {#await import('../features/reference/Fidelity.svelte') then { default: Fidelity }}
-          <Fidelity {session} />
-        {:catch}
-          {@render notLoaded()}
-        {/await}
+        <Fidelity {session} />
       {/if}
     {/if}
   </main>

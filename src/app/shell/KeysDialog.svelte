@@ -2,6 +2,7 @@
   import { dialogs as t } from '../ui/messages/dialogs';
   import { contentPages } from '../ui/routes/content-pages';
   import Dialog from '../ui/Dialog.svelte';
+  import MarkList from '../features/stage/MarkList.svelte';
 
   const {
     modelId,
@@ -70,11 +71,7 @@
   </p>
   {#if modelId !== null}
     <h3>{t().readingTheMarks}</h3>
-    {#await import('../features/stage/MarkList.svelte') then { default: MarkList }}
-      <MarkList {modelId} />
-    {:catch}
-      <p role="alert">{t().theListOfMarks}</p>
-    {/await}
+    <MarkList {modelId} />
   {/if}
 </Dialog>
 

@@ -8,6 +8,11 @@
   import ActionBar from './ActionBar.svelte';
   import type { Page } from './page.svelte';
   import { observeSize } from '../ui/observe-size';
+  import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
+  import ScenarioList from '../features/library/ScenarioList.svelte';
+  import SidePanel from './SidePanel.svelte';
+  import Tour from '../features/tour/Tour.svelte';
+  import PhoneFooter from './PhoneFooter.svelte';
 
   const { page }: { page: Page } = $props();
   const { session, controls, lessons } = $derived(page);
@@ -48,21 +53,14 @@
   }
 </script>
 
-{#snippet notLoaded()}
-  <p role="alert">{t().thisPartOfThe}</p>
-{/snippet}
-
 {#snippet ahead()}
-  {#await import('../features/upcoming/UpcomingBar.svelte') then { default: UpcomingBar }}
-    <UpcomingBar {page} width={footWidth} />
-  {/await}
+  <UpcomingBar {page} width={footWidth} />
 {/snippet}
 
 <main class:without-list={!controls.listShown}>
   {#if catalogue !== null}
     <nav class:sheet={controls.sheetShown} aria-label={t().scenarios}>
-      {#await import('../features/library/ScenarioList.svelte') then { default: ScenarioList }}
-        <ScenarioList
+      <ScenarioList
           {catalogue}
           {run}
           index={session.index}
@@ -80,9 +78,6 @@
             else controls.listShown = false;
           }}
         />
-      {:catch}
-        {@render notLoaded()}
-      {/await}
     </nav>
   {/if}
   <section class="middle" aria-label={t().stage}>
@@ -112,20 +107,12 @@
   </section>
   <aside aria-label={t().whyAndMore}>
     {#if session.told.current !== null && run !== null}
-      {#await import('./SidePanel.svelte') then { default: SidePanel }}
-        <SidePanel {page} {run} moment={session.told.current} />
-      {:catch}
-        {@render notLoaded()}
-      {/await}
+      <SidePanel {page} {run} moment={session.told.current} />
     {/if}
   </aside>
 </main>
 {#if controls.tour !== null}
-  {#await import('../features/tour/Tour.svelte') then { default: Tour }}
-    <Tour {controls} />
-  {:catch}
-    {@render notLoaded()}
-  {/await}
+  <Tour {controls} />
 {/if}
 <footer aria-label={t().timeline} bind:clientWidth={footWidth}>
   {#if run !== null && session.overview !== null}
@@ -142,11 +129,7 @@
   {/if}
 </footer>
 {#if phone && run !== null}
-  {#await import('./PhoneFooter.svelte') then { default: PhoneFooter }}
-    <PhoneFooter {page} stays={inSpaceTime} />
-  {:catch}
-    {@render notLoaded()}
-  {/await}
+  <PhoneFooter {page} stays={inSpaceTime} />
 {/if}
 
 <style>

@@ -8,6 +8,8 @@
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
   import KeysDialog from './KeysDialog.svelte';
+  import MarkList from '../features/stage/MarkList.svelte';
+  import EmbedDialog from '../features/embed/EmbedDialog.svelte';
 
   const { page }: { page: Page } = $props();
   const { session, controls } = $derived(page);
@@ -26,11 +28,7 @@
 
 {#if overlay.kind === 'marks' && session.run !== null}
   <Dialog title={t().readingTheMarks} onclose={controls.close}>
-    {#await import('../features/stage/MarkList.svelte') then { default: MarkList }}
-      <MarkList modelId={session.run.modelId} />
-    {:catch}
-      <p role="alert">{t().theListOfMarks}</p>
-    {/await}
+    <MarkList modelId={session.run.modelId} />
   </Dialog>
 {:else if overlay.kind === 'keys'}
   <KeysDialog
@@ -54,15 +52,7 @@
     </Dialog>
   {/await}
 {:else if overlay.kind === 'embed' && session.run !== null}
-  {#await import('../features/embed/EmbedDialog.svelte') then { default: EmbedDialog }}
-    <EmbedDialog {page} run={session.run} onclose={controls.close} />
-  {:catch}
-    <Dialog title={t().embed} onclose={controls.close}>
-      <p role="alert">
-        {t().thisPartOfThe}
-      </p>
-    </Dialog>
-  {/await}
+  <EmbedDialog {page} run={session.run} onclose={controls.close} />
 {:else if overlay.kind === 'command' && session.run !== null}
   <CommandDialog
     types={session.run.commandTypes}

@@ -9,6 +9,10 @@
   import EventsPanel from '../features/events/EventsPanel.svelte';
   import NotesPanel from '../features/notes/NotesPanel.svelte';
   import WhyPanel from '../features/why/WhyPanel.svelte';
+  import NextPanel from '../features/upcoming/NextPanel.svelte';
+  import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
+  import ClientPanel from '../features/client-view/ClientPanel.svelte';
+  import ConfigPanel from '../features/configuration/ConfigPanel.svelte';
 
   /** The content of the chosen tab of the side panel. */
   const { page, run, moment }: { page: Page; run: RunInfo; moment: Moment } = $props();
@@ -17,10 +21,6 @@
   const { frame } = $derived(moment);
   const stepFrom = $derived(clockStepFrom(frame, page.stepBeat));
 </script>
-
-{#snippet notLoaded()}
-  <p role="alert">{t().thisPartOfThe}</p>
-{/snippet}
 
 {#if controls.tab === 'Why'}
   <WhyPanel
@@ -48,8 +48,7 @@
     <DecidingFrames {page} from={stepFrom} {frame} />
   {/if}
 {:else if controls.tab === 'Next'}
-  {#await import('../features/upcoming/NextPanel.svelte') then { default: NextPanel }}
-    <NextPanel
+  <NextPanel
       view={moment.frame.view}
       modelTitle={run.modelTitle}
       predicting={page.blankAfter !== null}
@@ -62,9 +61,6 @@
         void showBackgroundTraffic(session, shown);
       }}
     />
-  {:catch}
-    {@render notLoaded()}
-  {/await}
 {:else if controls.tab === 'Events'}
   <EventsPanel
     sentences={page.sentences}
@@ -74,21 +70,12 @@
     onseek={player.seek}
   />
 {:else if controls.tab === 'Metrics'}
-  {#await import('../features/metrics/MetricsPanel.svelte') then { default: MetricsPanel }}
-    <MetricsPanel {session} {moment} {stepFrom} onseek={player.seek} />
-  {:catch}
-    {@render notLoaded()}
-  {/await}
+  <MetricsPanel {session} {moment} {stepFrom} onseek={player.seek} />
 {:else if controls.tab === 'Client'}
-  {#await import('../features/client-view/ClientPanel.svelte') then { default: ClientPanel }}
-    <ClientPanel {moment} />
-  {:catch}
-    {@render notLoaded()}
-  {/await}
+  <ClientPanel {moment} />
 {:else if controls.tab === 'Config'}
   {#key run.runId}
-    {#await import('../features/configuration/ConfigPanel.svelte') then { default: ConfigPanel }}
-      <ConfigPanel
+    <ConfigPanel
         config={run.config}
         scenarioId={run.scenarioId}
         title={run.title}
@@ -96,9 +83,6 @@
         onedit={page.forgetFailure}
         oncreate={page.commands.create}
       />
-    {:catch}
-      {@render notLoaded()}
-    {/await}
   {/key}
 {:else}
   <NotesPanel {run} index={page.toldIndex} blankAfter={page.blankAfter} onseek={player.seek} />

@@ -4,7 +4,6 @@
   import { list as t } from './messages/list';
   import { reachedStep } from '../../../engine/reached-step';
   import type { Catalogue, RunInfo } from '../../../worker/protocol';
-  import { fetchStages } from '../stage/fetch-stages';
   import { contentPages } from '../../ui/routes/content-pages';
   import type { Progress } from './progress.svelte';
   import ExerciseList from './ExerciseList.svelte';
@@ -49,8 +48,6 @@
     return series(names);
   }
 
-  // While one reads the list: the first run of the other model then opens as fast as the rest.
-  void fetchStages();
 
   const passed = $derived(run === null ? 0 : (reachedStep(run.beats, index) ?? -1) + 1);
 </script>

@@ -5,6 +5,7 @@
   import type { RunInfo } from '../../../worker/protocol';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../glossary/Terms.svelte';
+  import Sources from './Sources.svelte';
 
   const {
     run,
@@ -51,11 +52,7 @@
     {#if blankAfter !== null}<p>{t().restOnceYouPredict}</p>{/if}
   {/if}
   {#if run.sources.length > 0}
-    {#await import('./Sources.svelte') then { default: Sources }}
-      <Sources sources={run.sources} />
-    {:catch}
-      <p role="alert">{t().whatThisIsTaken}</p>
-    {/await}
+    <Sources sources={run.sources} />
   {/if}
   <h3>{t().whatIsKept}</h3>
   <p>

@@ -6,6 +6,7 @@
   import { CROWN } from './layout/glyphs';
   import type { Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
+  import Intervals from './Intervals.svelte';
 
   const {
     overview,
@@ -79,9 +80,7 @@
   {/each}
 </svg>
 {#if overview.pauses.length + overview.beliefs.length > 0}
-  {#await import('./Intervals.svelte') then { default: Intervals }}
-    <Intervals {overview} {rows} {scale} {until} height={layout.height} />
-  {/await}
+  <Intervals {overview} {rows} {scale} {until} height={layout.height} />
 {/if}
 <!-- The playhead passes behind the names of epochs. -->
 <svg width="100%" height={layout.height} class="over" role="presentation"

@@ -21,6 +21,12 @@
   import Transport from './Transport.svelte';
   import type { TimelineProps } from './timeline-props';
   import UnderPointer from './UnderPointer.svelte';
+  import RunSelect from './RunSelect.svelte';
+  import FoldStrokes from './FoldStrokes.svelte';
+  import Branches from './Branches.svelte';
+  import InvariantViolations from './InvariantViolations.svelte';
+  import BranchButtons from './BranchButtons.svelte';
+  import StepButtons from './StepButtons.svelte';
 
   const {
     overview: whole,
@@ -108,9 +114,7 @@
       <UnderPointer marks={overview.marks} {hovered} {until} beat={hoveredBeat} />
     {/if}
     {#if relatives > 0}
-      {#await import('./RunSelect.svelte') then { default: RunSelect }}
-        <RunSelect {run} {layout} {scale} {until} {phone} {onopenrun} />
-      {/await}
+      <RunSelect {run} {layout} {scale} {until} {phone} {onopenrun} />
     {/if}
   </div>
   <!-- The lines are what is slow to paint, and do not change with the playhead: they have a layer of their own. -->
@@ -122,8 +126,7 @@
       <Folds folds={folds.filter(({ frame }) => frame < until)} {layout} {scale} />
       {#snippet over()}
         {#if overview.gaps.length > folds.length}
-          {#await import('./FoldStrokes.svelte') then { default: FoldStrokes }}
-            <FoldStrokes
+          <FoldStrokes
               gaps={overview.gaps}
               {folds}
               {layout}
@@ -131,7 +134,6 @@
               {until}
               playhead={restingPlayhead}
             />
-          {/await}
         {/if}
       {/snippet}
     </Bands>
@@ -142,9 +144,7 @@
       <OffsetValues {steps} playhead={restingPlayhead} />
       <Marks {marks} y={layout.events} />
       {#if layout.rail !== null && relatives > 0}
-        {#await import('./Branches.svelte') then { default: Branches }}
-          <Branches {run} {layout} {scale} {until} />
-        {/await}
+        <Branches {run} {layout} {scale} {until} />
       {/if}
     </svg>
   </div>
@@ -188,19 +188,13 @@
     })}
   ></div>
   {#if broken.length > 0}
-    {#await import('./InvariantViolations.svelte') then { default: InvariantViolations }}
-      <InvariantViolations {broken} {layout} right={scale.start(until)} {width} {onseek} />
-    {/await}
+    <InvariantViolations {broken} {layout} right={scale.start(until)} {width} {onseek} />
   {/if}
   {#if relatives > 0}
-    {#await import('./BranchButtons.svelte') then { default: BranchButtons }}
-      <BranchButtons {run} {layout} {scale} {until} {onopenrun} />
-    {/await}
+    <BranchButtons {run} {layout} {scale} {until} {onopenrun} />
   {/if}
   {#if phone}
-    {#await import('./StepButtons.svelte') then { default: StepButtons }}
-      <StepButtons beats={run.beats} {beat} {index} {onbeat} {onseek} />
-    {/await}
+    <StepButtons beats={run.beats} {beat} {index} {onbeat} {onseek} />
   {/if}
 </div>
 

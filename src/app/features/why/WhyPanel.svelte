@@ -15,6 +15,7 @@
   import Prediction from '../lesson/Prediction.svelte';
   import Terms from '../glossary/Terms.svelte';
   import WhyTable from './WhyTable.svelte';
+  import TermEntry from '../glossary/TermEntry.svelte';
 
   const {
     frame,
@@ -114,9 +115,7 @@
       <Terms text={answer.sentence} onterm={open} />
     </h2>
     {#if entry !== null}
-      {#await import('../glossary/TermEntry.svelte') then { default: TermEntry }}
-        {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
-      {/await}
+      {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
     {/if}
     {#if !isClock || answer.why.compared.length > 0}
       <div class:error={isFrame && error !== null} class="rule">

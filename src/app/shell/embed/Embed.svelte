@@ -18,6 +18,7 @@
   import { hostOf } from '../../features/embed/host';
   import { actInFrame } from './keys';
   import { observeSize } from '../../ui/observe-size';
+  import Panel from '../Panel.svelte';
 
   /** The root of a page inside another one: the chosen parts of one scenario. */
   const { given }: { given: EmbedUrl } = $props();
@@ -165,11 +166,7 @@
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
-        {#await import('../Panel.svelte') then { default: Panel }}
-          <Panel {page} {run} moment={session.told.current ?? moment} />
-        {:catch}
-          <p role="alert">{pageTexts().thisPartOfThe}</p>
-        {/await}
+        <Panel {page} {run} moment={session.told.current ?? moment} />
       </section>
     {/if}
   {/if}

@@ -1,5 +1,5 @@
+import { scaleLinear } from 'd3';
 import type { Offset } from '../../../../core/ids';
-import { linear } from '../../../ui/layout/linear';
 import type { Moment } from '../../../run/moment';
 import { drawnEnd, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
@@ -31,7 +31,7 @@ export function miniMap({ frame }: Moment, layout: StageLayout, grid: LogGrid): 
   const { miniMap: place, scale: k } = layout;
   const whole = { ...place, x: place.x + ARROW * k, width: place.width - 2 * ARROW * k };
   const all = Math.max(end, drawnEnd(frame));
-  const x = linear([0, all], [whole.x, rightOf(whole)]);
+  const x = scaleLinear([0, all], [whole.x, rightOf(whole)]);
   const width = Math.max(x(end) - x(grid.from), GRIP * k);
   const last = first - 1;
   const earlier = layout.phone ? `« 0–${last}` : last === 0 ? t().offset4 : t().offsets(last);

@@ -3,6 +3,7 @@
 <script lang="ts">
   import type { StageLayout } from '../layout/layout';
   import type { MiniMapMark } from '../layout/mini-map';
+  import WindowControl from './WindowControl.svelte';
 
   interface Props {
     readonly mark: MiniMapMark;
@@ -49,11 +50,5 @@
   stroke-width={2.4 * k}
 />
 {#if onwindow !== undefined}
-  <!-- Where it cannot be fetched, the mini-map stays a picture. -->
-  {#await import('./WindowControl.svelte').catch(() => null) then control}{#if control !== null}<control.default
-        {mark}
-        {layout}
-        {stage}
-        {onwindow}
-      />{/if}{/await}
+  <WindowControl {mark} {layout} {stage} {onwindow} />
 {/if}

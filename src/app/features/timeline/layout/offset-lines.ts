@@ -1,6 +1,6 @@
+import { scaleLinear } from 'd3';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
-import { linear } from '../../../ui/layout/linear';
 import type { Layout } from './layout';
 import type { FrameScale } from './scale';
 import { textWidth } from './text-width';
@@ -43,7 +43,7 @@ export function offsetLines(
 ): OffsetLineMarks {
   const { top, bottom } = layout.steps;
   const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
-  const lower = linear([0, most], [bottom - 1.5, top + 5]);
+  const lower = scaleLinear([0, most], [bottom - 1.5, top + 5]);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
