@@ -1,5 +1,6 @@
 import { mount } from 'svelte';
 import './app/shell/app.css';
+import './app/shell/fonts.css';
 import App from './app/shell/App.svelte';
 import { pageLanguage } from './app/ui/language.svelte';
 import { page as t } from './app/ui/messages/page';
@@ -14,8 +15,6 @@ if (new URLSearchParams(location.search).get('embed') === '1') {
     },
   );
 } else {
-  // Nothing is drawn in a language that is not wanted.
+  // The language loads first, so that nothing is drawn in the wrong one.
   void pageLanguage.start().then(() => mount(App, { target }));
 }
-// A sheet of its own: letters may come after the first picture.
-void import('./app/shell/fonts.css');

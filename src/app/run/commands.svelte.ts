@@ -2,11 +2,10 @@ import type { Command, CommandType, RunCondition } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
 import { page as t } from '../ui/messages/page';
 import type { Outcome, Preview } from '../../worker/protocol';
-import type { Controls } from '../shell/controls.svelte';
-import type { FieldValues } from '../features/sandbox/form-values';
 import type { Player } from './player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue } from './action-queue';
+import type { UiContext } from '../ui/context';
 import { clockCommand } from './run-clock';
 
 /** Free play: what a person does to the open run, and what is said of it before and after. */
@@ -26,7 +25,7 @@ export class Commands {
   constructor(
     private readonly session: Session,
     private readonly player: Player,
-    private readonly controls: Controls,
+    private readonly ui: UiContext,
     private readonly say: (message: string) => void,
   ) {
     this.inTurn = actionQueue(session, player);
@@ -49,17 +48,20 @@ export class Commands {
   };
 
   /** A command from the bar: at once when it has no inputs, else its form; null opens the list. */
-  readonly choose = (type: CommandType | null, values: FieldValues = {}): void => {
+  readonly choose = (
+    type: CommandType | null,
+    values: Readonly<Record<string, string>> = {},
+  ): void => {
     if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
     else {
       // At once, or what is typed into it would be taken for shortcuts; the playhead follows in its turn.
-      this.controls.overlay = { kind: 'command', type, values };
+      this.ui.dialogs.open({ kind: 'command', type, values });
       this.inTurn(() => undefined);
     }
   };
 
   readonly perform = (command: Command): void => {
-    this.controls.close();
+    this.ui.dialogs.close();
     this.inTurn(() => this.give(command));
   };
 
@@ -107,7 +109,7 @@ export class Commands {
   readonly runClock = (to: number | RunCondition | null): void => {
     this.inTurn(async () => {
       const command = await clockCommand(this.session, to);
-      if (typeof command === 'string') this.controls.say(command);
+      if (typeof command === 'string') this.ui.toast.show(command);
       else await this.give(command);
     });
   };

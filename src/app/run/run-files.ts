@@ -1,7 +1,5 @@
 import { RUN_FILE_BYTES_MAX } from '../../core/limits';
 import type { RunInfo } from '../../worker/protocol';
-import type { Controls, Offer } from '../shell/controls.svelte';
-import { copyToClipboard } from '../ui/clipboard';
 import type { Session } from './session.svelte';
 import { panels as t } from '../ui/messages/panels';
 
@@ -46,24 +44,6 @@ async function leave(session: Session, run: RunInfo): Promise<boolean> {
   }
   const first = session.catalogue?.chapters[0]?.scenarios[0]?.id ?? '';
   return await session.open({ type: 'openScenario', scenarioId: scenarioId ?? first, at: null });
-}
-
-/** Copies the address of a frame; answers what to tell the person, the address itself where copying is refused. */
-export async function share(run: RunInfo | null, hash: string): Promise<string> {
-  const isOwn = run === null || run.isOwn;
-  const url = new URL(hash, location.href).href;
-  const note = isOwn ? t().itOpensInThis : '';
-  return (await copyToClipboard(url)) ? t().theAddressOfThis(note) : t().copyThisAddress(url, note);
-}
-
-/** The offer to show a scenario in another page; null for a run of one's own, which other browsers do not have. */
-export function embedOffer(run: RunInfo | null, controls: Controls): Offer | null {
-  if (run === null || run.isOwn) return null;
-  const act = (): void => {
-    controls.message = null;
-    controls.overlay = { kind: 'embed' };
-  };
-  return { label: t().embed, act };
 }
 
 /** Hands a text to the person as a file. */

@@ -1,40 +1,41 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
-  import type { RunInfo } from '../../worker/protocol';
-  import type { Page } from './page.svelte';
-  import FirstVisit from '../features/tour/FirstVisit.svelte';
-  import FreePlay from '../features/sandbox/FreePlay.svelte';
+  import type { Onboarding } from '../features/tour/onboarding.svelte';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import { tools } from './chunks';
 
-  /** Below the stage: what one can do; on a first visit how to begin. */
-  const { page, run, phone }: { page: Page; run: RunInfo | null; phone: boolean } = $props();
-  const { player, controls } = $derived(page);
+  /** The strip below the stage. It offers commands, or ways to start on a first visit. */
+  const { onboarding, phone }: { onboarding: Onboarding; phone: boolean } = $props();
+  const { session, player } = getRunContext();
+  const { dialogs } = getUiContext();
+  const { run } = $derived(session);
 </script>
 
-<div class="strip" class:first={controls.firstVisit}>
-  {#if run !== null && controls.firstVisit}
-    <FirstVisit
+<div class="strip" class:first={onboarding.firstVisit}>
+  {#if run !== null && tools.module !== null}
+    {#if onboarding.firstVisit}
+      <tools.module.FirstVisit
         beats={run.beats.length}
         frames={run.frames}
         modelId={run.modelId}
         onmarks={() => {
-          controls.overlay = { kind: 'marks' };
+          dialogs.open({ kind: 'marks' });
         }}
-        ontour={() => {
-          controls.tour = 0;
-        }}
+        ontour={onboarding.startTour}
         onplay={() => {
           player.end('start');
           player.toggle();
         }}
       />
-  {:else if run !== null}
-    <FreePlay {page} {run} {phone} />
+    {:else}
+      <tools.module.FreePlay {run} {phone} />
+    {/if}
   {/if}
 </div>
 
 <style>
   .strip {
-    /* Painted by itself, and so not again with every frame. */
+    /* Isolated, so that it is not repainted with every frame. */
     isolation: isolate;
     height: 96px;
     padding: 4px 14px 10px;

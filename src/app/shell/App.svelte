@@ -1,200 +1,134 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
   import { untrack } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
-  import MainLayout from './MainLayout.svelte';
+  import type { PlaylistPosition } from '../features/present/window-messages';
+  import { connect } from '../run/connect';
+  import { setRunContext } from '../run/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import { setUiContext } from '../ui/context';
+  import { actionOf, pressOf } from '../ui/keys';
+  import { pageLanguage } from '../ui/language.svelte';
+  import { isPresenterWindow, isRecorded } from '../ui/routes/window-url';
+  import { AddressBar } from './address-bar.svelte';
+  import { createAppState } from './app-state';
+  import Banners from './Banners.svelte';
+  import { contentPage, presentationViews, tools } from './chunks';
+  import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
+  import MainLayout from './MainLayout.svelte';
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
-  import { performKeyAction } from './key-actions';
-  import { connect } from '../run/connect';
-  import { actionOf, pressOf } from '../ui/keys';
-  import { Page } from './page.svelte';
-  import { pageLanguage } from '../ui/language.svelte';
-  import { isRecorded, isPresenterWindow } from '../ui/routes/window-url';
-  import type { Updates } from './updates.svelte';
-  import Banners from './Banners.svelte';
-  import Overlays from './Overlays.svelte';
+  import { Updates } from './updates.svelte';
 
-  const reduced = matchMedia('(prefers-reduced-motion: reduce)');
-  /** Where the list of scenarios lies over the stage, as in Desk. */
-  const sheet = new MediaQuery('width < 1264px');
-  const page = new Page(connect(), () => reduced.matches);
-  const { session, controls, lessons } = page;
-  const started = page.start(location.hash);
-  controls.presenting = isPresenterWindow() || isRecorded();
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  const app = createAppState(connect(), () => reducedMotion.matches);
+  const { router, layout, presentation, onboarding, progress, exercise } = app;
+  const { session, player } = setRunContext(app.run);
+  const { toast, dialogs, theme } = setUiContext(app.ui);
+  const addressBar = new AddressBar(router);
+  const updates = new Updates(() => !presentation.active);
 
-  /** Null until the page has been shown: what keeps it for later must not slow the first frame down. */
-  let updates = $state.raw<Updates | null>(null);
-  if (import.meta.env.PROD) {
-    void started.finally(() => {
-      void import('./updates.svelte').then(({ Updates: Started }) => {
-        updates = new Started(() => !controls.presenting);
-        void updates.start();
-      });
-    });
-  }
-  const offer = $derived(updates?.offer ?? 'none');
-
-  const hasTrouble = $derived((session.run?.storage.trouble ?? null) !== null);
-  let address = $state(location.hash);
+  const windowKind = isRecorded() ? 'recording' : isPresenterWindow() ? 'presenter' : 'audience';
+  presentation.active = windowKind !== 'audience';
+  const started = router.start(location.hash);
+  const showsMainLayout = $derived(router.content === null && !presentation.active);
   const idle = $derived(
     session.pending === 0 &&
-      !page.player.moving &&
+      !player.moving &&
       session.moment !== null &&
-      (page.hash === null || page.hash === address),
+      addressBar.upToDate &&
+      (tools.settled || !showsMainLayout),
   );
-  /** Browsers refuse an address that changes too often: one that only names another frame waits. */
-  const ADDRESS_MS = 120;
-  /** That of another run waits for one picture: what the browser does for it takes as long as drawing the run. */
-  const PICTURE_MS = 20;
-  let addressTimer = 0;
 
-  // What must leave the page's own state: the address, the document's theme and title, what was seen.
+  // The service worker downloads every file, which must not delay the first frame.
+  let updatesStarted = !import.meta.env.PROD;
   $effect(() => {
-    document.documentElement.dataset['theme'] = controls.theme;
+    if (updatesStarted || (showsMainLayout && !tools.settled && session.failure === null)) return;
+    updatesStarted = true;
+    void started.finally(() => updates.start());
+  });
+  $effect(() => {
+    document.documentElement.dataset['theme'] = theme.current;
     document.documentElement.lang = pageLanguage.tag;
   });
-  // By itself: a language that is set again, even to what it is, styles the whole page anew.
+  // A separate effect, because setting `lang` restyles the whole document even if its value is unchanged.
   $effect(() => {
     const { run } = session;
-    // A page to read names itself.
-    if (page.place === null) {
+    // A content page sets its own title.
+    if (router.content === null) {
       document.title = run === null ? 'isrscope' : `${run.title} · isrscope`;
     }
   });
   $effect(() => {
-    const { hash } = page;
+    const { hash } = router;
     const { run, index, moment } = session;
     untrack(() => {
-      if (moment !== null && page.place === null) lessons.saw(run, index);
-      if (hash !== null) writeAddress(hash);
+      if (moment !== null && router.content === null) progress.saw(run, index);
+      if (hash !== null) addressBar.write(hash);
     });
   });
-  $effect(() => {
-    const { toldIndex } = page;
-    if (controls.tab !== 'Events' || session.run === null) return;
-    untrack(() => void page.loadSentences(toldIndex));
-  });
 
-  function writeAddress(hash: string): void {
-    clearTimeout(addressTimer);
-    const write = (): void => {
-      if (location.hash !== hash) history.replaceState(history.state, '', hash);
-      address = hash;
-    };
-    const isSameRun = runPart(hash) === runPart(address);
-    addressTimer = window.setTimeout(write, isSameRun ? ADDRESS_MS : PICTURE_MS);
+  function presentPlaylist(from: PlaylistPosition): void {
+    player.stop();
+    router.leaveContent();
+    presentation.start(from);
   }
 
-  async function follow({ newURL }: HashChangeEvent): Promise<void> {
-    const { hash } = new URL(newURL);
-    clearTimeout(addressTimer);
-    address = hash;
-    await page.follow(hash);
-    // A wrong address changes nothing that is shown, and must not stay.
-    if (address === hash && page.hash !== null) writeAddress(page.hash);
-  }
-
-  /** The address without its frame. */
-  function runPart(hash: string): string {
-    return hash.slice(0, hash.lastIndexOf('/'));
+  function escape(): void {
+    performKeyAction(app, { do: 'escape' });
   }
 
   function keydown(event: KeyboardEvent): void {
     const action = actionOf(pressOf(event));
     if (action === null) return;
-    // A page to read has its own keys, and most of them are the browser's.
-    if (page.place !== null && action.do !== 'keys' && action.do !== 'escape') return;
+    // A content page leaves most keys to the browser.
+    if (router.content !== null && action.do !== 'keys' && action.do !== 'escape') return;
     event.preventDefault();
     if (event.repeat && action.do !== 'step' && action.do !== 'beat') return;
-    controls.message = null;
-    controls.begin();
-    performKeyAction(page, action);
+    toast.dismiss();
+    onboarding.endFirstVisit();
+    performKeyAction(app, action);
   }
 </script>
 
-{#snippet notLoaded()}
-  <p role="alert">{t().thisPartOfThe}</p>
-{/snippet}
-
-<svelte:window onkeydown={keydown} onclick={controls.begin} onhashchange={follow} />
+<svelte:window
+  onkeydown={keydown}
+  onclick={onboarding.endFirstVisit}
+  onhashchange={({ newURL }) => addressBar.follow(new URL(newURL).hash)}
+/>
 
 <div
   class="page"
-  class:presenting={controls.presenting}
-  class:reading={page.place !== null}
+  class:presenting={presentation.active}
+  class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
-  {#if page.place !== null}
-    {#await import('./ContentPage.svelte') then { default: ContentPage }}
-      <ContentPage {page} place={page.place} />
-    {:catch}
-      {@render notLoaded()}
-    {/await}
-  {:else if controls.presenting}
-    {#await import('./PresentationRoute.svelte') then { default: PresentationRoute }}
-      <PresentationRoute {page} />
-    {:catch}
-      {@render notLoaded()}
-    {/await}
+  {#if router.content !== null}
+    {@const route = router.content}
+    <ChunkOutlet chunk={contentPage}>
+      {#snippet children({ default: ContentPage })}
+        <ContentPage {router} {route} onpresent={presentPlaylist} />
+      {/snippet}
+    </ChunkOutlet>
+  {:else if presentation.active}
+    <ChunkOutlet chunk={presentationViews[windowKind]}>
+      {#snippet children({ default: PresentationView })}
+        <PresentationView mode={presentation} onescape={escape} />
+      {/snippet}
+    </ChunkOutlet>
   {:else}
-    <TopBar
-      run={session.run}
-      index={session.index}
-      listShown={sheet.current ? controls.sheetShown : controls.listShown}
-      theme={controls.theme}
-      onlist={() => {
-        if (sheet.current) controls.sheetShown = !controls.sheetShown;
-        else controls.listShown = !controls.listShown;
-      }}
-      onbranch={page.commands.branch}
-      onshare={page.share}
-      onvideo={page.askVideo}
-      onpresent={() => {
-        controls.presenting = true;
-      }}
-      onkeys={() => {
-        controls.overlay = { kind: 'keys' };
-      }}
-      oninvariant={page.player.seek}
-      ontheme={controls.nextTheme}
-      onlanguage={page.nextLanguage}
-    />
-    {#if session.failure !== null || hasTrouble || session.run?.role === 'reader' || offer !== 'none'}
-      <Banners
-          failure={session.failure}
-          storage={session.run?.storage ?? null}
-          rescued={session.rescued}
-          reader={session.run?.role === 'reader'}
-          {offer}
-          onupdate={() => {
-            updates?.useNow();
-          }}
-          onclose={() => {
-            session.failure = null;
-          }}
-          onsave={(text: string) => {
-            void import('../run/run-files').then(({ saveFile }) => {
-              saveFile('isrscope-run.json', text);
-            });
-          }}
-          onexport={page.exportRun}
-        />
-    {/if}
-    <MainLayout {page} />
+    <TopBar {layout} {router} {presentation} />
+    <Banners {updates} />
+    <MainLayout {layout} {onboarding} {progress} {exercise} />
   {/if}
-  {#if controls.overlay.kind !== 'none'}
-    <Overlays {page} />
+  {#if dialogs.current !== null}
+    <ChunkOutlet chunk={tools}>
+      {#snippet children({ DialogHost })}
+        <DialogHost {exercise} ontour={showsMainLayout ? onboarding.startTour : null} />
+      {/snippet}
+    </ChunkOutlet>
   {/if}
-  <ToastMessage
-    text={controls.message}
-    offer={controls.offer}
-    onclose={() => {
-      controls.message = null;
-    }}
-  />
-  <LiveRegion {page} />
+  <ToastMessage />
+  <LiveRegion silent={router.content !== null} />
 </div>
 
 <style>

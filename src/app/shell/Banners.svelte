@@ -1,33 +1,16 @@
 <script lang="ts">
   import { panels as t } from '../ui/messages/panels';
-  import type { Failure, StorageInfo } from '../../worker/protocol';
   import { fieldName } from '../features/configuration/field-names';
+  import { getRunContext } from '../run/context';
+  import { saveFile } from '../run/run-files';
+  import type { Updates } from './updates.svelte';
 
-  const {
-    failure,
-    storage,
-    rescued,
-    reader,
-    offer,
-    onupdate,
-    onclose,
-    onsave,
-    onexport,
-  }: {
-    failure: Failure | null;
-    storage: StorageInfo | null;
-    /** Text of a run that can be saved after the worker broke. */
-    rescued: string | null;
-    reader: boolean;
-    /** A newer version of the page waits, or is in use in another tab. */
-    offer: 'none' | 'ready' | 'elsewhere';
-    onupdate: () => void;
-    onclose: () => void;
-    onsave: (text: string) => void;
-    onexport: (runId: string | null) => void;
-  } = $props();
+  const { updates }: { updates: Updates } = $props();
+  const { session, runs } = getRunContext();
+  const { failure, rescued, run } = $derived(session);
+  const { offer } = $derived(updates);
   const sentence = (reason: string): string => (/[.!?]$/.test(reason) ? reason : `${reason}.`);
-  const trouble = $derived(storage?.trouble ?? null);
+  const trouble = $derived(run?.storage.trouble ?? null);
 </script>
 
 {#if failure !== null}
@@ -43,11 +26,17 @@
       <button
         type="button"
         onclick={() => {
-          onsave(rescued);
+          saveFile('isrscope-run.json', rescued);
         }}>{t().saveTheRunAs}</button
       >
     {/if}
-    <button type="button" aria-label={t().closeThisMessage} onclick={onclose}>×</button>
+    <button
+      type="button"
+      aria-label={t().closeThisMessage}
+      onclick={() => {
+        session.failure = null;
+      }}>×</button
+    >
   </div>
 {/if}
 {#if trouble !== null}
@@ -58,7 +47,7 @@
     <button
       type="button"
       onclick={() => {
-        onexport(trouble.runId);
+        runs.exportRun(trouble.runId);
       }}>{t().saveTheRunAs}</button
     >
   </div>
@@ -68,11 +57,12 @@
     <p>
       {t().yourRunsAndYour(offer === 'ready' ? t().aNewerVersionOf : t().anotherTabUsesA)}
     </p>
-    <button type="button" onclick={onupdate}>{offer === 'ready' ? t().useItNow : t().reload}</button
+    <button type="button" onclick={updates.useNow}
+      >{offer === 'ready' ? t().useItNow : t().reload}</button
     >
   </div>
 {/if}
-{#if reader}
+{#if run?.role === 'reader'}
   <div class="banner" role="status" data-testid="reader">
     <p>
       {t().thisRunIsOpen}

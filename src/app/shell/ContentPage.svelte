@@ -1,29 +1,52 @@
 <script lang="ts">
-  import { pages as t } from '../ui/messages/pages';
-  import LanguageButton from './LanguageButton.svelte';
-  import { contentPages, contentTitle } from '../ui/routes/content-pages';
-  import type { ContentRoute } from '../ui/routes/content-route';
-  import type { Page } from './page.svelte';
-  import { keepScrollPosition } from './keep-scroll-position';
+  import type { Component } from 'svelte';
   import Comparison from '../features/compare/Comparison.svelte';
+  import Glossary from '../features/glossary/Glossary.svelte';
+  import Playlists from '../features/playlists/Playlists.svelte';
+  import type { PlaylistPosition } from '../features/present/window-messages';
+  import Fidelity from '../features/reference/Fidelity.svelte';
   import Kips from '../features/reference/Kips.svelte';
   import Questions from '../features/reference/Questions.svelte';
-  import Playlists from '../features/playlists/Playlists.svelte';
-  import Glossary from '../features/glossary/Glossary.svelte';
-  import Transcript from '../features/transcript/Transcript.svelte';
-  import Fidelity from '../features/reference/Fidelity.svelte';
+  import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import { pages as t } from '../ui/messages/pages';
+  import { contentPages, contentTitle } from '../ui/routes/content-pages';
+  import type { ContentRoute } from '../ui/routes/content-route';
+  import { keepScrollPosition } from './keep-scroll-position';
+  import LanguageButton from './LanguageButton.svelte';
+  import type { Router } from './router.svelte';
 
-  /** A page to read, in place of the run, with the way back. */
-  const { page, place }: { page: Page; place: ContentRoute } = $props();
-  const { session, controls } = $derived(page);
+  interface PageProps {
+    readonly id: string | null;
+    readonly onpresent: (from: PlaylistPosition) => void;
+  }
+  const PAGES: Record<ContentRoute['page'], Component<PageProps> | Component> = {
+    kips: Kips,
+    questions: Questions,
+    glossary: Glossary,
+    transcript: TranscriptPage,
+    fidelity: Fidelity,
+    playlists: Playlists,
+  };
+
+  /** A content page, shown instead of the run, with a link back to the run. */
+  const {
+    router,
+    route,
+    onpresent,
+  }: { router: Router; route: ContentRoute; onpresent: PageProps['onpresent'] } = $props();
+  const { session } = getRunContext();
+  const { theme, dialogs } = getUiContext();
   const run = $derived(session.run);
-  // As values: a step inside a comparison is the same part of the same page.
-  const name = $derived(place.page);
-  const id = $derived(place.id);
+  // Derived separately, so that stepping through a comparison does not count as navigation.
+  const name = $derived(route.page);
+  const id = $derived(route.id);
+  const Content = $derived(PAGES[name]);
 </script>
 
 <header>
-  <a class="back" href={page.runHash ?? '#/'}>
+  <a class="back" href={router.runHash ?? '#/'}>
     <span aria-hidden="true">‹</span>
     <span class="visually-hidden">{t().backTo} </span>
     <span class="run">{run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`}</span
@@ -37,17 +60,17 @@
   <span class="tools">
     <button
       type="button"
-      aria-label={t().theme(controls.theme)}
-      title={t().theme(controls.theme)}
-      onclick={controls.nextTheme}>◐</button
+      aria-label={t().theme(theme.current)}
+      title={t().theme(theme.current)}
+      onclick={theme.next}>◐</button
     >
-    <LanguageButton onlanguage={page.nextLanguage} />
+    <LanguageButton />
     <button
       type="button"
       aria-label={t().keys}
       title="?"
       onclick={() => {
-        controls.overlay = { kind: 'keys' };
+        dialogs.open({ kind: 'keys' });
       }}>?</button
     >
   </span>
@@ -55,25 +78,16 @@
 {#key name === 'kips' ? `kips ${id ?? ''}` : name}
   <main data-testid={name} {@attach keepScrollPosition({ page: name, id })}>
     {#if name === 'kips' && id !== null}
-      <Comparison {page} {place} {id} />
+      <Comparison
+        {route}
+        {id}
+        onroute={(next: ContentRoute) => {
+          router.content = next;
+        }}
+      />
     {:else}
       <h1 tabindex="-1">{contentTitle(name)}</h1>
-      {#if name === 'kips'}
-        <Kips {session} />
-      {:else if name === 'questions'}
-        <Questions {session} />
-      {:else if name === 'playlists'}
-        <Playlists {page} {id} />
-      {:else if name === 'glossary'}
-        <Glossary />
-      {:else if name === 'transcript'}
-        <!-- Another run has another transcript. -->
-        {#key run}
-          <Transcript {page} />
-        {/key}
-      {:else}
-        <Fidelity {session} />
-      {/if}
+      <Content {id} {onpresent} />
     {/if}
   </main>
 {/key}
@@ -150,7 +164,7 @@
   h1:focus-visible {
     outline: none;
   }
-  /* All of it, black on white, whatever the theme. */
+  /* Prints the whole page in black on white, in any theme. */
   @media print {
     :global(.page.reading) {
       display: block;

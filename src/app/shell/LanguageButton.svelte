@@ -1,13 +1,15 @@
 <script lang="ts">
   import { page as t } from '../ui/messages/page';
+  import { getRunContext } from '../run/context';
+  import { switchLanguage } from './actions';
 
-  /** Shows the page in the other language; it names that one, in that one. */
-  const { onlanguage }: { onlanguage: () => void } = $props();
+  /** Switches to the other language, and is labelled in that language. */
+  const context = getRunContext();
 </script>
 
 <button
   type="button"
-  onclick={onlanguage}
+  onclick={() => switchLanguage(context)}
   lang={t().otherLanguageTag}
   aria-label={t().switchTo}
   title={t().switchTo}>{t().otherLanguage}</button

@@ -1,20 +1,19 @@
 <script lang="ts">
   import { page as t } from '../ui/messages/page';
   import { foreign } from '../../i18n/format';
-  import type { Page } from './page.svelte';
+  import { getRunContext } from '../run/context';
 
-  /** What a screen reader says once a frame rests: its sentence, its beat's narration, an open question. */
-  const { page }: { page: Page } = $props();
-  const { run, told } = $derived(page.session);
-  const rests = $derived(
-    !page.player.hurries && !page.player.moving && !page.player.dragging && page.place === null,
-  );
+  /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
+  const { silent = false }: { silent?: boolean } = $props();
+  const { session, player, narrative, predictions } = getRunContext();
+  const { run, told } = $derived(session);
+  const rests = $derived(!player.hurries && !player.moving && !player.dragging && !silent);
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests ? t().frame(page.toldIndex, told.current?.frame.sentence ?? '') : ''}
+  {rests ? t().frame(narrative.index, told.current?.frame.sentence ?? '') : ''}
   <span lang={run && foreign(run.language)}>
-    {rests ? page.narration : ''}
-    {rests && page.blankAfter !== null ? page.question?.ask : ''}
+    {rests ? narrative.narration : ''}
+    {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}
   </span>
 </p>

@@ -6,28 +6,38 @@
   import TimelineFooter from './TimelineFooter.svelte';
   import MainView from './MainView.svelte';
   import ActionBar from './ActionBar.svelte';
-  import type { Page } from './page.svelte';
   import { observeSize } from '../ui/observe-size';
-  import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
-  import ScenarioList from '../features/library/ScenarioList.svelte';
-  import SidePanel from './SidePanel.svelte';
-  import Tour from '../features/tour/Tour.svelte';
   import PhoneFooter from './PhoneFooter.svelte';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import type { LessonProgress } from '../features/library/progress.svelte';
+  import type { Onboarding } from '../features/tour/onboarding.svelte';
+  import { firstFrameSettled, tools } from './chunks';
+  import type { Layout } from './layout.svelte';
 
-  const { page }: { page: Page } = $props();
-  const { session, controls, lessons } = $derived(page);
+  interface Props {
+    readonly layout: Layout;
+    readonly onboarding: Onboarding;
+    readonly progress: LessonProgress;
+    readonly exercise: ActiveExercise;
+  }
+  const { layout, onboarding, progress, exercise }: Props = $props();
+  const context = getRunContext();
+  const { session, runs, view } = context;
+  const { dialogs } = getUiContext();
   const { run, moment, catalogue } = $derived(session);
-  const inSpaceTime = $derived(controls.view === 'space-time');
-  /** Frames that space-time shows. */
+  const inSpaceTime = $derived(view.current === 'space-time');
+  /** The frames that the space-time view shows. */
   let shown = $state.raw<{ readonly from: number; readonly to: number } | null>(null);
   let width = $state(704);
   let height = $state(390);
   let footWidth = $state(1280);
   const phone = $derived(footWidth < 1024);
-  /** A tablet held upright: the page flows as on a phone, and its stage has room for everything. */
+  /** An upright tablet uses the phone's flow, but has space for the full stage. */
   const tablet = $derived(phone && footWidth >= 700);
   const smallStage = $derived(phone && !tablet);
-  /** Px of a tablet's stage. */
+  /** The height of the stage on a tablet, in px. */
   const TABLET_STAGE = 440;
   const hasClock = $derived(run?.commandTypes.includes('runUntil') ?? false);
   const brokerCount = $derived(run?.config.brokers.length ?? 2);
@@ -45,7 +55,12 @@
     return `${tablet ? TABLET_STAGE : phoneStageHeight(brokerCount)}px`;
   });
 
-  /** The window of the logs follows the room there is for them. */
+  const drawn = $derived(firstFrameSettled(context));
+  $effect(() => {
+    if (drawn) tools.load();
+  });
+
+  /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
     const room = { width, height, phone: smallStage };
@@ -54,30 +69,32 @@
 </script>
 
 {#snippet ahead()}
-  <UpcomingBar {page} width={footWidth} />
+  {#if tools.module !== null}<tools.module.UpcomingBar width={footWidth} />{/if}
 {/snippet}
 
-<main class:without-list={!controls.listShown}>
+<main class:without-list={!layout.listShown}>
   {#if catalogue !== null}
-    <nav class:sheet={controls.sheetShown} aria-label={t().scenarios}>
-      <ScenarioList
+    <nav class:sheet={layout.sheetShown} aria-label={t().scenarios}>
+      {#if tools.module !== null}<tools.module.ScenarioList
           {catalogue}
           {run}
           index={session.index}
-          progressOf={(id: string) => lessons.progressOf(id)}
-          onscenario={page.openScenario}
-          onrun={page.openRun}
+          progressOf={(id: string) => progress.progressOf(id)}
+          onscenario={runs.openScenario}
+          onrun={runs.openRun}
           onexercise={(exerciseId: string) => {
-            controls.overlay = { kind: 'exercise', exerciseId };
+            dialogs.open({ kind: 'exercise', exerciseId });
           }}
-          onimport={page.importFile}
-          onexport={page.exportRun}
-          ondelete={page.askDelete}
+          onimport={runs.importFile}
+          onexport={runs.exportRun}
+          ondelete={(runId: string) => {
+            dialogs.open({ kind: 'confirm-delete', runId });
+          }}
           onhide={() => {
-            if (controls.sheetShown) controls.sheetShown = false;
-            else controls.listShown = false;
+            if (layout.sheetShown) layout.sheetShown = false;
+            else layout.listShown = false;
           }}
-        />
+        />{/if}
     </nav>
   {/if}
   <section class="middle" aria-label={t().stage}>
@@ -89,7 +106,6 @@
     >
       {#if moment !== null && run !== null}
         <MainView
-          {page}
           {run}
           {moment}
           {width}
@@ -103,21 +119,21 @@
         <p class="loading" role="status">{t().openingTheCluster}</p>
       {/if}
     </div>
-    <ActionBar {page} {run} {phone} />
+    <ActionBar {onboarding} {phone} />
   </section>
   <aside aria-label={t().whyAndMore}>
-    {#if session.told.current !== null && run !== null}
-      <SidePanel {page} {run} moment={session.told.current} />
+    {#if tools.failed}<p role="alert">{t().thisPartOfThe}</p>
+    {:else if tools.module !== null && session.told.current !== null && run !== null}
+      <tools.module.SidePanel {layout} {exercise} {run} moment={session.told.current} />
     {/if}
   </aside>
 </main>
-{#if controls.tour !== null}
-  <Tour {controls} />
+{#if onboarding.tourStep !== null && tools.module !== null}
+  <tools.module.Tour {onboarding} />
 {/if}
 <footer aria-label={t().timeline} bind:clientWidth={footWidth}>
   {#if run !== null && session.overview !== null}
     <TimelineFooter
-      {page}
       {run}
       overview={session.overview}
       width={footWidth}
@@ -129,7 +145,7 @@
   {/if}
 </footer>
 {#if phone && run !== null}
-  <PhoneFooter {page} stays={inSpaceTime} />
+  <PhoneFooter {layout} stays={inSpaceTime} />
 {/if}
 
 <style>
@@ -151,14 +167,14 @@
   .without-list nav {
     display: none;
   }
-  /* What changes in one part of the page is laid out and painted there alone. */
+  /* A change in one part does not lay out or repaint the others. */
   nav,
   aside,
   footer,
   .stage {
     contain: layout paint;
   }
-  /* Opaque layers for what changes with every frame: list, bar and strip are then not gone through again. */
+  /* The parts that change with every frame get opaque layers, so that the rest is not repainted. */
   @media screen and (width >= 1024px) {
     .stage {
       background: var(--bg);
@@ -233,7 +249,7 @@
       border-top: 1px solid var(--line);
     }
   }
-  /* A tablet: why and what one can do stand side by side. */
+  /* On a tablet, the side panel and the action bar share a row. */
   @media (700px <= width < 1024px) {
     .stage,
     footer {

@@ -2,11 +2,12 @@
   import { page as t } from '../ui/messages/page';
   import type { Moment } from '../run/moment';
   import Stage from '../features/stage/Stage.svelte';
-  import type { Page } from './page.svelte';
   import type { RunInfo } from '../../worker/protocol';
+  import { getRunContext } from '../run/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import { spaceTimeView } from './chunks';
 
   interface Props {
-    readonly page: Page;
     readonly run: RunInfo;
     readonly moment: Moment;
     readonly width: number;
@@ -14,23 +15,27 @@
     readonly phone: boolean;
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
-  const { page, run, moment, width, height, phone, onshown }: Props = $props();
+  const { run, moment, width, height, phone, onshown }: Props = $props();
+  const { session, selector, view } = getRunContext();
 </script>
 
-{#if page.controls.view === 'space-time'}
-  {#await import('../features/space-time/SpaceTimeView.svelte') then { default: SpaceTimeView }}
-    <SpaceTimeView {page} {run} {width} {height} {phone} {onshown} />
-  {:catch}
-    <p role="alert">{t().spaceTimeCouldNot}</p>
-  {/await}
+{#if view.current === 'space-time'}
+  <ChunkOutlet chunk={spaceTimeView}>
+    {#snippet children({ default: SpaceTimeView })}
+      <SpaceTimeView {run} {width} {height} {phone} {onshown} />
+    {/snippet}
+    {#snippet failed()}
+      <p role="alert">{t().spaceTimeCouldNot}</p>
+    {/snippet}
+  </ChunkOutlet>
 {:else}
   <Stage
     {moment}
     {width}
     {height}
     {phone}
-    selection={page.session.selection}
-    onselect={page.select}
-    onwindow={page.session.holdWindow}
+    selection={session.selection}
+    onselect={selector.select}
+    onwindow={session.holdWindow}
   />
 {/if}

@@ -3,25 +3,27 @@
   import { prediction } from '../features/lesson/messages/prediction';
   import { side as t } from './messages/side';
   import { foreign } from '../../i18n/format';
-  import type { Page } from './page.svelte';
   import PhoneTransport from '../features/timeline/PhoneTransport.svelte';
+  import { getRunContext } from '../run/context';
+  import type { Layout } from './layout.svelte';
 
   const {
-    page,
+    layout,
     stays,
   }: {
-    page: Page;
-    /** The sentence keeps its place above the transport while one scrolls. */
+    layout: Layout;
+    /** Whether the sentence sticks above the playback buttons while the page scrolls. */
     stays: boolean;
   } = $props();
-  const { session, narration } = $derived(page);
+  const { session, narrative, predictions } = getRunContext();
+  const { narration } = $derived(narrative);
   const { run } = $derived(session);
   const moment = $derived(session.told.current);
-  /** That the clock moved is said by the timeline; the narration needs the room. */
+  /** The timeline already shows that the clock moved, and the narration needs the space. */
   const onlyNarrated = $derived(narration !== null && moment?.frame.event.type === 'ClockAdvanced');
 
   async function goToPrediction(): Promise<void> {
-    page.controls.tab = 'Why';
+    layout.panel = 'why';
     await tick();
     const card = document.getElementById('prediction');
     card?.scrollIntoView({ block: 'center' });
@@ -35,23 +37,23 @@
   class:narrated={run?.isOwn === false}
   aria-label={t().aboutThisFrame}
 >
-  <!-- Both are said by the live region. -->
+  <!-- The live region announces both texts. -->
   <p class="sentence" aria-hidden="true" hidden={onlyNarrated}>{moment?.frame.sentence}</p>
   {#if run !== null && narration !== null}
     <p aria-hidden="true" lang={foreign(run.language)}>{narration}</p>
   {/if}
-  {#if page.blankAfter !== null}
+  {#if predictions.blankAfter !== null}
     <button type="button" class="primary" onclick={goToPrediction}>
       {prediction().predictBeforeYouGo} <span aria-hidden="true">↓</span>
     </button>
   {/if}
 </section>
 <section class="transport" aria-label={t().transport}>
-  <PhoneTransport {page} />
+  <PhoneTransport />
 </section>
 
 <style>
-  /* Its places among the parts of the desk. */
+  /* The `order` values place these sections among the parts of the main layout. */
   .spoken-for {
     order: 2;
     display: grid;

@@ -1,72 +1,73 @@
 <script lang="ts">
-  import { side as t } from './messages/side';
-  import type { RunInfo } from '../../worker/protocol';
-  import type { Moment } from '../run/moment';
-  import { TABS, type Tab } from './controls.svelte';
-  import { keepFocus } from '../ui/keep-focus';
-  import type { Page } from './page.svelte';
+  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
-  import Panel from './Panel.svelte';
+  import { getRunContext } from '../run/context';
+  import type { PanelProps } from '../run/panel-props';
+  import { keepFocus } from '../ui/keep-focus';
+  import type { Layout } from './layout.svelte';
+  import { side as t } from './messages/side';
+  import { panelsFor } from './panels';
 
-  const { page, run, moment }: { page: Page; run: RunInfo; moment: Moment } = $props();
-  const { tab, exerciseId } = $derived(page.controls);
-  /** The task stays in view in its scenario, in branches of it, and in a run that began empty. */
-  const exercise = $derived(
-    page.session.catalogue?.exercises.find(
+  interface Props extends PanelProps {
+    readonly layout: Layout;
+    readonly exercise: ActiveExercise;
+  }
+  const { layout, exercise, run, moment }: Props = $props();
+  const { session } = getRunContext();
+  const panels = $derived(panelsFor(run));
+  /** The first panel replaces a chosen one that does not apply to this run. */
+  const shown = $derived(panels.find(({ id }) => id === layout.panel) ?? panels[0]);
+  /** The task stays visible in its scenario, in branches of that scenario, and in a run that started empty. */
+  const task = $derived(
+    session.catalogue?.exercises.find(
       ({ id, scenarioId }) =>
-        id === exerciseId && (run.scenarioId === scenarioId || run.scenarioId === null),
+        id === exercise.id && (run.scenarioId === scenarioId || run.scenarioId === null),
     ) ?? null,
   );
-
-  function ontab(next: Tab): void {
-    page.controls.tab = next;
-  }
 
   function keydown(event: KeyboardEvent): void {
     const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (move === undefined) return;
     event.preventDefault();
-    const next = TABS[(TABS.indexOf(tab) + move + TABS.length) % TABS.length] ?? tab;
-    ontab(next);
-    document.getElementById(`tab-${next}`)?.focus();
+    const next = panels.at((panels.findIndex((panel) => panel === shown) + move) % panels.length);
+    if (next === undefined) return;
+    layout.panel = next.id;
+    document.getElementById(`tab-${next.id}`)?.focus();
   }
 </script>
 
-{#if exercise !== null}
-  {#key exercise.id}
-    <ExerciseTask
-      {exercise}
-      onstop={() => {
-        page.controls.workOn('');
-      }}
-    />
+{#if task !== null}
+  {#key task.id}
+    <ExerciseTask exercise={task} onstop={exercise.stop} />
   {/key}
 {/if}
 <div class="tabs" role="tablist" aria-label={t().aboutThisFrame} tabindex="-1" onkeydown={keydown}>
-  {#each TABS as name (name)}
+  {#each panels as panel (panel.id)}
     <button
       type="button"
       role="tab"
-      id={`tab-${name}`}
-      aria-selected={tab === name}
+      id={`tab-${panel.id}`}
+      aria-selected={panel === shown}
       aria-controls="side-panel"
-      tabindex={tab === name ? 0 : -1}
+      tabindex={panel === shown ? 0 : -1}
       onclick={() => {
-        ontab(name);
-      }}>{t()[name]}</button
+        layout.panel = panel.id;
+      }}>{panel.title()}</button
     >
   {/each}
 </div>
-<div
-  class="content"
-  role="tabpanel"
-  id="side-panel"
-  aria-labelledby={`tab-${tab}`}
-  tabindex="0"
-  {@attach keepFocus}
->
-  <Panel {page} {run} {moment} />
-</div>
+{#if shown !== undefined}
+  <div
+    class="content"
+    role="tabpanel"
+    id="side-panel"
+    aria-labelledby={`tab-${shown.id}`}
+    tabindex="0"
+    {@attach keepFocus}
+  >
+    <shown.component {run} {moment} />
+  </div>
+{/if}
 
 <style>
   .tabs {

@@ -1,36 +1,34 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Page } from './page.svelte';
   import type { Overview, RunInfo } from '../../worker/protocol';
   import RunTimeline from '../features/timeline/RunTimeline.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
+  import { getRunContext } from '../run/context';
 
   interface Props {
-    readonly page: Page;
     readonly run: RunInfo;
     readonly overview: Overview;
     readonly width: number;
     readonly phone: boolean;
-    /** Where one is, in words. */
+    /** The playhead's position as text. */
     readonly label: string;
-    /** Frames that space-time shows. */
+    /** The frames that the space-time view shows. */
     readonly shown: { readonly from: number; readonly to: number } | null;
     /** What comes next, beside the clock. */
     readonly ahead?: Snippet | undefined;
   }
-  const { page, run, overview, width, phone, label, shown, ahead }: Props = $props();
-  const { controls } = $derived(page);
+  const { run, overview, width, phone, label, shown, ahead }: Props = $props();
+  const { view } = getRunContext();
 </script>
 
-<div class="views"><ViewSwitch {controls} /></div>
+<div class="views"><ViewSwitch /></div>
 <RunTimeline
-  {page}
   {run}
   {overview}
   {width}
   {phone}
   {label}
-  shown={controls.view === 'space-time' ? shown : null}
+  shown={view.current === 'space-time' ? shown : null}
   {ahead}
 />
 

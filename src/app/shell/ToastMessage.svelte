@@ -1,28 +1,27 @@
 <script lang="ts">
   import { page as t } from '../ui/messages/page';
-  import type { Offer } from './controls.svelte';
-  /** A short message that nobody has to answer: it goes with the next click beside it. Null shows none. */
-  const {
-    text,
-    offer,
-    onclose,
-  }: { text: string | null; offer: Offer | null; onclose: () => void } = $props();
+  import { getUiContext } from '../ui/context';
+
+  /** Shows the toast. The next click outside it dismisses it. */
+  const { toast } = getUiContext();
   let box = $state<HTMLElement>();
 </script>
 
-<!-- Before the click is handled, which may have something new to say. -->
+<!-- The capture phase comes before the click's own handler, which may show a new toast. -->
 <svelte:window
   onclickcapture={({ target }: MouseEvent) => {
-    if (target instanceof Node && box?.contains(target) === false) onclose();
+    if (target instanceof Node && box?.contains(target) === false) toast.dismiss();
   }}
 />
 
 <div role="status" data-testid="message">
-  {#if text !== null}
+  {#if toast.text !== null}
     <div class="message" bind:this={box}>
-      <span>{text}</span>
-      {#if offer !== null}<button type="button" onclick={offer.act}>{offer.label}</button>{/if}
-      <button type="button" aria-label={t().closeThisMessage} onclick={onclose}>×</button>
+      <span>{toast.text}</span>
+      {#if toast.action !== null}<button type="button" onclick={toast.action.run}
+          >{toast.action.label}</button
+        >{/if}
+      <button type="button" aria-label={t().closeThisMessage} onclick={toast.dismiss}>×</button>
     </div>
   {/if}
 </div>

@@ -1,37 +1,29 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { page as t } from '../ui/messages/page';
-  import type { InvariantInfo, RunInfo } from '../../worker/protocol';
+  import type { InvariantInfo } from '../../worker/protocol';
   import LanguageButton from './LanguageButton.svelte';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import type { PresentationMode } from '../features/present/mode.svelte';
+  import { openVideoExport, share } from './actions';
+  import type { Layout } from './layout.svelte';
+  import type { Router } from './router.svelte';
 
   const {
-    run,
-    index,
-    listShown,
-    onlist,
-    onbranch,
-    onshare,
-    onvideo,
-    onpresent,
-    onkeys,
-    oninvariant,
-    theme,
-    ontheme,
-    onlanguage,
-  }: {
-    run: RunInfo | null;
-    index: number;
-    listShown: boolean;
-    onlist: () => void;
-    onbranch: () => void;
-    onshare: () => void;
-    onvideo: () => void;
-    onpresent: () => void;
-    onkeys: () => void;
-    oninvariant: (frame: number) => void;
-    theme: 'system' | 'light' | 'dark';
-    ontheme: () => void;
-    onlanguage: () => void;
-  } = $props();
+    layout,
+    router,
+    presentation,
+  }: { layout: Layout; router: Router; presentation: PresentationMode } = $props();
+  const context = getRunContext();
+  const ui = getUiContext();
+  const { session, player, commands } = context;
+  const { theme, dialogs } = ui;
+  const { run, index } = $derived(session);
+
+  /** The widths at which MainLayout shows the scenario list as a sheet. */
+  const narrow = new MediaQuery('width < 1264px');
+  const list = $derived(narrow.current ? 'sheetShown' : 'listShown');
 
   /** On a phone the actions fold behind one button. */
   let menuShown = $state(false);
@@ -50,9 +42,11 @@
   <button
     type="button"
     class="menu"
-    aria-expanded={listShown}
+    aria-expanded={layout[list]}
     aria-label={t().scenarios}
-    onclick={onlist}>☰</button
+    onclick={() => {
+      layout[list] = !layout[list];
+    }}>☰</button
   >
   <b class="name">isrscope</b>
   <h1 data-testid="title" {title}>{title}</h1>
@@ -79,7 +73,7 @@
           class="bad"
           title={first.broken?.finding ?? first.claim}
           onclick={() => {
-            oninvariant(first.broken?.frame ?? 0);
+            player.seek(first.broken?.frame ?? 0);
           }}>{t().ofBrokenFirstAt(broken.length, total, first.broken?.frame ?? 0)}</button
         >
       {/if}
@@ -95,16 +89,38 @@
     }}>⋮</button
   >
   <div class="actions" class:shown={menuShown}>
-    <button type="button" onclick={onbranch} title="b">{t().branchHere}</button>
-    <button type="button" onclick={onshare}>{t().share}</button>
-    <button type="button" onclick={onvideo} title="v">{t().video}</button>
-    <button type="button" onclick={onpresent} title="p">{t().present}</button>
-    <a href="#/kips" title={t().whatEachKipChanged}>{t().learn}</a>
-    <button type="button" onclick={ontheme} aria-label={t().theme(theme)} title={t().theme(theme)}
-      >◐</button
+    <button type="button" onclick={commands.branch} title="b">{t().branchHere}</button>
+    <button type="button" onclick={() => share(context, ui, router.hash ?? '')}>{t().share}</button>
+    <button
+      type="button"
+      onclick={() => {
+        openVideoExport(context, ui);
+      }}
+      title="v">{t().video}</button
     >
-    <LanguageButton {onlanguage} />
-    <button type="button" onclick={onkeys} aria-label={t().keys} title="?">?</button>
+    <button
+      type="button"
+      onclick={() => {
+        presentation.start();
+      }}
+      title="p">{t().present}</button
+    >
+    <a href="#/kips" title={t().whatEachKipChanged}>{t().learn}</a>
+    <button
+      type="button"
+      onclick={theme.next}
+      aria-label={t().theme(theme.current)}
+      title={t().theme(theme.current)}>◐</button
+    >
+    <LanguageButton />
+    <button
+      type="button"
+      onclick={() => {
+        dialogs.open({ kind: 'keys' });
+      }}
+      aria-label={t().keys}
+      title="?">?</button
+    >
   </div>
 </header>
 

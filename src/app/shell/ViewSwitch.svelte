@@ -1,8 +1,9 @@
 <script lang="ts">
   import { page as t } from '../ui/messages/page';
-  import type { Controls, View } from './controls.svelte';
+  import { getRunContext } from '../run/context';
+  import type { View } from '../ui/routes/route';
 
-  const { controls }: { controls: Controls } = $props();
+  const { view: setting } = getRunContext();
 
   const views: readonly { readonly view: View; readonly name: string }[] = $derived([
     { view: 'stage', name: t().stage },
@@ -14,9 +15,9 @@
   {#each views as { view, name } (view)}
     <button
       type="button"
-      aria-pressed={controls.view === view}
+      aria-pressed={setting.current === view}
       onclick={() => {
-        controls.view = view;
+        setting.current = view;
       }}>{name}</button
     >
   {/each}

@@ -1,9 +1,11 @@
 import type { KeyAction } from '../ui/keys';
-import type { Page } from './page.svelte';
+import { openVideoExport } from './actions';
+import type { AppState } from './app-state';
 
-/** Does what a key asks for. */
-export function performKeyAction(page: Page, action: KeyAction): void {
-  const { player, controls } = page;
+/** Performs the action of a keyboard shortcut. */
+export function performKeyAction(app: AppState, action: KeyAction): void {
+  const { run, ui, layout, presentation } = app;
+  const { player, commands, view } = run;
   switch (action.do) {
     case 'step':
       player.step(action.direction);
@@ -21,64 +23,64 @@ export function performKeyAction(page: Page, action: KeyAction): void {
       player.setSpeed(action.speed);
       return;
     case 'run':
-      page.commands.runClock(1_000);
+      commands.runClock(1_000);
       return;
     case 'next':
-      page.commands.runClock(null);
+      commands.runClock(null);
       return;
     case 'until':
-      page.commands.runUntil(null);
+      commands.runUntil(null);
       return;
     case 'branch':
-      page.commands.branch();
+      commands.branch();
       return;
     case 'undo':
     case 'redo':
-      page.commands.moveBack(action.do);
+      commands.moveBack(action.do);
       return;
     case 'why':
-      controls.presenting = false;
-      controls.tab = 'Why';
+      presentation.stop();
+      layout.panel = 'why';
       document.getElementById('side-panel')?.focus();
       return;
     case 'notes':
-      controls.presenting = false;
-      controls.tab = 'Notes';
+      presentation.stop();
+      layout.panel = 'notes';
       return;
     case 'view':
-      // In front of a room there is the stage alone.
-      if (!controls.presenting) controls.nextView();
+      // A presentation only shows the stage.
+      if (!presentation.active) view.toggle();
       return;
     case 'present':
-      controls.presenting = !controls.presenting;
+      presentation.active = !presentation.active;
       return;
     case 'compare':
-      controls.presenting = false;
+      presentation.stop();
       location.hash = '#/kips';
       return;
     case 'command':
-      page.commands.choose(null);
+      commands.choose(null);
       return;
     case 'export':
-      page.askVideo();
+      if (!presentation.active) openVideoExport(run, ui);
       return;
     case 'keys':
-      controls.overlay = { kind: 'keys' };
+      ui.dialogs.open({ kind: 'keys' });
       return;
     case 'escape':
-      escape(page);
+      escape(app);
       return;
     default:
       action satisfies never;
   }
 }
 
-/** Leaves what stands in front, one thing at a time. */
-function escape({ controls, session }: Page): void {
-  if (controls.overlay.kind !== 'none') controls.close();
-  else if (controls.tour !== null) controls.tour = null;
+/** Closes the frontmost thing, one per key press. */
+function escape({ run: { session }, ui, layout, presentation, onboarding }: AppState): void {
+  if (ui.dialogs.current !== null) ui.dialogs.close();
+  else if (onboarding.tourStep !== null) onboarding.tourStep = null;
   else if (session.selection.kind !== 'frame') void session.select({ kind: 'frame' });
-  else if (controls.sheetShown) controls.sheetShown = false;
-  else if (controls.presenting) controls.presenting = false;
+  else if (layout.sheetShown) layout.sheetShown = false;
+  else if (presentation.active) presentation.stop();
   else session.failure = null;
 }

@@ -79,7 +79,7 @@ const SINGLE: Readonly<Record<string, KeyAction>> = {
   '5': { do: 'speed', speed: 5 },
 };
 
-/** The action of a key press (docs/design: Keys), or null when it is none of ours. */
+/** The action of a key press, or null if the key is not a shortcut. */
 export function actionOf(press: KeyPress): KeyAction | null {
   if (press.typing) return null;
   if (press.control) return historyAction(press);

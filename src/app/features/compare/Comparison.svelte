@@ -5,22 +5,26 @@
   import type { ContentRoute } from '../../ui/routes/content-route';
   import { actionOf } from '../../ui/keys';
   import { ComparedRuns } from './compared-runs.svelte';
-  import type { Page } from '../../shell/page.svelte';
   import Changes from '../reference/Changes.svelte';
   import ComparedFacts from './ComparedFacts.svelte';
   import ComparedStage from './ComparedStage.svelte';
   import InstantSlider from './InstantSlider.svelte';
   import { scenarioLink } from '../reference/scenario-link';
+  import { getRunContext } from '../../run/context';
 
   /** Two runs of the same commands, before and after a change, on one axis of virtual time. */
-  const { page, place, id }: { page: Page; place: ContentRoute; id: string } = $props();
-  const { session } = $derived(page);
-  const runs = untrack(() => new ComparedRuns(page.session));
+  const {
+    route,
+    id,
+    onroute,
+  }: { route: ContentRoute; id: string; onroute: (route: ContentRoute) => void } = $props();
+  const { session } = getRunContext();
+  const runs = new ComparedRuns(session);
   const shown = $derived(runs.shown?.comparison.id === id ? runs.shown : null);
 
   /** The address says which instant is shown; it changes by stepping, by Back and by hand. */
   function follow(): void {
-    const wanted = place;
+    const wanted = route;
     void untrack(() => runs.show(wanted));
   }
   const story = $derived(
@@ -34,7 +38,7 @@
 
   function seek(at: number): void {
     if (shown === null) return;
-    page.place = { page: 'kips', id, at: Math.min(Math.max(0, at), shown.instants - 1) };
+    onroute({ page: 'kips', id, at: Math.min(Math.max(0, at), shown.instants - 1) });
   }
 
   function keydown(event: KeyboardEvent): void {
@@ -50,7 +54,7 @@
     });
     if (shown === null || action === null) return;
     // Counted from what was asked for last: the answer may be on its way.
-    if (action.do === 'step') seek((place.at ?? shown.at) + action.direction);
+    if (action.do === 'step') seek((route.at ?? shown.at) + action.direction);
     else if (action.do === 'end') seek(action.which === 'start' ? 0 : shown.instants - 1);
     else return;
     event.preventDefault();

@@ -1,17 +1,18 @@
 <script lang="ts">
   import { embedDialog as t } from './messages/embed-dialog';
-  import { untrack } from 'svelte';
   import type { RunInfo } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
-  import type { Theme, View } from '../../shell/controls.svelte';
-  import type { Page } from '../../shell/page.svelte';
   import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, USUAL_PARTS, VIEWS } from './url';
   import type { Part } from './url';
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, usualHeight } from './snippet';
+  import { getRunContext } from '../../run/context';
+  import type { View } from '../../ui/routes/route';
+  import type { Theme } from '../../ui/theme.svelte';
 
   /** Makes the text with which a page of one’s own shows the open scenario, from a few choices. */
-  const { page, run, onclose }: { page: Page; run: RunInfo; onclose: () => void } = $props();
+  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
+  const { session, narrative, view: shownView } = getRunContext();
 
   const STARTS = ['frame', 'beat', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGES] as const;
@@ -19,7 +20,7 @@
   let start = $state<(typeof STARTS)[number]>('frame');
   let theme = $state<Theme>('system');
   let language = $state<(typeof TONGUES)[number]>('');
-  let view = $state<View>(untrack(() => page.controls.view));
+  let view = $state<View>(shownView.current);
   let autoplay = $state(false);
   let stores = $state(false);
   let width = $state('');
@@ -27,14 +28,14 @@
   let wantedHeight = $state<string | null>(null);
   let origin = $state('');
 
-  const { index } = $derived(page.session);
+  const { index } = $derived(session);
   const height = $derived(wantedHeight ?? String(usualHeight(parts)));
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
   const isHeight = $derived(sizeOf(height, 'height') !== null);
   const isOrigin = $derived(origin === '' || originOf(origin) !== null);
   const at = $derived.by(() => {
     if (start === 'frame') return index;
-    return start === 'beat' ? (page.beat?.label ?? null) : null;
+    return start === 'beat' ? (narrative.reachedStep?.label ?? null) : null;
   });
   const html = $derived.by(() => {
     const { modelId, scenarioId, title } = run;
@@ -104,7 +105,9 @@
         }}
       >
         <option value="frame">{t().thisFrame(index)}</option>
-        {#if page.beat !== null}<option value="beat">{t().thisBeat(page.beat.name)}</option>{/if}
+        {#if narrative.reachedStep !== null}<option value="beat"
+            >{t().thisBeat(narrative.reachedStep.name)}</option
+          >{/if}
         <option value="opening">{t().whereItOpens}</option>
       </select>
     </label>

@@ -1,8 +1,8 @@
 import type { Problem } from './host-message';
 import { embed as t } from './messages/embed';
 import type { Language } from '../../../i18n/messages';
-import type { Theme, View } from '../../shell/controls.svelte';
-import { parseRoute, splitView } from '../../ui/routes/route';
+import { parseRoute, splitView, type View } from '../../ui/routes/route';
+import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
 export const PARTS = ['stage', 'sentence', 'timeline', 'panel'] as const;

@@ -1,24 +1,33 @@
 <script lang="ts">
   import { panels as t } from '../../ui/messages/panels';
+  import { untrack } from 'svelte';
   import { milliseconds } from '../../../i18n/words';
   import type { FrameSentence } from '../../../worker/protocol';
   import { durationText } from '../timeline/layout/folds';
   import { revealLine } from '../../ui/reveal-line';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
 
-  const {
-    sentences: all,
-    index,
-    frames,
-    blankAfter,
-    onseek,
-  }: {
-    sentences: readonly FrameSentence[];
-    index: number;
-    frames: number;
-    /** The frame after which nothing is told, while a prediction is open; null: none. */
-    blankAfter: number | null;
-    onseek: (frame: number) => void;
-  } = $props();
+  const { run }: Pick<PanelProps, 'run'> = $props();
+  const { session, player, narrative, predictions } = getRunContext();
+  const { index } = $derived(narrative);
+  const { frames } = $derived(run);
+  const { blankAfter } = $derived(predictions);
+
+  /** The number of lines on each side of the playhead. */
+  const LINES_AROUND = 150;
+  let all = $state.raw<readonly FrameSentence[]>([]);
+
+  $effect(() => {
+    // The run is replaced when it grows or the language changes, and its sentences change with it.
+    if (session.run === null) return;
+    const range = { from: Math.max(0, index - LINES_AROUND), to: index + LINES_AROUND };
+    untrack(() => {
+      void session.attempt(async () => {
+        all = (await session.ask('sentences', { type: 'sentences', ...range })).sentences;
+      });
+    });
+  });
 
   /** Shorter stretches are what things take that are under way. */
   const LONG_MS = 800;
@@ -58,7 +67,7 @@
             class:bad={line.error !== null}
             {@attach line.index === index ? revealLine : null}
             onclick={() => {
-              onseek(line.index);
+              player.seek(line.index);
             }}
           >
             <span class="number">{line.index}</span>

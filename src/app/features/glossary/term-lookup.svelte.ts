@@ -1,6 +1,6 @@
-import { untrack } from 'svelte';
 import type { Language } from '../../../i18n/messages';
-import type { Marked, Term } from './glossary';
+import { glossaryParts, termFinder, type Marked, type Term } from './glossary';
+import { glossaryText } from './glossary-text';
 import { pageLanguage } from '../../ui/language.svelte';
 
 interface Loaded {
@@ -9,26 +9,25 @@ interface Loaded {
   readonly terms: ReadonlyMap<string, Term>;
 }
 
-/** The glossary, once it is here; until then, and where it cannot be loaded, texts are plain. */
+/** The glossary in the current language. Until it has loaded, texts are shown without marked terms. */
 let loaded = $state.raw<Loaded | null>(null);
 let asked: Language | null = null;
 
-/** Asks for the glossary of a language, once: it comes after what it explains. */
+/** Loads the glossary of a language once. */
 function load(language: Language): void {
   if (asked === language) return;
   asked = language;
-  void import('./glossary-terms')
-    .then(async ({ glossaryIn }) => await glossaryIn(language))
-    .then(
-      (glossary) => {
-        untrack(() => {
-          if (asked === language) loaded = glossary;
-        });
-      },
-      () => {
-        if (asked === language) asked = null;
-      },
-    );
+  glossaryText(language).then(
+    (text) => {
+      if (asked !== language) return;
+      const parts = glossaryParts(text);
+      const entries = parts.flatMap(({ terms }) => terms.map((term) => [term.id, term] as const));
+      loaded = { language, find: termFinder(parts), terms: new Map(entries) };
+    },
+    () => {
+      if (asked === language) asked = null;
+    },
+  );
 }
 
 /** The text with its terms marked. */

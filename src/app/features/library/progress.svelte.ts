@@ -1,4 +1,4 @@
-import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+import type { RunInfo } from '../../../worker/protocol';
 import { writeSaved, readSaved } from '../../ui/local-storage';
 
 /** How far a scenario was taken: never opened, begun, seen to its end. */
@@ -6,29 +6,9 @@ export type Progress = 'new' | 'begun' | 'finished';
 
 const KEY = 'isrscope.progress/1';
 
-/**
- * What the learner did in this browser: predictions of this visit, and how far each scenario was taken. Progress
- * is kept in localStorage where the browser allows it; nothing depends on it.
- */
+/** How far the user has got in each scenario. It is saved in localStorage if the browser allows that. */
 export class LessonProgress {
-  private chosen = $state.raw<ReadonlyMap<string, number>>(new Map());
   private progress = $state.raw<Readonly<Record<string, Progress>>>(readProgress());
-
-  /** Index of the choice that was made, or null. */
-  choiceOf(run: RunInfo, question: QuestionInfo): number | null {
-    return this.chosen.get(keyOf(run, question)) ?? null;
-  }
-
-  choose(run: RunInfo, question: QuestionInfo, choice: number): void {
-    this.chosen = new Map(this.chosen).set(keyOf(run, question), choice);
-  }
-
-  /** Takes a prediction back, so that it can be made again. */
-  forget(run: RunInfo, question: QuestionInfo): void {
-    const rest = new Map(this.chosen);
-    rest.delete(keyOf(run, question));
-    this.chosen = rest;
-  }
 
   progressOf(scenarioId: string): Progress {
     return this.progress[scenarioId] ?? 'new';
@@ -44,10 +24,6 @@ export class LessonProgress {
     this.progress = { ...this.progress, [scenarioId]: next };
     writeSaved(KEY, JSON.stringify(this.progress));
   };
-}
-
-function keyOf(run: RunInfo, question: QuestionInfo): string {
-  return `${run.runId} ${question.step}`;
 }
 
 function readProgress(): Readonly<Record<string, Progress>> {

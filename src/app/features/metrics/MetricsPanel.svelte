@@ -4,21 +4,15 @@
   import type { Moment } from '../../run/moment';
   import { changesOf, metricGroups, type MetricGroup } from './layout/groups';
   import { metricNotes } from './layout/notes';
-  import type { Session } from '../../run/session.svelte';
   import MetricRows from './MetricRows.svelte';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
+  import { clockStepFrom } from '../why/layout/clock-step';
 
-  const {
-    session,
-    moment,
-    stepFrom,
-    onseek,
-  }: {
-    session: Session;
-    moment: Moment;
-    /** Where the step began that this frame sums up; null: the frame stands for itself. */
-    stepFrom: number | null;
-    onseek: (frame: number) => void;
-  } = $props();
+  const { moment }: Pick<PanelProps, 'moment'> = $props();
+  const { session, player, narrative } = getRunContext();
+  /** The first frame of the step that this frame summarizes, or null if it summarizes none. */
+  const stepFrom = $derived(clockStepFrom(moment.frame, narrative.step));
 
   /** Frame of each metric's last change, as the worker answers it. */
   let last = $state.raw<readonly (number | null)[]>([]);
@@ -124,7 +118,7 @@
         </button>
       </h2>
       {#if isOpen(group)}
-        <MetricRows {group} index={moment.frame.index} {onseek} />
+        <MetricRows {group} index={moment.frame.index} onseek={player.seek} />
       {/if}
     </section>
   {/each}

@@ -1,30 +1,22 @@
 <script lang="ts">
   import { panels as t } from '../../ui/messages/panels';
   import { foreign } from '../../../i18n/format';
-  import { reachedStep } from '../../../engine/reached-step';
-  import type { RunInfo } from '../../../worker/protocol';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../glossary/Terms.svelte';
   import Sources from './Sources.svelte';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
+  import { reachedStep } from '../../../engine/reached-step';
 
-  const {
-    run,
-    index,
-    blankAfter,
-    onseek,
-  }: {
-    run: RunInfo;
-    index: number;
-    /** The frame after which nothing is told, while a prediction is open; null: none. */
-    blankAfter: number | null;
-    onseek: (frame: number) => void;
-  } = $props();
+  const { run }: Pick<PanelProps, 'run'> = $props();
+  const { player, narrative, predictions } = getRunContext();
+  const { blankAfter } = $derived(predictions);
   const told = $derived(
     run.beats.filter(
       ({ text, frame }) => text !== null && (blankAfter === null || frame <= blankAfter),
     ),
   );
-  const here = $derived(run.beats[reachedStep(run.beats, index) ?? -1] ?? null);
+  const here = $derived(run.beats[reachedStep(run.beats, narrative.index) ?? -1] ?? null);
 </script>
 
 <div class="notes" data-testid="notes">
@@ -42,7 +34,7 @@
           <button
             type="button"
             onclick={() => {
-              onseek(beat.frame);
+              player.seek(beat.frame);
             }}>{beat.name}</button
           >
           <p><Terms text={beat.text ?? ''} /></p>

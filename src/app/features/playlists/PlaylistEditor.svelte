@@ -6,7 +6,6 @@
   import { fileNameOf } from '../../../i18n/file-name';
   import type { Catalogue } from '../../../worker/protocol';
   import { copyToClipboard } from '../../ui/clipboard';
-  import type { Page } from '../../shell/page.svelte';
   import { titled, withItems } from './edit';
   import { linkCode } from './link-code';
   import { playlistStore } from './store.svelte';
@@ -14,15 +13,23 @@
   import PlaylistAdd from './PlaylistAdd.svelte';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
+  import type { PlaylistPosition } from '../present/window-messages';
+  import { getRunContext } from '../../run/context';
 
   /** A playlist of this browser; each change is kept at once. */
   const {
-    page,
+    onpresent,
     catalogue,
     id,
     playlist,
-  }: { page: Page; catalogue: Catalogue; id: string; playlist: Playlist } = $props();
-  const { run } = $derived(page.session);
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    catalogue: Catalogue;
+    id: string;
+    playlist: Playlist;
+  } = $props();
+  const { session, notify } = getRunContext();
+  const { run } = $derived(session);
   /** Deleting asks once more, in its own place. */
   let deleting = $state(false);
   /** The link, where the browser did not let it be copied. */
@@ -40,7 +47,7 @@
     const isCopied = await copyToClipboard(url);
     const warning = url.length > LONG_LINK ? t().itIsLong : '';
     link = isCopied ? null : url;
-    page.say(isCopied ? t().theLinkWasCopied(warning) : t().copyTheLinkBelow(warning));
+    notify(isCopied ? t().theLinkWasCopied(warning) : t().copyTheLinkBelow(warning));
   }
 </script>
 
@@ -62,7 +69,7 @@
   </p>
 {/if}
 <p class="actions">
-  <PresentPlaylist {page} {catalogue} {playlist} />
+  <PresentPlaylist {onpresent} {catalogue} {playlist} />
   <button type="button" onclick={() => void copyLink()}>{t().copyTheLink}</button>
   <button
     type="button"
@@ -97,7 +104,7 @@
   <p><input class="link" aria-label={t().linkOfThisPlaylist} readonly value={link} /></p>
 {/if}
 <p class="count">{t().keptInThisBrowser(t().beats(playlist.items.length))}</p>
-<PlaylistItems {page} {catalogue} {playlist} onchange={change} />
+<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />
 <PlaylistAdd
   {catalogue}
   start={run?.scenarioId ?? null}

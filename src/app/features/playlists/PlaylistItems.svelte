@@ -4,19 +4,18 @@
   import type { Playlist } from './playlist';
   import { PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
-  import type { Page } from '../../shell/page.svelte';
-  import { presentPlaylist } from './present';
   import { moved, noted, without } from './edit';
   import { stepName, itemProblem, playlistProblem, scenarioName } from './words';
+  import type { PlaylistPosition } from '../present/window-messages';
 
   /** The items of a playlist in their order; with `onchange` they can be changed. */
   const {
-    page,
+    onpresent,
     catalogue,
     playlist,
     onchange = null,
   }: {
-    page: Page;
+    onpresent: (from: PlaylistPosition) => void;
     catalogue: Catalogue;
     playlist: Playlist;
     onchange?: ((playlist: Playlist) => void) | null;
@@ -78,7 +77,7 @@
           aria-label={t().presentFrom(name)}
           title={t().presentFromHere}
           onclick={() => {
-            presentPlaylist(page, { playlist, item: at });
+            onpresent({ playlist, item: at });
           }}>▸</button
         >
       </span>

@@ -1,18 +1,25 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import { PLAYLIST_BYTES_MAX } from './limits';
-  import type { Page } from '../../shell/page.svelte';
   import { isLinkCode } from './link-code';
   import { savedPlaylist, playlistStore, type SavedPlaylist } from './store.svelte';
   import { problemText } from './words';
   import { saveFile } from '../../run/run-files';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';
+  import type { PlaylistPosition } from '../present/window-messages';
+  import { getRunContext } from '../../run/context';
 
   /** The playlists of this browser, one of them, or one that came with a link. */
-  const { page, id }: { page: Page; /** Of a kept one, or a link's code. */ id: string | null } =
-    $props();
-  const { catalogue } = $derived(page.session);
+  const {
+    onpresent,
+    id,
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    /** Of a kept one, or a link's code. */ id: string | null;
+  } = $props();
+  const { session } = getRunContext();
+  const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
   /** Why the last file was not opened. */
   let refused = $state<string | null>(null);
@@ -52,11 +59,11 @@
   <p role="status">{t().loading}</p>
 {:else if id !== null && isLinkCode(id)}
   {#key id}
-    <SharedPlaylist {page} {catalogue} code={id} onkept={goTo} />
+    <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
   {/key}
 {:else if open !== null && open.playlist !== null}
   {#key open.id}
-    <PlaylistEditor {page} {catalogue} id={open.id} playlist={open.playlist} />
+    <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
   {/key}
 {:else}
   {#if id !== null && open === null}

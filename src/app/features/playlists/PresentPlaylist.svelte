@@ -2,12 +2,15 @@
   import { playlist as t } from './messages/playlist';
   import type { Playlist } from './playlist';
   import type { Catalogue } from '../../../worker/protocol';
-  import type { Page } from '../../shell/page.svelte';
-  import { presentPlaylist } from './present';
   import { playlistProblem } from './words';
+  import type { PlaylistPosition } from '../present/window-messages';
 
   /** Shows a playlist to a room, from its first item on. */
-  const { page, catalogue, playlist }: { page: Page; catalogue: Catalogue; playlist: Playlist } =
+  const {
+    onpresent,
+    catalogue,
+    playlist,
+  }: { onpresent: (from: PlaylistPosition) => void; catalogue: Catalogue; playlist: Playlist } =
     $props();
   const problem = $derived(playlistProblem(catalogue, playlist));
 </script>
@@ -17,7 +20,7 @@
   class="primary"
   disabled={problem !== null}
   onclick={() => {
-    presentPlaylist(page, { playlist, item: 0 });
+    onpresent({ playlist, item: 0 });
   }}>{t().present}</button
 >
 {#if problem !== null}<span>{t().cannotBePresented(problem)}</span>{/if}

@@ -1,19 +1,24 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import type { Catalogue } from '../../../worker/protocol';
-  import type { Page } from '../../shell/page.svelte';
   import { sharedPlaylist, playlistStore } from './store.svelte';
   import { problemText } from './words';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
+  import type { PlaylistPosition } from '../present/window-messages';
 
   /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
   const {
-    page,
+    onpresent,
     catalogue,
     code,
     onkept,
-  }: { page: Page; catalogue: Catalogue; code: string; onkept: (id: string) => void } = $props();
+  }: {
+    onpresent: (from: PlaylistPosition) => void;
+    catalogue: Catalogue;
+    code: string;
+    onkept: (id: string) => void;
+  } = $props();
 </script>
 
 {#await sharedPlaylist(code) then { playlist, problem }}
@@ -26,7 +31,7 @@
     <h2 data-testid="playlist-title">{playlist.title}</h2>
     <p>{t().fromALink(t().beats(playlist.items.length))}</p>
     <p class="actions">
-      <PresentPlaylist {page} {catalogue} {playlist} />
+      <PresentPlaylist {onpresent} {catalogue} {playlist} />
       <button
         type="button"
         onclick={() => {
@@ -34,7 +39,7 @@
         }}>{t().keepInThisBrowser}</button
       >
     </p>
-    <PlaylistItems {page} {catalogue} {playlist} />
+    <PlaylistItems {onpresent} {catalogue} {playlist} />
   {/if}
 {/await}
 

@@ -2,8 +2,6 @@
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
   import { sizeOfText } from './layout/words';
-  import { performKeyAction as actOnPage } from '../../shell/key-actions';
-  import type { Page } from '../../shell/page.svelte';
   import type { PresentAction } from './keys';
   import { fillScreen, keepAwake, openPresenter, toggleScreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
@@ -15,13 +13,19 @@
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationStage from './PresentationStage.svelte';
+  import type { WindowProps } from './window-props';
+  import { frameHash } from '../../ui/routes/route';
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
 
-  /** What the room sees: stage, one sentence, beats. */
-  const { page }: { page: Page } = $props();
-  const { controls } = $derived(page);
-  // A page keeps its talk for as long as it presents.
+  /** The audience view: the stage, one sentence and the progress bar. */
+  const { mode, onescape }: WindowProps = $props();
+  const context = getRunContext();
+  const ui = getUiContext();
+  const { session, view } = context;
+  const { theme, toast } = ui;
   // svelte-ignore state_referenced_locally
-  const talk = new Presentation(page, 'room');
+  const talk = new Presentation(context, ui, 'room', mode.takePlaylist());
 
   const IDLE_MS = 3_000;
   let awake = $state(true);
@@ -65,22 +69,22 @@
   });
 
   function openWindow(): void {
-    if (!refused && openPresenter(talk.link.room ?? '', page.hash ?? '')) return;
+    const hash = session.run === null ? '' : frameHash(session.run, session.index, view.current);
+    if (!refused && openPresenter(talk.link.room ?? '', hash)) return;
     if (refused) talk.notes = !talk.notes;
-    else controls.say(t().theBrowserOpenedNo);
+    else toast.show(t().theBrowserOpenedNo);
     refused = true;
   }
 
   function performKeyAction(action: PresentAction): void {
     if (action.do === 'window') openWindow();
     else if (action.do === 'full') void toggleScreen();
-    else if (!talk.act(action)) actOnPage(page, { do: 'escape' });
+    else if (!talk.act(action)) onescape();
   }
 </script>
 
 <svelte:window onpointermove={wake} onpointerdown={wake} />
 <PresentationKeys
-  {page}
   {talk}
   onact={performKeyAction}
   onlaser={(held: boolean) => {
@@ -92,17 +96,11 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
-  data-theme={controls.theme === 'system' ? 'light' : controls.theme}
+  data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
-    <PresentationStage {page} {talk} {pointing} phone={small.current} onpoint={talk.point} />
-    <AudienceControls
-      {awake}
-      onact={performKeyAction}
-      onleave={() => {
-        controls.presenting = false;
-      }}
-    />
+    <PresentationStage {talk} {pointing} phone={small.current} onpoint={talk.point} />
+    <AudienceControls {awake} onact={performKeyAction} onleave={mode.stop} />
   </div>
   <!-- A question in a small room may scroll, and has nothing else that takes the focus. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -1,18 +1,16 @@
 <script lang="ts">
-  import type { Page } from '../../shell/page.svelte';
   import { presentActionOf, pressOf, type PresentAction } from './keys';
   import type { Presentation } from './presentation.svelte';
+  import { getUiContext } from '../../ui/context';
 
   /** The keys of both windows of a talk, and its end when the window goes. */
   const {
-    page,
     talk,
     keeps = [],
     onact,
     onlaser,
     ontab = () => undefined,
   }: {
-    page: Page;
     talk: Presentation;
     /** Keys of the page that mean nothing in this window, besides those that mean nothing in a talk. */
     keeps?: readonly string[];
@@ -21,6 +19,7 @@
     onlaser: (held: boolean) => void;
     ontab?: () => void;
   } = $props();
+  const { dialogs, toast } = getUiContext();
 
   /**
    * They open dialogs or a page to read, let the desk appear, or run the clock, which leaves the course of the talk:
@@ -30,7 +29,7 @@
 
   function keydown(event: KeyboardEvent): void {
     if (event.key === 'Tab') ontab();
-    if (page.controls.overlay.kind !== 'none') return;
+    if (dialogs.current !== null) return;
     // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
     const keepsArrows =
       event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;
@@ -45,7 +44,7 @@
     event.preventDefault();
     event.stopPropagation();
     if (action === null || (event.repeat && action.do !== 'go')) return;
-    page.controls.message = null;
+    toast.dismiss();
     if (action.do === 'laser') onlaser(true);
     else onact(action);
   }

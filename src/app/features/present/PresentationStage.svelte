@@ -3,20 +3,18 @@
   import { phoneStageHeight } from '../stage/layout/layout';
   import { stageColumns } from '../stage/layout/columns';
   import Stage from '../stage/Stage.svelte';
-  import type { Page } from '../../shell/page.svelte';
   import type { StagePoint } from './window-messages';
   import type { Presentation } from './presentation.svelte';
   import { observeSize } from '../../ui/observe-size';
+  import { getRunContext } from '../../run/context';
 
   /** The stage of a talk: the whole of it or one broker, with the laser's dot. */
   const {
-    page,
     talk,
     pointing,
     phone = false,
     onpoint,
   }: {
-    page: Page;
     talk: Presentation;
     /** Whether the pointer's place is shown: a key or button is held. */
     pointing: boolean;
@@ -24,7 +22,7 @@
     phone?: boolean;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
-  const { session } = $derived(page);
+  const { session } = getRunContext();
   const { moment } = $derived(session);
   let width = $state(1280);
   let height = $state(480);

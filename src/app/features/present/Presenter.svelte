@@ -1,7 +1,6 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import type { Page } from '../../shell/page.svelte';
   import { connect } from '../../run/connect';
   import { pageLanguage } from '../../ui/language.svelte';
   import { clockText } from './faults';
@@ -22,14 +21,19 @@
   import PresenterTime from './PresenterTime.svelte';
   import ProgressBar from './ProgressBar.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
+  import type { WindowProps } from './window-props';
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
 
   /** The window that only the speaker sees. */
-  const { page }: { page: Page } = $props();
-  const { session, controls } = $derived(page);
+  const { mode }: Pick<WindowProps, 'mode'> = $props();
+  const context = getRunContext();
+  const ui = getUiContext();
+  const { session } = context;
+  const { theme } = ui;
   const { run } = $derived(session);
-  // A page keeps its talk for as long as it presents.
   // svelte-ignore state_referenced_locally
-  const talk = new Presentation(page, 'presenter');
+  const talk = new Presentation(context, ui, 'presenter', mode.takePlaylist());
   const { course } = talk;
   let pointing = $state(false);
   /** One column that scrolls. */
@@ -91,11 +95,11 @@
 {/snippet}
 
 <!-- Leaving is the room's matter: this window is closed as any other. -->
-<PresentationKeys {page} {talk} keeps={['p']} onact={act} onlaser={setPointing} />
+<PresentationKeys {talk} keeps={['p']} onact={act} onlaser={setPointing} />
 
 <main
   class:small={small.current}
-  data-theme={controls.theme === 'system' ? 'dark' : controls.theme}
+  data-theme={theme.current === 'system' ? 'dark' : theme.current}
   data-testid="presenter"
 >
   <header class="top">
@@ -117,7 +121,7 @@
   </header>
   <div class="panes">
     <div class="column">
-      <PresenterNow {page} {talk} {pointing} />
+      <PresenterNow {talk} {pointing} />
       <div class="said" class:listed={course.playlist !== null}>
         <PresenterPane label={t().notes}>
           {#snippet head()}{t().notes}{/snippet}
@@ -138,7 +142,7 @@
       </div>
     </div>
     <div class="column right">
-      <PresenterNext {page} {course} />
+      <PresenterNext {course} />
       {#if question !== null}
         <PresenterQuestion
           {question}
@@ -176,7 +180,7 @@
       onact={act}
       onlaser={setPointing}
     />
-    <PresenterFaults {page} {talk} />
+    <PresenterFaults {talk} />
   </footer>
 </main>
 

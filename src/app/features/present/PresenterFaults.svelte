@@ -2,15 +2,16 @@
   import type { Command } from '../../../core/command';
   import { present as t } from './messages/present';
   import type { Preview } from '../../../worker/protocol';
-  import type { Page } from '../../shell/page.svelte';
   import { faultsOf } from './faults';
   import type { Presentation } from './presentation.svelte';
   import PresenterButtons from './PresenterButtons.svelte';
   import BreakableName from '../../ui/BreakableName.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** Faults at one press, each with what the model says would come of it here. */
-  const { page, talk }: { page: Page; talk: Presentation } = $props();
-  const { run, moment, index } = $derived(page.session);
+  const { talk }: { talk: Presentation } = $props();
+  const { session, commands } = getRunContext();
+  const { run, moment, index } = $derived(session);
   const faults = $derived(
     run === null || moment === null ? [] : faultsOf(run.commandTypes, moment.frame.view),
   );
@@ -23,8 +24,8 @@
 
   async function outcomeAt(frame: number, command: Command): Promise<string> {
     await new Promise((resolve) => setTimeout(resolve, STAY_MS));
-    if (frame !== page.session.index) return '';
-    return textOf(await page.commands.preview(command));
+    if (frame !== session.index) return '';
+    return textOf(await commands.preview(command));
   }
 
   function textOf({ error, changes, later }: Preview): string {

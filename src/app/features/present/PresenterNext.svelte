@@ -1,27 +1,26 @@
 <script lang="ts">
   import { present as t } from './messages/present';
-  import type { Page } from '../../shell/page.svelte';
   import type { PresentationNavigator } from './navigator.svelte';
   import { audienceSentence } from './stops';
   import type { RunInfo } from '../../../worker/protocol';
   import PresenterPane from './PresenterPane.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** The beat that comes: what will be seen, and what there is to say. */
-  const { page, course }: { page: Page; course: PresentationNavigator } = $props();
+  const { course }: { course: PresentationNavigator } = $props();
+  const { session } = getRunContext();
   const { nextBeat } = $derived(course);
   const frame = $derived(nextBeat?.frame ?? null);
-  const { run } = $derived(page.session);
+  const { run } = $derived(session);
   const sentence = $derived(frame === null || run === null ? null : sentenceAt(run, frame));
 
   async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
     await Promise.resolve();
     const request = { type: 'sentences', from: at, to: at + 1 } as const;
-    const { sentences } = await page.session.ask('sentences', request);
+    const { sentences } = await session.ask('sentences', request);
     const [first] = sentences;
     const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
-    return first === undefined
-      ? ''
-      : audienceSentence(first, narration, page.session.run?.questions);
+    return first === undefined ? '' : audienceSentence(first, narration, session.run?.questions);
   }
 </script>
 

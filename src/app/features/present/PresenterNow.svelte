@@ -1,12 +1,11 @@
 <script lang="ts">
   import { present as t } from './messages/present';
-  import type { Page } from '../../shell/page.svelte';
   import type { Presentation } from './presentation.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationStage from './PresentationStage.svelte';
 
   /** What the room sees just now. */
-  const { page, talk, pointing }: { page: Page; talk: Presentation; pointing: boolean } = $props();
+  const { talk, pointing }: { talk: Presentation; pointing: boolean } = $props();
   const { course } = $derived(talk);
   let paneWidth = $state(756);
   /** The room's smallest stage, drawn as the room has it and made smaller. */
@@ -25,7 +24,7 @@
   {#snippet aside()}<span data-testid="room-state">{room}</span>{/snippet}
   <div class="screen" bind:clientWidth={paneWidth}>
     <div class="room" style:transform={`scale(${paneWidth / ROOM_WIDTH})`}>
-      <PresentationStage {page} {talk} {pointing} onpoint={talk.point} />
+      <PresentationStage {talk} {pointing} onpoint={talk.point} />
     </div>
   </div>
   <p data-testid="now-sentence">{talk.sentence}</p>

@@ -2,7 +2,6 @@ import type { Playlist, PlaylistItem } from '../playlists/playlist';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
-import type { Page } from '../../shell/page.svelte';
 import { scenarioOf } from '../../run/scenario-of';
 import { agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
 import type { PlaylistPosition, PresentationState } from './window-messages';
@@ -15,6 +14,8 @@ import {
   type PresentationPosition,
 } from './stops';
 import { present as t } from './messages/present';
+import type { RunContext } from '../../run/context';
+import type { Toast } from '../../ui/toast.svelte';
 
 /** What the speaker is told of the beat that comes. */
 export interface UpcomingStep {
@@ -33,22 +34,21 @@ export class PresentationNavigator {
   /** Runs that are being opened: what is pressed meanwhile comes after them. */
   private opening = 0;
   private turn: Promise<unknown> = Promise.resolve();
-  private readonly page: Page;
 
   /** The question that the room is asked just now. */
   readonly question: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.page.session;
+    const { run, index } = this.context.session;
     if (!this.asking) return null;
     return run?.questions.find(({ askedAt }) => askedAt === index) ?? null;
   });
   readonly place: PresentationPosition = $derived.by(() => ({
-    frame: this.page.session.index,
+    frame: this.context.session.index,
     asking: this.question !== null,
   }));
   private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
   /** Where the talk stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
-    const { run } = this.page.session;
+    const { run } = this.context.session;
     if (this.following === null) return stopsOf(run);
     return this.item !== null && shows(run, this.item) ? stopsTo(stopsOf(run), this.item.beat) : [];
   });
@@ -61,12 +61,12 @@ export class PresentationNavigator {
   readonly beats: readonly AgendaStep[] = $derived.by(() =>
     this.following === null
       ? agendaOfStops(this.stops)
-      : agendaOfPlaylist(this.following.playlist, this.page.session.catalogue),
+      : agendaOfPlaylist(this.following.playlist, this.context.session.catalogue),
   );
   /** Which of the beats is on, from 0. */
   readonly at: number = $derived.by(() =>
     this.following === null
-      ? (reachedStep(this.told, this.page.session.index) ?? 0)
+      ? (reachedStep(this.told, this.context.session.index) ?? 0)
       : this.following.item,
   );
   /** The beat whose question is asked just now; null: none. */
@@ -76,7 +76,7 @@ export class PresentationNavigator {
   });
   /** The beat that comes; null after the last one. */
   readonly nextBeat: UpcomingStep | null = $derived.by(() => {
-    const { run, catalogue } = this.page.session;
+    const { run, catalogue } = this.context.session;
     const name = this.beats[this.at + 1]?.name;
     if (name === undefined) return null;
     if (this.following === null) {
@@ -97,24 +97,25 @@ export class PresentationNavigator {
   readonly note: string = $derived.by(() => this.item?.note ?? '');
   /** The question that the frame answers, once the room has been asked. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.page.session;
+    const { run, index } = this.context.session;
     const found = run?.questions.find(({ answeredAt }) => answeredAt === index) ?? null;
     return found !== null && this.hasSeen(found) && !this.asking ? found : null;
   });
   /** The question that is asked or comes next in the open run; null: none comes. */
   readonly coming: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.page.session;
+    const { run, index } = this.context.session;
     if (this.question !== null || run === null) return this.question;
     const isTold = (question: QuestionInfo): boolean =>
       this.following === null || this.followed(run).some(({ asks }) => asks === question);
     return run.questions.find((one) => one.answeredAt > index && isTold(one)) ?? null;
   });
 
-  constructor(page: Page) {
-    this.page = page;
-    this.following = page.playlist;
-    // The next talk begins with the open run.
-    page.playlist = null;
+  constructor(
+    private readonly context: Pick<RunContext, 'session' | 'player'>,
+    private readonly toast: Toast,
+    playlist: PlaylistPosition | null,
+  ) {
+    this.following = playlist;
   }
 
   get playlist(): Playlist | null {
@@ -145,7 +146,7 @@ export class PresentationNavigator {
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
   stopFrom(direction: -1 | 1): Stop | null {
-    const from = { frame: this.page.session.wanted, asking: this.asking };
+    const from = { frame: this.context.session.wanted, asking: this.asking };
     return stopFrom(this.stops, from, direction);
   }
 
@@ -154,7 +155,7 @@ export class PresentationNavigator {
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
-    this.page.player.seek(positionOf(stop).frame);
+    this.context.player.seek(positionOf(stop).frame);
   }
 
   /** To a beat of the talk, or to the question before it. */
@@ -201,7 +202,7 @@ export class PresentationNavigator {
     if (item === null) return;
     this.following = next;
     this.asking = false;
-    if (shows(this.page.session.run, item)) this.arrive(direction);
+    if (shows(this.context.session.run, item)) this.arrive(direction);
     else void this.hold(() => this.open(item, direction));
   }
 
@@ -221,14 +222,14 @@ export class PresentationNavigator {
   }
 
   private async open(item: PlaylistItem, direction: -1 | 1): Promise<void> {
-    const { session } = this.page;
+    const { session } = this.context;
     const { scenarioId, beat } = item;
     const beats = scenarioOf(session.catalogue, scenarioId)?.beats ?? [];
     const index = beats.findIndex(({ label }) => label === beat);
     // The beat would give the answer away: a question is reached from the beat before it.
     const before = direction === 1 && beats[index]?.isAsked ? beats[index - 1]?.label : undefined;
     const done = await session.open({ type: 'openScenario', scenarioId, at: before ?? beat });
-    if (!done) this.page.controls.say(session.failure?.reason ?? t().thisItemCannotBe);
+    if (!done) this.toast.show(session.failure?.reason ?? t().thisItemCannotBe);
     else if (itemOf(this.following) === item) this.arrive(direction);
   }
 
@@ -242,7 +243,7 @@ export class PresentationNavigator {
   }
 
   private keyOf({ step }: QuestionInfo): string {
-    return `${this.page.session.run?.runId ?? ''} ${step}`;
+    return `${this.context.session.run?.runId ?? ''} ${step}`;
   }
 }
 

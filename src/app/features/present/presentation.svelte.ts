@@ -4,15 +4,22 @@ import type { Language } from '../../../i18n/messages';
 import type { Request, RunInfo } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import { writeSaved, readSaved } from '../../ui/local-storage';
-import type { Page } from '../../shell/page.svelte';
 import { presenterUrl, presentationIdOfUrl } from '../../ui/routes/window-url';
 import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
-import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
+import type {
+  PlaylistPosition,
+  RunReference,
+  StagePoint,
+  WindowRole,
+  PresentationState,
+} from './window-messages';
 import { audienceSentence } from './stops';
 import { present as t } from './messages/present';
+import type { RunContext } from '../../run/context';
+import type { UiContext } from '../../ui/context';
 
 const TARGET_KEY = 'isrscope.talk-minutes';
 const TARGET_MINUTES = 20;
@@ -27,13 +34,13 @@ export class Presentation {
   startedAt = $state(Date.now());
   targetMinutes = $state(Number(readSaved(TARGET_KEY)) || TARGET_MINUTES);
   private origin = $state.raw<PresentationState['origin']>(null);
-  private readonly page: Page;
   readonly link: WindowLink;
   readonly course: PresentationNavigator;
 
   /** What the room reads. */
   readonly sentence: string = $derived.by(() => {
-    const { beat, session } = this.page;
+    const { narrative, session } = this.context;
+    const beat = narrative.reachedStep;
     const frame = session.moment?.frame;
     if (frame === undefined) return '';
     const { event, sentence, index } = frame;
@@ -46,15 +53,19 @@ export class Presentation {
   });
   /** What the speaker reads: the note of the playlist, else the narration of the beat that was reached last. */
   readonly spoken: string = $derived.by(
-    () => this.course.note || (this.page.beat?.text ?? t().thisBeatHasNo),
+    () => this.course.note || (this.context.narrative.reachedStep?.text ?? t().thisBeatHasNo),
   );
   /** Whether a fault is being tried: Back leads to the beat at which it was. */
   readonly branched: boolean = $derived.by(() => this.origin !== null);
 
-  constructor(page: Page, role: WindowRole) {
-    this.page = page;
-    page.session.followsWriter = false;
-    this.course = new PresentationNavigator(page);
+  constructor(
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative'>,
+    private readonly ui: UiContext,
+    role: WindowRole,
+    playlist: PlaylistPosition | null = null,
+  ) {
+    context.session.followsWriter = false;
+    this.course = new PresentationNavigator(context, ui.toast, playlist);
     this.link = new WindowLink({
       role,
       room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
@@ -67,7 +78,7 @@ export class Presentation {
 
   /** Leaves the talk: the other window hears of it. */
   readonly end = (): void => {
-    this.page.session.followsWriter = true;
+    this.context.session.followsWriter = true;
     this.link.end();
   };
 
@@ -108,7 +119,7 @@ export class Presentation {
 
   private async branchOff(command: Command): Promise<void> {
     const { course } = this;
-    const { session, player } = this.page;
+    const { session, player } = this.context;
     player.stop();
     await course.hold(async () => {
       // It is tried at the beat that was asked for, also where that is still on its way.
@@ -161,7 +172,7 @@ export class Presentation {
   /** A broker that is selected fills the stage; once more, and the whole stage is back. */
   readonly select = (selection: Selection): void => {
     if (selection.kind === 'broker') this.zoomTo(selection.broker);
-    void this.page.session.select(selection);
+    void this.context.session.select(selection);
     this.link.tell();
   };
 
@@ -186,7 +197,7 @@ export class Presentation {
 
   /** What the other window has to show; null while this one changes its run. */
   readonly state = (): PresentationState | null => {
-    const { run, wanted } = this.page.session;
+    const { run, wanted } = this.context.session;
     if (run === null || this.course.isOpening) return null;
     const { black, zoom, startedAt, targetMinutes, origin } = this;
     return {
@@ -217,7 +228,7 @@ export class Presentation {
 
   private async speak(language: Language): Promise<void> {
     await pageLanguage.show(language);
-    await this.page.session.speak(language);
+    await this.context.session.speak(language);
   }
 
   /** Shows what the other window shows, after what this one is about to show. */
@@ -240,7 +251,7 @@ export class Presentation {
   }
 
   private async show(run: RunReference, frame: number): Promise<void> {
-    const { session, player } = this.page;
+    const { session, player } = this.context;
     player.stop();
     if (session.run?.runId === run.runId) {
       await session.seek(frame);
@@ -255,22 +266,22 @@ export class Presentation {
   }
 
   private zoomTo(broker: number): void {
-    const brokers = this.page.session.run?.config.brokers ?? [];
+    const brokers = this.context.session.run?.config.brokers ?? [];
     if (!brokers.includes(broker)) return;
     this.zoom = this.zoom === broker ? null : broker;
   }
 
   /** The selected broker, else the leader, else the first. */
   private brokerInFocus(): number | null {
-    const { selection, moment, run } = this.page.session;
+    const { selection, moment, run } = this.context.session;
     if (selection.kind === 'broker') return selection.broker;
     const view = moment?.frame.view;
     return view?.partition.leader ?? run?.config.brokers[0] ?? null;
   }
 
   private escape(): boolean {
-    const { session, controls } = this.page;
-    if (controls.overlay.kind !== 'none') return false;
+    const { session } = this.context;
+    if (this.ui.dialogs.current !== null) return false;
     if (this.black) this.black = false;
     else if (this.zoom !== null) {
       this.zoom = null;

@@ -1,9 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Request } from '../../../worker/protocol';
 import { breaking, lesson } from '../../../worker/testing/lesson';
-import { Page } from '../../shell/page.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
+import { createRunContext } from '../../run/context';
+import { createUiContext } from '../../ui/context';
 
 const talks: Presentation[] = [];
 
@@ -19,12 +20,22 @@ async function room() {
     if (refused.has(type)) throw new Error('the worker is gone');
     if (slow.has(type)) await new Promise((done) => setTimeout(done, 15));
   });
-  const page = new Page(simulator, () => true);
-  await page.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
-  const talk = new Presentation(page, 'room');
+  const ui = createUiContext();
+  const context = createRunContext({
+    simulator,
+    ui,
+    reducedMotion: () => true,
+    asksQuestions: () => false,
+  });
+  await context.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
+  const talk = new Presentation(context, ui, 'room');
   talks.push(talk);
-  const shows = () => [page.session.run?.scenarioId, page.beat?.label, talk.course.question?.ask];
-  return { page, talk, slow, refused, shows, notice };
+  const shows = () => [
+    context.session.run?.scenarioId,
+    context.narrative.reachedStep?.label,
+    talk.course.question?.ask,
+  ];
+  return { context, talk, slow, refused, shows, notice };
 }
 
 const settled = async (talk: Presentation) => {
@@ -33,12 +44,12 @@ const settled = async (talk: Presentation) => {
 };
 
 test('a fault is tried at the beat that was asked for, though its frames are on their way', async () => {
-  const { page, talk, slow } = await room();
-  for (let more = 0; more < 40; more += 1) await page.session.perform({ type: 'refreshIsr' });
+  const { context, talk, slow } = await room();
+  for (let more = 0; more < 40; more += 1) await context.session.perform({ type: 'refreshIsr' });
   slow.add('frames');
   talk.jump(1);
-  const { wanted } = page.session;
-  expect(page.session.index).not.toBe(wanted);
+  const { wanted } = context.session;
+  expect(context.session.index).not.toBe(wanted);
   talk.tryOut({ type: 'fetchFollowers' });
   await settled(talk);
   expect(talk.branched).toBe(true);
@@ -46,15 +57,15 @@ test('a fault is tried at the beat that was asked for, though its frames are on 
 });
 
 test('what is pressed while a fault is tried comes after it, in its order', async () => {
-  const { page, talk, slow, shows } = await room();
+  const { context, talk, slow, shows } = await room();
   slow.add('perform');
   slow.add('openScenario');
   talk.tryOut({ type: 'refreshIsr' });
   talk.go(-1); // Back to the beat.
   talk.go(1); // The question of the next.
-  expect(page.session.run?.isOwn).toBe(false);
+  expect(context.session.run?.isOwn).toBe(false);
   await settled(talk);
-  expect(page.session.run?.isOwn).toBe(false);
+  expect(context.session.run?.isOwn).toBe(false);
   expect(talk.branched).toBe(false);
   expect(shows()).toEqual(['lesson', 'append', 'Who is in the ISR?']);
 });
@@ -87,13 +98,13 @@ test('a state that cannot be followed is a failure, and the talk goes on', async
 });
 
 test('where another tab keeps its place moves no window of a talk; after the talk it does again', async () => {
-  const { page, talk, notice } = await room();
-  const { run, index } = page.session;
+  const { context, talk, notice } = await room();
+  const { run, index } = context.session;
   if (run === null) throw new Error('no run');
   notice({ type: 'runChanged', run, frame: 0 });
   await settled(talk);
-  expect(page.session.index).toBe(index);
+  expect(context.session.index).toBe(index);
   for (const one of talks.splice(0)) one.end();
   notice({ type: 'runChanged', run, frame: 0 });
-  await expect.poll(() => page.session.index).toBe(0);
+  await expect.poll(() => context.session.index).toBe(0);
 });

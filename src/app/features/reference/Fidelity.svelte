@@ -3,12 +3,12 @@
   import { untrack } from 'svelte';
   import blocks from 'virtual:fidelity';
   import type { ComparisonSummary } from '../../../worker/protocol';
-  import type { Session } from '../../run/session.svelte';
   import { plainText, type Inline } from './document';
   import { placeLink } from './scenario-link';
+  import { getRunContext } from '../../run/context';
 
   /** What the models are checked against: docs/fidelity.md, whose addresses are links here. */
-  const { session }: { session: Session } = $props();
+  const { session } = getRunContext();
   let comparisons = $state.raw<readonly ComparisonSummary[]>([]);
   void untrack(() =>
     session.attempt(async () => {

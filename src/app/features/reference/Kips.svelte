@@ -4,12 +4,12 @@
   import { untrack } from 'svelte';
   import type { ComparisonSummary } from '../../../worker/protocol';
   import { formatContentRoute } from '../../ui/routes/content-route';
-  import type { Session } from '../../run/session.svelte';
   import Changes from './Changes.svelte';
   import { generationsOf } from './versions';
+  import { getRunContext } from '../../run/context';
 
   /** What each version of Kafka changed; every row opens the same commands before and after. */
-  const { session }: { session: Session } = $props();
+  const { session } = getRunContext();
   const asked = untrack(() => session.ask('comparisons', { type: 'comparisons' }));
 
   function hrefOf({ id }: ComparisonSummary): string {

@@ -5,11 +5,11 @@
   import type { Verdict } from '../../../lessons/faq-entry';
   import { questionGroups } from '../../../lessons/faq';
   import type { ComparisonSummary } from '../../../worker/protocol';
-  import type { Session } from '../../run/session.svelte';
   import { shownLink } from './scenario-link';
+  import { getRunContext } from '../../run/context';
 
   /** Questions about the ISR: what one reads, what is exact for Kafka 4, and where one sees it. */
-  const { session }: { session: Session } = $props();
+  const { session } = getRunContext();
   const catalogue = $derived(session.catalogue);
   let comparisons = $state.raw<readonly ComparisonSummary[]>([]);
   void untrack(() =>

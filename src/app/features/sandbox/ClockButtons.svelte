@@ -1,20 +1,19 @@
 <script lang="ts">
   import { play as t } from './messages/play';
   import type { Command } from '../../../core/command';
-  import type { Page } from '../../shell/page.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** Lets the clock of a cluster run, whatever is selected. */
   const {
-    page,
     phone,
     onpoint,
   }: {
-    page: Page;
     /** There the conditions to run until have buttons of their own. */
     phone: boolean;
     /** The command under the pointer, or null. */
     onpoint: (command: Command | null) => void;
   } = $props();
+  const { commands } = getRunContext();
 
   const ONE_SECOND: Command = { type: 'advanceClock', ms: 1_000 };
 </script>
@@ -30,20 +29,20 @@
     onpoint(null);
   }}
   onclick={() => {
-    page.commands.runClock(1_000);
+    commands.runClock(1_000);
   }}>{t().runS}</button
 >
 <button
   type="button"
   onclick={() => {
-    page.commands.runClock(100);
+    commands.runClock(100);
   }}>+100 ms</button
 >
 <button
   type="button"
   title="e"
   onclick={() => {
-    page.commands.runClock(null);
+    commands.runClock(null);
   }}>{t().nextEvent}</button
 >
 {#if !phone}
@@ -51,7 +50,7 @@
     type="button"
     title="u"
     onclick={() => {
-      page.commands.runUntil(null);
+      commands.runUntil(null);
     }}>{t().runUntil3}</button
   >
 {/if}

@@ -7,18 +7,21 @@
   import { freshConfig } from '../configuration/fresh-config';
   import { keepFocus } from '../../ui/keep-focus';
   import { menuOf, valuesOf, type MenuItem } from './menu';
-  import type { Page } from '../../shell/page.svelte';
   import ClockButtons from './ClockButtons.svelte';
   import Legend from '../stage/Legend.svelte';
   import RunUntilButtons from './RunUntilButtons.svelte';
   import OutcomeLine from './OutcomeLine.svelte';
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
 
-  const { page, run, phone }: { page: Page; run: RunInfo; phone: boolean } = $props();
-  const { continues } = $derived(page.commands);
-  const models = $derived(page.session.catalogue?.models ?? []);
-  const frame = $derived(page.session.moment?.frame ?? null);
+  const { run, phone }: { run: RunInfo; phone: boolean } = $props();
+  const { session, player, commands, runs } = getRunContext();
+  const { dialogs } = getUiContext();
+  const { continues } = $derived(commands);
+  const models = $derived(session.catalogue?.models ?? []);
+  const frame = $derived(session.moment?.frame ?? null);
   const menu = $derived(
-    frame === null ? null : menuOf(page.session.selection, frame.view, run.commandTypes),
+    frame === null ? null : menuOf(session.selection, frame.view, run.commandTypes),
   );
 
   /** With processes a command only sends something: what comes of it is seen when the clock runs. */
@@ -53,17 +56,15 @@
   function choose({ command, opensForm }: MenuItem, touched: boolean): void {
     pointed = null;
     // A message is caught where it is drawn: at the end of a replay it has arrived.
-    if ('message' in command) page.player.stop();
-    if (opensForm || touched) page.commands.choose(command.type, valuesOf(command));
-    else page.commands.perform(command);
+    if ('message' in command) player.stop();
+    if (opensForm || touched) commands.choose(command.type, valuesOf(command));
+    else commands.perform(command);
   }
 
   /** Starts an empty run of a model, with the configuration in which free play begins. */
   function startFree(modelId: string, name: string): void {
-    page.player.stop();
-    page.controls.sheetShown = false;
     const of = { scenarioId: null, title: t().freeRunOf(name) };
-    void page.session.create(modelId, freshConfig(modelId), of);
+    runs.create(modelId, freshConfig(modelId), of);
   }
 
   function isTouch(event: MouseEvent): boolean {
@@ -81,7 +82,7 @@
     aria-disabled={name === null}
     title={name === null ? `${word} (${keys})` : `${word}: ${name} (${keys})`}
     onclick={() => {
-      if (name !== null) page.commands.moveBack(which);
+      if (name !== null) commands.moveBack(which);
     }}><span aria-hidden="true">{glyph}</span> {word}</button
   >
 {/snippet}
@@ -96,7 +97,7 @@
   <div class="line">
     {@render back('undo', '↶', 'Ctrl+Z')}
     {@render back('redo', '↷', 'Ctrl+Shift+Z')}
-    <OutcomeLine {page} pointed={shown} {note} step={continues ? page.session.lastFrame : null} />
+    <OutcomeLine pointed={shown} {note} step={continues ? session.lastFrame : null} />
     <span class="fresh" class:away={menu !== null}>
       {t().freePlay2}
       {#each models as model (model.id)}
@@ -114,7 +115,7 @@
   <!-- The clock runs on whatever is selected; on a wide page it stands in one row with what follows. -->
   <div class="commands" class:menu={menu !== null}>
     {#if hasClock}
-      <ClockButtons {page} {phone} onpoint={ask} />
+      <ClockButtons {phone} onpoint={ask} />
       <span class="rule" aria-hidden="true"></span>
     {/if}
     {#if menu !== null}
@@ -150,7 +151,7 @@
           aria-label={t().letTheSelectionGo}
           title="Esc"
           onclick={() => {
-            void page.session.select({ kind: 'frame' });
+            void session.select({ kind: 'frame' });
           }}>×</button
         >
       </div>
@@ -159,7 +160,7 @@
         <button
           type="button"
           onclick={() => {
-            page.commands.choose(type);
+            commands.choose(type);
           }}>{commandName(type)}</button
         >
       {/each}
@@ -167,17 +168,17 @@
         type="button"
         title="/"
         onclick={() => {
-          page.commands.choose(null);
+          commands.choose(null);
         }}>{t().more}</button
       >
     {/if}
   </div>
-  {#if phone && hasClock}<RunUntilButtons onuntil={page.commands.runUntil} />{/if}
+  {#if phone && hasClock}<RunUntilButtons onuntil={commands.runUntil} />{/if}
   {#if menu === null}
     <Legend
       modelId={run.modelId}
       onmarks={() => {
-        page.controls.overlay = { kind: 'marks' };
+        dialogs.open({ kind: 'marks' });
       }}
     />
   {/if}

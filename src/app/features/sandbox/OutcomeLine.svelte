@@ -3,22 +3,21 @@
   import { ended, milliseconds, paragraph } from '../../../i18n/words';
   import type { Command } from '../../../core/command';
   import type { Outcome, Preview } from '../../../worker/protocol';
-  import type { Page } from '../../shell/page.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** One line of free play: what the command under the pointer would do, else what the last one did, else a note. */
   const {
-    page,
     pointed,
     note,
     step,
   }: {
-    page: Page;
     /** Under the pointer or with the focus. */
     pointed: Command | null;
     note: string;
     /** A frame of the step to tell of; null: only the note. */
     step: number | null;
   } = $props();
+  const { session, player, commands } = getRunContext();
 
   /** Sentences of a long step are too many for a line: its last one says what came of it. */
   const FEW = 3;
@@ -67,14 +66,11 @@
   const would = $derived(
     pointed === null
       ? null
-      : page.commands.preview(
-          pointed,
-          'message' in pointed ? page.session.index : page.commands.frame,
-        ),
+      : commands.preview(pointed, 'message' in pointed ? session.index : commands.frame),
   );
   /** Asked anew with the run, which is another one in another language. */
   const did = $derived(
-    page.session.run === null || step === null || step === 0 ? null : page.commands.outcome(step),
+    session.run === null || step === null || step === 0 ? null : commands.outcome(step),
   );
 </script>
 
@@ -97,7 +93,7 @@
       {/await}
     {:else if did !== null}
       {#await did then outcome}
-        <b>{page.player.hurries ? t().doing : t().did}</b>
+        <b>{player.hurries ? t().doing : t().did}</b>
         {#if outcome.error !== null}<code>{outcome.error}</code>{/if}
         <span>{didWords(outcome)}</span>
       {:catch}

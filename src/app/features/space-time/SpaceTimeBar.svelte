@@ -1,9 +1,8 @@
 <script lang="ts">
   import { spaceTime as t } from './messages/space-time';
-  import type { Controls } from '../../shell/controls.svelte';
+  import { getRunContext } from '../../run/context';
 
   interface Props {
-    readonly controls: Controls;
     /** Of the run. */
     readonly frames: number;
     readonly phone: boolean;
@@ -11,7 +10,8 @@
     /** Prints the whole run, so many frames a strip. */
     readonly onprintrun: (count: number) => Promise<void>;
   }
-  const { controls, frames, phone, hasController, onprintrun }: Props = $props();
+  const { frames, phone, hasController, onprintrun }: Props = $props();
+  const { view } = getRunContext();
 
   /** Longer runs would fill too many sheets. */
   const PRINTED_MAX = 400;
@@ -25,18 +25,18 @@
       type="button"
       aria-label={t().showMoreFrames}
       title={t().showMoreFrames}
-      disabled={!controls.canZoom(-1)}
+      disabled={!view.canZoom(-1)}
       onclick={() => {
-        controls.zoom(-1);
+        view.zoom(-1);
       }}>−</button
     >
     <button
       type="button"
       aria-label={t().showFewerFrames}
       title={t().showFewerFrames}
-      disabled={!controls.canZoom(1)}
+      disabled={!view.canZoom(1)}
       onclick={() => {
-        controls.zoom(1);
+        view.zoom(1);
       }}>+</button
     >
     <button

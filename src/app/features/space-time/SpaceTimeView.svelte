@@ -6,15 +6,14 @@
   import { stageScale } from '../stage/layout/layout';
   import SpaceTime from './marks/SpaceTime.svelte';
   import TextList from './marks/TextList.svelte';
-  import type { Page } from '../../shell/page.svelte';
   import { SpaceTimePages } from './space-time.svelte';
   import { isMark, scrub } from '../timeline/scrub';
   import type { RunInfo, SpaceTime as Data } from '../../../worker/protocol';
   import SpaceTimeBar from './SpaceTimeBar.svelte';
   import SpaceTimePrint from './SpaceTimePrint.svelte';
+  import { getRunContext } from '../../run/context';
 
   interface Props {
-    readonly page: Page;
     readonly run: RunInfo;
     readonly width: number;
     readonly height: number;
@@ -22,10 +21,10 @@
     /** The frames that are shown now; null: space-time is not. */
     readonly onshown: (shown: FramePage | null) => void;
   }
-  const { page, run, width, height, phone, onshown }: Props = $props();
+  const { run, width, height, phone, onshown }: Props = $props();
+  const { session, player, selector, predictions, view } = getRunContext();
 
-  const { session, player, controls } = $derived(page);
-  const pages = untrack(() => new SpaceTimePages(page.session));
+  const pages = new SpaceTimePages(session);
   const scale = $derived(stageScale({ width, height, phone }));
   /** The buttons stand above the picture on a phone, on a desk beside its axis. */
   const BAR = 52;
@@ -38,7 +37,7 @@
     brokers: run.config.brokers.toSorted((one, other) => one - other),
     hasController: session.moment?.frame.view.capabilities.controller ?? false,
   });
-  const room = $derived(frameSpacing(size, controls.frameSize));
+  const room = $derived(frameSpacing(size, view.frameSize));
   /** While one drags, the page stays under the pointer. */
   let held = $state.raw<FramePage | null>(null);
   const wanted = $derived(held ?? pageAround(session.index, { count: room, frames: run.frames }));
@@ -110,7 +109,6 @@
       )}{/if}
   </p>
   <SpaceTimeBar
-    {controls}
     frames={run.frames}
     {phone}
     hasController={size.hasController}
@@ -124,9 +122,9 @@
           {data}
           {layout}
           position={session.position}
-          blankAfter={page.blankAfter}
+          blankAfter={predictions.blankAfter}
           selection={session.selection}
-          onpick={page.pick}
+          onpick={selector.selectAt}
         />
       </div>
     {:else}
@@ -148,18 +146,18 @@
           {data}
           {layout}
           position={session.position}
-          blankAfter={page.blankAfter}
+          blankAfter={predictions.blankAfter}
           selection={session.selection}
-          onpick={page.pick}
+          onpick={selector.selectAt}
         />
       </div>
     {/if}
-    <TextList {data} blankAfter={page.blankAfter} />
+    <TextList {data} blankAfter={predictions.blankAfter} />
   {:else}
     <p class="loading" role="status">{t().drawingSpaceTime}</p>
   {/if}
   {#if printed.length > 0}
-    <SpaceTimePrint pages={printed} {size} blankAfter={page.blankAfter} />
+    <SpaceTimePrint pages={printed} {size} blankAfter={predictions.blankAfter} />
   {/if}
 </div>
 

@@ -30,14 +30,16 @@
   }: Props = $props();
 
   const patterns = $props.id();
-  /** On its own, so that `load` stays the same promise from frame to frame: another one mounts the stage anew. */
-  const hasController = $derived(moment.frame.view.capabilities.controller);
-  const load = $derived(stageOf({ hasController }));
+  const stage = $derived(stageOf(moment.frame.view.modelId));
+
+  $effect.pre(() => {
+    stage.load();
+  });
 </script>
 
 <svg id={patterns} class="stage" {width} {height} role="group" aria-label={frameSummary(moment)}>
-  {#await load then { default: ModelStage }}
-    <ModelStage
+  {#if stage.module !== null}
+    <stage.module.default
       {moment}
       {width}
       {height}
@@ -48,9 +50,9 @@
       {onselect}
       {onwindow}
     />
-  {:catch}
+  {:else if stage.failed}
     <text x="16" y="28" font-size="13" fill="var(--ink)">{t().theStageCouldNot}</text>
-  {/await}
+  {/if}
 </svg>
 
 <style>

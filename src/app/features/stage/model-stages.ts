@@ -1,13 +1,15 @@
-type Fetched = typeof import('./KafkaStage.svelte');
+import { Chunk } from '../../ui/chunk.svelte';
 
-/** Asking the browser again takes a task, in which an empty stage would be painted. */
-const fetched = new Map<boolean, Fetched>();
+type StageChunk = Chunk<typeof import('./KafkaStage.svelte')>;
 
-/** The stage of a model, with or without a controller: a program of its own. Rejects when it cannot be fetched. */
-export async function stageOf({ hasController }: { hasController: boolean }): Promise<Fetched> {
-  const stage =
-    fetched.get(hasController) ??
-    (hasController ? await import('./KafkaStage.svelte') : await import('./MiniKafkaStage.svelte'));
-  fetched.set(hasController, stage);
+/** The stage of each model, by model id. */
+const STAGES: Readonly<Record<string, StageChunk>> = {
+  kafka: new Chunk(() => import('./KafkaStage.svelte')),
+  minikafka: new Chunk(() => import('./MiniKafkaStage.svelte')),
+};
+
+export function stageOf(modelId: string): StageChunk {
+  const stage = STAGES[modelId];
+  if (stage === undefined) throw new Error(`The model "${modelId}" has no stage`);
   return stage;
 }

@@ -1,10 +1,9 @@
 <script lang="ts">
-  import type { Page } from '../../shell/page.svelte';
   import Transport from './Transport.svelte';
+  import { getRunContext } from '../../run/context';
 
-  /** The buttons to play and step under the thumb, joined to the page's player. */
-  const { page }: { page: Page } = $props();
-  const { session, player } = $derived(page);
+  /** The phone's playback buttons, connected to the run in context. */
+  const { session, player } = getRunContext();
 </script>
 
 <Transport

@@ -1,12 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Page } from '../../shell/page.svelte';
   import Timeline from './Timeline.svelte';
   import type { Overview, RunInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
 
-  /** The timeline of the page's run, joined to its player. */
+  /** The timeline, connected to the run in context. */
   interface Props {
-    readonly page: Page;
     readonly run: RunInfo;
     readonly overview: Overview;
     readonly width: number;
@@ -18,8 +17,8 @@
     /** What comes next, beside the clock. */
     readonly ahead?: Snippet | undefined;
   }
-  const { page, run, overview, width, phone, label, shown = null, ahead }: Props = $props();
-  const { session, player, blankAfter } = $derived(page);
+  const { run, overview, width, phone, label, shown = null, ahead }: Props = $props();
+  const { session, player, predictions, runs } = getRunContext();
 </script>
 
 <Timeline
@@ -33,7 +32,7 @@
   speed={player.speed}
   {label}
   {phone}
-  blankAfter={blankAfter !== null && blankAfter === session.index ? blankAfter : null}
+  blankAfter={predictions.blankAfter === session.index ? session.index : null}
   {shown}
   onseek={player.seek}
   ondrag={player.drag}
@@ -42,6 +41,6 @@
   onstep={player.step}
   onbeat={player.beat}
   onend={player.end}
-  onopenrun={page.openRun}
+  onopenrun={runs.openRun}
   {ahead}
 />

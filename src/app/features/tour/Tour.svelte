@@ -1,14 +1,14 @@
 <script lang="ts">
   import { tour as t } from './messages/tour';
-  import type { Controls } from '../../shell/controls.svelte';
   import { rememberFocus } from '../../ui/keep-focus';
   import { tourSteps } from './tour-steps';
+  import type { Onboarding } from './onboarding.svelte';
 
   /** The tour: a card beside the part it tells of. The page goes on working; Escape ends it. */
-  const { controls }: { controls: Controls } = $props();
+  const { onboarding }: { onboarding: Onboarding } = $props();
 
   /** Which stop, from 0. */
-  const at = $derived(controls.tour ?? 0);
+  const at = $derived(onboarding.tourStep ?? 0);
   const step = $derived(tourSteps()[at]);
   const isLast = $derived(at === tourSteps().length - 1);
   const CARD = { width: 320, height: 200, gap: 12 };
@@ -68,7 +68,7 @@
   }
 
   function end(): void {
-    controls.tour = null;
+    onboarding.tourStep = null;
   }
 </script>
 
@@ -107,7 +107,7 @@
         type="button"
         aria-disabled={at === 0}
         onclick={() => {
-          if (at > 0) controls.tour = at - 1;
+          if (at > 0) onboarding.tourStep = at - 1;
         }}>{t().back}</button
       >
       <button
@@ -115,7 +115,7 @@
         class="primary"
         onclick={() => {
           if (isLast) end();
-          else controls.tour = at + 1;
+          else onboarding.tourStep = at + 1;
         }}>{isLast ? t().done : t().next}</button
       >
     </p>

@@ -6,11 +6,10 @@
   import type { FrameSentence } from '../../../worker/protocol';
   import { transcriptParts, transcriptText } from './layout/transcript';
   import { formatRoute } from '../../ui/routes/route';
-  import type { Page } from '../../shell/page.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** The open run in words: the sentence of every frame, under its beats. To read aloud, to copy, to print. */
-  const { page }: { page: Page } = $props();
-  const { session } = $derived(page);
+  const { session } = getRunContext();
   const run = $derived(session.run);
 
   /** Lines that are shown at once; a longer run goes on when asked. */

@@ -1,30 +1,20 @@
 <script lang="ts">
   import { panels as t } from '../../ui/messages/panels';
   import { milliseconds } from '../../../i18n/words';
-  import type { ClusterView, LogWindow } from '../../../core/view';
   import { upcoming, type Upcoming } from './layout/next';
   import { durationText } from '../timeline/layout/folds';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
+  import { showBackgroundTraffic } from '../configuration/background-traffic';
 
   /** What is due as things stand: messages, timers and sessions, with their times. */
-  const {
-    view,
-    modelTitle,
-    predicting,
-    routineShown,
-    onuntil,
-    onroutine,
-  }: {
-    view: ClusterView<LogWindow>;
-    modelTitle: string;
-    /** Whether a prediction is open, which what comes next would give away. */
-    predicting: boolean;
-    /** Whether heartbeats, empty fetches and checks are frames of this run. */
-    routineShown: boolean;
-    /** Lets the clock run to this virtual time. */
-    onuntil: (atMs: number) => void;
-    /** Gives the same commands again with or without frames for routine. */
-    onroutine: (shown: boolean) => void;
-  } = $props();
+  const { run, moment }: PanelProps = $props();
+  const { session, player, commands, predictions } = getRunContext();
+  const { view } = $derived(moment.frame);
+  /** The upcoming events would give away the answer to an open question. */
+  const predicting = $derived(predictions.blankAfter !== null);
+  /** Whether heartbeats, empty fetches and checks are frames of this run. */
+  const routineShown = $derived(run.config.kafka?.showRoutine ?? false);
 
   const all = $derived(upcoming(view));
   const told = $derived(all.filter(({ isQuiet }) => !isQuiet));
@@ -50,7 +40,7 @@
             aria-label={t().runUntil(milliseconds(at), line.sentence)}
             title={t().runUntil2(milliseconds(at))}
             onclick={() => {
-              onuntil(at);
+              commands.runUntil({ kind: 'time', atMs: at });
             }}>▸</button
           >
         {/if}
@@ -63,7 +53,7 @@
   <p class="clock">{t().theClockShows} <b>{milliseconds(view.nowMs)}</b>.</p>
   {#if !hasNetwork}
     <p class="note">
-      {t().hasNoTimersAnd(modelTitle)}
+      {t().hasNoTimersAnd(run.modelTitle)}
     </p>
   {:else if predicting}
     <p class="note">{t().restOnceYouPredict}</p>
@@ -82,7 +72,8 @@
     <button
       type="button"
       onclick={() => {
-        onroutine(!routineShown);
+        player.stop();
+        void showBackgroundTraffic(session, !routineShown);
       }}>{routineShown ? t().theSameRunWithout : t().theSameRunWith}</button
     >
   {/if}

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Page } from '../../shell/page.svelte';
   import NextLine from './NextLine.svelte';
   import RunUntilButtons from '../sandbox/RunUntilButtons.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** Beside the clock: what happens next, unless it is to be predicted, and at the end of the run how far to let it run. */
-  const { page, width }: { page: Page; width: number } = $props();
-  const { session } = $derived(page);
+  const { width }: { width: number } = $props();
+  const { session, commands, predictions } = getRunContext();
   /** Width of the page from which transport, clock and these buttons fit. */
   const ROOM_FOR_BUTTONS = 1_124;
   /** What the list of a run's branches takes of that row. */
@@ -16,13 +16,13 @@
   let held = $state(false);
 </script>
 
-{#if (held || page.commands.frame >= session.lastFrame) && fits}
+{#if (held || commands.frame >= session.lastFrame) && fits}
   <RunUntilButtons
-    onuntil={page.commands.runUntil}
+    onuntil={commands.runUntil}
     onheld={(now: boolean) => {
       held = now;
     }}
   />
-{:else if session.told.current !== null && page.blankAfter === null}
+{:else if session.told.current !== null && predictions.blankAfter === null}
   <NextLine view={session.told.current.frame.view} />
 {/if}

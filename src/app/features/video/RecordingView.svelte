@@ -2,18 +2,15 @@
   import { onMount } from 'svelte';
   import { stageArea } from './layout/stage-area';
   import { stageColumns } from '../stage/layout/columns';
-  import type { Page } from '../../shell/page.svelte';
   import { Recording } from './recording.svelte';
   import VideoFrame from './VideoFrame.svelte';
   import { observeSize } from '../../ui/observe-size';
+  import { getRunContext } from '../../run/context';
 
   /** A page that is filmed: its window is one picture of the film. */
-  const { page }: { page: Page } = $props();
-  // A page is filmed for as long as it is open.
-  // svelte-ignore state_referenced_locally
-  const film = new Recording(page);
+  const { session } = getRunContext();
+  const film = new Recording(session);
 
-  const { session } = $derived(page);
   let width = $state(0);
   let height = $state(0);
 

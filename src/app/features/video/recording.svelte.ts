@@ -2,8 +2,8 @@ import { tick } from 'svelte';
 import type { Catalogue } from '../../../worker/protocol';
 import type { Shown } from './layout/frames';
 import type { VideoScript } from './layout/script';
-import type { Page } from '../../shell/page.svelte';
 import { scriptOfRun } from './script-of-run';
+import type { Session } from '../../run/session.svelte';
 
 /** How long a stage may take to come, and how often one looks for it. */
 const STAGE_MS = 20_000;
@@ -17,16 +17,16 @@ export class Recording {
   shown = $state.raw<Shown>({ position: 0, words: { kind: 'title' }, foldMs: null });
   script = $state.raw<VideoScript | null>(null);
 
-  constructor(private readonly page: Page) {}
+  constructor(private readonly session: Session) {}
 
   /** What there is to film. */
   async catalogue(): Promise<Catalogue> {
-    return (await this.page.session.ask('catalogue', { type: 'catalogue' })).catalogue;
+    return (await this.session.ask('catalogue', { type: 'catalogue' })).catalogue;
   }
 
   /** Opens a scenario's own run and answers what a film of it is made from. Throws with the reason when refused. */
   async open(scenarioId: string): Promise<VideoScript> {
-    const { session } = this.page;
+    const { session } = this;
     if (!(await session.open({ type: 'openScenario', scenarioId, at: 0 })))
       throw new Error(session.failure?.reason ?? `${scenarioId} cannot be opened`);
     const script = await scriptOfRun(session);
@@ -37,7 +37,7 @@ export class Recording {
 
   /** Shows one picture; answers once it stands in the document. Throws when its frame cannot be had. */
   async show(shown: Shown): Promise<void> {
-    const { session } = this.page;
+    const { session } = this;
     await session.seek(shown.position);
     if (session.position !== shown.position)
       throw new Error(session.failure?.reason ?? `there is no frame ${shown.position}`);

@@ -3,17 +3,17 @@
   import { untrack } from 'svelte';
   import type { FrameData, FrameSentence } from '../../../worker/protocol';
   import { decidingFrames } from './layout/clock-step';
-  import type { Page } from '../../shell/page.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** Ways from the `frame` that ends a run of the clock to those, since `from`, whose numbers decided. */
-  const { page, from, frame }: { page: Page; from: number; frame: FrameData } = $props();
+  const { from, frame }: { from: number; frame: FrameData } = $props();
+  const { session, player } = getRunContext();
 
   let found = $state.raw<{ of: FrameData; lines: readonly FrameSentence[] } | null>(null);
   const lines = $derived(found?.of === frame ? found.lines : []);
 
   /** Asks again for every frame that is shown. */
   function follow(): void {
-    const { session } = page;
     const of = frame;
     const request = { type: 'sentences', from, to: of.index } as const;
     untrack(() => {
@@ -29,7 +29,7 @@
     <button
       type="button"
       onclick={() => {
-        page.player.seek(index);
+        player.seek(index);
       }}
     >
       <b>{t().decidedAtFrame(index)}</b>

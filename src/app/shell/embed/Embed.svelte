@@ -18,7 +18,10 @@
   import { hostOf } from '../../features/embed/host';
   import { actInFrame } from './keys';
   import { observeSize } from '../../ui/observe-size';
-  import Panel from '../Panel.svelte';
+  import { setRunContext } from '../../run/context';
+  import { setUiContext } from '../../ui/context';
+  import { LessonProgress } from '../../features/library/progress.svelte';
+  import { firstFrameSettled, tools } from '../chunks';
 
   /** The root of a page inside another one: the chosen parts of one scenario. */
   const { given }: { given: EmbedUrl } = $props();
@@ -31,8 +34,10 @@
     const host = hostOf(given.origin);
     return new Embedding({ simulator: connect(given.stores), host, reducedMotion }, given);
   });
-  const { page } = embedding;
-  const { session, player, controls, lessons } = page;
+  const context = setRunContext(embedding.context);
+  const { session, player, view } = context;
+  const { theme } = setUiContext(embedding.ui);
+  const progress = new LessonProgress();
   const { run, moment } = $derived(session);
   void embedding.start();
 
@@ -46,18 +51,20 @@
   let stageHeight = $state(0);
   const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
   const phone = $derived(stageWidth < DESK_STAGE);
-  const inSpaceTime = $derived(controls.view === 'space-time');
+  const inSpaceTime = $derived(view.current === 'space-time');
   const flowHeight = $derived(
     inSpaceTime ? SPACE_TIME : phoneStageHeight(run?.config.brokers.length ?? 3),
   );
   const idle = $derived(
-    session.pending === 0 && !player.moving && (moment !== null || embedding.problems.length > 0),
+    session.pending === 0 &&
+      !player.moving &&
+      (moment === null ? embedding.problems.length > 0 : tools.settled || !embedding.has('panel')),
   );
   const failure = $derived(session.failure?.reason ?? null);
 
   // What must leave the page's own state: theme, language and title of the document, what was seen, what the host hears.
   $effect(() => {
-    document.documentElement.dataset['theme'] = controls.theme;
+    document.documentElement.dataset['theme'] = theme.current;
     document.documentElement.lang = pageLanguage.tag;
   });
   // By itself: a language that is set again, even to what it is, styles the whole page anew.
@@ -69,12 +76,19 @@
     const isHere = embedding.opened && moment !== null;
     untrack(() => {
       if (!isHere) return;
-      if (given.stores) lessons.saw(run, index);
+      if (given.stores) progress.saw(run, index);
       embedding.tellPlace();
     });
   });
 
-  /** The window of the logs follows the room there is for them. */
+  const loadsPanel = $derived(
+    embedding.has('panel') && (!embedding.has('stage') || firstFrameSettled(context)),
+  );
+  $effect(() => {
+    if (loadsPanel) tools.load();
+  });
+
+  /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     stageWidth = size.width;
     stageHeight = size.height;
@@ -84,7 +98,7 @@
 
   function keydown(event: KeyboardEvent): void {
     const action = actionOf(pressOf(event));
-    if (action === null || !actInFrame(page, action)) return;
+    if (action === null || !actInFrame(context, action)) return;
     event.preventDefault();
   }
 
@@ -140,7 +154,6 @@
       >
         {#if moment !== null && stageWidth > 0}
           <MainView
-            {page}
             {run}
             {moment}
             width={stageWidth}
@@ -156,7 +169,6 @@
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline
-        {page}
         {run}
         overview={session.overview}
         {width}
@@ -166,12 +178,16 @@
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
-        <Panel {page} {run} moment={session.told.current ?? moment} />
+        {#if tools.module !== null}{@const [first] =
+            tools.module.panelsFor(run)}{#if first !== undefined}<first.component
+              {run}
+              moment={session.told.current ?? moment}
+            />{/if}{:else if tools.failed}<p role="alert">{pageTexts().thisPartOfThe}</p>{/if}
       </section>
     {/if}
   {/if}
   <EmbedFooter {embedding} language={given.language} />
-  <LiveRegion {page} />
+  <LiveRegion />
 </main>
 
 <style>

@@ -2,13 +2,14 @@
   import { embed as t } from '../../features/embed/messages/embed';
   import type { EmbedUrl } from '../../features/embed/url';
   import { ownUrl, type Embedding } from './embedding.svelte';
+  import { getRunContext } from '../../run/context';
+  import { frameHash } from '../../ui/routes/route';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play where no timeline has it. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
     $props();
-  const { page } = $derived(embedding);
-  const { player } = $derived(page);
-  const { run } = $derived(page.session);
+  const { session, player, view } = getRunContext();
+  const { run } = $derived(session);
 </script>
 
 <div class="foot">
@@ -17,7 +18,7 @@
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
   <a
-    href={ownUrl(page.runHash ?? '', language)}
+    href={ownUrl(run === null ? '' : frameHash(run, session.index, view.current), language)}
     target="_blank"
     rel="noopener"
     title={t().inANewTab}>{t().openInIsrscope}</a

@@ -7,6 +7,7 @@
   import type { RunInfo } from '../../../worker/protocol';
   import { longest } from './longest';
   import type { Embedding } from './embedding.svelte';
+  import { getRunContext } from '../../run/context';
 
   /**
    * The sentence of the frame and, where no panel says it, the narration of its beat, or why what is selected is as it
@@ -14,14 +15,12 @@
    */
   const { embedding, run, moment }: { embedding: Embedding; run: RunInfo; moment: Moment } =
     $props();
-  const { page } = $derived(embedding);
-  const { session, stepBeat } = $derived(page);
+  const { session, narrative } = getRunContext();
+  const { step } = $derived(narrative);
   const narrated = $derived(session.selection.kind === 'frame');
-  const told = $derived(
-    narrated ? (stepBeat?.text ?? '') : (session.selectedAnswer?.sentence ?? ''),
-  );
+  const told = $derived(narrated ? (step?.text ?? '') : (session.selectedAnswer?.sentence ?? ''));
   /** The narration tells of the whole step, also under its earlier frames. */
-  const isAhead = $derived(narrated && stepBeat !== null && moment.frame.index < stepBeat.frame);
+  const isAhead = $derived(narrated && step !== null && moment.frame.index < step.frame);
   const narrates = $derived(!embedding.has('panel'));
   const sentences = $derived(longest(embedding.sentences.map(({ sentence }) => sentence)));
   const narrations = $derived(longest(run.beats.map(({ text }) => text ?? '')));

@@ -5,18 +5,17 @@
   import type { Overview, RunInfo } from '../../../worker/protocol';
   import PhoneTransport from '../../features/timeline/PhoneTransport.svelte';
   import RunTimeline from '../../features/timeline/RunTimeline.svelte';
-  import type { Page } from '../page.svelte';
+  import { getRunContext } from '../../run/context';
 
   /** The timeline of an embedded page; on a phone with the buttons to play below it, within reach. */
   interface Props {
-    readonly page: Page;
     readonly run: RunInfo;
     readonly overview: Overview;
     readonly width: number;
     readonly phone: boolean;
   }
-  const { page, run, overview, width, phone }: Props = $props();
-  const { session } = $derived(page);
+  const { run, overview, width, phone }: Props = $props();
+  const { session } = getRunContext();
   /** Px of a line with frame and time; in less the frame stands alone. */
   const LONG_LABEL = 480;
   const label = $derived.by(() => {
@@ -27,11 +26,11 @@
 </script>
 
 <section class="embedded-timeline" aria-label={t().timeline}>
-  <RunTimeline {page} {run} {overview} {width} {phone} {label} />
+  <RunTimeline {run} {overview} {width} {phone} {label} />
 </section>
 {#if phone}
   <div class="transport">
-    <PhoneTransport {page} />
+    <PhoneTransport />
   </div>
 {/if}
 

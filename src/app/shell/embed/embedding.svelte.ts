@@ -4,7 +4,6 @@ import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '../../../i18n/messages';
 import type { StepInfo, FrameSentence } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
-import { Page } from '../page.svelte';
 import type { Simulator } from '../../run/simulator';
 import {
   parseEmbedUrl,
@@ -13,6 +12,8 @@ import {
   type Part,
 } from '../../features/embed/url';
 import type { Host } from '../../features/embed/host';
+import { createRunContext, type RunContext } from '../../run/context';
+import { createUiContext } from '../../ui/context';
 
 /** What came of opening a place: whether a run was opened, and what is wrong with the place. */
 interface Opening {
@@ -24,7 +25,8 @@ const NOTHING: Opening = { opened: false, problems: [] };
 
 /** A scenario inside another page: what its address asks for, and what is said to and by the page around it. */
 export class Embedding {
-  readonly page: Page;
+  readonly ui = createUiContext();
+  readonly context: RunContext;
   readonly given: EmbedUrl;
   /** What is wrong with the address; what is right of it is shown. */
   problems = $state.raw<readonly Problem[]>([]);
@@ -48,9 +50,14 @@ export class Embedding {
     this.host = host;
     this.reducedMotion = reducedMotion;
     // Questions are asked in the panel: without it nobody could answer.
-    this.page = new Page(simulator, reducedMotion, () => this.has('panel'));
-    this.page.controls.theme = given.theme;
-    this.page.controls.view = given.view;
+    this.context = createRunContext({
+      simulator,
+      ui: this.ui,
+      reducedMotion,
+      asksQuestions: () => this.has('panel'),
+    });
+    this.ui.theme.current = given.theme;
+    this.context.view.current = given.view;
     host.listen((data) => {
       this.heard(data);
     });
@@ -63,11 +70,11 @@ export class Embedding {
 
   /** Opens what the address names, tells the host, and plays where that was asked for. */
   async start(): Promise<void> {
-    const { session } = this.page;
+    const { session } = this.context;
     if (pageLanguage.current !== 'en') await session.tellLanguage(pageLanguage.current);
     if (!(await this.open(this.given.place, this.given.problems))) return;
     // Motion that nobody asked for is not for those who want little of it.
-    if (this.given.autoplay && !this.reducedMotion()) this.page.player.playOn();
+    if (this.given.autoplay && !this.reducedMotion()) this.context.player.playOn();
     await this.loadSentences();
   }
 
@@ -77,19 +84,20 @@ export class Embedding {
    * which the view still counts.
    */
   async follow(search: string, hash: string): Promise<void> {
-    this.page.player.stop();
+    this.context.player.stop();
     // Frame and beat of the part before it are those of the first scenario.
     const view = new URLSearchParams(search).get('view');
     const kept = view === null ? '' : `?${new URLSearchParams({ view }).toString()}`;
     const read = parseEmbedUrl(kept, hash);
     if (!(await this.open(read.place, read.problems))) return;
-    this.page.controls.view = read.view;
+    this.context.view.current = read.view;
     await this.loadSentences();
   }
 
   /** Tells the host where the playhead is now, if that is new. */
   tellPlace(): void {
-    const { session, beat } = this.page;
+    const { session, narrative } = this.context;
+    const beat = narrative.reachedStep;
     const { moment } = session;
     if (!this.opened || moment === null) return;
     const { index, sentence, view } = moment.frame;
@@ -113,7 +121,7 @@ export class Embedding {
     if (generation !== this.generation) return false;
     this.problems = [...problems, ...result.problems];
     for (const { field } of this.problems) this.refuse({ field, reason: urlReason(field) });
-    const { run } = this.page.session;
+    const { run } = this.context.session;
     if (run === null) return false;
     if (result.opened) {
       this.toldFrame = this.toldBeat = null;
@@ -133,7 +141,7 @@ export class Embedding {
 
   /** Answers what of the place cannot be shown; the scenario is then open at its start, if there is one. */
   private async openPlace(place: EmbedPosition, generation: number): Promise<Opening> {
-    const { session } = this.page;
+    const { session } = this.context;
     const { scenarioId, modelId, at } = place;
     if (await session.open({ type: 'openScenario', scenarioId, at })) {
       const { run } = session;
@@ -154,7 +162,7 @@ export class Embedding {
 
   private async loadSentences(): Promise<void> {
     if (!this.has('sentence')) return;
-    const { session } = this.page;
+    const { session } = this.context;
     const { run, generation } = session;
     if (run === null) return;
     await session.attempt(async () => {
@@ -167,7 +175,7 @@ export class Embedding {
   private heard(data: unknown): void {
     const message = readHostMessage(data);
     if (message === null) return;
-    const { player } = this.page;
+    const { player } = this.context;
     if ('problem' in message) this.refuse(message.problem);
     else if (!this.opened) this.refuse({ field: 'type', reason: NOT_READY });
     else if (message.type === 'seek') this.seek(message.to);
@@ -177,14 +185,14 @@ export class Embedding {
   }
 
   private seek(to: number | string): void {
-    const { run, lastFrame } = this.page.session;
+    const { run, lastFrame } = this.context.session;
     if (typeof to === 'number') {
-      if (to <= lastFrame) this.page.player.seek(to);
+      if (to <= lastFrame) this.context.player.seek(to);
       else this.refuse({ field: 'frame', reason: noSuchFrame(to, lastFrame) });
       return;
     }
     const beat = run?.beats.find(({ label }) => label === to);
-    if (beat !== undefined) this.page.player.seek(beat.frame);
+    if (beat !== undefined) this.context.player.seek(beat.frame);
     else this.refuse({ field: 'beat', reason: noSuchStep(to, run?.scenarioId ?? '') });
   }
 

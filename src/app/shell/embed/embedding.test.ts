@@ -47,7 +47,7 @@ function embedded(search = '', hash = LESSON) {
     say({ isrscope: 1, ...message });
   };
   const kinds = (): readonly string[] => heard.map(({ type }) => type);
-  const { session, player } = embedding.page;
+  const { session, player } = embedding.context;
   return { embedding, session, player, heard, kinds, send, held, waiting, letGo };
 }
 
@@ -141,7 +141,7 @@ describe('another address in the same frame', () => {
     await frame.embedding.start();
     const view = async (search: string, hash: string) => {
       await frame.embedding.follow(search, hash);
-      return frame.embedding.page.controls.view;
+      return frame.embedding.context.view.current;
     };
     expect(await view('?embed=1', `${LESSON}/1?view=space-time`)).toBe('space-time');
     expect(await view('?embed=1', `${LESSON}/1`)).toBe('stage');

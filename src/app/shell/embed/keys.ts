@@ -1,11 +1,11 @@
 import type { KeyAction } from '../../ui/keys';
-import type { Page } from '../page.svelte';
+import type { RunContext } from '../../run/context';
 
 /**
  * Does what a key asks for where that belongs to an embedded page: moving, playing, the view, why, and letting go of
  * what is selected. False for all else, which is the page's own.
  */
-export function actInFrame({ player, session, controls }: Page, action: KeyAction): boolean {
+export function actInFrame({ player, session, view }: RunContext, action: KeyAction): boolean {
   switch (action.do) {
     case 'step':
       player.step(action.direction);
@@ -23,7 +23,7 @@ export function actInFrame({ player, session, controls }: Page, action: KeyActio
       player.setSpeed(action.speed);
       return true;
     case 'view':
-      controls.nextView();
+      view.toggle();
       return true;
     case 'why':
       document.getElementById('side-panel')?.focus();

@@ -1,7 +1,9 @@
-import type { Request } from '../../../worker/protocol';
-import type { View } from '../../shell/controls.svelte';
+import type { Request, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { page as t } from '../messages/page';
+
+/** How a run is drawn. */
+export type View = 'stage' | 'space-time';
 
 /**
  * What an address names: `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, `#/run/ID/5` a run that
@@ -83,6 +85,12 @@ export function splitView(hash: string): { readonly place: string; readonly view
 /** The address of a place, shown in a view. */
 export function withView(place: string, view: View): string {
   return view === 'stage' ? place : `${place}${SPACE_TIME}`;
+}
+
+/** The hash that names a frame of a run in a view. */
+export function frameHash(run: RunInfo, frame: number, view: View): string {
+  const { modelId, scenarioId, runId, isOwn } = run;
+  return withView(formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame }), view);
 }
 
 /** The request that opens what a link names; null when it is wrong. */

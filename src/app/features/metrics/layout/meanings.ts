@@ -1,5 +1,5 @@
 import { metrics as t } from '../messages/metrics';
-/** What each MBean counts, by its name without the other properties (specs/kafka.md section 4). */
+/** What each MBean counts, by its name without the other properties. */
 const meanings = (): Readonly<Record<string, string>> => ({
   IsrShrinksPerSec: t().countedWhenThisLeader,
   IsrExpandsPerSec: t().countedWhenThisLeaderHandles,

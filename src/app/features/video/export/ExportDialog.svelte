@@ -4,7 +4,6 @@
   import type { RunInfo } from '../../../../worker/protocol';
   import type { VideoScript } from '../layout/script';
   import { choicesOf, keepChoices, storedChoices, type ExportChoices } from './export-choices';
-  import type { Page } from '../../../shell/page.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { scriptOfRun } from '../script-of-run';
   import ExportForm from './ExportForm.svelte';
@@ -13,12 +12,12 @@
   import { Exporter } from './exporter.svelte';
   import type { Asked, ExportPlan } from './plan';
   import { supportOf } from './support';
+  import { getRunContext } from '../../../run/context';
 
-  const { page, run, onclose }: { page: Page; run: RunInfo; onclose: () => void } = $props();
+  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
+  const { session, narrative } = getRunContext();
 
-  // The dialog is of the run with which it was opened.
-  // svelte-ignore state_referenced_locally
-  const exporter = new Exporter(page.session);
+  const exporter = new Exporter(session);
   /** What the form needs to know; asked once. */
   const asked = ask();
 
@@ -26,7 +25,7 @@
     readonly script: VideoScript;
     readonly support: Awaited<ReturnType<typeof supportOf>>;
   }> {
-    const [script, support] = await Promise.all([scriptOfRun(page.session), supportOf()]);
+    const [script, support] = await Promise.all([scriptOfRun(session), supportOf()]);
     if (script === null) throw new Error('No run is open.');
     return { script, support };
   }
@@ -36,9 +35,9 @@
 
   // svelte-ignore state_referenced_locally
   let frames = $state.raw<Asked>({
-    part: choices.format === 'gif' && page.stepBeat !== null ? 'beat' : 'all',
-    from: String(page.stepBeat?.firstFrame ?? 0),
-    to: String(page.stepBeat?.frame ?? run.frames - 1),
+    part: choices.format === 'gif' && narrative.step !== null ? 'beat' : 'all',
+    from: String(narrative.step?.firstFrame ?? 0),
+    to: String(narrative.step?.frame ?? run.frames - 1),
   });
   let tried = $state(false);
 
@@ -82,7 +81,7 @@
         {choices}
         asked={frames}
         again={tried}
-        beat={page.stepBeat}
+        beat={narrative.step}
         onchange={choose}
         onask={(next: Asked) => {
           frames = next;

@@ -106,8 +106,6 @@ export class Drawing {
       if (performance.now() > until) throw new Error('The stage could not be loaded.');
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    // The fonts' sheet may come after the page.
-    await import('../../../shell/fonts.css');
     const { width, height, theme } = this.options;
     const box = laidOut(this.options);
     const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');

@@ -1,38 +1,38 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { performKeyAction } from '../shell/key-actions';
 import { freshConfig } from '../features/configuration/fresh-config';
-import { Page } from '../shell/page.svelte';
-import { realSimulator } from './testing/real-simulator';
+import { realSimulator } from '../run/testing/real-simulator';
+import { createAppState, type AppState } from './app-state';
+import { performKeyAction } from './key-actions';
 
 async function freePlay(reducedMotion = true) {
-  const page = new Page(realSimulator().simulator, () => reducedMotion);
-  const { session, player } = page;
+  const app = createAppState(realSimulator().simulator, () => reducedMotion);
+  const { session, player } = app.run;
   await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Mine' });
-  return { page, session, player };
+  return { app, session, player };
 }
 
 test('quick presses add time at the end; stopped inside the clock, a command would branch', async () => {
-  const { page, session, player } = await freePlay();
-  page.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
-  page.commands.runClock(3);
-  page.commands.runClock(1_000);
+  const { app, session, player } = await freePlay();
+  app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
+  app.run.commands.runClock(3);
+  app.run.commands.runClock(1_000);
   await expect
     .poll(() => session.run?.steps === 3 && player.playing, { timeout: 4_000 })
     .toBe(true);
   player.stop();
   expect(session.run?.title).toBe('Mine');
-  expect(page.commands.continues).toBe(false);
+  expect(app.run.commands.continues).toBe(false);
   await session.seek(session.lastFrame);
-  expect(page.commands.continues).toBe(true);
+  expect(app.run.commands.continues).toBe(true);
 });
 
 test('commands and undo happen in the order of their presses, in one run', async () => {
-  const { page, session } = await freePlay();
-  page.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
-  page.commands.runClock(1_000);
-  page.commands.perform({ type: 'crash', node: 1 });
-  page.commands.runClock(5);
-  page.commands.moveBack('undo');
+  const { app, session } = await freePlay();
+  app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
+  app.run.commands.runClock(1_000);
+  app.run.commands.perform({ type: 'crash', node: 1 });
+  app.run.commands.runClock(5);
+  app.run.commands.moveBack('undo');
   await expect.poll(() => session.run?.redo, { timeout: 4_000 }).toBe('advance clock');
   expect(session.run?.title).toBe('Mine');
   expect(session.run?.beats.map(({ label }) => label)).toEqual([
@@ -44,89 +44,89 @@ test('commands and undo happen in the order of their presses, in one run', async
 });
 
 test('a press that still waits does not follow into another run', async () => {
-  const { page, session } = await freePlay();
-  page.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
-  page.commands.runClock(1_000);
+  const { app, session } = await freePlay();
+  app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
+  app.run.commands.runClock(1_000);
   await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Other' });
-  page.commands.perform({ type: 'crash', node: 1 });
+  app.run.commands.perform({ type: 'crash', node: 1 });
   await expect.poll(() => session.run?.undo, { timeout: 4_000 }).toBe('crash');
   expect(session.run).toMatchObject({ title: 'Other', steps: 1 });
-  page.player.stop();
+  app.run.player.stop();
 });
 
 /** Free play at the beginning of the replay of a second in which `writes` writes are committed. */
 async function replaying(writes = 1, reducedMotion = true) {
-  const { page, session, player } = await freePlay(reducedMotion);
+  const { app, session, player } = await freePlay(reducedMotion);
   vi.useFakeTimers({ shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
   for (let count = 0; count < writes; count += 1) {
     await session.perform({ type: 'produce', acks: 'all', values: ['a'] });
   }
-  page.commands.runClock(1_000);
+  app.run.commands.runClock(1_000);
   await vi.waitUntil(() => player.playing, { timeout: 4_000 });
   expect(session.index).toBeLessThan(session.lastFrame - 5);
-  return { page, session, player };
+  return { app, session, player };
 }
 
-test.each<[string, (page: Page) => void, boolean]>([
+test.each<[string, (app: AppState) => void, boolean]>([
   ['nothing', () => undefined, true],
   [
     'a form',
-    (page) => {
-      page.commands.choose('crash');
+    (app) => {
+      app.run.commands.choose('crash');
     },
     true,
   ],
   [
     'the key for commands',
-    (page) => {
-      performKeyAction(page, { do: 'command' });
+    (app) => {
+      performKeyAction(app, { do: 'command' });
     },
     true,
   ],
   [
     'selecting a broker',
-    (page) => {
-      page.select({ kind: 'broker', broker: 1 });
+    (app) => {
+      app.run.selector.select({ kind: 'broker', broker: 1 });
     },
     true,
   ],
   [
     'a moment that is over',
-    (page) => {
-      page.commands.runUntil({ kind: 'time', atMs: 100_500 });
+    (app) => {
+      app.run.commands.runUntil({ kind: 'time', atMs: 100_500 });
     },
     true,
   ],
   [
     'selecting a message',
-    (page) => {
-      page.select({ kind: 'message', message: 1 });
+    (app) => {
+      app.run.selector.select({ kind: 'message', message: 1 });
     },
     false,
   ],
   [
     'a pause',
-    (page) => {
-      page.player.toggle();
+    (app) => {
+      app.run.player.toggle();
     },
     false,
   ],
   [
     'a step',
-    (page) => {
-      page.player.step(-1);
+    (app) => {
+      app.run.player.step(-1);
     },
     false,
   ],
 ])('where a command lands after %s during a replay', async (_, before, continues) => {
-  const { page, session } = await replaying();
+  const { app, session } = await replaying();
   const crash = { type: 'crash', node: 1 } as const;
-  before(page);
+  before(app);
   await vi.advanceTimersByTimeAsync(0);
-  const { changes } = await page.commands.preview(crash);
+  const { changes } = await app.run.commands.preview(crash);
   expect(changes.join().includes('waiting requests')).toBe(!continues);
-  page.commands.perform(crash);
+  app.run.commands.perform(crash);
   await vi.waitUntil(() => session.run?.undo === 'crash', { timeout: 4_000 });
   expect(session.run).toMatchObject({ title: continues ? 'Mine' : 'Branch 1 of Mine', steps: 3 });
 });
@@ -157,33 +157,33 @@ test('without motion a long replay shows few frames', async () => {
 });
 
 test('the list of commands opens before a running command is over', async () => {
-  const { page } = await replaying();
-  page.commands.runClock(1_000);
-  performKeyAction(page, { do: 'command' });
-  expect(page.controls.overlay.kind).toBe('command');
+  const { app } = await replaying();
+  app.run.commands.runClock(1_000);
+  performKeyAction(app, { do: 'command' });
+  expect(app.ui.dialogs.current?.kind).toBe('command');
 });
 
 test('a command is given up when another run is opened on its way to the end', async () => {
-  const { page, session } = await replaying();
+  const { app, session } = await replaying();
   const perform = vi.spyOn(session, 'perform');
   vi.spyOn(session, 'seek').mockImplementationOnce(async () => {
     await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Other' });
   });
-  page.commands.perform({ type: 'crash', node: 1 });
+  app.run.commands.perform({ type: 'crash', node: 1 });
   await vi.waitUntil(() => session.run?.title === 'Other' && session.pending === 0);
   await vi.advanceTimersByTimeAsync(100);
   expect(perform).not.toHaveBeenCalled();
 });
 
 test('a selected message that is gone is let go with the next command', async () => {
-  const { page, session, player } = await freePlay();
+  const { app, session, player } = await freePlay();
   await session.perform({ type: 'produce', acks: 'all', values: ['a'] });
   const message = session.moment?.frame.view.messages.at(-1)?.id ?? -1;
-  page.select({ kind: 'message', message });
-  page.commands.perform({ type: 'dropMessage', message });
+  app.run.selector.select({ kind: 'message', message });
+  app.run.commands.perform({ type: 'dropMessage', message });
   await expect.poll(() => session.run?.steps).toBe(2);
   expect(session.selection.kind).toBe('message');
-  page.commands.runClock(1);
+  app.run.commands.runClock(1);
   await expect.poll(() => session.run?.steps, { timeout: 4_000 }).toBe(3);
   expect(session.selection.kind).toBe('frame');
   player.stop();

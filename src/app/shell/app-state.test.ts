@@ -1,20 +1,22 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { breaking, lesson } from '../../worker/testing/lesson';
 import { THROTTLE_MS } from '../run/throttled.svelte';
-import { Page } from './page.svelte';
 import { realSimulator } from '../run/testing/real-simulator';
+import { createAppState, type AppState } from './app-state';
 
-async function pageAt(hash: string): Promise<Page> {
-  const page = new Page(realSimulator().simulator, () => true);
-  await page.start(hash);
-  return page;
+async function appAt(hash: string): Promise<AppState> {
+  const app = createAppState(realSimulator().simulator, () => true);
+  await app.router.start(hash);
+  return app;
 }
 
 test.each(['9999', 'no-beat'])('a scenario without the place %s opens at its start', async (at) => {
   const hash = `#/minikafka/${breaking.id}/${at}`;
-  const followed = await pageAt('');
-  await followed.follow(hash);
-  for (const { session } of [await pageAt(hash), followed]) {
+  const followed = await appAt('');
+  await followed.router.follow(hash);
+  for (const {
+    run: { session },
+  } of [await appAt(hash), followed]) {
     await expect.poll(() => session.failure?.field).toBe('address, frame');
     expect(session.failure?.reason).toContain(at);
     expect(session.failure?.advice).toBe('The start of this scenario is open instead.');
@@ -27,16 +29,16 @@ test.each([
   ['#/minikafka/nothing', 'address, scenario'],
   ['#/run/nobody/3', 'address, run'],
 ])('%s names its wrong part and what is open instead', async (hash, field) => {
-  const { session } = await pageAt(hash);
+  const { session } = (await appAt(hash)).run;
   await expect.poll(() => session.failure?.field).toBe(field);
   expect(session.failure?.advice).toContain(`“${lesson.title}” is open instead.`);
 });
 
 test('a scenario that is chosen opens at its start, the first visit further on', async () => {
-  const page = await pageAt('');
-  expect(page.beat?.label).toBe(lesson.opensAt);
-  page.openScenario(lesson.id);
-  await expect.poll(() => page.narration).toBe(lesson.start.text);
+  const app = await appAt('');
+  expect(app.run.narrative.reachedStep?.label).toBe(lesson.opensAt);
+  app.run.runs.openScenario(lesson.id);
+  await expect.poll(() => app.run.narrative.narration).toBe(lesson.start.text);
 });
 
 test.each([
@@ -44,28 +46,31 @@ test.each([
   { from: 5, direction: -1, asks: true, to: 4 },
   { from: 2, direction: 1, asks: false, to: 5 },
 ] as const)('going by beats stops at a question where it is asked: %o', async (given) => {
-  const { player, session, controls } = await pageAt(`#/minikafka/${lesson.id}/${given.from}`);
-  controls.presenting = !given.asks;
+  const {
+    run: { player, session },
+    presentation,
+  } = await appAt(`#/minikafka/${lesson.id}/${given.from}`);
+  presentation.active = !given.asks;
   player.beat(given.direction);
   await expect.poll(() => session.index).toBe(given.to);
 });
 
 test('a message does not follow to another page', async () => {
-  const page = await pageAt('');
-  page.say('Copied.');
-  await page.follow('#/kips');
-  expect(page.controls.message).toBeNull();
+  const app = await appAt('');
+  app.run.notify('Copied.');
+  await app.router.follow('#/kips');
+  expect(app.ui.toast.text).toBeNull();
 });
 
 test('the stage follows a drag at once, the panels at a pace, and both end at one frame', async () => {
-  const page = await pageAt(`#/minikafka/${lesson.id}/0`);
-  const { player, session } = page;
+  const app = await appAt(`#/minikafka/${lesson.id}/0`);
+  const { player, session } = app.run;
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const after = async (frame: number, ms: number): Promise<number[]> => {
     player.seek(frame);
     await vi.advanceTimersByTimeAsync(ms);
-    return [session.index, page.toldIndex];
+    return [session.index, app.run.narrative.index];
   };
   player.drag(true);
   expect(await after(1, 0)).toEqual([1, 1]);
@@ -73,7 +78,7 @@ test('the stage follows a drag at once, the panels at a pace, and both end at on
   expect(await after(3, THROTTLE_MS)).toEqual([3, 3]);
   expect(await after(4, 0)).toEqual([4, 3]);
   player.drag(false);
-  expect(page.toldIndex).toBe(4);
+  expect(app.run.narrative.index).toBe(4);
   expect(await after(2, 0)).toEqual([2, 2]);
   expect(await after(1, 0)).toEqual([1, 1]);
 });

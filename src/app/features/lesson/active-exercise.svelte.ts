@@ -1,0 +1,18 @@
+import { readSaved, writeSaved } from '../../ui/local-storage';
+
+const KEY = 'isrscope.exercise';
+
+/** The exercise that the user is working on. It survives a reload. */
+export class ActiveExercise {
+  /** Empty or null when there is none. */
+  id = $state(readSaved(KEY));
+
+  readonly start = (id: string): void => {
+    this.id = id;
+    writeSaved(KEY, id);
+  };
+
+  readonly stop = (): void => {
+    this.start('');
+  };
+}

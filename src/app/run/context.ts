@@ -1,0 +1,67 @@
+import { createContext } from 'svelte';
+import type { UiContext } from '../ui/context';
+import type { ToastAction } from '../ui/toast.svelte';
+import { Commands } from './commands.svelte';
+import { Narrative } from './narrative.svelte';
+import { Player } from './player.svelte';
+import { Predictions } from './predictions.svelte';
+import { RunActions } from './run-actions';
+import { Selector } from './selector';
+import { Session } from './session.svelte';
+import type { Simulator } from './simulator';
+import { ViewSetting } from './view-setting.svelte';
+
+/** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
+export interface RunContext {
+  readonly session: Session;
+  readonly player: Player;
+  readonly commands: Commands;
+  readonly selector: Selector;
+  readonly narrative: Narrative;
+  readonly predictions: Predictions;
+  readonly view: ViewSetting;
+  readonly runs: RunActions;
+  /** Shows a toast. A rejection of earlier input is out of date by then, so it is cleared. */
+  readonly notify: (text: string, action?: ToastAction | null) => void;
+  readonly clearInputFailure: () => void;
+}
+
+export const [getRunContext, setRunContext] = createContext<RunContext>();
+
+export interface RunOptions {
+  readonly simulator: Simulator;
+  readonly ui: UiContext;
+  readonly reducedMotion: () => boolean;
+  /** Whether prediction questions can be answered here. If so, playback stops at them and their answers stay hidden. */
+  readonly asksQuestions: () => boolean;
+  /** Called when the user selects something on the stage or in the space-time view. */
+  readonly onselect?: () => void;
+  /** Called when the user opens another run. */
+  readonly onopen?: () => void;
+}
+
+export function createRunContext(options: RunOptions): RunContext {
+  const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
+  const session = new Session(simulator);
+  const player = new Player(session, { reducedMotion, asks: asksQuestions });
+  const narrative = new Narrative(session);
+  const clearInputFailure = (): void => {
+    if (session.failure?.kind === 'input') session.failure = null;
+  };
+  const notify: RunContext['notify'] = (text, action) => {
+    clearInputFailure();
+    ui.toast.show(text, action);
+  };
+  return {
+    session,
+    player,
+    narrative,
+    commands: new Commands(session, player, ui, notify),
+    selector: new Selector(session, player, onselect),
+    predictions: new Predictions(session, narrative, asksQuestions),
+    view: new ViewSetting(),
+    runs: new RunActions(session, player, ui, onopen),
+    notify,
+    clearInputFailure,
+  };
+}

@@ -1,0 +1,31 @@
+import { lastUpTo } from '../../engine/last-up-to';
+import { reachedStep } from '../../engine/reached-step';
+import type { InvariantInfo, StepInfo } from '../../worker/protocol';
+import type { Session } from './session.svelte';
+
+/** What the lesson says at the playhead. */
+export class Narrative {
+  /** The frame that the panels describe. It lags behind the playhead while the playhead is dragged. */
+  readonly index: number = $derived.by(() => this.session.told.current?.frame.index ?? 0);
+  /** The last step whose final frame the playhead has reached. */
+  readonly reachedStep: StepInfo | null = $derived.by(() => {
+    const { run, index } = this.session;
+    return run?.beats[reachedStep(run.beats, index) ?? -1] ?? null;
+  });
+  /** The step that contains the frame. */
+  readonly step: StepInfo | null = $derived.by(() => {
+    const steps = this.session.run?.beats ?? [];
+    const step = steps[lastUpTo(steps, this.index, ({ firstFrame }) => firstFrame)] ?? null;
+    return step === null || step.frame < this.index ? null : step;
+  });
+  /** The narration of the step that ends at exactly this frame. */
+  readonly narration: string | null = $derived.by(() =>
+    this.step?.frame === this.index ? this.step.text : null,
+  );
+  /** The invariants that are first violated at exactly this frame. */
+  readonly violations: readonly InvariantInfo[] = $derived.by(
+    () => this.session.run?.invariants.filter(({ broken }) => broken?.frame === this.index) ?? [],
+  );
+
+  constructor(private readonly session: Session) {}
+}

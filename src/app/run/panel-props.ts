@@ -1,0 +1,9 @@
+import type { RunInfo } from '../../worker/protocol';
+import type { Moment } from './moment';
+
+/** What every panel receives. Anything else comes from the run context. */
+export interface PanelProps {
+  readonly run: RunInfo;
+  /** Throttled while the playhead is dragged. */
+  readonly moment: Moment;
+}

@@ -1,0 +1,44 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { QuestionInfo } from '../../worker/protocol';
+import type { Narrative } from './narrative.svelte';
+import type { Session } from './session.svelte';
+
+/** The prediction question at the playhead, and the choices made during this visit. */
+export class Predictions {
+  private readonly choices = new SvelteMap<string, number>();
+
+  /** Reads the frame only in a run with questions, because every mark of the timeline depends on this value. */
+  readonly question: QuestionInfo | null = $derived.by(
+    () =>
+      this.session.run?.questions.find(({ askedAt }) => askedAt === this.narrative.index) ?? null,
+  );
+  private readonly key: string | null = $derived.by(() => {
+    const { run } = this.session;
+    return run === null || this.question === null ? null : `${run.runId} ${this.question.step}`;
+  });
+  /** The index of the chosen answer to {@link question}. */
+  readonly choice: number | null = $derived.by(() =>
+    this.key === null ? null : (this.choices.get(this.key) ?? null),
+  );
+  /** While the question is unanswered, the frame after which everything is hidden. */
+  readonly blankAfter: number | null = $derived.by(() =>
+    this.question !== null && this.asksQuestions() && this.choice === null
+      ? this.question.askedAt
+      : null,
+  );
+
+  constructor(
+    private readonly session: Session,
+    private readonly narrative: Narrative,
+    private readonly asksQuestions: () => boolean,
+  ) {}
+
+  readonly choose = (choice: number): void => {
+    if (this.key !== null) this.choices.set(this.key, choice);
+  };
+
+  /** Withdraws the choice, so that the question can be answered again. */
+  readonly reset = (): void => {
+    if (this.key !== null) this.choices.delete(this.key);
+  };
+}

@@ -1,0 +1,24 @@
+import type { View } from '../ui/routes/route';
+
+/** The zoom levels of the space-time view, in unscaled px per frame. */
+const FRAME_SIZES = [8, 14, 22, 32, 44, 60, 84] as const;
+
+/** Whether a run is drawn as the stage or as a space-time diagram, and the diagram's zoom. */
+export class ViewSetting {
+  current = $state<View>('stage');
+  private zoomLevel = $state(4);
+  readonly frameSize: number = $derived(FRAME_SIZES[this.zoomLevel] ?? 44);
+
+  readonly toggle = (): void => {
+    this.current = this.current === 'stage' ? 'space-time' : 'stage';
+  };
+
+  /** 1 zooms in, -1 zooms out. */
+  canZoom(by: -1 | 1): boolean {
+    return FRAME_SIZES[this.zoomLevel + by] !== undefined;
+  }
+
+  zoom(by: -1 | 1): void {
+    if (this.canZoom(by)) this.zoomLevel += by;
+  }
+}

@@ -1,0 +1,128 @@
+<script lang="ts">
+  import { dialogs as t } from '../ui/messages/dialogs';
+  import type { Command } from '../../core/command';
+  import { offerOf } from '../features/sandbox/field';
+  import CommandDialog from '../features/sandbox/CommandDialog.svelte';
+  import Dialog from '../ui/Dialog.svelte';
+  import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
+  import KeysDialog from './KeysDialog.svelte';
+  import MarkList from '../features/stage/MarkList.svelte';
+  import EmbedDialog from '../features/embed/EmbedDialog.svelte';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import { videoExport } from './chunks';
+
+  interface Props {
+    readonly exercise: ActiveExercise;
+    /** Starts the tour. Null when the main layout, which the tour describes, is not shown. */
+    readonly ontour: (() => void) | null;
+  }
+  const { exercise: activeExercise, ontour }: Props = $props();
+  const { session, commands, runs } = getRunContext();
+  const { dialogs } = getUiContext();
+  const dialog = $derived(dialogs.current);
+  const exercise = $derived(
+    dialog?.kind === 'exercise'
+      ? (session.catalogue?.exercises.find(({ id }) => id === dialog.exerciseId) ?? null)
+      : null,
+  );
+  const deleting = $derived(
+    dialog?.kind === 'confirm-delete'
+      ? (session.catalogue?.runs.find(({ runId }) => runId === dialog.runId) ?? null)
+      : null,
+  );
+</script>
+
+{#if dialog?.kind === 'marks' && session.run !== null}
+  <Dialog title={t().readingTheMarks} onclose={dialogs.close}>
+    <MarkList modelId={session.run.modelId} />
+  </Dialog>
+{:else if dialog?.kind === 'keys'}
+  <KeysDialog
+    modelId={session.run?.modelId ?? null}
+    onclose={dialogs.close}
+    ontour={ontour === null
+      ? null
+      : () => {
+          dialogs.close();
+          ontour();
+        }}
+  />
+{:else if dialog?.kind === 'export' && session.run !== null}
+  {@const { run } = session}<ChunkOutlet chunk={videoExport}
+    >{#snippet children({ default: ExportDialog })}<ExportDialog
+        {run}
+        onclose={dialogs.close}
+      />{/snippet}{#snippet failed()}
+      <Dialog title={t().exportAVideo} onclose={dialogs.close}>
+        <p role="alert">
+          {t().thisPartOfThe}
+        </p>
+      </Dialog>
+    {/snippet}</ChunkOutlet
+  >
+{:else if dialog?.kind === 'embed' && session.run !== null}
+  <EmbedDialog run={session.run} onclose={dialogs.close} />
+{:else if dialog?.kind === 'command' && session.run !== null}
+  <CommandDialog
+    types={session.run.commandTypes}
+    offer={{
+      ...offerOf(session.run.config.brokers, session.moment?.frame.view ?? null),
+      written: session.moment?.frame.ledger.total ?? 0,
+    }}
+    opened={dialog.type}
+    start={dialog.values}
+    note={commands.continues ? t().itContinuesThisRun : t().itStartsABranch}
+    onpreview={(command: Command) => commands.preview(command, commands.frame)}
+    onsend={commands.perform}
+    onclose={dialogs.close}
+  />
+{:else if exercise !== null}
+  <ExerciseDialog
+    {exercise}
+    onbegin={() => {
+      const { id, scenarioId } = exercise;
+      dialogs.close();
+      activeExercise.start(id);
+      runs.openScenario(scenarioId, null);
+    }}
+    onshow={runs.openRun}
+    onclose={dialogs.close}
+  />
+{:else if deleting !== null}
+  <Dialog title={t().deleteThisRun} onclose={dialogs.close}>
+    <p>
+      {t().stepsItCannotBe(deleting.title, deleting.steps)}
+      {#if deleting.runId === session.run?.runId}
+        {t().itIsOpenThe}
+      {/if}
+    </p>
+    <p class="buttons">
+      <button
+        type="button"
+        onclick={() => {
+          runs.exportRun(deleting.runId);
+        }}>{t().saveAsAFile}</button
+      >
+      <button
+        type="button"
+        class="primary"
+        onclick={() => {
+          const { runId } = deleting;
+          dialogs.close();
+          runs.deleteRun(runId);
+        }}>{t().delete}</button
+      >
+      <button type="button" onclick={dialogs.close}>{t().cancel}</button>
+    </p>
+  </Dialog>
+{/if}
+
+<style>
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,46 @@
+import type { RunContext } from '../run/context';
+import { copyToClipboard } from '../ui/clipboard';
+import type { UiContext } from '../ui/context';
+import { pageLanguage } from '../ui/language.svelte';
+import { page } from '../ui/messages/page';
+import { panels as t } from '../ui/messages/panels';
+
+/** Switches to the other language. The run, the frame and whatever is open stay as they are. */
+export async function switchLanguage({ session, notify }: RunContext): Promise<void> {
+  const next = pageLanguage.current === 'en' ? 'zh' : 'en';
+  try {
+    await pageLanguage.show(next);
+  } catch {
+    notify(page().languageNotLoaded);
+    return;
+  }
+  pageLanguage.keep();
+  await session.speak(next);
+}
+
+/** Copies the URL of a frame, or shows it if the browser denies access to the clipboard. */
+export async function share(
+  { session, notify }: RunContext,
+  { toast, dialogs }: UiContext,
+  hash: string,
+): Promise<void> {
+  // Other browsers do not have the user's own runs, so only a scenario can be embedded.
+  const isOwn = session.run?.isOwn ?? true;
+  const url = new URL(hash, location.href).href;
+  const note = isOwn ? t().itOpensInThis : '';
+  const copied = await copyToClipboard(url);
+  const embed = (): void => {
+    toast.dismiss();
+    dialogs.open({ kind: 'embed' });
+  };
+  notify(
+    copied ? t().theAddressOfThis(note) : t().copyThisAddress(url, note),
+    isOwn ? null : { label: t().embed, run: embed },
+  );
+}
+
+export function openVideoExport({ session, player }: RunContext, { dialogs }: UiContext): void {
+  if (session.run === null) return;
+  player.stop();
+  dialogs.open({ kind: 'export' });
+}

@@ -1,0 +1,41 @@
+import type { Router } from './router.svelte';
+
+/** Browsers reject history updates that come too often, so a hash that only names another frame waits this long. */
+const SAME_RUN_DELAY_MS = 120;
+/** Updating the history takes as long as drawing a run, so the hash of another run waits for one paint. */
+const OTHER_RUN_DELAY_MS = 20;
+
+/** Keeps the browser's address bar and the router in step. */
+export class AddressBar {
+  private written = $state(location.hash);
+  private timer = 0;
+  readonly upToDate: boolean = $derived.by(
+    () => this.router.hash === null || this.router.hash === this.written,
+  );
+
+  constructor(private readonly router: Router) {}
+
+  write(hash: string): void {
+    clearTimeout(this.timer);
+    const isSameRun = withoutFrame(hash) === withoutFrame(this.written);
+    this.timer = window.setTimeout(
+      () => {
+        if (location.hash !== hash) history.replaceState(history.state, '', hash);
+        this.written = hash;
+      },
+      isSameRun ? SAME_RUN_DELAY_MS : OTHER_RUN_DELAY_MS,
+    );
+  }
+
+  async follow(hash: string): Promise<void> {
+    clearTimeout(this.timer);
+    this.written = hash;
+    await this.router.follow(hash);
+    // An invalid hash changes nothing on screen, so nothing else would replace it.
+    if (this.written === hash && this.router.hash !== null) this.write(this.router.hash);
+  }
+}
+
+function withoutFrame(hash: string): string {
+  return hash.slice(0, hash.lastIndexOf('/'));
+}

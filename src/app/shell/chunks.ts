@@ -1,0 +1,31 @@
+import type { Component } from 'svelte';
+import type { WindowProps } from '../features/present/window-props';
+import { Chunk } from '../ui/chunk.svelte';
+import { stageOf } from '../features/stage/model-stages';
+import type { RunContext } from '../run/context';
+
+/** The views that replace the main layout while the window is presenting. */
+export const presentationViews: Record<
+  'audience' | 'presenter' | 'recording',
+  Chunk<{ default: Component<WindowProps> | Component }>
+> = {
+  audience: new Chunk(() => import('../features/present/AudienceView.svelte')),
+  presenter: new Chunk(() => import('../features/present/Presenter.svelte')),
+  recording: new Chunk(() => import('../features/video/RecordingView.svelte')),
+};
+
+export const contentPage = new Chunk(() => import('./ContentPage.svelte'));
+export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
+export const videoExport = new Chunk(() => import('../features/video/export/ExportDialog.svelte'));
+
+/**
+ * The only split that is not a route, a model, a language or video export. The panels, the scenario list, the action
+ * bar and the dialogs would take a Kafka lesson over the size budget, so they load as soon as its first frame is drawn.
+ */
+export const tools = new Chunk(() => import('./tools'));
+
+/** Whether the run's first frame has been drawn, or has failed to load. */
+export function firstFrameSettled({ session, view }: RunContext): boolean {
+  if (session.run === null) return false;
+  return (view.current === 'space-time' ? spaceTimeView : stageOf(session.run.modelId)).settled;
+}

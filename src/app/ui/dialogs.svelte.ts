@@ -1,0 +1,29 @@
+import type { CommandType } from '../../core/command';
+
+export type DialogRequest =
+  | { readonly kind: 'keys' }
+  | { readonly kind: 'marks' }
+  /** Exports a video of the open run. */
+  | { readonly kind: 'export' }
+  | { readonly kind: 'embed' }
+  /** A null `type` lists the commands. `values` fill the form, by field name. */
+  | {
+      readonly kind: 'command';
+      readonly type: CommandType | null;
+      readonly values: Readonly<Record<string, string>>;
+    }
+  | { readonly kind: 'exercise'; readonly exerciseId: string }
+  | { readonly kind: 'confirm-delete'; readonly runId: string };
+
+/** The modal dialog that is open. There is at most one. */
+export class Dialogs {
+  current = $state.raw<DialogRequest | null>(null);
+
+  readonly open = (dialog: DialogRequest): void => {
+    this.current = dialog;
+  };
+
+  readonly close = (): void => {
+    this.current = null;
+  };
+}
