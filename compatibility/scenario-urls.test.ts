@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRoute, splitView } from '../src/app/shell/route';
+import { parseRoute, splitView } from '../src/app/ui/routes/route';
 import { scenarios } from '../src/lessons/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { releasedRunIds, releasedScenarios } from './release';
