@@ -1,103 +1,115 @@
-import type { Page } from '@playwright/test';
 import type { Expectation, Scenario } from '../src/lessons/scenario';
+import { preventFirefoxFullscreen } from './presentation';
+import { presentationProblems } from './presentation-layout';
 import { allScenarios } from './scenario-files';
-import { expect, test, type SimulatorPage } from './simulator-page';
+import { expect, FULL, test, type SimulatorPage } from './simulator-page';
+import { walkStage } from './stage-walk';
 
-/** What the page says of its frame to somebody who does not see it, and the beat it is at. */
-interface Told {
-  readonly frame: number;
-  readonly beat: string | null;
-  /** The whole stage in words. */
-  readonly stage: string;
-  /** Its parts: lanes, controller, records. */
-  readonly parts: readonly string[];
-}
+/** The scenarios are dealt into this many tests, so that both workers stay busy. */
+const PARTS = 8;
+/** Minimum font size below the stage of a presentation, in px at a width of 1280. */
+const MIN_CAPTION_PX = 20;
 
-/** Goes through the open run beat by beat, in the page, and notes what it tells at each. */
-async function walk(page: Page): Promise<readonly Told[]> {
-  return await page.evaluate(async () => {
-    const slider = document.querySelector('[role="slider"]');
-    const frameNow = (): number => Number(slider?.getAttribute('aria-valuenow'));
-    const told = () => {
-      const words = slider?.getAttribute('aria-valuetext') ?? '';
-      const svg = document.querySelector('[data-testid="stage"] svg.stage');
-      return {
-        frame: frameNow(),
-        beat: /, beat (.*)$/.exec(words)?.[1] ?? null,
-        stage: svg?.getAttribute('aria-label') ?? '',
-        parts: [...(svg?.querySelectorAll('[aria-label]') ?? [])].map(
-          (part) => part.getAttribute('aria-label') ?? '',
-        ),
-      };
-    };
-    const rested = async (): Promise<void> => {
-      do await new Promise((resolve) => requestAnimationFrame(resolve));
-      while (document.querySelector('[data-idle="true"]') === null);
-    };
-    const notes = [];
-    for (let before = -1; frameNow() > before;) {
-      await rested();
-      before = frameNow();
-      notes.push(told());
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
-      await rested();
-    }
-    return notes;
-  });
-}
+test.setTimeout(600_000);
+// A trace of hundreds of frames takes longer than the frames.
+test.use({ trace: 'off' });
+test.beforeEach(preventFirefoxFullscreen);
 
-/** The words in which the page must tell what a check expects. */
-function wordsOf(expected: Expectation): readonly RegExp[] {
+/** What the accessible description of the stage must contain if a scenario's check holds. */
+function expectedPhrases(expected: Expectation): readonly RegExp[] {
   const { isr, leader, highWatermark, logEndOffset, partitionEpoch, elr } = expected;
-  const words: RegExp[] = [];
-  if (isr !== undefined) words.push(new RegExp(`In-sync replicas: ${isr.join(', ') || 'none'};`));
+  const phrases: RegExp[] = [];
+  if (isr !== undefined) phrases.push(new RegExp(`In-sync replicas: ${isr.join(', ') || 'none'};`));
   if (leader !== undefined)
-    words.push(
+    phrases.push(
       leader === null ? /No broker leads\./ : new RegExp(`Broker ${leader} leads in epoch`),
     );
-  if (highWatermark !== undefined) words.push(new RegExp(`High watermark ${highWatermark}\\.`));
+  if (highWatermark !== undefined) phrases.push(new RegExp(`High watermark ${highWatermark}\\.`));
   for (const [broker, end] of Object.entries(logEndOffset ?? {}))
-    words.push(new RegExp(`broker ${broker} at ${end}[,.]`));
-  if (partitionEpoch !== undefined) words.push(new RegExp(`partition epoch ${partitionEpoch}\\.`));
-  if (elr !== undefined) words.push(new RegExp(`ELR \\{${elr.join(',') || ' '}\\}`));
-  return words;
+    phrases.push(new RegExp(`broker ${broker} at ${end}[,.]`));
+  if (partitionEpoch !== undefined)
+    phrases.push(new RegExp(`partition epoch ${partitionEpoch}\\.`));
+  if (elr !== undefined) phrases.push(new RegExp(`ELR \\{${elr.join(',') || ' '}\\}`));
+  return phrases;
 }
 
-/** Goes from beat to beat and answers what a check expects and the page does not tell. */
-async function play(simulator: SimulatorPage, scenario: Scenario): Promise<readonly string[]> {
+/** Plays a scenario in the main layout. Returns the layout problems and the checks that the stage contradicts. */
+async function stageProblems(
+  simulator: SimulatorPage,
+  scenario: Scenario,
+  browserName: string,
+): Promise<readonly string[]> {
   const { modelId, id, checks } = scenario;
-  const problems: string[] = [];
-  const open = new Set<string>(checks.map(({ after }) => after));
+  // Kafka's runs are long, and unit tests check the layout of all their frames. Firefox is several times slower.
+  const everyFrame =
+    browserName !== 'firefox' &&
+    (modelId === 'minikafka' || process.env['EVERY_FRAME'] !== undefined);
   await simulator.open(`#/${modelId}/${id}/0`);
-  for (const { beat, stage, parts } of await walk(simulator.page)) {
-    const said = [stage, ...parts].join('\n');
-    for (const { after, expect: expected } of checks) {
-      if (after !== beat) continue;
-      open.delete(after);
-      for (const words of wordsOf(expected)) {
-        if (!words.test(said)) problems.push(`${id}, ${after}: not told ${words.source}`);
-      }
-    }
+  await expect(simulator.title).toContainText(scenario.title);
+  // A model's stage is loaded with its first scenario.
+  await simulator.stage.locator('svg text').first().waitFor();
+  const snapshots = await walkStage(simulator.page, everyFrame ? 'frame' : 'step');
+  const problems = snapshots.flatMap(({ frame, layoutProblems }) =>
+    layoutProblems.map((problem) => `${id}, frame ${frame}: ${problem}`),
+  );
+  for (const { after, expect: expected } of checks) {
+    const shown = snapshots.find(({ step }) => step === after);
+    if (shown === undefined) problems.push(`${id}: the page has no step “${after}”`);
+    else
+      for (const phrase of expectedPhrases(expected).filter((one) => !one.test(shown.description)))
+        problems.push(`${id}, ${after}: the stage does not say ${phrase.source}`);
   }
-  for (const after of open) problems.push(`${id}: the page has no beat “${after}”`);
   return problems;
 }
 
-// Pictures of a thousand steps take longer than the steps.
-test.use({ trace: 'off' });
+for (let part = 0; part < PARTS; part += 1) {
+  test.describe(`scenarios, part ${part + 1} of ${PARTS}`, () => {
+    let scenarios: readonly Scenario[];
 
-const HALVES = [0, 1];
+    test.beforeAll(async () => {
+      scenarios = (await allScenarios()).filter((_, index) => index % PARTS === part);
+      expect(scenarios.length).toBeGreaterThan(80 / PARTS);
+    });
 
-for (const half of HALVES) {
-  test(`every scenario played to its end tells what it is expected to, half ${half + 1}`, async ({
-    simulator,
-  }) => {
-    test.setTimeout(600_000);
-    await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
-    const scenarios = (await allScenarios()).filter((_, index) => index % HALVES.length === half);
-    expect(scenarios.length).toBeGreaterThan(30);
-    const problems: string[] = [];
-    for (const scenario of scenarios) problems.push(...(await play(simulator, scenario)));
-    expect(problems).toEqual([]);
+    for (const [width, height, details] of [
+      [1280, 720, {}],
+      [1920, 1080, FULL],
+      [390, 844, FULL],
+    ] as const) {
+      test(
+        `the stage shows the expected state, and no text overlaps or is clipped, at ${width}x${height}`,
+        details,
+        async ({ simulator, browserName }) => {
+          await simulator.page.setViewportSize({ width, height });
+          await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
+          const problems: string[] = [];
+          for (const scenario of scenarios)
+            problems.push(...(await stageProblems(simulator, scenario, browserName)));
+          expect(problems).toEqual([]);
+        },
+      );
+    }
+
+    for (const [width, height, details] of [
+      [1280, 720, {}],
+      [1024, 768, FULL],
+      [1920, 1080, FULL],
+      [3840, 2160, FULL],
+    ] as const) {
+      test(
+        `every step and question fits a projector of ${width}x${height}`,
+        details,
+        async ({ simulator, browserName }) => {
+          test.skip(
+            browserName === 'firefox',
+            'too slow; the small screens are checked in Firefox',
+          );
+          await simulator.page.setViewportSize({ width, height });
+          expect(
+            await presentationProblems(simulator, scenarios, { minFontPx: MIN_CAPTION_PX }),
+          ).toEqual([]);
+        },
+      );
+    }
   });
 }

@@ -17,7 +17,7 @@ const SIZES = [
   { width: 640, height: 360 },
   { width: 512, height: 384 },
 ];
-const LEAST_PX = 14;
+const MIN_FONT_PX = 14;
 
 test.use({ trace: 'off' });
 
@@ -33,7 +33,7 @@ for (const size of SIZES) {
     const scenarios = (await allScenarios()).filter((_, at) => at % 8 === 0);
     expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
     const problems = await presentationProblems(simulator, scenarios, {
-      leastPx: LEAST_PX,
+      minFontPx: MIN_FONT_PX,
       small: true,
     });
     expect(problems).toEqual([]);

@@ -12,12 +12,12 @@ interface Walked {
 
 /**
  * Presents scenarios, one after the other, and goes through all their stops; answers what is wrong, each with its
- * place. `leastPx` and `small` as for `walk`.
+ * place. `minFontPx` and `small` as for `walk`.
  */
 export async function presentationProblems(
   simulator: SimulatorPage,
   scenarios: readonly Scenario[],
-  { leastPx, small = false }: { leastPx: number; small?: boolean },
+  { minFontPx, small = false }: { minFontPx: number; small?: boolean },
 ): Promise<readonly string[]> {
   const { page } = simulator;
   await present(simulator, '#/minikafka/shrink-recover-fence/0');
@@ -32,7 +32,7 @@ export async function presentationProblems(
     await expect(currentStep(page)).toBeVisible();
     // Each model's stage is fetched with its first scenario.
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
-    const walked = await walk(page, leastPx, small);
+    const walked = await walk(page, minFontPx, small);
     // No stop was left out; the opening itself is a beat.
     expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
       id,
@@ -47,9 +47,9 @@ export async function presentationProblems(
 /**
  * Goes through the open scenario with the clicker's key, from its first stop to its last, and reads at each what the
  * room sees: texts that leave the window or their third of it, that lie on another, or that are too small. All of it
- * in the page: a thousand stops are no thousand messages. `leastPx` is of a window 1280 wide, of a small one as it is.
+ * in the page: a thousand stops are no thousand messages. `minFontPx` is of a window 1280 wide, of a small one as it is.
  */
-async function walk(page: Page, leastPx: number, small: boolean): Promise<Walked> {
+async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walked> {
   return await page.evaluate(
     async ({ least, small }) => {
       interface Seen {
@@ -176,6 +176,6 @@ async function walk(page: Page, leastPx: number, small: boolean): Promise<Walked
       }
       return { beats: stops.length - questions, questions, problems };
     },
-    { least: leastPx, small },
+    { least: minFontPx, small },
   );
 }

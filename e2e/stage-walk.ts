@@ -1,0 +1,93 @@
+import type { Page } from '@playwright/test';
+
+/** What the main layout shows at one frame. */
+export interface StageSnapshot {
+  readonly frame: number;
+  /** Label of the step that ends at this frame, if there is one. */
+  readonly step: string | null;
+  /** The accessible names of the stage and its parts, one per line. */
+  readonly description: string;
+  /** Texts that overlap or leave the stage. */
+  readonly layoutProblems: readonly string[];
+}
+
+/**
+ * Goes from the playhead to the end of the open run, frame by frame or step by step, and reads the stage each time.
+ * The loop runs in the page, because a round trip to the test for each frame would cost more than the frame.
+ */
+export async function walkStage(
+  page: Page,
+  by: 'frame' | 'step',
+): Promise<readonly StageSnapshot[]> {
+  return await page.evaluate(
+    async (key) => {
+      const find = (selector: string): Element => {
+        const element = document.querySelector(selector);
+        if (element === null) throw new Error(`The page has no ${selector}.`);
+        return element;
+      };
+      const isFirefox = navigator.userAgent.includes('Firefox');
+
+      const layoutProblems = (stage: Element): readonly string[] => {
+        const bounds = stage.getBoundingClientRect();
+        // Firefox measures a text as high as its font's tallest accented letter, so consecutive lines would overlap.
+        const boxOf = (node: SVGTextElement): DOMRect => {
+          const { x, y, width, height } = node.getBoundingClientRect();
+          if (!isFirefox || height === 0) return new DOMRect(x, y, width, height);
+          const size = parseFloat(getComputedStyle(node).fontSize);
+          // Rows of produce requests are positioned by a transform on their group.
+          const baseline = (node.getScreenCTM()?.f ?? bounds.y) + (node.y.baseVal[0]?.value ?? 0);
+          return new DOMRect(x, baseline - 0.93 * size, width, 1.165 * size);
+        };
+        const texts = [...stage.querySelectorAll('text')]
+          .map((node) => ({ text: node.textContent.trim(), box: boxOf(node) }))
+          .filter(({ text, box }) => text !== '' && box.width > 0);
+        const problems = [...stage.querySelectorAll('svg *')]
+          .filter((node) => !(node instanceof SVGElement))
+          .map((node) => `not an SVG element: ${node.localName}`);
+        if (texts.length === 0) problems.push('the stage is empty');
+        texts.forEach(({ text, box }, index) => {
+          const outside =
+            box.left < bounds.left - 1 ||
+            box.right > bounds.right + 1 ||
+            box.top < bounds.top - 1 ||
+            box.bottom > bounds.bottom + 1;
+          if (outside) problems.push(`outside: ${text}`);
+          for (const other of texts.slice(index + 1)) {
+            const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
+            const height =
+              Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
+            if (width > 1.5 && height > 3) problems.push(`overlap: ${text} / ${other.text}`);
+          }
+        });
+        return problems;
+      };
+
+      const timeline = (name: string): string => find('[role="slider"]').getAttribute(name) ?? '';
+      const currentFrame = (): number => Number(timeline('aria-valuenow'));
+      const waitForFrameAfter = async (frame: number): Promise<void> => {
+        while (currentFrame() <= frame || document.querySelector('[data-idle="true"]') === null) {
+          await new Promise(requestAnimationFrame);
+        }
+      };
+
+      const snapshots: StageSnapshot[] = [];
+      for (;;) {
+        const frame = currentFrame();
+        const stage = find('[data-testid="stage"]');
+        snapshots.push({
+          frame,
+          step: /, beat (.*)$/.exec(timeline('aria-valuetext'))?.[1] ?? null,
+          description: [...stage.querySelectorAll('svg.stage, svg.stage [aria-label]')]
+            .map((part) => part.getAttribute('aria-label'))
+            .join('\n'),
+          layoutProblems: layoutProblems(stage),
+        });
+        if (frame === Number(timeline('aria-valuemax'))) return snapshots;
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+        await waitForFrameAfter(frame);
+      }
+    },
+    by === 'frame' ? 'ArrowRight' : 'PageDown',
+  );
+}
