@@ -13,19 +13,22 @@ test.describe('axe', () => {
 
   test('finds nothing on any tab, in the dialogs and while presenting', async ({ simulator }) => {
     await simulator.open(`${EXPERIMENT}/fence`);
-    for (const tab of ['Why', 'Events', 'Metrics', 'Client', 'Config', 'Notes']) {
+    expect(await violationsInBothThemes(simulator.page), 'Why').toEqual([]);
+    for (const tab of ['Events', 'Metrics', 'Client', 'Config', 'Notes']) {
       await simulator.tab(tab);
-      expect(await violationsInBothThemes(simulator.page), tab).toEqual([]);
+      expect(await violationsInBothThemes(simulator.page, { within: 'aside' }), tab).toEqual([]);
     }
     await simulator.page.keyboard.press('?');
     await expect(simulator.page.getByRole('dialog')).toBeVisible();
-    expect(await violationsInBothThemes(simulator.page), 'keys').toEqual([]);
+    expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'keys').toEqual([]);
     await simulator.page.keyboard.press('Escape');
     await expect(simulator.page.getByRole('dialog')).toBeHidden();
     await simulator.page.keyboard.press('/');
     const commands = simulator.page.getByRole('dialog');
     await commands.getByRole('button', { name: 'produce', exact: true }).click();
-    expect(await violationsInBothThemes(simulator.page), 'command').toEqual([]);
+    expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'command').toEqual(
+      [],
+    );
     await simulator.page.keyboard.press('Escape');
     await expect(simulator.page.getByRole('dialog')).toBeHidden();
     await simulator.page.keyboard.press('p');

@@ -12,16 +12,26 @@ const ALL_RULES: Axe.RunOnly = {
 /** A theme changes only colours, so only these rules can have a different result in another theme. */
 const COLOR_RULES: Axe.RunOnly = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
 
-/** Violations of WCAG 2.2 AA and of axe's best practices, one line each. `within` is a CSS selector. */
-export function violations(page: Page, within = 'html'): Promise<readonly string[]> {
-  return runAxe(page, within, ALL_RULES);
+interface Scope {
+  /** A CSS selector. Scanning a part is much cheaper when the rest of the page has been scanned already. */
+  readonly within?: string;
+  /** Ids of rules that the page is known to break. */
+  readonly except?: readonly string[];
+}
+
+/** Violations of WCAG 2.2 AA and of axe's best practices, one line each. */
+export function violations(page: Page, scope: Scope = {}): Promise<readonly string[]> {
+  return runAxe(page, ALL_RULES, scope);
 }
 
 /** Violations in the light theme, followed by the colour violations in the dark theme. */
-export async function violationsInBothThemes(page: Page): Promise<readonly string[]> {
-  const light = await violations(page);
+export async function violationsInBothThemes(
+  page: Page,
+  scope: Scope = {},
+): Promise<readonly string[]> {
+  const light = await violations(page, scope);
   await page.emulateMedia({ colorScheme: 'dark' });
-  const dark = await runAxe(page, 'html', COLOR_RULES);
+  const dark = await runAxe(page, COLOR_RULES, scope);
   await page.emulateMedia({ colorScheme: 'light' });
   return [...light, ...dark.map((line) => `dark theme: ${line}`)];
 }
@@ -30,16 +40,18 @@ export async function violationsInBothThemes(page: Page): Promise<readonly strin
  * Injects axe once per document. `@axe-core/playwright` injects it on every call, and again into a second page that
  * merges the results of iframes. That costs six times the CPU, and no page that is checked here has an iframe.
  */
-async function runAxe(page: Page, within: string, runOnly: Axe.RunOnly): Promise<string[]> {
+async function runAxe(page: Page, runOnly: Axe.RunOnly, scope: Scope): Promise<string[]> {
+  const { within = 'html', except = [] } = scope;
+  const rules = Object.fromEntries(except.map((id) => [id, { enabled: false }]));
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE);
   return await page.evaluate(
-    async ({ within, runOnly }) => {
+    async ({ within, runOnly, rules }) => {
       const { axe } = window as unknown as { axe: typeof Axe };
-      const results = await axe.run(within, { runOnly, resultTypes: ['violations'] });
+      const results = await axe.run(within, { runOnly, rules, resultTypes: ['violations'] });
       return results.violations.flatMap(({ id, nodes }) =>
         nodes.map(({ target, html }) => `${id}: ${target.join(' ')} ${html.slice(0, 120)}`),
       );
     },
-    { within, runOnly },
+    { within, runOnly, rules },
   );
 }

@@ -1,6 +1,6 @@
 import { violations } from './axe';
 import { untranslatedTexts } from './untranslated';
-import { expect, test, type SimulatorPage } from './simulator-page';
+import { expect, FULL, test, type SimulatorPage } from './simulator-page';
 
 // The page in Chinese: what a person reads has no English word but those that Chinese texts on Kafka keep.
 
@@ -35,8 +35,6 @@ test('the first five scenarios are told to their ends', async ({ simulator }) =>
   ];
   for (const id of ids) {
     await open(simulator, `#/minikafka/${id}/0`);
-    await page.reload();
-    await simulator.idle();
     await simulator.tab('备注');
     await simulator.press('End');
     expect(await untranslatedTexts(page), id).toEqual([]);
@@ -81,18 +79,18 @@ test('a sentence in quotes is read, a value in quotes is not', async ({ page }) 
   expect(await untranslatedTexts(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
 });
 
-for (const name of ['playlists', 'transcript', 'glossary', 'questions', 'kips', 'fidelity']) {
-  test(`the page ${name}`, async ({ simulator }) => {
-    const { page } = simulator;
-    await open(simulator, '#/minikafka/shrink-recover-fence/5');
+test('the reference pages', async ({ simulator }) => {
+  const { page } = simulator;
+  await open(simulator, '#/minikafka/shrink-recover-fence/5');
+  for (const name of ['playlists', 'transcript', 'glossary', 'questions', 'kips', 'fidelity']) {
     await page.evaluate((place) => (location.hash = `#/${place}`), name);
     await expect(page.getByTestId(name).getByRole('heading').first()).toBeVisible();
     await expect(page.getByTestId(name)).not.toContainText('正在加载');
     // Terms of the glossary are named in both; scenarios and comparisons that have no Chinese are named in English.
     const except = '.shown, dt, option, optgroup';
-    expect(await untranslatedTexts(page, { except })).toEqual([]);
-  });
-}
+    expect(await untranslatedTexts(page, { except }), name).toEqual([]);
+  }
+});
 
 test('Kafka’s stage, what is next, settings and commands', async ({ simulator }) => {
   const { page } = simulator;
@@ -108,23 +106,27 @@ test('Kafka’s stage, what is next, settings and commands', async ({ simulator 
   expect(await untranslatedTexts(page, { within: 'dialog' }), 'commands').toEqual([]);
 });
 
-for (const size of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-]) {
-  test(`axe finds nothing in the dark at ${size.width} px`, async ({ simulator }) => {
-    const { page } = simulator;
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await page.setViewportSize(size);
-    await open(simulator, '#/minikafka/shrink-recover-fence/5');
-    // At the end of the page the bar at the bottom covers no button by half.
-    await page.evaluate(() => {
-      scrollTo(0, document.documentElement.scrollHeight);
-    });
-    expect(await violations(page)).toEqual([]);
-    // Nothing is wider than the page.
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
-  });
+for (const [size, details] of [
+  [{ width: 390, height: 844 }, {}],
+  [{ width: 1280, height: 720 }, FULL],
+] as const) {
+  test(
+    `axe finds nothing in the dark theme at ${size.width} px`,
+    details,
+    async ({ simulator }) => {
+      const { page } = simulator;
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await page.setViewportSize(size);
+      await open(simulator, '#/minikafka/shrink-recover-fence/5');
+      // At the end of the page the bar at the bottom covers no button by half.
+      await page.evaluate(() => {
+        scrollTo(0, document.documentElement.scrollHeight);
+      });
+      expect(await violations(page)).toEqual([]);
+      // Nothing is wider than the page.
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
+    },
+  );
 }
 
 test('a page to read changes its language where the desk does', async ({ simulator }) => {

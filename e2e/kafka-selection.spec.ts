@@ -97,10 +97,13 @@ test('axe finds nothing on Kafka’s stage or in the list of marks', async ({ si
   await simulator.open(BUSY);
   expect(await violationsInBothThemes(simulator.page)).toEqual([]);
   await choose(simulator, /^The controller is running/);
-  expect(await violationsInBothThemes(simulator.page), 'selected').toEqual([]);
+  expect(
+    await violationsInBothThemes(simulator.page, { within: 'aside, [data-testid="stage"]' }),
+    'selected',
+  ).toEqual([]);
   await simulator.page.keyboard.press('?');
   await expect(simulator.page.getByTestId('marks')).toBeVisible();
-  expect(await violationsInBothThemes(simulator.page), 'marks').toEqual([]);
+  expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'marks').toEqual([]);
 });
 
 test('Why answers for an answer that has arrived', async ({ simulator }) => {

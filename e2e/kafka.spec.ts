@@ -17,20 +17,17 @@ async function expectNumbers(
 }
 
 /** Goes to a beat of a scenario and shows its numbers. */
-async function atBeat(simulator: SimulatorPage, scenario: string, beat: string): Promise<void> {
+async function atStep(simulator: SimulatorPage, scenario: string, beat: string): Promise<void> {
   await simulator.open(`#/kafka/${scenario}/${encodeURIComponent(beat)}`);
   await simulator.tab('Metrics');
 }
 
-/** Steps from the first beat to the last and stays there. */
-async function playToEnd(simulator: SimulatorPage, scenario: string): Promise<void> {
-  await simulator.open(`#/kafka/${scenario}/start`);
-  const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
-  for (let beat = 0; beat < 60 && (await simulator.frame()) < last; beat += 1) {
-    await simulator.press('PageDown');
-  }
-  expect(await simulator.frame()).toBe(last);
-  await simulator.tab('Metrics');
+/** Goes to the last frame of the open run. */
+async function goToEnd(simulator: SimulatorPage): Promise<void> {
+  await simulator.press('End');
+  expect(await simulator.frame()).toBe(
+    Number(await simulator.timeline.getAttribute('aria-valuemax')),
+  );
 }
 
 /** Starts an empty run of Kafka from the strip under the stage. */
@@ -75,16 +72,16 @@ async function drop(simulator: SimulatorPage, start: string): Promise<void> {
 
 test.describe('the scenarios of Kafka', () => {
   test('a dead follower is fenced by the controller and let in again', async ({ simulator }) => {
-    await atBeat(simulator, 'dead-follower', 'no shrink');
+    await atStep(simulator, 'dead-follower', 'no shrink');
     await expectNumbers(simulator, { 'ISR size': 3, 'partition epoch': 0, 'fenced brokers': 0 });
-    await atBeat(simulator, 'dead-follower', 'fenced');
+    await atStep(simulator, 'dead-follower', 'fenced');
     await expectNumbers(simulator, {
       'ISR size': 2,
       'partition epoch': 1,
       'leader epoch': 0,
       'fenced brokers': 1,
     });
-    await playToEnd(simulator, 'dead-follower');
+    await goToEnd(simulator);
     await expectNumbers(simulator, {
       'ISR size': 3,
       'partition epoch': 2,
@@ -96,24 +93,24 @@ test.describe('the scenarios of Kafka', () => {
   test('a slow follower holds the high watermark until the controller has answered', async ({
     simulator,
   }) => {
-    await atBeat(simulator, 'slow-follower', 'proposed');
+    await atStep(simulator, 'slow-follower', 'proposed');
     await expectNumbers(simulator, { 'ISR size': 3, 'high watermark': 1, 'waiting requests': 1 });
-    await atBeat(simulator, 'slow-follower', 'granted');
+    await atStep(simulator, 'slow-follower', 'granted');
     await expectNumbers(simulator, { 'ISR size': 2, 'high watermark': 1, 'partition epoch': 1 });
-    await atBeat(simulator, 'slow-follower', 'answered');
+    await atStep(simulator, 'slow-follower', 'answered');
     await expectNumbers(simulator, { 'ISR size': 2, 'high watermark': 3, 'waiting requests': 0 });
-    await playToEnd(simulator, 'slow-follower');
+    await goToEnd(simulator);
     await expectNumbers(simulator, { 'ISR size': 3, 'partition epoch': 2, 'LEO of broker 3': 3 });
   });
 
   test('a leader dies with a record that it alone had', async ({ simulator }) => {
-    await atBeat(simulator, 'leader-crash', 'leads');
+    await atStep(simulator, 'leader-crash', 'leads');
     await expectNumbers(simulator, { leader: 2, 'leader epoch': 1, 'high watermark': 1 });
-    await atBeat(simulator, 'leader-crash', 'HW moves');
+    await atStep(simulator, 'leader-crash', 'HW moves');
     await expectNumbers(simulator, { 'high watermark': 2, 'acknowledged and lost': 1 });
-    await atBeat(simulator, 'leader-crash', 'truncated');
+    await atStep(simulator, 'leader-crash', 'truncated');
     await expectNumbers(simulator, { 'LEO of broker 1': 2, 'LEO of broker 2': 3 });
-    await playToEnd(simulator, 'leader-crash');
+    await goToEnd(simulator);
     await expectNumbers(simulator, { leader: 2, 'ISR size': 3, 'LEO of broker 1': 3 });
     await simulator.tab('Events');
     await expect(simulator.page.getByTestId('events')).toContainText('“a”, “b”, “d”');

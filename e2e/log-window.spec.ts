@@ -21,7 +21,7 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
     await map.press('ArrowRight');
     await expect(map).toHaveAttribute('aria-valuenow', '1');
     expect(await simulator.frame()).toBe(frame);
-    expect(await violations(page, '[data-testid="stage"]')).toEqual([]);
+    expect(await violations(page, { within: '[data-testid="stage"]' })).toEqual([]);
 
     await map.hover();
     await page.mouse.down();

@@ -1,6 +1,6 @@
 import { violations } from './axe';
 import { allScenarios } from './scenario-files';
-import { expect, test } from './simulator-page';
+import { expect, FULL, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
 import {
   currentStep,
@@ -12,32 +12,47 @@ import {
 test.beforeEach(preventFirefoxFullscreen);
 
 const SIZES = [
-  { width: 390, height: 844 },
-  { width: 844, height: 390 },
-  { width: 640, height: 360 },
-  { width: 512, height: 384 },
-];
+  [{ width: 390, height: 844 }, {}],
+  [{ width: 844, height: 390 }, FULL],
+  [{ width: 640, height: 360 }, FULL],
+  [{ width: 512, height: 384 }, FULL],
+] as const;
 const MIN_FONT_PX = 14;
 
 test.use({ trace: 'off' });
 
-for (const size of SIZES) {
-  test(`a room of ${size.width}x${size.height} can be read at every stop`, async ({
-    simulator,
-  }) => {
-    test.setTimeout(180_000);
-    const { page } = simulator;
-    await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    // Every eighth of the list: both models, two to five brokers.
-    const scenarios = (await allScenarios()).filter((_, at) => at % 8 === 0);
-    expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
-    const problems = await presentationProblems(simulator, scenarios, {
-      minFontPx: MIN_FONT_PX,
-      small: true,
-    });
-    expect(problems).toEqual([]);
-  });
+for (const [size, details] of SIZES) {
+  test(
+    `axe finds nothing in a presentation at ${size.width}x${size.height}`,
+    details,
+    async ({ simulator, page }) => {
+      await page.setViewportSize(size);
+      await present(simulator, '#/minikafka/shrink-recover-fence/append');
+      expect(await violations(page), 'step').toEqual([]);
+      await page.keyboard.press('PageDown');
+      await expect(page.getByTestId('room-question')).toBeVisible();
+      expect(await violations(page), 'question').toEqual([]);
+    },
+  );
+
+  test(
+    `every step and question is readable at ${size.width}x${size.height}`,
+    details,
+    async ({ simulator }) => {
+      test.setTimeout(180_000);
+      const { page } = simulator;
+      await page.setViewportSize(size);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      // Every eighth of the list: both models, two to five brokers.
+      const scenarios = (await allScenarios()).filter((_, at) => at % 8 === 0);
+      expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
+      const problems = await presentationProblems(simulator, scenarios, {
+        minFontPx: MIN_FONT_PX,
+        small: true,
+      });
+      expect(problems).toEqual([]);
+    },
+  );
 }
 
 test('at 200 % the presenter’s window is one column that scrolls', async ({ simulator }) => {
@@ -60,21 +75,6 @@ test('at 200 % the presenter’s window is one column that scrolls', async ({ si
   expect(cut).toEqual([]);
   await page.getByRole('button', { name: 'Promote broker 2' }).click();
   await expect(currentStep(simulator.page)).toHaveText('promote');
-});
-
-test('axe finds nothing in a small room', async ({ simulator }) => {
-  test.setTimeout(120_000);
-  const { page } = simulator;
-  await present(simulator, '#/minikafka/shrink-recover-fence/append');
-  // A full-screen window cannot be resized.
-  await page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
-  for (const size of SIZES) {
-    await page.setViewportSize(size);
-    for (const key of ['PageDown', 'PageUp']) {
-      expect(await violations(page), `${size.width}x${size.height}, before ${key}`).toEqual([]);
-      await page.keyboard.press(key);
-    }
-  }
 });
 
 test('where the stage scrolls, the laser points at what is pointed at, and a broker is zoomed to', async ({

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { record } from './recorder';
-import { expect, test } from './simulator-page';
+import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
 test.use({ trace: 'off' });
@@ -58,7 +58,56 @@ function scriptOf(name: string, text: string): readonly string[] {
   return ['--live', file, ...SHORT];
 }
 
-test('what a script does is the same film in two browser starts, byte for byte', async () => {
+/** Calls every method that the released `tour` has, and throws if one of them has no effect. */
+const EVERY_METHOD = `export default {
+  title: 'Every method',
+  summary: 'For a test.',
+  start: '#/minikafka/shrink-recover-fence/0',
+  run: async (tour) => {
+    const { page } = tour;
+    const slider = page.getByRole('slider');
+    const dialog = page.getByRole('dialog');
+    const produce = page.getByTestId('free-play').getByRole('button', { name: 'produce' });
+    const check = (what, actual, wanted) => {
+      if (actual !== wanted) throw new Error(what + ' gave ' + actual + ', not ' + wanted);
+    };
+    await tour.chapter('Keyboard');
+    await tour.say('A caption.');
+    await tour.press('ArrowRight', 2);
+    check('press', await slider.getAttribute('aria-valuenow'), '2');
+    await tour.chapter('Pointer');
+    await tour.drag(slider, { locator: slider, x: 0.99, y: 0.3 }, 'the playhead');
+    check('drag', await slider.getAttribute('aria-valuenow'), '10');
+    await tour.point(produce);
+    check('point', await produce.evaluate((node) => node.matches(':hover')), true);
+    await tour.click(produce, '“produce”');
+    await tour.until(dialog, 5);
+    await tour.type(dialog.getByLabel('Records'), 'z', 'Records');
+    check('type', await dialog.getByLabel('Records').inputValue(), 'z');
+    await tour.select(dialog.getByLabel('acks'), '0', 'acks');
+    check('select', await dialog.getByLabel('acks').inputValue(), '0');
+    await tour.keepPoster();
+    await tour.pause(1);
+  },
+};
+`;
+
+test('a script can use every released method of `tour`', async () => {
+  const args = [...scriptOf('methods.mjs', EVERY_METHOD), '--fps', '1', '--pace', '20'];
+  expect(await record(folder, args)).toMatchObject({ code: 0 });
+  const transcript = readFileSync(join(folder, 'methods.md'), 'utf8');
+  expect(transcript).toMatch(/## Keyboard[^]*A caption\.[^]*## Pointer/);
+  expect(transcript.match(/^- \w+/gm)).toEqual([
+    '- Press',
+    '- Drag',
+    '- Click',
+    '- Type',
+    '- Choose',
+  ]);
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining(['methods.webm', 'methods.png']));
+});
+
+test('what a script does is the same film in two browser starts, byte for byte', FULL, async () => {
   const args = scriptOf('short.mjs', SCRIPT);
   const films: Buffer[] = [];
   while (films.length < 2) {
@@ -85,19 +134,23 @@ test('what a script does is the same film in two browser starts, byte for byte',
   expect(read('index.html')).toContain('A short script');
 });
 
-test('a failure names script, step and video frame, and a stopped recording leaves no film', async () => {
-  const args = scriptOf('broken.ts', BROKEN);
-  const failed = await record(folder, args);
-  expect(failed.code).toBe(1);
-  expect(failed.text).toMatch(
-    /record: broken, step 2 \(click .*no such thing.*\), video frame \d+: .*Timeout/,
-  );
-  expect(readdirSync(folder)).toEqual(['broken.ts']);
-  const stopped = await record(folder, args, /broken: frame \d+/);
-  expect(stopped.text).toContain('stopped');
-  expect(stopped.code).toBe(130);
-  expect(readdirSync(folder)).toEqual(['broken.ts']);
-});
+test(
+  'a failure names script, step and video frame, and a stopped recording leaves no film',
+  FULL,
+  async () => {
+    const args = scriptOf('broken.ts', BROKEN);
+    const failed = await record(folder, args);
+    expect(failed.code).toBe(1);
+    expect(failed.text).toMatch(
+      /record: broken, step 2 \(click .*no such thing.*\), video frame \d+: .*Timeout/,
+    );
+    expect(readdirSync(folder)).toEqual(['broken.ts']);
+    const stopped = await record(folder, args, /broken: frame \d+/);
+    expect(stopped.text).toContain('stopped');
+    expect(stopped.code).toBe(130);
+    expect(readdirSync(folder)).toEqual(['broken.ts']);
+  },
+);
 
 /** A script of one act; the title alone takes a few video frames. */
 function actScript(act: string, summary = 'For a test.'): string {
@@ -105,7 +158,7 @@ function actScript(act: string, summary = 'For a test.'): string {
   return `export default { title: 'One act', summary: '${summary}', start: '${start}', run: async (tour) => { ${act} } };`;
 }
 
-test('a worker that never answers ends a recording, and Ctrl+C ends the wait', async () => {
+test('a worker that never answers ends a recording, and Ctrl+C ends the wait', FULL, async () => {
   // The program of this worker hears nothing.
   const ask = `new Worker(URL.createObjectURL(new Blob(['']))).postMessage({ id: 1 })`;
   const wait = `await tour.page.evaluate(() => { ${ask}; document.title = 'asked'; }); console.log('asked'); await tour.pause(1);`;
@@ -120,7 +173,7 @@ test('a worker that never answers ends a recording, and Ctrl+C ends the wait', a
   expect(readdirSync(folder)).toEqual(['mute.mjs']);
 });
 
-test('a part that is on its way is in the next picture, however long it takes', async () => {
+test('a part that is on its way is in the next picture, however long it takes', FULL, async () => {
   // The page’s own file, asked for anew, and what stands on the page once it is here.
   const late = `await tour.page.evaluate(() => { void fetch('./?late').then((answer) => answer.text()).then(() => { document.body.dataset.late = 'here'; }); });`;
   const look = `await tour.pause(0.1); if (await tour.page.locator('body[data-late]').count() === 0) throw new Error('it is not here');`;
@@ -129,7 +182,7 @@ test('a part that is on its way is in the next picture, however long it takes', 
   expect(await record(folder, args)).toMatchObject({ code: 0 });
 });
 
-test('an empty text empties the field, and the shortest film has one picture', async () => {
+test('an empty text empties the field, and the shortest film has one picture', FULL, async () => {
   const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
   const open = `await tour.click(tour.page.getByTestId('free-play').getByRole('button', { name: 'produce' }));`;
   const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
@@ -140,16 +193,24 @@ test('an empty text empties the field, and the shortest film has one picture', a
   expect(least).toMatchObject({ code: 0 });
 });
 
-test('a form that the layout has not, and a summary that does not fit, are refused', async () => {
-  const size = await record(folder, [...scriptOf('one.mjs', actScript('')), '--size', '1280x960']);
-  expect(size.code).not.toBe(0);
-  expect(size.text).toContain('--size is “1280x960”; with --live it has the form 16:9');
-  const long = await record(folder, scriptOf('long.mjs', actScript('', 'x'.repeat(171))));
-  expect(long.text).toContain('its summary has 171 characters; 170 fit');
-  expect(readdirSync(folder).filter((name) => name.endsWith('.webm'))).toEqual([]);
-});
+test(
+  'a form that the layout has not, and a summary that does not fit, are refused',
+  FULL,
+  async () => {
+    const size = await record(folder, [
+      ...scriptOf('one.mjs', actScript('')),
+      '--size',
+      '1280x960',
+    ]);
+    expect(size.code).not.toBe(0);
+    expect(size.text).toContain('--size is “1280x960”; with --live it has the form 16:9');
+    const long = await record(folder, scriptOf('long.mjs', actScript('', 'x'.repeat(171))));
+    expect(long.text).toContain('its summary has 171 characters; 170 fit');
+    expect(readdirSync(folder).filter((name) => name.endsWith('.webm'))).toEqual([]);
+  },
+);
 
-test('a film whose chapters are gone leaves the gallery', async () => {
+test('a film whose chapters are gone leaves the gallery', FULL, async () => {
   for (const name of ['one', 'two']) {
     expect(await record(folder, scriptOf(`${name}.mjs`, actScript('')))).toMatchObject({ code: 0 });
     rmSync(join(folder, 'one.chapters.vtt'), { force: true });
@@ -157,7 +218,7 @@ test('a film whose chapters are gone leaves the gallery', async () => {
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('one film');
 });
 
-test('the scripts of e2e/videos do what they say on the page as it is now', async () => {
+test('the scripts of e2e/videos do what they say on the page as it is now', FULL, async () => {
   const names = ['first-look', 'own-scenario'];
   const files = names.flatMap((name) => ['--live', `e2e/videos/${name}.mjs`]);
   // A picture or two for each step.

@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
 import { violations } from './axe';
 import { record as recordTo, type RecorderResult } from './recorder';
-import { expect, test } from './simulator-page';
+import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
 test.use({ trace: 'off' });
@@ -38,16 +38,18 @@ function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResul
 
 const SHORT = ['shrink-recover-fence', '--size', '320x180', '--seconds', '6', '--fps', '15'];
 
-test('a film is the same in two browser starts, byte for byte, and the gallery plays it', async ({
-  page,
-}) => {
-  const films: Buffer[] = [];
-  while (films.length < 2) {
+test('two recordings of a scenario are identical, byte for byte', FULL, async () => {
+  const videos: Buffer[] = [];
+  while (videos.length < 2) {
     expect(await record(SHORT)).toMatchObject({ code: 0 });
-    films.push(readFileSync(join(folder, 'shrink-recover-fence.webm')));
+    videos.push(readFileSync(join(folder, 'shrink-recover-fence.webm')));
   }
-  expect(films[0]?.length).toBeGreaterThan(10_000);
-  expect(films[0]?.equals(films[1] ?? Buffer.alloc(0))).toBe(true);
+  expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
+});
+
+test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
+  expect(await record(SHORT)).toMatchObject({ code: 0 });
+  expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
     'films.json',
     'index.html',
@@ -138,21 +140,25 @@ test('a film is the same in two browser starts, byte for byte, and the gallery p
   expect(await cues).toBe(2);
 });
 
-test('an MP4 and an animation are what they say, and the animation has a picture for each that differs', async () => {
-  for (const format of ['mp4', 'gif']) {
-    const args = [...SHORT, '--format', format];
-    expect(await record(args)).toMatchObject({ code: 0 });
-  }
-  const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
-  expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
-  const gif = readFileSync(join(folder, 'shrink-recover-fence.gif'));
-  expect(gif.subarray(0, 6).toString()).toBe('GIF89a');
-  // Six seconds at rest: the title, then the first beat.
-  expect(gif.toString('latin1').split('\x21\xf9\x04')).toHaveLength(3);
-  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
-});
+test(
+  'an MP4 and an animation are what they say, and the animation has a picture for each that differs',
+  FULL,
+  async () => {
+    for (const format of ['mp4', 'gif']) {
+      const args = [...SHORT, '--format', format];
+      expect(await record(args)).toMatchObject({ code: 0 });
+    }
+    const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
+    expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
+    const gif = readFileSync(join(folder, 'shrink-recover-fence.gif'));
+    expect(gif.subarray(0, 6).toString()).toBe('GIF89a');
+    // Six seconds at rest: the title, then the first beat.
+    expect(gif.toString('latin1').split('\x21\xf9\x04')).toHaveLength(3);
+    expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
+  },
+);
 
-test('what is stopped leaves no file behind, and what was there stays', async () => {
+test('what is stopped leaves no file behind, and what was there stays', FULL, async () => {
   const long = ['slow-follower', '--size', '320x180', '--fps', '60'];
   const stopped = await record(long, /frame \d+ of \d+, \d+ %/);
   expect(stopped.text).toContain('stopped');
@@ -172,26 +178,30 @@ const BREAKS = `const look = setInterval(() => {
   };
 }, 1);`;
 
-test('a failure names scenario, video frame and frame, and leaves no file behind', async () => {
-  const broken = mkdtempSync(join(tmpdir(), 'isrscope-broken-'));
-  try {
-    cpSync('dist', broken, { recursive: true });
-    writeFileSync(join(broken, 'breaks.js'), BREAKS);
-    const index = readFileSync('dist/index.html', 'utf8');
-    const program = '<script type="module" src="./breaks.js"></script></body>';
-    writeFileSync(join(broken, 'index.html'), index.replace('</body>', program));
-    const args = ['shrink-recover-fence', '--size', '320x180', '--fps', '4', '--pace', '10'];
-    // Of the same option the last one counts.
-    const { code, text } = await record([...args, '--built', broken]);
-    expect(code).toBe(1);
-    expect(text).toMatch(
-      /record: shrink-recover-fence, video frame \d+ of \d+ \(frame 2 of the run\): .*broken on purpose/,
-    );
-    expect(readdirSync(folder)).toEqual([]);
-  } finally {
-    rmSync(broken, { recursive: true, force: true });
-  }
-});
+test(
+  'a failure names scenario, video frame and frame, and leaves no file behind',
+  FULL,
+  async () => {
+    const broken = mkdtempSync(join(tmpdir(), 'isrscope-broken-'));
+    try {
+      cpSync('dist', broken, { recursive: true });
+      writeFileSync(join(broken, 'breaks.js'), BREAKS);
+      const index = readFileSync('dist/index.html', 'utf8');
+      const program = '<script type="module" src="./breaks.js"></script></body>';
+      writeFileSync(join(broken, 'index.html'), index.replace('</body>', program));
+      const args = ['shrink-recover-fence', '--size', '320x180', '--fps', '4', '--pace', '10'];
+      // Of the same option the last one counts.
+      const { code, text } = await record([...args, '--built', broken]);
+      expect(code).toBe(1);
+      expect(text).toMatch(
+        /record: shrink-recover-fence, video frame \d+ of \d+ \(frame 2 of the run\): .*broken on purpose/,
+      );
+      expect(readdirSync(folder)).toEqual([]);
+    } finally {
+      rmSync(broken, { recursive: true, force: true });
+    }
+  },
+);
 
 test('a wrong name or option is explained', async () => {
   const unknown = await record(['no-such-film']);

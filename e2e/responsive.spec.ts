@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { expect, FULL, test } from './simulator-page';
 
 /** Whether all are in one row of the page. */
 async function inOneRow(page: Page, selector: string): Promise<boolean> {
@@ -8,28 +9,37 @@ async function inOneRow(page: Page, selector: string): Promise<boolean> {
   return tops.length > 1 && new Set(tops.map(Math.round)).size === 1;
 }
 
-for (const width of [1024, 1100, 1263, 1264, 1280]) {
-  test(`at ${width} px nothing on the stage overlaps, and commands and tabs are in one row`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height: 720 });
-    await page.goto('#/kafka/slow-follower/38');
-    const stage = page.getByTestId('stage');
-    await expect(page.locator('[data-idle]')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'more…' })).toBeVisible();
-    const parked = await stage
-      .getByRole('button', { name: /^The fetch of broker 2/ })
-      .boundingBox();
-    const cell = await stage.getByText('c', { exact: true }).first().boundingBox();
-    const controller = await stage
-      .getByRole('button', { name: /^The controller is running/ })
-      .boundingBox();
-    if (parked === null || cell === null || controller === null) throw new Error('no stage');
-    expect(cell.x + cell.width).toBeLessThan(parked.x);
-    expect(parked.x + parked.width).toBeLessThan(controller.x);
-    expect(await inOneRow(page, 'aside [role="tab"]')).toBe(true);
-    await expect(page.getByRole('button', { name: 'more…' })).toBeInViewport({ ratio: 1 });
-  });
+// 1024 and 1264 are the narrowest windows without and with the scenario list.
+for (const [width, details] of [
+  [1024, {}],
+  [1100, FULL],
+  [1263, FULL],
+  [1264, {}],
+  [1280, FULL],
+] as const) {
+  test(
+    `at ${width} px nothing on the stage overlaps, and commands and tabs are in one row`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height: 720 });
+      await page.goto('#/kafka/slow-follower/38');
+      const stage = page.getByTestId('stage');
+      await expect(page.locator('[data-idle]')).toBeVisible();
+      await expect(page.getByRole('button', { name: 'more…' })).toBeVisible();
+      const parked = await stage
+        .getByRole('button', { name: /^The fetch of broker 2/ })
+        .boundingBox();
+      const cell = await stage.getByText('c', { exact: true }).first().boundingBox();
+      const controller = await stage
+        .getByRole('button', { name: /^The controller is running/ })
+        .boundingBox();
+      if (parked === null || cell === null || controller === null) throw new Error('no stage');
+      expect(cell.x + cell.width).toBeLessThan(parked.x);
+      expect(parked.x + parked.width).toBeLessThan(controller.x);
+      expect(await inOneRow(page, 'aside [role="tab"]')).toBe(true);
+      await expect(page.getByRole('button', { name: 'more…' })).toBeInViewport({ ratio: 1 });
+    },
+  );
 }
 
 test('under 1264 px the list lies over the stage, and its button says whether it is open', async ({
@@ -71,6 +81,8 @@ test('on a phone the actions are in two full rows and scenarios are high enough 
   await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
   const row = await page.getByRole('button', { name: /A dead follower/ }).boundingBox();
   expect(row?.height).toBeGreaterThanOrEqual(44);
+  await page.getByRole('button', { name: /A dead follower/ }).click();
+  await expect(page.getByTestId('title')).toContainText('A dead follower');
 });
 
 test('on a tablet held upright the stage has all of it, and why and commands stand side by side', async ({

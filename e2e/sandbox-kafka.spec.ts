@@ -176,10 +176,11 @@ test('axe finds nothing in the sandbox', async ({ simulator }) => {
   expect(await violationsInBothThemes(page), 'menu').toEqual([]);
   await page.keyboard.press('u');
   await expect(page.getByRole('dialog')).toContainText('What the model would say');
-  expect(await violationsInBothThemes(page), 'run until').toEqual([]);
+  expect(await violationsInBothThemes(page, { within: 'dialog' }), 'run until').toEqual([]);
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
-  expect(await violationsInBothThemes(page), 'keys').toEqual([]);
+  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+  expect(await violationsInBothThemes(page, { within: 'dialog' }), 'keys').toEqual([]);
 });
 
 test('on a phone menus, undo and run until are as high as a finger and nothing is cut off', async ({
