@@ -1,9 +1,13 @@
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
-import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
+
+// Without this hook, TypeScript rebuilds its program for every component, which doubles the time that ESLint takes.
+// The parser reads the variable when it is loaded.
+process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
+const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
 const deterministic = ['core', 'engine', 'models', 'lessons'].map(
@@ -45,6 +49,8 @@ export default defineConfig(
     },
     rules: {
       eqeqeq: 'error',
+      // This rule is slow, and enums are banned anyway.
+      '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
       'no-restricted-syntax': ['error', ENUM],
     },

@@ -45,7 +45,8 @@ export default defineConfig({
         reducedMotion: 'reduce',
         launchOptions: {
           ...(chromiumPath ? { executablePath: chromiumPath } : {}),
-          args: ['--disable-gpu', '--disable-quic', '--font-render-hinting=none'],
+          // With slight hinting, the headless shell measures text as the full browser does.
+          args: ['--disable-gpu', '--disable-quic', '--font-render-hinting=slight'],
         },
       },
     },

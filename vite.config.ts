@@ -82,6 +82,9 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts', 'compatibility/*.test.ts'],
+    setupFiles: ['vite/test-setup.ts'],
+    // Loading the models and scenarios again for each file would take as long as the tests themselves.
+    isolate: false,
     passWithNoTests: false,
     // Random walks differ much in length, and no test is about time.
     testTimeout: 120_000,

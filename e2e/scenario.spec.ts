@@ -166,22 +166,22 @@ test('an address opens its frame, a beat’s name too', async ({ simulator }) =>
   expect(await simulator.frame()).toBe(9);
 });
 
-for (const [hash, words] of [
-  ['#/minikafka/no-such-lesson/3', 'no-such-lesson'],
-  [`${EXPERIMENT}/999`, '999'],
-  [`${EXPERIMENT}/no-beat`, 'no-beat'],
-  ['#/run/nobody/3', 'nobody'],
-  ['#/kafka9/shrink-recover-fence/1', 'kafka9'],
-  ['#/a/b/c/d', 'more than model, scenario and frame'],
-] as const) {
-  test(`the wrong address ${hash} says what is wrong and offers the start`, async ({
-    simulator,
-  }) => {
+test('an invalid URL says what is wrong and opens the first scenario', async ({ simulator }) => {
+  for (const [hash, reason] of [
+    ['#/minikafka/no-such-lesson/3', 'no-such-lesson'],
+    [`${EXPERIMENT}/999`, '999'],
+    [`${EXPERIMENT}/no-beat`, 'no-beat'],
+    ['#/run/nobody/3', 'nobody'],
+    ['#/kafka9/shrink-recover-fence/1', 'kafka9'],
+    ['#/a/b/c/d', 'more than model, scenario and frame'],
+  ] as const) {
+    // Each URL is opened as a link from outside, not typed over an open run.
+    await simulator.page.goto('about:blank');
     await simulator.open(hash);
-    await expect(simulator.page.getByTestId('failure')).toContainText(words);
+    await expect(simulator.page.getByTestId('failure')).toContainText(reason);
     await expect(simulator.title).toContainText('Shrink, recover, fence');
-  });
-}
+  }
+});
 
 test('a wrong address typed over an open run gives way to that of the run', async ({
   page,

@@ -1,4 +1,4 @@
-// Makes a fresh checkout ready: packages, and with --browser a Chromium for the end-to-end tests.
+// Makes a fresh checkout ready: packages, with --browser a Chromium for the browser tests, with --firefox Firefox too.
 // Uses only what Node brings along, since it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -7,11 +7,13 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const NODE_NEEDED = [20, 19];
+const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 checkNode();
 installPackages();
 if (process.argv.includes('--browser')) installBrowser();
+if (process.argv.includes('--firefox')) installFirefox();
 
 function checkNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
@@ -43,12 +45,9 @@ function installBrowser() {
     if (existsSync(wanted)) return;
     fail(`CHROMIUM_PATH is ${wanted}, but there is no such file.`, 'Correct it or unset it.');
   }
-  if (browserPath() !== undefined) return;
-  if (isDebian() && process.getuid?.() === 0) {
-    say('installing Chromium with apt-get ...');
-    // An update that fails for one source need not stop the install.
-    aptGet('update');
-    aptGet('install', '-y', '--no-install-recommends', 'chromium', 'fonts-dejavu-core');
+  // The tests also run without the headless shell, but take longer. The recorder uses the full browser.
+  if (canUseApt() && (browserPath() === undefined || !existsSync(HEADLESS_SHELL))) {
+    aptInstall('chromium', 'chromium-headless-shell', 'fonts-dejavu-core');
     if (browserPath() === undefined) {
       say('apt-get could not install chromium (its errors are above); trying Playwright.');
     }
@@ -66,17 +65,31 @@ function installBrowser() {
   }
 }
 
+/** Optional: scripts/test.mjs says so when there is no Firefox. */
+function installFirefox() {
+  if (process.env.FIREFOX_PATH !== undefined || existsSync('/usr/bin/firefox-esr')) return;
+  if (canUseApt()) aptInstall('firefox-esr');
+}
+
 function browserPath() {
   const own = () => createRequire(import.meta.url)('playwright').chromium.executablePath();
   return ['/usr/bin/chromium', own()].find((path) => existsSync(path));
 }
 
-/** Not Ubuntu: its chromium package is a snap, which does not work in a container. */
-function isDebian() {
+/** As root on Debian. Not on Ubuntu: its chromium package is a snap, which does not work in a container. */
+function canUseApt() {
   return (
+    process.getuid?.() === 0 &&
     existsSync('/etc/os-release') &&
     /^ID="?debian"?$/m.test(readFileSync('/etc/os-release', 'utf8'))
   );
+}
+
+function aptInstall(...packages) {
+  say(`installing ${packages.join(', ')} with apt-get ...`);
+  // An update that fails for one source need not stop the install.
+  aptGet('update');
+  aptGet('install', '-y', '--no-install-recommends', ...packages);
 }
 
 /** Only its errors are shown: it reports each of a hundred packages otherwise. */

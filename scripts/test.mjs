@@ -1,48 +1,72 @@
-// All that CI runs, in order; stops at the first failure. The last line sums the tests of all kinds.
-import { spawnSync } from 'node:child_process';
+// Runs everything that CI runs. The last line sums the unit and browser tests.
+// With --full, the browser tests include those tagged @full, and run in Firefox too.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 
 const FIREFOX = '/usr/bin/firefox-esr';
-// Firefox too where it is asked for, or installed and of a version that Playwright can drive.
-const firefox = process.env.FIREFOX_PATH !== undefined || (await canDrive(FIREFOX));
-// A browser test that fails is tried once more; one that passes only then is named at the end.
-const e2e = `e2e -- --retries=1 --project=chromium${firefox ? ' --project=firefox' : ''}`;
-const STAGES = ['lint', 'check', 'unit', 'build', 'size', e2e];
+/** The npm scripts that precede the browser tests. Two run at a time, and the longest start first. */
+const QUEUE = [['lint'], ['check'], ['unit'], ['build', 'size']];
 const REPORTS = { unit: 'reports/unit.json', e2e: 'reports/e2e.json' };
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 // A report of an earlier run must not be counted.
 rmSync(`${root}reports`, { recursive: true, force: true });
 const env = { ...process.env, PORT: process.env.PORT ?? String(await freePort()) };
+const failures = [];
+const durations = [];
 
-let exitCode = 0;
-for (const stage of STAGES) {
-  exitCode = runStage(stage);
-  if (exitCode === 0) continue;
-  console.error(`\n${stage.split(' ')[0]} failed: see above. Alone: npm run ${stage}`);
-  break;
+await Promise.all([runQueue(), runQueue()]);
+if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
+
+console.log(`\n${durations.join(', ')}`);
+for (const command of failures) console.error(`\nFailed, see above. To run it alone: ${command}`);
+for (const title of flaky()) console.log(`\nPassed only on the second try: ${title}`);
+const [unit, browser] = [vitestCounts(), playwrightCounts()];
+console.log(`\n${unit.passed + browser.passed} passed, ${unit.failed + browser.failed} failed`);
+process.exitCode = failures.length === 0 ? 0 : 1;
+
+/** Takes scripts from the queue until it is empty or one has failed. */
+async function runQueue() {
+  while (QUEUE.length > 0) {
+    for (const name of QUEUE.shift()) if (failures.length === 0) await runScript(name);
+  }
 }
-const sum = [vitestCounts(), playwrightCounts()].reduce((a, b) => ({
-  passed: a.passed + b.passed,
-  failed: a.failed + b.failed,
-}));
-for (const title of flaky())
-  console.log(`\nPassed only when it was tried again, see why: ${title}`);
-console.log(`\n${sum.passed} passed, ${sum.failed} failed`);
-process.exitCode = exitCode;
 
-function runStage(stage) {
-  const args = ['run', ...stage.split(' ')];
-  const shell = process.platform === 'win32';
-  return spawnSync('npm', args, { cwd: root, env, shell, stdio: 'inherit' }).status ?? 1;
+/** Unless `live`, the output is held back until the script ends, so that two scripts do not mix their lines. */
+async function runScript(name, { args = [], live = false } = {}) {
+  const npmArgs = ['run', name, ...(args.length === 0 ? [] : ['--', ...args])];
+  const started = performance.now();
+  console.log(`Starting ${name} ...`);
+  const child = spawn('npm', npmArgs, {
+    cwd: root,
+    env,
+    // npm is a .cmd file on Windows, which needs a shell.
+    shell: process.platform === 'win32',
+    stdio: live ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+  });
+  const output = [];
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on('data', (data) => output.push(data));
+  const [code] = await once(child, 'close');
+  process.stdout.write(Buffer.concat(output));
+  durations.push(`${name} ${Math.round((performance.now() - started) / 1000)} s`);
+  if (code !== 0) failures.push(`npm ${npmArgs.join(' ')}`);
+}
+
+async function browserArguments() {
+  const args = ['--retries=1', '--project=chromium'];
+  if (!process.argv.includes('--full')) return [...args, '--grep-invert=@full'];
+  const hasFirefox = process.env.FIREFOX_PATH !== undefined || (await canDrive(FIREFOX));
+  return hasFirefox ? [...args, '--project=firefox'] : args;
 }
 
 function vitestCounts() {
   const report = read(REPORTS.unit);
   if (report === null) return { passed: 0, failed: 0 };
-  // A file that cannot be loaded has no tests to fail, yet it did.
+  // A file that cannot be loaded has no failed test, but counts as one failure.
   const broken = report.testResults.filter(
     ({ status, assertionResults }) =>
       status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
@@ -75,9 +99,14 @@ function read(file) {
   return existsSync(root + file) ? JSON.parse(readFileSync(root + file, 'utf8')) : null;
 }
 
-/** Whether Playwright opens a page in the Firefox at this path; says why not when one is there. */
+/** Whether Playwright can open a page in the Firefox at this path. Prints the reason if not. */
 async function canDrive(executablePath) {
-  if (!existsSync(executablePath)) return false;
+  if (!existsSync(executablePath)) {
+    console.log(
+      `Firefox is left out: there is no ${executablePath}. Set FIREFOX_PATH to name another.`,
+    );
+    return false;
+  }
   const { firefox: driver } = await import('playwright');
   let browser = null;
   try {

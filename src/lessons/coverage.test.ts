@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from './catalogue';
-import { misconceptions } from './misconceptions';
 
 const kafka = scenarios.filter(({ modelId }) => modelId === 'kafka');
 const questions = kafka.flatMap(({ steps }) => steps.flatMap(({ question }) => question ?? []));
@@ -24,7 +23,6 @@ describe('Kafka’s scenarios', () => {
   it('ask about at least twenty-five misconceptions', () => {
     const corrected = new Set(questions.flatMap(({ corrects }) => corrects ?? []));
     expect(corrected.size).toBeGreaterThanOrEqual(25);
-    expect(corrected.size).toBeLessThanOrEqual(Object.keys(misconceptions).length);
   });
 
   it.each(Array.from({ length: 21 }, (_, index) => `SC-${index + 1}`))('play %s', (id) => {

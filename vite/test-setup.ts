@@ -1,0 +1,25 @@
+// Runs before each unit test file.
+import fc from 'fast-check';
+import { afterAll, vi } from 'vitest';
+import { choose, chosen, ENGLISH } from '../src/i18n/messages';
+
+/**
+ * Property tests use a fixed seed in CI, so that a build fails only because of a change. Elsewhere they use a new
+ * seed each time and can find new cases. `SEED=123 npm run unit` repeats a failure.
+ */
+const seed = process.env['SEED'] ?? (process.env['CI'] === undefined ? undefined : '1');
+if (seed !== undefined) {
+  if (!/^-?\d+$/.test(seed)) throw new Error(`SEED must be a whole number, but it is “${seed}”.`);
+  fc.configureGlobal({ seed: Number(seed) });
+}
+
+// Test files share their modules and globals (`isolate: false`), so the next file must not inherit these.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  // Once a page has taken over the language, `choose` has no effect, and only fresh modules undo that.
+  const probe = { ...ENGLISH };
+  choose(probe);
+  if (chosen() === probe) choose(ENGLISH);
+  else vi.resetModules();
+});
