@@ -1,7 +1,7 @@
-import type { Model } from '../core/model';
 import { takeStep } from '../core/step';
 import { openTrackOf, type TrackHandle } from '../engine/track-handle';
 import type { Workload } from './long-run';
+import type { TimelineModel } from '../engine/timeline-model';
 
 /** What a measurement found; times are of the clock that is passed in, in ms. */
 export interface ModelFigures {
@@ -23,7 +23,7 @@ const RUNS = 9;
 
 /** Runs the model, then whole tracks, over a long run of a workload. */
 export function measureModel<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   load: Workload,
   events: number,
   now: () => number,
@@ -63,7 +63,11 @@ export function measureModel<State>(
 }
 
 /** The long run as the text of a run file, with at least `frames` frames. */
-export function longRunFile<State>(model: Model<State>, load: Workload, frames: number): string {
+export function longRunFile<State>(
+  model: TimelineModel<State>,
+  load: Workload,
+  frames: number,
+): string {
   const bench = benchOf(model, load);
   const track = bench.newTrack();
   bench.extendTo(track, frames);
@@ -77,7 +81,7 @@ export function longRunFile<State>(model: Model<State>, load: Workload, frames: 
   });
 }
 
-function benchOf<State>(model: Model<State>, { config, command }: Workload) {
+function benchOf<State>(model: TimelineModel<State>, { config, command }: Workload) {
   const newTrack = (): TrackHandle => openTrackOf(model, config);
   const extendTo = (track: TrackHandle, frames: number): void => {
     while (track.frameCount < frames) track.perform(command(track.commands.length));

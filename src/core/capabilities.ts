@@ -4,4 +4,6 @@ export interface Capabilities {
   readonly controller: boolean;
   /** Requests travel as messages and timers fire while the clock runs. Without it, every command is atomic. */
   readonly network: boolean;
+  /** min.insync.replicas is capped at the number of replicas. */
+  readonly cappedMinIsr: boolean;
 }

@@ -1,7 +1,6 @@
 /**
- * Error names a client, an operator or a broker sees. Kafka's own where Kafka has one; MiniKafka spells
- * OUT_OF_ORDER_SEQUENCE without Kafka's _NUMBER. VALUE_ERROR and KEY_ERROR are
- * MiniKafka's `ValueError` and `KeyError`, for which it has no code (specs/minikafka.md section 9).
+ * The error names that a client, an operator or a broker can see, under Kafka's names where Kafka has one. VALUE_ERROR
+ * and KEY_ERROR reject a command's arguments.
  */
 export const ERROR_CODES = [
   'FENCED_LEADER_EPOCH',

@@ -1,8 +1,8 @@
-import type { KafkaEvent } from '../models/kafka/events';
 import type { CommandType } from './command';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from './ids';
 import type { ErrorCode } from './error-codes';
 import type { Batch, LogRecord, RecordValue } from './log';
+import type { AnyModel } from './registry';
 import type { Why } from './why';
 
 /**
@@ -12,9 +12,14 @@ import type { Why } from './why';
 export type SimulationEvent = EventData & { readonly why: Why };
 
 /** A {@link SimulationEvent} without its reason. */
-export type EventData =
+export type EventData = SharedEvent | AnyModel<'event'>;
+
+/** The event of one type, without its reason. */
+export type EventOf<Type extends EventType> = Extract<EventData, { type: Type }>;
+
+/** The events that every model has. */
+export type SharedEvent =
   | ClusterOpened
-  | { readonly type: 'ClusterClosed'; readonly how: 'clean' | 'crash' }
   | RecordsAppended
   | ProduceWaiting
   | ProduceAcknowledged
@@ -22,23 +27,11 @@ export type EventData =
   | ProduceFailed
   | { readonly type: 'ProduceAbandoned'; readonly request: StepNumber }
   | FollowerFetched
-  | FetchRejected
   | LogTruncated
-  | IsrChanged
-  | { readonly type: 'IsrUnchanged'; readonly isr: readonly BrokerId[]; readonly cause: IsrCause }
   | HighWatermarkAdvanced
-  | LeaderElected
-  | PromotionRejected
-  | { readonly type: 'ReplicaRejoined'; readonly broker: BrokerId; readonly fetchTimeMs: Ms }
   | { readonly type: 'ClockAdvanced'; readonly fromMs: Ms; readonly toMs: Ms }
-  | RecordsRead
-  | ReadRejected
-  | ProducerEpochRegistered
-  | ProducerOpened
-  | ProducerRejected
   | CommandRejected
-  | CommandNotApplicable
-  | KafkaEvent;
+  | CommandNotApplicable;
 
 /** The cluster is open; everything that is not stored was computed anew. `first` marks a fresh topic. */
 export interface ClusterOpened {
@@ -52,7 +45,7 @@ export interface ClusterOpened {
   readonly highWatermarkBefore: Offset | null;
 }
 
-/** `batch` now stands at the end of the leader's log. */
+/** `batch` was appended to the leader's log. */
 export interface RecordsAppended {
   readonly type: 'RecordsAppended';
   readonly request: StepNumber;
@@ -63,11 +56,11 @@ export interface RecordsAppended {
   readonly requestLeaderEpoch: LeaderEpoch | null;
 }
 
-/** A producer's wish: an answer after every copy the ISR asks for, after the leader's append, or none. */
+/** When a producer wants its response: once the ISR has the batch, once the leader has it, or never. */
 export type Acks = 'all' | '1' | '0';
 
 /**
- * An acks=all request waits: until every broker in `captured` has reached `target` (exclusive end), or with Kafka,
+ * An acks=all request waits: until every broker in `captured` has reached `target` (exclusive end) or,
  * where `captured` is null, until the high watermark has.
  */
 export interface ProduceWaiting {
@@ -79,7 +72,7 @@ export interface ProduceWaiting {
   readonly captured: readonly BrokerId[] | null;
 }
 
-/** The producer is told success. With acks=0 nobody listens and `baseOffset` is null. */
+/** The producer gets a successful response. With acks=0 nobody listens and `baseOffset` is null. */
 export interface ProduceAcknowledged {
   readonly type: 'ProduceAcknowledged';
   readonly request: StepNumber;
@@ -94,7 +87,7 @@ export interface ProduceAcknowledged {
   readonly original?: Batch | undefined;
 }
 
-/** The request was refused before anything was written. */
+/** The request was rejected before anything was written. */
 export interface ProduceRejected {
   readonly type: 'ProduceRejected';
   readonly request: StepNumber;
@@ -117,7 +110,7 @@ export interface ProduceFailed {
     | 'FENCED_LEADER_EPOCH'
     | 'NOT_LEADER_OR_FOLLOWER'
     | 'REQUEST_TIMED_OUT';
-  /** First offset the batch has in the log, where the answer names it (Kafka). */
+  /** First offset the batch has in the log, where the response names it. */
   readonly baseOffset?: Offset;
 }
 
@@ -133,26 +126,14 @@ export interface FollowerFetched {
   readonly fetchTimeMs: Ms | null;
 }
 
-/** A follower's fetch ended with an error; with MiniKafka it ends the whole round. */
-export interface FetchRejected {
-  readonly type: 'FetchRejected';
-  readonly broker: BrokerId;
-  readonly leader: BrokerId;
-  readonly fetchOffset: Offset;
-  readonly error: 'INVALID_RECORD' | 'OFFSET_OUT_OF_RANGE';
-  readonly range: OffsetRange | null;
-  /** Followers of the same round that are not visited any more. */
-  readonly notVisited: readonly BrokerId[];
-}
-
 /** With OFFSET_OUT_OF_RANGE: what was asked for and the bounds, `end` inclusive as a position to fetch from. */
-interface OffsetRange {
+export interface OffsetRange {
   readonly requested: Offset;
   readonly start: Offset;
   readonly end: Offset;
 }
 
-/** Records from `to` up to `from` were cut off a log (both exclusive ends: from is the old LEO, to the new). */
+/** Records from `to` up to `from` were truncated from a log (both exclusive ends: from is the old LEO, to the new). */
 export interface LogTruncated {
   readonly type: 'LogTruncated';
   readonly broker: BrokerId;
@@ -163,7 +144,7 @@ export interface LogTruncated {
     | 'promotion'
     | 'rejoin'
     | 'byHand'
-    /** The leader's answer named the offset at which the histories part (TR-4). */
+    /** The leader's response named the offset at which the logs diverge (TR-4). */
     | 'divergence'
     /** To the own high watermark, where no epochs are known (BF-4) or none are asked for (before KIP-101). */
     | 'highWatermark'
@@ -171,23 +152,12 @@ export interface LogTruncated {
     | 'leaderEnd'
     /** Records that were never written to disk, or whose folder was deleted (RG-8). */
     | 'lostLog';
-  /** Whose answer to a fetch asked for the cut. Without the guard against stale answers: maybe a former leader. */
+  /** Whose fetch response caused the truncation. Without the guard against stale responses, maybe a former leader. */
   readonly leader?: BrokerId;
   readonly removed: readonly LogRecord[];
 }
 
-/** Why the ISR was computed. */
-export type IsrCause = 'refresh' | 'fetch' | 'removal' | 'promotion' | 'rejoin';
-
-/** The ISR is another set now; both are ascending. */
-export interface IsrChanged {
-  readonly type: 'IsrChanged';
-  readonly before: readonly BrokerId[];
-  readonly after: readonly BrokerId[];
-  readonly cause: IsrCause;
-}
-
-/** A high watermark moved up. `broker`: whose, where each replica has its own (Kafka: the leader's). */
+/** A high watermark moved up. `broker` is the leader, where each replica has a high watermark of its own. */
 export interface HighWatermarkAdvanced {
   readonly type: 'HighWatermarkAdvanced';
   readonly broker?: BrokerId;
@@ -195,63 +165,7 @@ export interface HighWatermarkAdvanced {
   readonly to: Offset;
 }
 
-/** `leader` leads from now on. */
-interface LeaderElected {
-  readonly type: 'LeaderElected';
-  readonly leader: BrokerId;
-  readonly leaderEpoch: LeaderEpoch;
-  readonly before: { readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
-  /** Whether leader and epoch were saved, so that a restart keeps them. */
-  readonly saved: boolean;
-}
-
-/** A promotion was refused and nothing changed. */
-interface PromotionRejected {
-  readonly type: 'PromotionRejected';
-  readonly broker: BrokerId;
-  readonly error: 'NOT_IN_SYNC_REPLICA' | 'INVALID_RECORD';
-}
-
-/** An ordinary consumer's read, answered from `broker`'s log up to the high watermark. */
-interface RecordsRead {
-  readonly type: 'RecordsRead';
-  readonly broker: BrokerId;
-  readonly offset: Offset;
-  readonly records: readonly LogRecord[];
-}
-
-/** A read outside the log. */
-interface ReadRejected {
-  readonly type: 'ReadRejected';
-  readonly broker: BrokerId;
-  readonly error: 'OFFSET_OUT_OF_RANGE';
-  readonly range: OffsetRange;
-}
-
-/** A producer epoch was announced: older ones are refused from now on. */
-interface ProducerEpochRegistered {
-  readonly type: 'ProducerEpochRegistered';
-  readonly producerId: number;
-  readonly producerEpoch: number;
-}
-
-/** A named idempotent producer got its id and epoch, which are saved at once. */
-interface ProducerOpened {
-  readonly type: 'ProducerOpened';
-  readonly name: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-}
-
-/** An announced producer epoch is older than a known one. */
-interface ProducerRejected {
-  readonly type: 'ProducerRejected';
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly error: 'PRODUCER_FENCED';
-}
-
-/** A command was refused for its arguments; nothing changed. */
+/** A command was rejected for its arguments; nothing changed. */
 export interface CommandRejected {
   readonly type: 'CommandRejected';
   readonly command: CommandType;

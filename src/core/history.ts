@@ -1,56 +1,42 @@
-import {
-  observeDurability,
-  startDurability,
-  type Durability,
-} from '../models/kafka/history/durability';
 import type { SimulationEvent } from './event';
 import type { BrokerId, LeaderEpoch, Offset } from './ids';
-import {
-  establishedLeader,
-  observeLosses,
-  observeEstablishedLeader,
-  type EstablishedLeader,
-} from '../models/kafka/history/established-leader';
-import {
-  noProduceRequests,
-  checkLossesAbove,
-  observeRequest,
-  type ProduceRequests,
-} from './produce-requests';
 import { emptyLog, firstDifference, type Log } from './log';
-import { append, emptyVector, type Vector } from './vector';
-import type { Registration } from './controller-view';
-import { brokerOf, type ClusterView } from './view';
+import { noProduceRequests, observeRequest, type ProduceRequests } from './produce-requests';
+import { brokerOf, establishedLeader, type ClusterView } from './view';
 
 /**
- * What the run so far has shown, folded event by event so that no frame has to look back: the promise ledger,
- * where logs differ, who led each epoch, and what consumers could read. Plain data, the same for every model.
+ * What the run has shown so far, updated event by event so that no frame has to look back. A model may extend it with
+ * what its invariants need.
  */
 export interface History {
   readonly ledger: ProduceRequests;
-  /** For each pair of brokers the first offset at which both have a record and the records differ. */
+  /** For each pair of brokers, the first offset at which both have a record and the records differ. */
   readonly divergences: readonly Divergence[];
-  /** Leader of each epoch, by epoch; the first one that was seen, null where nobody led. */
-  readonly leaders: Vector<BrokerId | null>;
-  /** What was readable: the first `end` records of `broker`'s log, as it was then. */
-  readonly readable: Readable;
   readonly committed: Committed;
-  /** The newest leader that took office, to be compared with the next; null where none is needed (MiniKafka). */
+  /** Kept by models with a controller, where the registered leader may not know it yet; otherwise null. */
   readonly lastLeader: EstablishedLeader | null;
-  /** What a cluster of processes has promised to keep. */
-  readonly durability: Durability;
+}
+
+/**
+ * The newest established leader: the controller names it, and it knows that it leads. `log` is its log as it
+ * last appended to it in this epoch; what its disk loses afterwards is still in there.
+ */
+export interface EstablishedLeader {
+  readonly broker: BrokerId;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly log: Log;
+}
+
+/** Keeps a model's history. `observe` returns the same object when nothing changed, which invariants rely on. */
+export interface HistoryTracker<Past extends History> {
+  start(view: ClusterView): Past;
+  observe(history: Past, before: ClusterView, event: SimulationEvent, after: ClusterView): Past;
 }
 
 /** Two logs that differ; `offset` is null when their common part is equal. */
 interface Divergence {
   readonly brokers: readonly [BrokerId, BrokerId];
   readonly offset: Offset | null;
-}
-
-/** The prefix that consumers could read at some frame. */
-interface Readable {
-  readonly broker: BrokerId;
-  readonly end: Offset;
 }
 
 /**
@@ -71,11 +57,8 @@ export function startHistory(view: ClusterView): History {
   return {
     ledger: noProduceRequests(),
     divergences: pairs,
-    leaders: emptyVector(),
-    readable: { broker: view.reader, end: 0 },
     committed: { log: emptyLog(), end: 0 },
     lastLeader: null,
-    durability: startDurability(),
   };
 }
 
@@ -97,35 +80,31 @@ export function readableEnd(view: ClusterView<{ readonly endOffset: Offset }>): 
   return Math.min(view.partition.highWatermark, end);
 }
 
-/** The history after `event`, which led from `before` to `after`. */
-export function observe(
-  history: History,
-  before: ClusterView,
+/** The history after an event, as far as the shared events tell it. */
+export function observeShared<Past extends History>(
+  history: Past,
   event: SimulationEvent,
   after: ClusterView,
-): History {
+): Past {
+  const ledger = observeRequest(history.ledger, event, after);
   const divergences = observeDivergences(history.divergences, event, after);
-  const withLogs = divergences === history.divergences ? history : { ...history, divergences };
-  const lastLeader = observeEstablishedLeader(history.lastLeader, event, after);
-  const requests = observeLedger(withLogs, before, event, after);
-  const terms = { before: history.lastLeader, now: lastLeader };
-  const ledger = observeLosses(requests, terms, event);
-  const leaders = observeLeaders(history.leaders, event);
-  const readable = observeReadable(withLogs, event, after);
   const committed = observeCommitted(history.committed, after);
-  const durability = observeDurability(history.durability, before, event, after);
-  if (
-    withLogs === history &&
-    lastLeader === history.lastLeader &&
+  const isSame =
     ledger === history.ledger &&
-    leaders === history.leaders &&
-    readable === history.readable &&
-    committed === history.committed &&
-    durability === history.durability
-  ) {
-    return history;
-  }
-  return { ledger, divergences, leaders, readable, committed, lastLeader, durability };
+    divergences === history.divergences &&
+    committed === history.committed;
+  return isSame ? history : { ...history, ledger, divergences, committed };
+}
+
+/** The divergences once a broker's log ends at `to`. */
+export function afterTruncation(
+  divergences: readonly Divergence[],
+  { broker, to }: { broker: BrokerId; to: Offset },
+): readonly Divergence[] {
+  const isGone = ({ brokers, offset }: Divergence): boolean =>
+    offset !== null && offset >= to && brokers.includes(broker);
+  if (!divergences.some(isGone)) return divergences;
+  return divergences.map((pair) => (isGone(pair) ? { ...pair, offset: null } : pair));
 }
 
 /** Costs a comparison while the high watermark stays, and never copies a log. */
@@ -142,14 +121,7 @@ function observeDivergences(
   event: SimulationEvent,
   after: ClusterView,
 ): readonly Divergence[] {
-  const cut = cutLog(event);
-  if (cut !== null) {
-    const { broker, to } = cut;
-    const healed = ({ brokers, offset }: Divergence): boolean =>
-      offset !== null && offset >= to && brokers.includes(broker);
-    if (!divergences.some(healed)) return divergences;
-    return divergences.map((pair) => (healed(pair) ? { ...pair, offset: null } : pair));
-  }
+  if (event.type === 'LogTruncated') return afterTruncation(divergences, event);
   const grown = grownLog(event);
   if (grown === null) return divergences;
   let next = divergences;
@@ -164,14 +136,6 @@ function observeDivergences(
   return next;
 }
 
-/** Whose log was cut by this event, and where. */
-function cutLog(event: SimulationEvent): { broker: BrokerId; to: Offset } | null {
-  if (event.type === 'LogTruncated') return event;
-  if (event.type !== 'NodeChanged' || event.node === 'controller') return null;
-  if (event.change === 'logLost') return { broker: event.node, to: 0 };
-  return event.lostFrom === null ? null : { broker: event.node, to: event.lostFrom };
-}
-
 /** Whose log grew by this event, and from where. */
 function grownLog(event: SimulationEvent): { broker: BrokerId; from: Offset } | null {
   if (event.type === 'RecordsAppended')
@@ -180,77 +144,4 @@ function grownLog(event: SimulationEvent): { broker: BrokerId; from: Offset } | 
     return { broker: event.broker, from: event.fetchOffset };
   }
   return null;
-}
-
-function observeLeaders(
-  leaders: Vector<BrokerId | null>,
-  event: SimulationEvent,
-): Vector<BrokerId | null> {
-  if (event.type === 'PartitionChanged') return registeredLeader(leaders, event.after);
-  if (event.type !== 'LeaderElected' && event.type !== 'ClusterOpened') return leaders;
-  let next = leaders;
-  for (let epoch: LeaderEpoch = leaders.size; epoch <= event.leaderEpoch; epoch += 1) {
-    next = append(next, event.leader);
-  }
-  return next;
-}
-
-/** Notes who leads in a registered epoch; nobody led in the ones between. */
-function registeredLeader(
-  leaders: Vector<BrokerId | null>,
-  { leader, leaderEpoch }: Registration,
-): Vector<BrokerId | null> {
-  if (leaderEpoch < leaders.size) return leaders;
-  let next = leaders;
-  while (next.size < leaderEpoch) next = append(next, null);
-  return append(next, leader);
-}
-
-function observeReadable(history: History, event: SimulationEvent, after: ClusterView): Readable {
-  const { readable } = history;
-  const end = readableEnd(after);
-  // In a cluster much else changes who answers reads, and up to where.
-  switch (after.controller === null ? event.type : 'HighWatermarkAdvanced') {
-    case 'HighWatermarkAdvanced':
-    case 'ClusterOpened':
-    case 'LeaderElected':
-    case 'LogTruncated':
-    case 'FollowerFetched':
-      // Kept while a longer prefix was readable before and is still there: what was readable is never forgotten.
-      if (after.reader === readable.broker && end <= readable.end) return readable;
-      return end >= readable.end ? { broker: after.reader, end } : readable;
-    default:
-      return readable;
-  }
-}
-
-function observeLedger(
-  history: History,
-  before: ClusterView,
-  event: SimulationEvent,
-  after: ClusterView,
-): ProduceRequests {
-  const ledger = observeRequest(history.ledger, event, after);
-  if (after.controller !== null) return ledger;
-  switch (event.type) {
-    case 'LogTruncated':
-    case 'LeaderElected':
-    case 'ClusterOpened':
-      return followLeader(history, before, after);
-    default:
-      return ledger;
-  }
-}
-
-/** The ledger once the leader's log may be another: it was cut, or another broker leads. */
-function followLeader(history: History, before: ClusterView, after: ClusterView): ProduceRequests {
-  const now = brokerOf(after, after.partition.leader);
-  const was = brokerOf(before, before.partition.leader);
-  if (!now || !was) return history.ledger;
-  const ends = [now.log.endOffset, was.log.endOffset];
-  const from =
-    divergenceOf(history, { one: now.brokerId, other: was.brokerId }) ?? Math.min(...ends);
-  return from < Math.max(...ends)
-    ? checkLossesAbove(history.ledger, now.log, from)
-    : history.ledger;
 }

@@ -1,6 +1,7 @@
 import type { ClusterConfig } from './config';
-import type { Command, CommandType } from './command';
+import type { Command } from './command';
 import type { SimulationEvent } from './event';
+import type { History, HistoryTracker } from './history';
 import type { BrokerId, Offset, StepNumber } from './ids';
 import type { MetricIndex } from './metric';
 import type { Invariant } from './invariant';
@@ -54,37 +55,29 @@ export interface Fact {
 }
 
 /**
- * Why the selected thing is as it is at this state, also why something did not move; null when there is no such
- * thing.
- */
-type Explainer<State> = (state: State, selection: Selection) => Explanation | null;
-
-/**
  * A replication protocol as a pure state machine: `decide` applies the rules, writes the state and emits events.
- * It knows no clock, no chance and no browser. `State` is plain data.
+ * It uses no clock, no unseeded randomness and no browser. `State` and `Past` are plain data.
  */
-export interface Model<State> {
+export interface Model<State, Config = ClusterConfig, Past extends History = History> {
   readonly id: string;
-  /** What a run of this configuration is a run of. */
-  titleOf(config: ClusterConfig): string;
-  /** Commands it understands, in the order in which the page offers them. */
-  readonly commands: readonly CommandType[];
-  readonly invariants: readonly Invariant[];
-  /** What is measured in its runs. */
+  /** The model's name, with whatever this configuration changes about it. */
+  titleOf(config: Config): string;
+  readonly history: HistoryTracker<Past>;
+  readonly invariants: readonly Invariant<Past>[];
   readonly metrics: MetricIndex;
-  /** State before the cluster was opened. Throws InputError for a configuration it refuses. */
-  create(config: ClusterConfig): State;
+  /** The state before the cluster is opened. Throws InputError for a configuration that it rejects. */
+  create(config: Config): State;
   /** Step 0: opens the cluster with a fresh topic. */
-  open(turn: StepContext<State>): void;
-  /** Emits at least one event. */
-  decide(turn: StepContext<State>, command: Command): void;
+  open(context: StepContext<State>): void;
+  /** Emits at least one event; CommandNotApplicable for another model's command. */
+  decide(context: StepContext<State>, command: Command): void;
   view(state: State): ClusterView;
-  /** Throws an Error with the values when the state could only come from a bug of ours. */
+  /** Throws an Error with the values when the state could only come from a bug. */
   assertWellFormed(state: State): void;
   /** What an event says, in one sentence; `before` and `after` are the cluster around it. */
   readonly sentenceOf: (event: SimulationEvent, before: ClusterView, after: ClusterView) => string;
-  /** Loads what answers why: it is asked for only when somebody selects something. */
-  explainer(): Promise<Explainer<State>>;
+  /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
+  explain(state: State, selection: Selection): Explanation | null;
 }
 
 /** Input that cannot be accepted: names the field and the reason, and loses nothing. */

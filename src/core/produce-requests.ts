@@ -11,7 +11,7 @@ export interface ProduceRequests {
   readonly counts: Readonly<Record<TrackedProduce['status'], number>>;
 }
 
-/** The ledger before the first request. */
+/** The state before the first request. */
 export function noProduceRequests(): ProduceRequests {
   return {
     promises: emptyVector(),
@@ -27,22 +27,25 @@ export function noProduceRequests(): ProduceRequests {
   };
 }
 
-/**
- * The ledger after an event of a produce request. Where requests travel (Kafka) the sending opens a promise, which
- * the append fills and the answer settles; where they do not (MiniKafka) the first of these opens it.
- */
+/** Starts to track a request when it is sent, in a model with a network. */
+export function trackSentRequest(
+  ledger: ProduceRequests,
+  sent: Pick<TrackedProduce, 'request' | 'values' | 'acks' | 'broker'>,
+): ProduceRequests {
+  return opened(ledger, { ...pendingRequest(sent), broker: sent.broker });
+}
+
+/** The requests after an append or a response. One that is not tracked yet is tracked from here on. */
 export function observeRequest(
   ledger: ProduceRequests,
   event: SimulationEvent,
   after: ClusterView,
 ): ProduceRequests {
   switch (event.type) {
-    case 'ProduceSent':
-      return opened(ledger, { ...sentPromise(event), broker: event.broker });
     case 'RecordsAppended': {
       const { request, acks, batch } = event;
       const { baseOffset, nextOffset, values } = batch;
-      return record(ledger, sentPromise({ request, values, acks }), {
+      return record(ledger, pendingRequest({ request, values, acks }), {
         acks,
         baseOffset,
         nextOffset,
@@ -50,7 +53,7 @@ export function observeRequest(
       });
     }
     case 'ProduceRejected':
-      return record(ledger, sentPromise(event), {
+      return record(ledger, pendingRequest(event), {
         status: event.error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'refused',
         error: event.error,
       });
@@ -59,10 +62,10 @@ export function observeRequest(
       const status = acks === '0' && !duplicate ? 'unanswered' : 'acknowledged';
       if (!duplicate) return settled(ledger, event.request, { status });
       const log = brokerOf(after, event.broker)?.log;
-      // An answer that travelled brings the batch along: the log may be another by now.
+      // A response that travelled brings the batch along: the log may be another by now.
       const batch = event.original ?? (log && batchAt(log, nextOffset - 1));
       const answer = { status, baseOffset, nextOffset, duplicate, batch } as const;
-      return record(ledger, sentPromise(event), answer);
+      return record(ledger, pendingRequest(event), answer);
     }
     case 'ProduceFailed':
       return settled(ledger, event.request, { status: 'unknown', error: event.error });
@@ -74,7 +77,7 @@ export function observeRequest(
 }
 
 /** A request of which nothing is known yet. */
-function sentPromise(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'>): TrackedProduce {
+function pendingRequest(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'>): TrackedProduce {
   const { request, values, acks } = sent;
   return {
     request,
@@ -86,14 +89,14 @@ function sentPromise(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'>):
     baseOffset: null,
     nextOffset: null,
     duplicate: false,
-    // Named from the start: promises of one shape are copied faster.
+    // Named from the start: objects of one shape are copied faster.
     batch: undefined,
   };
 }
 
 type Change = Partial<Omit<TrackedProduce, 'request' | 'values'>>;
 
-/** Settles the promise of a request, or opens it when there is none. */
+/** Updates a tracked request, or starts to track it. */
 function record(ledger: ProduceRequests, sent: TrackedProduce, change: Change): ProduceRequests {
   return at(ledger.promises, indexOfRequest(ledger, sent.request))?.request === sent.request
     ? settled(ledger, sent.request, change)
@@ -113,7 +116,7 @@ function settled(ledger: ProduceRequests, request: StepNumber, change: Change): 
   return changed(ledger, index, { ...promise, ...change });
 }
 
-/** Index of the first promise at or after `request`. Most requests are settled while they are the newest. */
+/** Index of the first request at or after `request`. Most requests are settled while they are the newest. */
 function indexOfRequest({ promises }: ProduceRequests, request: StepNumber): number {
   const newest = last(promises);
   if (newest === undefined || newest.request < request) return promises.size;
@@ -131,7 +134,7 @@ function changed(ledger: ProduceRequests, index: number, promise: TrackedProduce
 
 /**
  * Holds what was acknowledged above offset `from` against a leader's log: what it lacks is lost, what it has is not,
- * even if a leader before it lacked it. Looks at all requests: an earlier one may stand at a later offset.
+ * even if a leader before it lacked it. Looks at all requests: an earlier one may be stored at a later offset.
  */
 export function checkLossesAbove(ledger: ProduceRequests, log: Log, from: Offset): ProduceRequests {
   let next = ledger;
@@ -141,7 +144,7 @@ export function checkLossesAbove(ledger: ProduceRequests, log: Log, from: Offset
   return next;
 }
 
-/** The same for one request of the ledger. */
+/** The same for one request. */
 export function checkLossOf(
   ledger: ProduceRequests,
   log: Log,

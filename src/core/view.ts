@@ -1,4 +1,3 @@
-import type { LinkState } from './command';
 import type { ControllerView, Registration } from './controller-view';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
 import type { MessageSummary } from './message-summary';
@@ -26,7 +25,7 @@ export interface ClusterView<L = Log> {
   readonly timers: readonly TimerView[];
   readonly saved: SavedMetadata;
   readonly producers: readonly ProducerView[];
-  /** Null where there is none (MiniKafka). */
+  /** Null without the `controller` capability. */
   readonly controller: ControllerView | null;
   /** Links that are not simply open. */
   readonly links: readonly LinkView[];
@@ -52,6 +51,9 @@ export interface AppliedMetadata {
   readonly fenced: readonly BrokerId[];
   readonly minInsyncReplicas: number;
 }
+
+/** `held`: messages wait on the link. `cut`: messages are lost, including those in flight. */
+export type LinkState = 'open' | 'held' | 'cut';
 
 /** One direction of a link that is not simply open. */
 export interface LinkView {
@@ -91,7 +93,7 @@ interface ProposalView {
 export interface Settings {
   readonly minInsyncReplicas: number;
   readonly replicaLagTimeMaxMs: Ms;
-  /** The offset cap (MiniKafka; Kafka before 0.9). */
+  /** The offset cap (replica.lag.max.messages, before Kafka 0.9). */
   readonly replicaLagMaxOffsets: number | null;
   readonly replicaFetchMaxBytes: number;
 }
@@ -101,20 +103,20 @@ export interface BrokerView<L = Log> {
   readonly brokerId: BrokerId;
   readonly state: 'running' | 'paused' | 'crashed' | 'stopped';
   readonly log: L;
-  /** What this replica knows of the high watermark (MiniKafka: the one there is). */
+  /** What this replica knows of the high watermark; without a controller, all replicas share one. */
   readonly highWatermark: Offset;
-  /** Leader and epoch this broker believes in; null where brokers hold no belief of their own (MiniKafka). */
+  /** Leader and epoch this broker believes in; null without a controller. */
   readonly believes: { readonly leader: BrokerId | null; readonly leaderEpoch: LeaderEpoch } | null;
   /** When it last fetched, as its leader knows; null when it never did. */
   readonly lastFetchMs: Ms | null;
   /** When it was last provably at the leader's end; null where the model has no such time. */
   readonly lastCaughtUpMs: Ms | null;
   readonly leaderEpochStartOffset: Offset | null;
-  /** Null where a model has no more to tell than the fields above (MiniKafka). */
+  /** Null where a model has no more to show than the fields above. */
   readonly internals: BrokerInternals | null;
 }
 
-/** What a Kafka broker holds beside its log. */
+/** What a broker holds beside its log, in a model with a controller. */
 export interface BrokerInternals {
   readonly role: 'leader' | 'follower' | 'none';
   readonly partitionEpoch: number;
@@ -124,10 +126,10 @@ export interface BrokerInternals {
   readonly checkpointedHighWatermark: Offset;
   readonly cleanShutdown: boolean;
   readonly epochs: readonly { readonly epoch: LeaderEpoch; readonly startOffset: Offset }[];
-  /** While it leads: the committed ISR it counts with, what it asked for, and its book on the followers. */
+  /** While it leads: the committed ISR, the change it has proposed, and its view of the followers. */
   readonly isr: readonly BrokerId[];
   readonly proposal: ProposalView | null;
-  /** The ISR that its high watermark counts with while it leads. */
+  /** The ISR that its high watermark waits for while it leads. */
   readonly maximalIsr: readonly BrokerId[];
   readonly followers: readonly FollowerView[];
   /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
@@ -145,7 +147,7 @@ export interface BrokerInternals {
   readonly producerIds: number;
 }
 
-/** What is registered for the partition: by the controller, or by MiniKafka's replica set. */
+/** What is registered for the partition: by the controller, where there is one. */
 export interface PartitionView {
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
@@ -153,11 +155,11 @@ export interface PartitionView {
   /** Committed ISR, ascending. */
   readonly isr: readonly BrokerId[];
   /**
-   * Whom the registered leader counts with (ascending; fewer than the ISR only with the rule switched off). Null when
+   * The maximal ISR of the registered leader (ascending; fewer than the ISR only with the rule switched off). Null when
    * that is the ISR both for it and for the controller, and when nobody leads.
    */
   readonly maximalIsr: readonly BrokerId[] | null;
-  /** Null where there is none: MiniKafka, and Kafka with the feature off. */
+  /** Null where the feature is absent or off. */
   readonly eligibleLeaderReplicas: readonly BrokerId[] | null;
   readonly lastKnownLeader: BrokerId | null;
   /** The controller's leader recovery state; null where there is none. */
@@ -174,12 +176,12 @@ export interface WaiterView {
   readonly target: Offset;
   /** Broker at which it waits. */
   readonly broker: BrokerId;
-  /** Brokers that must reach the target (MiniKafka); null where the high watermark decides (Kafka). */
+  /** Brokers that must reach the target; null where the high watermark decides. */
   readonly captured: readonly BrokerId[] | null;
   readonly deadlineMs: Ms | null;
 }
 
-/** Something that travels. MiniKafka has none: its calls are atomic. */
+/** A request or response in flight; only with the `network` capability. */
 export interface MessageView {
   readonly id: number;
   readonly kind: string;
@@ -200,7 +202,7 @@ export interface CarriedRecord {
   readonly leaderEpoch: LeaderEpoch | null;
 }
 
-/** A timer that is running. MiniKafka has none. */
+/** A running timer; only with the `network` capability. */
 export interface TimerView {
   readonly owner: NodeId;
   readonly name: string;
@@ -235,16 +237,16 @@ export interface LogWindow {
   readonly batchEnds: readonly Offset[];
 }
 
-/** How a produce request stands. `lost` was acknowledged and is not in the log of the newest leader. */
+/** The status of a produce request. `lost` was acknowledged and is not in the log of the newest leader. */
 export type ProduceStatus =
   'pending' | 'acknowledged' | 'refused' | 'fenced' | 'unknown' | 'unanswered' | 'lost';
 
-/** One line of the promise ledger: a produce request from its sending to its outcome. */
+/** A produce request from its sending to its outcome. */
 export interface TrackedProduce {
   readonly request: StepNumber;
   readonly values: readonly RecordValue[];
   readonly acks: string;
-  /** Broker that it was sent to; null where requests do not travel (MiniKafka). */
+  /** Broker that it was sent to; null without a network. */
   readonly broker: BrokerId | null;
   readonly status: ProduceStatus;
   readonly error: string | null;
@@ -265,14 +267,19 @@ export function brokerOf<L>(
   return view.brokers.find((broker) => broker.brokerId === brokerId);
 }
 
-/** The registered min.insync.replicas as it counts: Kafka never asks for more than there are replicas, MiniKafka does. */
-export function effectiveMinIsrOf({
-  settings,
-  partition,
-  capabilities,
-}: ClusterView<unknown>): number {
-  const { minInsyncReplicas } = settings;
-  return !capabilities.controller
-    ? minInsyncReplicas
-    : Math.min(minInsyncReplicas, partition.replicas.length);
+/** The leader that is registered and knows it; null if there is none. */
+export function establishedLeader(view: ClusterView): BrokerView | null {
+  const { leader, leaderEpoch } = view.partition;
+  const broker = brokerOf(view, leader);
+  if (broker === undefined) return null;
+  const { believes } = broker;
+  if (believes === null) return broker;
+  return believes.leader === leader && believes.leaderEpoch === leaderEpoch ? broker : null;
+}
+
+/** The registered min.insync.replicas as the model applies it. */
+export function effectiveMinIsrOf(view: ClusterView<unknown>): number {
+  const { minInsyncReplicas } = view.settings;
+  const isCapped = view.capabilities.cappedMinIsr;
+  return isCapped ? Math.min(minInsyncReplicas, view.partition.replicas.length) : minInsyncReplicas;
 }

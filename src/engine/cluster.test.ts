@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventData } from '../core/event';
 import { oneRecord, registered, type ClusterPicture } from '../core/testing/cluster';
-import { causeOfFrame } from './cause';
-import * as clusterCauses from '../models/kafka/causes';
 import { overviewOf } from './overview';
 import { scriptedTrack, type ScriptedFrame } from './testing/scripted';
 
@@ -185,10 +183,7 @@ const track = scriptedTrack(
 
 function causeOf(name: string): string | null {
   const index = NAMES.indexOf(name);
-  const { step, event } = track.frame(index);
-  const { rows, stepStarts } = track;
-  const effect = { index, stepStart: stepStarts[step] ?? 0, event, stepStarts };
-  const cause = causeOfFrame(rows, effect, clusterCauses);
+  const cause = track.causeOf(track.frame(index));
   return cause === null ? null : (NAMES[cause] ?? '?');
 }
 

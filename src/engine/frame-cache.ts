@@ -1,5 +1,4 @@
 import type { FrameIndex } from '../core/ids';
-import type { Model } from '../core/model';
 import {
   blockOf,
   frameCount,
@@ -10,6 +9,7 @@ import {
   type Track,
 } from './track';
 import { trafficOfBlock, type Traffic } from './traffic';
+import type { TimelineModel } from './timeline-model';
 
 /** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
 const BLOCKS_KEPT = 32;
@@ -27,12 +27,12 @@ interface BlockTraffic {
  */
 export class FrameCache<State> {
   private readonly track: Track<State>;
-  private readonly model: Model<State>;
+  private readonly model: TimelineModel<State>;
   /** Least recently used first. */
   private readonly blocks = new Map<number, readonly Frame[]>();
   private readonly traffics = new Map<number, BlockTraffic>();
 
-  constructor(track: Track<State>, model: Model<State>) {
+  constructor(track: Track<State>, model: TimelineModel<State>) {
     this.track = track;
     this.model = model;
   }

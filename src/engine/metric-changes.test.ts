@@ -4,19 +4,20 @@ import type { Command } from '../core/command';
 import { KAFKA_METRICS } from '../models/kafka/metrics/metrics';
 import { listMetrics, readingOf, type MetricSet, type Reading } from '../core/metric';
 import { MINIKAFKA_METRICS } from '../models/minikafka/metrics';
-import type { ClusterConfig, Model } from '../core/model';
+import type { ClusterConfig } from '../core/model';
 import { kafka } from '../models/kafka/model';
 import { anyWalk, walk } from '../models/kafka/testing/walk';
 import { miniKafka } from '../models/minikafka/model';
 import { anyRun } from '../models/minikafka/testing/arbitrary';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import type { Frame } from './track';
+import type { TimelineModel } from './timeline-model';
 
 // Random runs take their time on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 function play<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   config: ClusterConfig,
   commands: readonly Command[],
 ): TrackHandle {
@@ -44,7 +45,7 @@ function changesByHand(set: MetricSet, track: TrackHandle): readonly (number[] |
 }
 
 function expectAllNoted<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   set: MetricSet,
   { config, commands }: { config: ClusterConfig; commands: readonly Command[] },
 ): void {

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../core/command';
 import { miniKafka } from '../models/minikafka/model';
-import { openTrackOf } from './track-handle';
+import { openTrackOf, type TrackHandle } from './track-handle';
 import { overviewOf } from './overview';
-import type { TrackHandle } from './track-handle';
 
 function run(commands: readonly Command[]): TrackHandle {
   const track = openTrackOf(miniKafka, {

@@ -1,5 +1,6 @@
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids';
-import { eventMarks, type Mark } from './event-marks';
+import { eventMarks } from './event-marks';
+import type { Mark } from './mark';
 import type { Rows } from './rows';
 
 /**
@@ -57,7 +58,7 @@ export function overviewOf(rows: Rows, columns: number): Overview {
     beliefs: maskBands(rows, samples, rows.believerMasks),
     logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
     highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
-    marks: eventMarks(rows, columns),
+    marks: eventMarks(rows.marks, columns),
     gaps: gaps(rows, columns),
   };
 }

@@ -2,6 +2,7 @@ import type { EventType, SimulationEvent } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../core/ids';
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
+import type { Mark } from './mark';
 
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
@@ -15,6 +16,7 @@ export interface Rows {
   readonly subjects: (BrokerId | null)[];
   /** What happened to the subject, where one kind of event tells several things (`crashed`, `fenced`, `shrink`). */
   readonly changes: (string | null)[];
+  readonly marks: Mark[];
   readonly nowMs: Ms[];
   readonly leaders: (BrokerId | null)[];
   readonly leaderEpochs: LeaderEpoch[];
@@ -39,6 +41,7 @@ export function emptyRows(view: ClusterView): Rows {
     kinds: [],
     subjects: [],
     changes: [],
+    marks: [],
     nowMs: [],
     leaders: [],
     leaderEpochs: [],
@@ -51,7 +54,7 @@ export function emptyRows(view: ClusterView): Rows {
   };
 }
 
-/** Adds the numbers of the next frame. */
+/** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
 export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): void {
   const { partition } = view;
   rows.kinds.push(event.type);
@@ -108,6 +111,7 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     kinds: rows.kinds.slice(0, frames),
     subjects: rows.subjects.slice(0, frames),
     changes: rows.changes.slice(0, frames),
+    marks: rows.marks.slice(0, frames),
     nowMs: rows.nowMs.slice(0, frames),
     leaders: rows.leaders.slice(0, frames),
     leaderEpochs: rows.leaderEpochs.slice(0, frames),

@@ -12,7 +12,7 @@ import {
 
 /**
  * The frame, at or before `at`, that made the selected thing what it is, or null. `stepStarts` is the first frame
- * of each step. A selection of the frame itself has its own question: `causeOfFrame`.
+ * of each step. A selection of the frame itself has its own question: the model's `causeOf`.
  */
 export function causeOfSelection(
   rows: Rows,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../core/command';
 import { kafkaDefaults } from '../models/kafka/defaults';
 import { InputError } from '../core/model';
-import { openTrack } from '../models/index';
+import { openTrack } from '../models/load';
 import { miniKafka } from '../models/minikafka/model';
 import { MINIKAFKA_LOAD } from '../bench/long-run';
 import { openTrackOf, type TrackHandle } from './track-handle';

@@ -1,11 +1,10 @@
-import type { Command, CommandType } from '../core/command';
+import type { Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { Invariant, Situation } from '../core/invariant';
-import type { ClusterConfig, Explanation, Model, Selection } from '../core/model';
+import type { ClusterConfig, Explanation, Selection } from '../core/model';
 import { takeStep } from '../core/step';
 import type { ClusterView } from '../core/view';
-import type { ClusterCauses } from './cause';
 import { FrameCache } from './frame-cache';
 import { lastChanges } from './metric-changes';
 import type { Rows } from './rows';
@@ -22,21 +21,20 @@ import {
   type Track,
 } from './track';
 import type { Traffic } from './traffic';
+import type { MessageExplainer, TimelineModel } from './timeline-model';
 
 /** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
 export interface TrackHandle {
   readonly modelId: string;
   readonly modelTitle: string;
-  /** Commands the model understands, in the order in which to offer them. */
-  readonly commandTypes: readonly CommandType[];
   readonly invariants: readonly (Pick<Invariant, 'id' | 'source'> & { readonly claim: string })[];
   readonly config: ClusterConfig;
   /** Commands of step 1, 2, 3... */
   readonly commands: readonly Command[];
   readonly stepStarts: readonly FrameIndex[];
   readonly rows: Rows;
-  /** How causes are found in it; null for a run of MiniKafka. */
-  readonly clusterCauses: ClusterCauses | null;
+  /** Null for a model without a network. */
+  readonly messages: MessageExplainer | null;
   readonly breaks: readonly Violation[];
   readonly frameCount: number;
   /** What stands after the last frame. */
@@ -52,7 +50,9 @@ export interface TrackHandle {
   /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
   perform(command: Command): void;
   /** Why the selected thing is as it is after a frame. */
-  explain(frame: FrameIndex, selection: Selection): Promise<Explanation | null>;
+  explain(frame: FrameIndex, selection: Selection): Explanation | null;
+  /** The frame that made this one happen, or null when its own command did. */
+  causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
   sentenceOf(event: SimulationEvent, before: ClusterView, after: ClusterView): string;
   /** The newest frame up to this one at which each metric changed, in the order of `listMetrics`; null: none did. */
@@ -71,23 +71,15 @@ export interface PreviewedEvent {
   readonly after: ClusterView;
 }
 
-/**
- * A new track of a model; a cluster of processes brings how its causes are found. Throws InputError for a
- * configuration the model refuses.
- */
+/** A new track of a model. Throws InputError for a configuration that the model rejects. */
 export function openTrackOf<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   config: ClusterConfig,
-  causes: ClusterCauses | null = null,
 ): TrackHandle {
-  return handleOf(model, createTrack(model, config), causes);
+  return handleOf(model, createTrack(model, config));
 }
 
-function handleOf<State>(
-  model: Model<State>,
-  track: Track<State>,
-  clusterCauses: ClusterCauses | null,
-): TrackHandle {
+function handleOf<State>(model: TimelineModel<State>, track: Track<State>): TrackHandle {
   const cache = new FrameCache(track, model);
   const shown = { frame: -1, state: track.head.state };
   const stateAfter = (frame: FrameIndex): State => {
@@ -99,13 +91,12 @@ function handleOf<State>(
   return {
     modelId: model.id,
     modelTitle: model.titleOf(track.config),
-    commandTypes: model.commands,
     invariants: model.invariants.map(({ id, claim, source }) => ({ id, claim: claim(), source })),
     config: track.config,
     commands: track.commands,
     stepStarts: track.stepStarts,
     rows: track.rows,
-    clusterCauses,
+    messages: model.messages ?? null,
     breaks: track.breaks,
     get frameCount() {
       return frameCount(track);
@@ -121,20 +112,21 @@ function handleOf<State>(
     perform: (command) => {
       appendStep(track, model, command);
     },
-    explain: async (frame, selection) => {
-      const explain = await model.explainer();
-      return explain(stateAfter(frame), selection);
+    explain: (frame, selection) => model.explain(stateAfter(frame), selection),
+    causeOf({ index, step, event }) {
+      const { rows, stepStarts } = track;
+      return model.causeOf(rows, { index, event, stepStart: stepStarts[step] ?? 0, stepStarts });
     },
     sentenceOf: (event, before, after) => model.sentenceOf(event, before, after),
     lastChanges: (frame) => lastChanges(track.metricChanges, frame),
     preview: (step, ...commands) =>
       previewSteps(model, stateAfter(lastFrameOf(track, step)), { after: step, commands }),
-    upTo: (step) => handleOf(model, trackUpTo(track, model, step), clusterCauses),
+    upTo: (step) => handleOf(model, trackUpTo(track, model, step)),
   };
 }
 
 function previewSteps<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   start: State,
   next: { after: StepNumber; commands: readonly Command[] },
 ): readonly PreviewedEvent[] {

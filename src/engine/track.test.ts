@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../core/command';
-import { observe, startHistory } from '../core/history';
 import type { ClusterConfig } from '../core/model';
 import { takeStep } from '../core/step';
 import { miniKafka } from '../models/minikafka/model';
@@ -43,13 +42,21 @@ function allFrames(track: Track<MiniKafkaState>): readonly Frame[] {
 /** The same run made step by step, without track, checkpoint or replay. */
 function framesByHand(config: ClusterConfig, commands: readonly Command[]): readonly Frame[] {
   let state = miniKafka.create(config);
-  let situation = { view: miniKafka.view(state), history: startHistory(miniKafka.view(state)) };
+  let situation = {
+    view: miniKafka.view(state),
+    history: miniKafka.history.start(miniKafka.view(state)),
+  };
   const frames: Frame[] = [];
   for (const [step, command] of [null, ...commands].entries()) {
     for (const made of takeStep(miniKafka, state, step, command)) {
       state = made.state;
       const view = miniKafka.view(state);
-      const history = observe(situation.history, situation.view, made.event, view);
+      const history = miniKafka.history.observe(
+        situation.history,
+        situation.view,
+        made.event,
+        view,
+      );
       const after = { view, history };
       frames.push({ index: frames.length, step, event: made.event, before: situation, after });
       situation = after;

@@ -1,14 +1,15 @@
 import type { Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
-import { observe, startHistory, type History } from '../core/history';
+import type { History } from '../core/history';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
-import type { ClusterConfig, Model } from '../core/model';
+import type { ClusterConfig } from '../core/model';
 import { takeStep } from '../core/step';
 import type { ClusterView } from '../core/view';
 import { lastUpTo } from './last-up-to';
 import { changesUpTo, noChanges, type MetricChanges } from './metric-changes';
 import { addRow, emptyRows, rowsUpTo, type Rows } from './rows';
+import type { TimelineModel } from './timeline-model';
 
 /**
  * One model's run: configuration, commands and what is needed to show any frame of it. Frames are not kept but
@@ -66,10 +67,13 @@ export const CHECKPOINT_STEPS = 16;
 const CHECKPOINT_FRAMES = 64;
 
 /** A new track whose cluster was just opened (step 0). Throws InputError for a configuration the model refuses. */
-export function createTrack<State>(model: Model<State>, config: ClusterConfig): Track<State> {
+export function createTrack<State>(
+  model: TimelineModel<State>,
+  config: ClusterConfig,
+): Track<State> {
   const state = model.create(config);
   const view = model.view(state);
-  const head = { state, view, history: startHistory(view) };
+  const head = { state, view, history: model.history.start(view) };
   const track: Track<State> = {
     modelId: model.id,
     config,
@@ -88,7 +92,7 @@ export function createTrack<State>(model: Model<State>, config: ClusterConfig): 
 /** Runs one more command at the end of the track. Throws when the model breaks its own shape: our bug. */
 export function appendStep<State>(
   track: Track<State>,
-  model: Model<State>,
+  model: TimelineModel<State>,
   command: Command,
 ): void {
   runStep(track, model, command);
@@ -101,7 +105,7 @@ export function appendStep<State>(
  */
 export function trackUpTo<State>(
   track: Track<State>,
-  model: Model<State>,
+  model: TimelineModel<State>,
   step: StepNumber,
 ): Track<State> {
   const end = lastFrameOf(track, step);
@@ -151,7 +155,11 @@ export function lastFrameOf<State>(track: Track<State>, step: StepNumber): Frame
   return (track.stepStarts[step + 1] ?? frameCount(track)) - 1;
 }
 
-function runStep<State>(track: Track<State>, model: Model<State>, command: Command | null): void {
+function runStep<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  command: Command | null,
+): void {
   const step = track.stepStarts.length;
   const start = frameCount(track);
   const frames = framesOf(model, track.head, step, command);
@@ -166,6 +174,7 @@ function runStep<State>(track: Track<State>, model: Model<State>, command: Comma
     const { event, state, before, after } = frame;
     checkInvariants(track, model, frame, index);
     addRow(track.rows, event, after.view);
+    track.rows.marks.push(model.markOf(track.rows, index));
     // Before the first frame there is no cluster to compare with.
     if (index > 0) model.metrics.compare(before, after, noteChange);
     track.head = { state, view: after.view, history: after.history };
@@ -189,7 +198,7 @@ interface RawFrame<State> {
 }
 
 function framesOf<State>(
-  model: Model<State>,
+  model: TimelineModel<State>,
   from: Checkpoint<State>,
   step: StepNumber,
   command: Command | null,
@@ -199,7 +208,10 @@ function framesOf<State>(
   return takeStep(model, from.state, step, command).map(({ event, state }) => {
     const view: ClusterView = state === viewed ? before.view : model.view(state);
     viewed = state;
-    const after = { view, history: observe(before.history, before.view, event, view) };
+    const after = {
+      view,
+      history: model.history.observe(before.history, before.view, event, view),
+    };
     const frame = { event, state, before, after };
     before = after;
     return frame;
@@ -208,7 +220,7 @@ function framesOf<State>(
 
 function checkInvariants<State>(
   track: Track<State>,
-  model: Model<State>,
+  model: TimelineModel<State>,
   frame: RawFrame<State>,
   index: FrameIndex,
 ): void {
@@ -224,7 +236,11 @@ function checkInvariants<State>(
  * Frame `index`, replayed from the nearest checkpoint. Throws RangeError outside the track. Costs at most
  * {@link CHECKPOINT_STEPS} steps, whatever the length of the track.
  */
-export function frameAt<State>(track: Track<State>, model: Model<State>, index: FrameIndex): Frame {
+export function frameAt<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  index: FrameIndex,
+): Frame {
   const frame = framesBetween(track, model, { from: index, to: index + 1 })[0];
   if (frame === undefined)
     throw new RangeError(`no frame ${index} in a run of ${frameCount(track)}`);
@@ -234,7 +250,7 @@ export function frameAt<State>(track: Track<State>, model: Model<State>, index: 
 /** Frames with `from` <= index < `to`, clamped to the track. */
 export function framesBetween<State>(
   track: Track<State>,
-  model: Model<State>,
+  model: TimelineModel<State>,
   range: { from: FrameIndex; to: FrameIndex },
 ): readonly Frame[] {
   const from = Math.max(0, range.from);
@@ -258,7 +274,11 @@ export function framesBetween<State>(
 }
 
 /** The model's state after frame `index`; for questions that the view does not answer. */
-export function stateAt<State>(track: Track<State>, model: Model<State>, index: FrameIndex): State {
+export function stateAt<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  index: FrameIndex,
+): State {
   const step = stepOf(track, index);
   const base = track.checkpoints[blockOf(track, step)];
   let state = (base ?? track.head).state;

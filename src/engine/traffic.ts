@@ -1,8 +1,8 @@
-import type { Model } from '../core/model';
 import { takeStep } from '../core/step';
 import type { FramedTransition, MessageTransition } from '../core/message-transition';
 import type { ClusterView } from '../core/view';
 import { framesOfBlock, type Track } from './track';
+import type { TimelineModel } from './timeline-model';
 
 /** What happened to the messages of a block, in order; and what was on its way before it. */
 export interface Traffic {
@@ -13,7 +13,7 @@ export interface Traffic {
 /** The traffic of block `block`: its steps are made once more. */
 export function trafficOfBlock<State>(
   track: Track<State>,
-  model: Model<State>,
+  model: TimelineModel<State>,
   block: number,
 ): Traffic {
   const base = track.checkpoints[block];

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../core/command';
 import { miniKafka } from '../models/minikafka/model';
-import { openTrackOf } from './track-handle';
-import type { TrackHandle } from './track-handle';
+import { openTrackOf, type TrackHandle } from './track-handle';
 import { produceWindow, windowOf } from './window';
 
 function run(commands: readonly Command[]): TrackHandle {

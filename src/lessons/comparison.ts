@@ -1,9 +1,10 @@
-import type { KafkaBehaviour } from '../core/config';
+import type { KafkaBehaviour } from '../models/kafka/config-schema';
 import type { Command } from '../core/command';
 import type { Ms } from '../core/ids';
 import type { GenerationName } from '../models/kafka/versions';
 import type { ClusterConfig } from '../core/model';
 import type { Expectation } from './scenario';
+import { settingsOf } from '../models/kafka/defaults';
 
 /**
  * The same commands under two behaviours of Kafka. What happens is computed by the model; `expect` is what a test
@@ -62,8 +63,7 @@ export function configOfSide(
   { config }: Pick<Comparison, 'config'>,
   { behaviour }: Pick<Side, 'behaviour'>,
 ): ClusterConfig {
-  if (config.kafka === undefined) throw new Error('a comparison is about the Kafka model');
-  return { ...config, kafka: { ...config.kafka, behaviour } };
+  return { ...config, kafka: { ...settingsOf(config), behaviour } };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listRecordings, recordingsFolder } from '../cli/recordings';
-import type { KafkaBehaviour } from '../core/config';
+import type { KafkaBehaviour } from '../models/kafka/config-schema';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
 import { kafka } from '../models/kafka/model';
 import { firstDifferenceOf, RunFacts } from '../engine/first-difference';

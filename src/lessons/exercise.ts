@@ -17,6 +17,8 @@ export interface Exercise {
   readonly hint: string;
   /** The reference answer. */
   readonly answer: string;
+  /** Only a run of this model can solve it. */
+  readonly modelId: string;
   /** Scenario to start from. */
   readonly scenarioId: string;
   solvedBy(frame: SolutionFrame): boolean;
@@ -40,6 +42,7 @@ const closeIsNotEnough: Exercise = {
   hint: 'Open the Config tab, set the offset cap to 1, untick “Give the same commands again” and start the run: a follower that lacks one record is still near. Then give commands with the buttons: produce a record, and take the follower out (“more…”, then “remove from ISR”). What does the high watermark do, and what does the next refresh find?',
   answer:
     'Being near says nothing about the committed prefix, and nothing about freshness either. While the follower is out, the high watermark moves past its log end, and consumers may read up to there. If it came back now, the lowest log end of the ISR would lie below what was already promised. So a follower must also have LEO ≥ HW.',
+  modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event, before, after, step, commands }) => {
     const computed = computedFrom(event, { before, after }, commands[step - 1]);
@@ -86,6 +89,7 @@ const minimumOfOne: Exercise = {
   hint: 'Open the Config tab, set min.insync.replicas to 1, leave “Give the same commands again” ticked and start the run: every command stays, only the minimum changes.',
   answer:
     'It is accepted. The ISR {1} has one member, which is the new minimum, so the check before the append passes. The request captures that ISR, and the leader alone has the record at once, so it is answered in the same step. This is allowed, and it promises one copy only.',
+  modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event, after, config }) => {
     const { leader, isr } = after.view.partition;
@@ -111,6 +115,7 @@ const failureAfterAppend: Exercise = {
   hint: 'The request must be accepted first, so the ISR must be large enough: go to the start (Home) and use the produce button with acks=all. While it waits, take the follower that it waits for out of the ISR (“more…”, then “remove from ISR”).',
   answer:
     'Produce with acks=all while the ISR is {1, 2} and the minimum is 2: the leader appends, and the request waits for broker 2. Then remove broker 2 from the ISR. The ISR is below the minimum, and the request fails. Its record stays in the log of the leader, and consumers can even read it: an error is no proof that nothing happened.',
+  modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event }) =>
     event.type === 'ProduceFailed' && event.error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterConfig } from '../core/model';
-import { KAFKA_4_4 } from '../models/kafka/defaults';
+import { KAFKA_4_4, settingsOf } from '../models/kafka/defaults';
 import { kafka } from '../models/kafka/model';
 import { VIOLATIONS } from '../models/kafka/testing/violations';
 import { appendStep, createTrack } from '../engine/track';
@@ -11,7 +11,7 @@ const older = scenarios.filter(({ chapter }) => chapter === 'What older Kafkas g
 
 /** The names of the rules that a scenario's cluster has otherwise than Kafka 4.4. */
 function switchedIn({ config }: Scenario): readonly string[] {
-  const behaviour = config.kafka?.behaviour ?? KAFKA_4_4;
+  const behaviour = settingsOf(config).behaviour;
   return Object.entries(behaviour).flatMap(([name, value]) =>
     value === KAFKA_4_4[name as keyof typeof KAFKA_4_4] ? [] : [name],
   );
@@ -19,8 +19,8 @@ function switchedIn({ config }: Scenario): readonly string[] {
 
 /** The invariants that a scenario breaks in Kafka 4.4. */
 function brokenIn44({ config, steps }: Scenario): readonly string[] {
-  const kafkaConfig = config.kafka && { ...config.kafka, behaviour: KAFKA_4_4 };
-  const current: ClusterConfig = { ...config, ...(kafkaConfig && { kafka: kafkaConfig }) };
+  const kafkaConfig = { ...settingsOf(config), behaviour: KAFKA_4_4 };
+  const current: ClusterConfig = { ...config, kafka: kafkaConfig };
   const track = createTrack(kafka, current);
   for (const { command } of steps) appendStep(track, kafka, command);
   return track.breaks.map(({ invariant }) => invariant);

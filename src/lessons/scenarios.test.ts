@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { recordingText } from '../cli/recordings';
-import type { Model } from '../core/model';
 import { parseAcks } from '../models/minikafka/rules/append';
 import { kafka } from '../models/kafka/model';
 import { miniKafka } from '../models/minikafka/model';
@@ -25,12 +24,13 @@ import { probeStep, sameValue } from './probe';
 import { scenario as template } from './scenario-template';
 import { scenario as experiment } from '../models/minikafka/scenarios/01-shrink-recover-fence';
 import { CHAPTERS, defineScenario, type Scenario } from './scenario';
+import type { TimelineModel } from '../engine/timeline-model';
 
 const TEXT_MAX = 400;
 const LABEL_MAX = 12;
 const SENTENCE_MAX = 160;
 
-function playWith<State>(model: Model<State>, scenario: Scenario) {
+function playWith<State>(model: TimelineModel<State>, scenario: Scenario) {
   const track = createTrack(model, scenario.config);
   for (const { command } of scenario.steps) appendStep(track, model, command);
   const { breaks } = track;
@@ -43,7 +43,8 @@ function playWith<State>(model: Model<State>, scenario: Scenario) {
 }
 
 /** What came of a scenario, and its model's words for an event. */
-interface Played extends Pick<Track<unknown>, 'breaks'>, Pick<Model<unknown>, 'sentenceOf'> {
+interface Played
+  extends Pick<Track<unknown>, 'breaks'>, Pick<TimelineModel<unknown>, 'sentenceOf'> {
   readonly frames: readonly Frame[];
 }
 

@@ -1,57 +1,53 @@
-import { InputError, type ClusterConfig, type Model } from '../core/model';
-import type { ClusterCauses } from '../engine/cause';
-import { openTrackOf, type TrackHandle } from '../engine/track-handle';
+import type { Command, CommandType } from '../core/command';
+import { InputError } from '../core/model';
+import { typeOf, type CommandDefinition } from './common/command-definition';
+import type { ModelDefinition } from './common/model-definition';
+import { kafkaDefinition } from './kafka/definition';
+import { miniKafkaDefinition } from './minikafka/definition';
 
-/** Opens a run of one model; the model's own type of state stays inside. */
-type Opener = (config: ClusterConfig) => TrackHandle;
+/** The table of models. The rules of each are in `ID/model.ts`, which only the worker loads (load.ts). */
+export const MODELS: readonly ModelDefinition[] = [miniKafkaDefinition, kafkaDefinition];
 
-/** A model by name, and how to load it. */
-interface Listed {
-  readonly name: string;
-  readonly load: () => Promise<Opener>;
-}
-
-/** Each model is loaded when a run of it is first opened: nobody waits for a model that is not shown. */
-const MODELS: ReadonlyMap<string, Listed> = new Map([
-  [
-    'minikafka',
-    {
-      name: 'MiniKafka',
-      load: async () => openerOf((await import('./minikafka/model')).miniKafka),
-    },
-  ],
-  [
-    'kafka',
-    {
-      name: 'Apache Kafka',
-      load: async () => {
-        const [{ kafka }, causes] = await Promise.all([
-          import('./kafka/model'),
-          import('./kafka/causes'),
-        ]);
-        return openerOf(kafka, causes);
-      },
-    },
-  ],
-]);
-
-/** The models there are, with short names for lists. */
-export const modelNames: readonly { readonly id: string; readonly name: string }[] = [
-  ...MODELS,
-].map(([id, { name }]) => ({ id, name }));
-
-function openerOf<State>(model: Model<State>, causes: ClusterCauses | null = null): Opener {
-  return (config) => openTrackOf(model, config, causes);
-}
-
-/** Fetches every model ahead of its first run. Rejects when the network does not give one; it is tried again then. */
-export async function fetchModels(): Promise<void> {
-  await Promise.all([...MODELS.values()].map(({ load }) => load()));
-}
-
-/** A new run of a model. Rejects with InputError for an unknown model or a configuration the model refuses. */
-export async function openTrack(modelId: string, config: ClusterConfig): Promise<TrackHandle> {
-  const model = MODELS.get(modelId);
+/** Throws InputError for an unknown id. */
+export function modelOf(modelId: string): ModelDefinition {
+  const model = MODELS.find(({ id }) => id === modelId);
   if (model === undefined) throw new InputError('modelId', `there is no model “${modelId}”`);
-  return (await model.load())(config);
+  return model;
+}
+
+/** The commands that the page offers for a model, in order. */
+function offeredCommands(modelId: string): readonly CommandDefinition[] {
+  return commandsOf(modelOf(modelId)).filter(({ hidden }) => !hidden);
+}
+
+/** A model's own definition of a command that it offers. Throws for any other. */
+export function offeredCommand(modelId: string, type: CommandType): CommandDefinition {
+  const found = offeredCommands(modelId).find((command) => typeOf(command) === type);
+  if (found === undefined) throw new Error(`${modelId} does not offer ${type}`);
+  return found;
+}
+
+/** The types of {@link offeredCommands}. */
+export function offeredTypes(modelId: string): readonly CommandType[] {
+  // The type Command is the union of what the definitions' schemas accept.
+  return offeredCommands(modelId).map(typeOf) as CommandType[];
+}
+
+/** Every command of any model, by type. Models that share a type share its schema, name and description. */
+export const ALL_COMMANDS: ReadonlyMap<string, CommandDefinition> = new Map(
+  MODELS.flatMap(commandsOf).map((definition) => [typeOf(definition), definition]),
+);
+
+/** A command's short name. */
+export function commandName(type: CommandType): string {
+  return ALL_COMMANDS.get(type)?.name() ?? type;
+}
+
+/** What a command asks for, as an imperative sentence. */
+export function commandSentence(command: Command): string {
+  return ALL_COMMANDS.get(command.type)?.describe(command) ?? command.type;
+}
+
+function commandsOf({ commandGroups }: ModelDefinition): readonly CommandDefinition[] {
+  return commandGroups.flatMap(({ commands }) => commands);
 }

@@ -1,7 +1,7 @@
 import type { Exercise } from '../lessons/exercise';
 import type { Scenario } from '../lessons/scenario';
 import { localizeChapter, localizeExercise, localizeScenario } from '../lessons/localize';
-import { modelNames } from '../models/index';
+import { MODELS } from '../models';
 import { charactersOf } from '../i18n/characters';
 import type { RunRepository } from './storage/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from './protocol';
@@ -13,7 +13,7 @@ export function catalogueOf(
   repository: RunRepository,
 ): Catalogue {
   return {
-    models: modelNames,
+    models: MODELS.map(({ id, name }) => ({ id, name })),
     chapters: chaptersOf(scenarios),
     exercises: exercises.map((exercise) => {
       const { id, number, scenarioId } = exercise;

@@ -5,7 +5,7 @@ import type { Selection } from '../core/model';
 import { changedNumbers } from '../models/common/changes';
 import { labelText } from '../models/kafka/narration/message-label';
 import { upcomingSentence } from '../models/kafka/narration/timers';
-import { openTrack } from '../models/index';
+import { openTrack } from '../models/load';
 import { loadLanguage } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
 import type { Frame } from '../engine/track';
@@ -78,14 +78,14 @@ async function* told(track: TrackHandle): AsyncGenerator<string> {
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
     const { index, event, before, after } = frame;
     yield track.sentenceOf(event, before.view, after.view);
-    const reason = await explainSelection(track, index, { kind: 'frame' });
+    const reason = explainSelection(track, index, { kind: 'frame' });
     if (reason !== null) yield* textsOf(reason);
     yield* after.view.messages.map(({ saying }) => labelText(saying));
     if (index % EVERY !== 0) continue;
     yield* changedNumbers(before.view, after.view);
     yield* after.view.timers.map((timer) => upcomingSentence(timer, after.view).sentence);
     for (const selection of selectionsOf(frame)) {
-      const answer = await explainSelection(track, index, selection);
+      const answer = explainSelection(track, index, selection);
       if (answer !== null) yield* textsOf(answer);
     }
   }

@@ -5,7 +5,7 @@ import {
   type Side,
 } from '../lessons/comparison';
 import { comparisons, recordedComparisons } from '../lessons/comparisons';
-import { openTrack } from '../models/index';
+import { openTrack } from '../models/load';
 import { firstDifferenceOf, RunFacts, type FirstDifference } from '../engine/first-difference';
 import type { TrackHandle } from '../engine/track-handle';
 import { frameData } from './frame-data';

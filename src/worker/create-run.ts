@@ -49,7 +49,7 @@ export async function createdRun(
   const scenario = await scenarios.find(scenarioId);
   if (scenarioId !== null && scenario === null) throw notFound('scenario', scenarioId);
   const title = checkTitle(options.title);
-  const config = checkConfig(options.config);
+  const config = checkConfig(modelId, options.config);
   const commands = scenario?.steps.map((step) => step.command) ?? [];
   const run = named({ title, scenarioId, modelId, config, forkedFrom: null });
   return await replayNew(scenarios, run, commands);
@@ -63,7 +63,7 @@ async function copiedRun(
   const { track, run } = of.open;
   const step = track.stepOf(checkFrame(track, of.options.copyAt ?? 0, 'copyAt'));
   const title = checkTitle(of.options.title);
-  const config = checkConfig(of.options.config);
+  const config = checkConfig(run.modelId, of.options.config);
   const { scenarioId, modelId } = run;
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
   const result = await replayNew(scenarios, copy, track.commands);

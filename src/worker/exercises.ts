@@ -14,12 +14,11 @@ export function solvedFrames(
 ): ReadonlyMap<string, FrameIndex> {
   const solved = new Map<string, FrameIndex>();
   const { config, commands } = track;
-  // The exercises are the chapter's, about its own program.
-  if (track.modelId !== 'minikafka') return solved;
+  const own = exercises.filter(({ modelId }) => modelId === track.modelId);
   const end = Math.min(track.frameCount, from + FRAMES_MAX);
-  for (let at = from; at < end && solved.size < exercises.length; at += FRAMES_AT_ONCE) {
+  for (let at = from; at < end && solved.size < own.length; at += FRAMES_AT_ONCE) {
     for (const frame of track.frames({ from: at, to: Math.min(end, at + FRAMES_AT_ONCE) })) {
-      for (const exercise of exercises) {
+      for (const exercise of own) {
         if (solved.has(exercise.id)) continue;
         if (exercise.solvedBy({ ...frame, config, commands })) solved.set(exercise.id, frame.index);
       }

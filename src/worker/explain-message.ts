@@ -1,55 +1,40 @@
 import type { FrameIndex } from '../core/ids';
-import { labelText } from '../models/kafka/narration/message-label';
-import { localizeWhy } from '../models/common/operand-name';
-import { milliseconds, nodeNamed } from '../i18n/words';
-import { kafkaFacts as t } from '../models/kafka/messages/kafka-facts';
-import { nameIn } from '../i18n/messages';
 import { findJourney, sentAt } from '../engine/find-journey';
-import { causeOfJourney } from '../models/kafka/message-causes';
-import type { Journey } from '../engine/journeys';
 import type { TrackHandle } from '../engine/track-handle';
+import { localizeWhy } from '../models/common/operand-name';
 import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
 
 /**
- * A message that has arrived or was lost by frame `index`, which the model's state knows no more: what it carried, how
- * it ended and the frame that tells of it. Null for any other, and for one that no frame shows on its way.
+ * Explains a message that has arrived or was lost by frame `index`, and so is no longer in the model's state. Null for
+ * any other message, and for one that no frame shows in flight.
  */
-export async function explainEndedMessage(
+export function explainEndedMessage(
   track: TrackHandle,
   index: FrameIndex,
   message: number,
-): Promise<Answer | null> {
+): Answer | null {
+  const { messages, rows } = track;
   const journey = findJourney(track, message);
-  if (!journey?.end || journey.end.frame > index) return null;
-  const { kind, from, to, saying, sent, end, hasEffect } = journey;
-  const underWay = await track.explain(end.frame - 1, { kind: 'message', message });
-  if (underWay === null) return null;
-  const ends = { from: nodeNamed(from), to: nodeNamed(to) };
-  const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
-  const effect = frameAnswer(track, track.frame(end.frame));
-  // An answer to a client has no frame but that of its arrival, which knows the cause.
-  const isAnswer = hasEffect && to === 'client';
-  // These two are told as seen from that earlier frame.
-  const times = ['sent', 'due'].map((name) => nameIn('fact-names', name));
+  if (messages === null || !journey?.end || journey.end.frame > index) return null;
+  const { end } = journey;
+  const inFlight = track.explain(end.frame - 1, { kind: 'message', message });
+  if (inFlight === null) return null;
+  const arrival = frameAnswer(track, track.frame(end.frame));
+  const explanation = messages.explainEnded(
+    { ...journey, end },
+    { inFlight, arrival: arrival.sentence },
+  );
+  // The only frame of a response to a client is its arrival, which knows the cause.
+  const isResponse = journey.hasEffect && journey.to === 'client';
   return {
-    sentence: t().message(
-      kind,
-      ends,
-      labelText(saying),
-      ended(milliseconds(sent.ms), milliseconds(end.ms)),
-    ),
-    why: localizeWhy(underWay.why),
-    cause: isAnswer ? effect.cause : causeAt(track, causeOfJourney(track.rows, journey)),
-    notes: [
-      ...(hasEffect ? [t().arrivalToldAt(end.frame, effect.sentence)] : []),
-      ...waitNotes(journey),
-    ],
-    facts: (underWay.facts ?? []).filter(({ name }) => !times.includes(name)),
+    ...explanation,
+    why: localizeWhy(explanation.why),
+    cause: isResponse ? arrival.cause : causeAt(track, messages.causeOf(rows, journey)),
   };
 }
 
-/** The frame that caused a message which is on its way at frame `index`; null where no frame tells of it. */
+/** The frame that caused a message which is in flight at frame `index`; null if no frame shows that. */
 export function causeUnderWay(
   track: TrackHandle,
   index: FrameIndex,
@@ -57,15 +42,6 @@ export function causeUnderWay(
 ): FrameIndex | null {
   const message = track.frame(index).after.view.messages.find((one) => one.id === id);
   if (message === undefined) return null;
-  return causeOfJourney(track.rows, {
-    ...message,
-    sent: { frame: sentAt(track, id), ms: message.sentMs },
-  });
-}
-
-function waitNotes({ wait, to }: Journey): readonly string[] {
-  if (!wait?.to) return [];
-  if (wait.why === 'held') return [t().wasHeldUntil(milliseconds(wait.to.ms))];
-  const time = milliseconds(wait.to.ms - wait.from.ms);
-  return [wait.why === 'paused' ? t().waitedAtPaused(time, nodeNamed(to)) : t().waitedAtLink(time)];
+  const sent = { frame: sentAt(track, id), ms: message.sentMs };
+  return track.messages?.causeOf(track.rows, { ...message, sent }) ?? null;
 }

@@ -3,7 +3,7 @@ import { scenarios } from '../lessons/catalogue';
 import { recordsBetween } from '../core/log';
 import type { Selection } from '../core/model';
 import { slice } from '../core/vector';
-import { openTrack } from '../models/index';
+import { openTrack } from '../models/load';
 import { produceSpans } from '../engine/produce-spans';
 import { explainSelection } from './explain-selection';
 
@@ -16,7 +16,7 @@ async function played(id: string) {
 }
 
 async function asked(id: string, frame: number, selection: Selection) {
-  const answer = await explainSelection((await played(id)).track, frame, selection);
+  const answer = explainSelection((await played(id)).track, frame, selection);
   const rows = answer?.why.compared.map(
     ({ left, operator, right, holds }) =>
       `${holds ? '✓' : '✗'} ${left.name} ${operator} ${right.name}`,
@@ -29,8 +29,8 @@ test('a record that a later leader has is lost no more, and what broke stays bro
   const span = produceSpans(frames, track.stepStarts).find(({ values }) => values[0] === 'c');
   const [lost = 0, back = 0] = span?.turnFrames ?? [];
   const selection = { kind: 'request', request: span?.request ?? 0 } as const;
-  const then = await explainSelection(track, back - 1, selection);
-  const now = await explainSelection(track, 76, selection);
+  const then = explainSelection(track, back - 1, selection);
+  const now = explainSelection(track, 76, selection);
   expect(then?.sentence).toContain('is lost: the newest leader, broker 1');
   expect(now?.sentence).toContain('is back: the newest leader, broker 2');
   expect([then?.cause?.frame, now?.cause?.frame]).toEqual([lost, back]);
@@ -72,10 +72,10 @@ test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) =>
         if (status === 'lost') expect(there).not.toBe(values[0]);
         if (status === 'acknowledged') expect(there).toBe(values[0]);
       }
-      const answers = await Promise.all([
+      const answers = [
         track.explain(index, { kind: 'highWatermark' }),
         ...track.rows.brokers.map((broker) => track.explain(index, { kind: 'broker', broker })),
-      ]);
+      ];
       const operands = [event, ...answers]
         .flatMap((one) => one?.why.compared ?? [])
         .flatMap(({ left, right }) => [left, right]);
@@ -105,7 +105,7 @@ test.each(['a-late-answer', 'three-histories'])(
     for (const { index, before, after } of frames) {
       for (const { id } of before.view.messages) {
         if (after.view.messages.some((message) => message.id === id)) continue;
-        const answer = await explainSelection(track, index, { kind: 'message', message: id });
+        const answer = explainSelection(track, index, { kind: 'message', message: id });
         expect(answer?.sentence).toMatch(/and (arrived|lost) at/);
       }
     }

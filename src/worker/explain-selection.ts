@@ -13,18 +13,18 @@ import type { TrackHandle } from '../engine/track-handle';
 import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer } from './frame-data';
 import type { Answer } from './protocol';
+import { causeUnderWay, explainEndedMessage } from './explain-message';
 
 /** Why the selected thing is as it is after `frame`; null when there is no such thing. */
-export async function explainSelection(
+export function explainSelection(
   track: TrackHandle,
   index: FrameIndex,
   selection: Selection,
-): Promise<Answer | null> {
+): Answer | null {
   if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
-  const explanation = await track.explain(index, selection);
+  const explanation = track.explain(index, selection);
   if (explanation === null && selection.kind === 'message') {
-    const { explainEndedMessage } = await import('./explain-message');
-    return await explainEndedMessage(track, index, selection.message);
+    return explainEndedMessage(track, index, selection.message);
   }
   if (explanation === null) {
     if (selection.kind !== 'request') return null;
@@ -36,7 +36,7 @@ export async function explainSelection(
   const { rows, stepStarts } = track;
   const cause =
     selection.kind === 'message'
-      ? (await import('./explain-message')).causeUnderWay(track, index, selection.message)
+      ? causeUnderWay(track, index, selection.message)
       : causeOfSelection(rows, selection, { at: index, stepStarts });
   const earlier =
     selection.kind === 'record' ? committedBefore(track.frame(index).after, selection) : null;

@@ -3,7 +3,6 @@ import type { SimulationEvent } from '../core/event';
 import { readableEnd } from '../core/history';
 import type { FrameIndex, Offset } from '../core/ids';
 import { WINDOW_RECORDS_MAX } from '../core/limits';
-import { causeOfFrame } from '../engine/cause';
 import type { Frame } from '../engine/track';
 import type { TrackHandle } from '../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../engine/window';
@@ -63,15 +62,11 @@ export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
 
 /** What a frame says, the reason of its event and the frame that caused it. */
 export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
-  const { index, step, event } = frame;
-  const { rows, stepStarts, clusterCauses } = track;
-  const effect = { index, stepStart: stepStarts[step] ?? 0, event, stepStarts };
-  const cause = causeOfFrame(rows, effect, clusterCauses);
   return {
     sentence: sentenceOfFrame(track, frame),
-    why: localizeWhy(event.why),
+    why: localizeWhy(frame.event.why),
     notes: [],
-    cause: causeAt(track, cause),
+    cause: causeAt(track, track.causeOf(frame)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { scenarios } from '../lessons/catalogue';
 import { gradeQuestions } from '../lessons/grading';
-import { openTrack } from '../models/index';
+import { openTrack } from '../models/load';
 import { loadLanguageAndLessons } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
 import { lessonOf } from './lesson';

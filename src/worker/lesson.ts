@@ -1,5 +1,5 @@
 import type { FrameIndex, StepNumber } from '../core/ids';
-import { commandName } from '../models/common/command-name';
+import { commandName } from '../models';
 import type { Grader } from '../lessons/grading';
 import type { Scenario, Source } from '../lessons/scenario';
 import { localizeScenario } from '../lessons/localize';

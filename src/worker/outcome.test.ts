@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaDefaults } from '../models/kafka/defaults';
+import { kafkaDefaults, settingsOf } from '../models/kafka/defaults';
 import type { Command } from '../core/command';
 import { produce } from './testing/stored';
 import { openTab, type Tab } from './testing/worlds';
@@ -179,7 +179,7 @@ test('the commands of a run can be given again with routine shown, at the same s
   const at = await give(tab, { type: 'advanceClock', ms: 3_000 });
   await give(tab, { type: 'crash', node: 2 });
   const config = { ...(await tab.ask({ type: 'branch', after: at })).run.config };
-  const kafka = { ...(config.kafka ?? kafkaDefaults(BROKERS)), showRoutine: true };
+  const kafka = { ...settingsOf(config), showRoutine: true };
   const copy = { type: 'createRun', title: 'Loud', modelId: 'kafka', scenarioId: null } as const;
   const { run, frame } = await tab.ask({ ...copy, config: { ...config, kafka }, copyAt: at });
   expect(run).toMatchObject({ steps: 2, title: 'Loud' });

@@ -4,7 +4,7 @@ import type { FrameIndex, StepNumber } from '../core/ids';
 import { changedNumbers } from '../models/common/changes';
 import { milliseconds } from '../i18n/words';
 import { requestFacts as t } from './messages/request-facts';
-import { commandSentence } from '../models/common/command-text';
+import { commandSentence } from '../models';
 import { forkAt } from '../engine/fork';
 import { runsClock } from '../engine/runs-clock';
 import type { PreviewedEvent, TrackHandle } from '../engine/track-handle';

@@ -11,7 +11,7 @@ import type { ProduceWindow } from '../engine/window';
 
 export type { ComparisonSummary } from '../lessons/comparison';
 export type { Source } from '../lessons/scenario';
-export type { Mark } from '../engine/event-marks';
+export type { Mark } from '../engine/mark';
 export type { Gap, Overview } from '../engine/overview';
 export type { SpaceTime } from '../engine/space-time';
 

@@ -76,11 +76,11 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
 }
 
 /** Why the selected thing is in its state at a frame. */
-export async function explainResponse(
+export function explainResponse(
   track: TrackHandle,
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
-  const answer = await explainSelection(track, checkFrame(track, frame, 'frame'), selection);
+  const answer = explainSelection(track, checkFrame(track, frame, 'frame'), selection);
   return { type: 'explained', answer } as const;
 }
 

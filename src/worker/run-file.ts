@@ -3,7 +3,7 @@ import type { Command } from '../core/command';
 import { RUN_FILE_BYTES_MAX } from '../core/limits';
 import type { ClusterConfig } from '../core/model';
 import { validate, parseJson } from '../input/validate';
-import { clusterConfig, commandList, runTitle } from './check-input';
+import { commandList, configSchemaFor, runTitle } from './check-input';
 import type { RunSource } from './run';
 import { Rejection, wrongInput } from './rejection';
 import { text } from '../input/schemas';
@@ -22,14 +22,16 @@ export interface RunFile {
 
 const NAME_MAX = 120;
 
-const runFile = v.strictObject({
-  format: v.literal(FORMAT),
-  title: runTitle,
-  modelId: text(NAME_MAX, 1),
-  scenarioId: v.nullable(text(NAME_MAX, 1)),
-  config: clusterConfig,
-  commands: commandList,
-});
+const runFile = v.lazy((input) =>
+  v.strictObject({
+    format: v.literal(FORMAT),
+    title: runTitle,
+    modelId: text(NAME_MAX, 1),
+    scenarioId: v.nullable(text(NAME_MAX, 1)),
+    config: configSchemaFor(input),
+    commands: commandList,
+  }),
+);
 
 /**
  * A run as the text of a file: JSON, one command a line and fields in one order, so that two files can be
@@ -37,7 +39,7 @@ const runFile = v.strictObject({
  */
 export function writeRunFile(source: RunSource): string {
   const { title, modelId, scenarioId } = source.run;
-  const config = validate(clusterConfig, source.run.config, 'config');
+  const config = validate(configSchemaFor(source.run), source.run.config, 'config');
   const commands = validate(commandList, source.commands, 'commands');
   const fields = [
     ['format', FORMAT],

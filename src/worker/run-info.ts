@@ -1,6 +1,6 @@
 import type { Grader } from '../lessons/grading';
 import type { StepNumber } from '../core/ids';
-import { commandName } from '../models/common/command-name';
+import { commandName, offeredTypes } from '../models';
 import type { Scenario } from '../lessons/scenario';
 import { endsFrom } from '../engine/runs-clock';
 import { givenSteps, lessonOf } from './lesson';
@@ -32,7 +32,7 @@ export function runInfo(
     scenarioNumber: scenario?.number ?? null,
     language: lesson.language,
     config: run.config,
-    commandTypes: track.commandTypes,
+    commandTypes: offeredTypes(track.modelId),
     steps: track.commands.length,
     frames: track.frameCount,
     endsFrom: endsFrom(track),

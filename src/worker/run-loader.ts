@@ -24,6 +24,7 @@ import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
 import type { Scenarios } from './scenarios';
 import { UnusableRun } from './storage/store-problem';
 import type { ActiveRuns } from './active-runs';
+import { offeredTypes } from '../models';
 
 interface Dependencies {
   readonly scenarios: Scenarios;
@@ -122,7 +123,7 @@ export class RunLoader {
     const { open, role } = active;
     const { run, track } = open;
     const command = checkCommand(input, 'command');
-    if (!track.commandTypes.includes(command.type)) {
+    if (!offeredTypes(track.modelId).includes(command.type)) {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
     const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneOf(open) === 0;

@@ -1,4 +1,5 @@
-import type { Command, CommandType, RunCondition } from '../../core/command';
+import type { Command, CommandType } from '../../core/command';
+import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
 import { page as t } from '../ui/messages/page';
 import type { Outcome, Preview } from '../../worker/protocol';

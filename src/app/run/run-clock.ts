@@ -1,5 +1,6 @@
-import type { Command, RunCondition } from '../../core/command';
-import { RUN_LIMIT_MS } from '../features/sandbox/field';
+import type { Command } from '../../core/command';
+import type { RunCondition } from '../../models/kafka/commands/time';
+import { RUN_LIMIT_MS } from '../../models/kafka/commands/time';
 import type { Session } from './session.svelte';
 import { panels as t } from '../ui/messages/panels';
 

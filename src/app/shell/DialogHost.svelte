@@ -1,7 +1,6 @@
 <script lang="ts">
   import { dialogs as t } from '../ui/messages/dialogs';
   import type { Command } from '../../core/command';
-  import { offerOf } from '../features/sandbox/field';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
@@ -65,13 +64,10 @@
   >
 {:else if dialog?.kind === 'embed' && session.run !== null}
   <EmbedDialog run={session.run} onclose={dialogs.close} />
-{:else if dialog?.kind === 'command' && session.run !== null}
+{:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}
   <CommandDialog
-    types={session.run.commandTypes}
-    offer={{
-      ...offerOf(session.run.config.brokers, session.moment?.frame.view ?? null),
-      written: session.moment?.frame.ledger.total ?? 0,
-    }}
+    modelId={session.run.modelId}
+    context={{ view: session.moment.frame.view, produced: session.moment.frame.ledger.total }}
     opened={dialog.type}
     start={dialog.values}
     note={commands.continues ? t().itContinuesThisRun : t().itStartsABranch}

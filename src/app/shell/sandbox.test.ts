@@ -1,13 +1,16 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { freshConfig } from '../features/configuration/fresh-config';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 import { performKeyAction } from './key-actions';
+import { modelOf } from '../../models';
 
 async function freePlay(reducedMotion = true) {
   const app = createAppState(realSimulator().simulator, () => reducedMotion);
   const { session, player } = app.run;
-  await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Mine' });
+  await session.create('kafka', modelOf('kafka').defaultConfig, {
+    scenarioId: null,
+    title: 'Mine',
+  });
   return { app, session, player };
 }
 
@@ -47,7 +50,10 @@ test('a press that still waits does not follow into another run', async () => {
   const { app, session } = await freePlay();
   app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
   app.run.commands.runClock(1_000);
-  await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Other' });
+  await session.create('kafka', modelOf('kafka').defaultConfig, {
+    scenarioId: null,
+    title: 'Other',
+  });
   app.run.commands.perform({ type: 'crash', node: 1 });
   await expect.poll(() => session.run?.undo, { timeout: 4_000 }).toBe('crash');
   expect(session.run).toMatchObject({ title: 'Other', steps: 1 });
@@ -167,7 +173,10 @@ test('a command is given up when another run is opened on its way to the end', a
   const { app, session } = await replaying();
   const perform = vi.spyOn(session, 'perform');
   vi.spyOn(session, 'seek').mockImplementationOnce(async () => {
-    await session.create('kafka', freshConfig('kafka'), { scenarioId: null, title: 'Other' });
+    await session.create('kafka', modelOf('kafka').defaultConfig, {
+      scenarioId: null,
+      title: 'Other',
+    });
   });
   app.run.commands.perform({ type: 'crash', node: 1 });
   await vi.waitUntil(() => session.run?.title === 'Other' && session.pending === 0);

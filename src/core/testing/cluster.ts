@@ -79,7 +79,7 @@ export function clusterView(picture: ClusterPicture): ClusterView {
   const { marks = {}, waiters = [], nowMs = 1_000_000 } = picture;
   return {
     modelId: 'kafka',
-    capabilities: { controller: true, network: true },
+    capabilities: { controller: true, network: true, cappedMinIsr: true },
     nowMs,
     open: true,
     settings: {

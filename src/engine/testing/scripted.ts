@@ -1,9 +1,13 @@
 import type { EventData } from '../../core/event';
 import { KAFKA_METRICS } from '../../models/kafka/metrics/metrics';
 import { metricIndex } from '../../core/metric';
-import type { ClusterConfig, Model } from '../../core/model';
+import type { ClusterConfig } from '../../core/model';
 import { clusterView, type ClusterPicture } from '../../core/testing/cluster';
 import { openTrackOf, type TrackHandle } from '../track-handle';
+import type { TimelineModel } from '../timeline-model';
+import { causeOf } from '../../models/kafka/causes';
+import { history } from '../../models/kafka/history';
+import { markOf } from '../../models/kafka/marks';
 
 /** One frame of a script: the event, and the cluster after it. */
 export type ScriptedFrame = readonly [EventData, ClusterPicture];
@@ -26,8 +30,8 @@ interface Position {
 export function scriptedModel(
   start: ClusterPicture,
   script: readonly (readonly ScriptedFrame[])[],
-): Model<Position> {
-  const play: Model<Position>['open'] = (turn) => {
+): TimelineModel<Position> {
+  const play: TimelineModel<Position>['open'] = (turn) => {
     for (const [fact, picture] of script[turn.step] ?? []) {
       turn.write({ step: turn.step, picture });
       turn.emit({ ...fact, why: { rule: 'scripted', compared: [] } });
@@ -36,7 +40,9 @@ export function scriptedModel(
   return {
     id: 'scripted',
     titleOf: () => 'Scripted',
-    commands: [],
+    history,
+    markOf,
+    causeOf,
     invariants: [],
     metrics: metricIndex(KAFKA_METRICS),
     create: () => ({ step: -1, picture: start }),
@@ -45,7 +51,7 @@ export function scriptedModel(
     view: ({ picture }) => clusterView(picture),
     assertWellFormed: () => undefined,
     sentenceOf: ({ type }) => type,
-    explainer: () => Promise.resolve(() => null),
+    explain: () => null,
   };
 }
 

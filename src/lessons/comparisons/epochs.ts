@@ -1,4 +1,4 @@
-import type { Comparison } from '../comparison';
+import { type Comparison, timed } from '../comparison';
 import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { scenario as deadFollower } from '../../models/kafka/scenarios/k2-01-dead-follower';
 import { scenario as cutToHighWatermark } from '../../models/kafka/scenarios/k7-01-cut-to-high-watermark';
@@ -6,7 +6,6 @@ import { scenario as answerWithoutEpoch } from '../../models/kafka/scenarios/k7-
 import { scenario as behindTheEpochStart } from '../../models/kafka/scenarios/k7-03-behind-the-epoch-start';
 import { scenario as fetchWithoutEpoch } from '../../models/kafka/scenarios/k7-04-fetch-without-epoch';
 import { scenario as lateAnswer } from '../../models/kafka/scenarios/k7-09-a-late-answer';
-import { timed } from '../comparison';
 import { ruleOf } from './rules';
 
 /** The rules by which a follower finds out what it must cut, and by which epochs are compared. */

@@ -1,6 +1,5 @@
 import { GENERATIONS } from '../../models/kafka/versions';
-import type { Comparison } from '../comparison';
-import { timed } from '../comparison';
+import { type Comparison, timed } from '../comparison';
 import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { scenario as unconfirmedShrink } from '../../models/kafka/scenarios/k7-05-unconfirmed-shrink';
 import { scenario as fencedInTheIsr } from '../../models/kafka/scenarios/k7-06-fenced-in-the-isr';

@@ -1,4 +1,4 @@
-import type { KafkaBehaviour } from '../../core/config';
+import type { KafkaBehaviour } from '../../models/kafka/config-schema';
 import { KAFKA_4_4 } from '../../models/kafka/defaults';
 import type { GenerationName } from '../../models/kafka/versions';
 import type { Comparison, Side } from '../comparison';

@@ -32,7 +32,7 @@ export function endsDiffer({ view: before }: Reading, { view: after }: Reading):
 export const BEHIND: BrokerMetric = brokerNumber('lag', ({ log }, { leaderEnd, view }) => {
   if (leaderEnd === null) return null;
   const behind = leaderEnd - log.endOffset;
-  return view.controller === null ? behind : Math.max(0, behind);
+  return view.capabilities.controller ? Math.max(0, behind) : behind;
 });
 
 /** What is registered for the partition, whatever the model. */

@@ -1,7 +1,6 @@
 import type { IsrChangeProposed, PartitionChanged } from './controller-events';
-import type { KafkaEvent } from './events';
-import type { EventData } from '../../core/event';
-import type { BrokerId, FrameIndex } from '../../core/ids';
+import type { EventOf } from '../../core/event';
+import type { BrokerId, FrameIndex, StepNumber } from '../../core/ids';
 import type { Rows } from '../../engine/rows';
 import {
   lastAbout,
@@ -14,14 +13,34 @@ import {
   newest,
   searchBack,
 } from '../../engine/search-back';
+import { previousInStep, type Effect } from '../../engine/timeline-model';
 
-/** Causes in a cluster of processes (Kafka): what is said and heard there has come from somebody. */
-
-type EventOf<Type extends EventData['type']> = Extract<EventData, { type: Type }>;
-
-/** The cause of an event of the cluster's own kinds. */
-export function clusterCause(rows: Rows, event: KafkaEvent, before: FrameIndex): FrameIndex | null {
+/** The frame that made this one happen, or null when its own command did. */
+export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
+  const { event, index } = effect;
+  const before = index - 1;
   switch (event.type) {
+    case 'RecordsAppended':
+      return sendingOf(rows, effect, event.request);
+    case 'ProduceRejected':
+      return rejectionCause(rows, event, before) ?? sendingOf(rows, effect, event.request);
+    case 'ProduceFailed':
+      return failureCause(rows, event, before) ?? sendingOf(rows, effect, event.request);
+    case 'ProduceAcknowledged':
+      return acknowledgementCause(rows, event, before);
+    case 'ProduceAbandoned':
+      return lastKind(rows, before, 'NodeChanged', 'LinkChanged', 'MessageChanged');
+    case 'ProduceWaiting':
+    case 'ClusterOpened':
+      return previousInStep(effect);
+    case 'RunEnded':
+      return event.met && event.until.kind !== 'time' ? previousInStep(effect) : null;
+    case 'FollowerFetched':
+      return lastAbout(rows, event.broker, before, 'FetchAnswered');
+    case 'LogTruncated':
+      return truncationCause(rows, event, before);
+    case 'HighWatermarkAdvanced':
+      return highWatermarkCause(rows, before);
     case 'NodeChanged':
       return event.change === 'stopped' && event.node !== 'controller'
         ? lastAbout(rows, event.node, before, 'BrokerRegistrationChanged')
@@ -74,19 +93,21 @@ export function clusterCause(rows: Rows, event: KafkaEvent, before: FrameIndex):
       return event.error === null ? lastElection(rows, before) : null;
     case 'ClientAnswered':
       return clientCause(rows, event, before);
-    case 'ProduceSent':
-    case 'LinkChanged':
-    case 'MessageChanged':
-    case 'RunEnded':
-    case 'Routine':
-      return null;
     default:
-      return event satisfies never;
+      return null;
   }
 }
 
+/** The frame that sent a request. */
+function sendingOf(rows: Rows, effect: Effect, request: StepNumber): FrameIndex | null {
+  const sent = effect.stepStarts?.[request];
+  return sent !== undefined && sent < effect.index && rows.kinds[sent] === 'ProduceSent'
+    ? sent
+    : null;
+}
+
 /** The high watermark is looked at again after these, and only after these (specs/kafka.md HW-3). */
-export function clusterHighWatermarkCause(rows: Rows, before: FrameIndex): FrameIndex | null {
+function highWatermarkCause(rows: Rows, before: FrameIndex): FrameIndex | null {
   return lastKind(
     rows,
     before,
@@ -97,8 +118,8 @@ export function clusterHighWatermarkCause(rows: Rows, before: FrameIndex): Frame
   );
 }
 
-/** An answer to acks=all comes from the high watermark, to acks=1 from the append. */
-export function clusterAnswerCause(
+/** A response to acks=all comes from the high watermark, to acks=1 from the append. */
+function acknowledgementCause(
   rows: Rows,
   event: EventOf<'ProduceAcknowledged'>,
   before: FrameIndex,
@@ -109,8 +130,8 @@ export function clusterAnswerCause(
     : lastEnd(rows, { broker, offset: nextOffset - 1, from: before });
 }
 
-/** What made a broker refuse a request, else the request itself. */
-export function clusterRefusalCause(
+/** What made a broker reject a request. */
+function rejectionCause(
   rows: Rows,
   event: EventOf<'ProduceRejected'>,
   before: FrameIndex,
@@ -128,7 +149,7 @@ export function clusterRefusalCause(
 }
 
 /** What ended a waiting request: the end of the leadership, or the ISR; a time-out comes from the request itself. */
-export function clusterFailureCause(
+function failureCause(
   rows: Rows,
   event: EventOf<'ProduceFailed'>,
   before: FrameIndex,
@@ -141,8 +162,8 @@ export function clusterFailureCause(
   return lastAbout(rows, event.broker, before, ...kinds);
 }
 
-/** What made a broker of a cluster lose records. */
-export function clusterCutCause(
+/** What made a broker lose records. */
+function truncationCause(
   rows: Rows,
   event: EventOf<'LogTruncated'>,
   before: FrameIndex,

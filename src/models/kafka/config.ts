@@ -1,16 +1,11 @@
 import { configChecks as t } from '../common/messages/config-checks';
-import type { ClusterConfig, KafkaSettings } from '../../core/config';
-import { kafkaDefaults } from './defaults';
+import type { KafkaConfig, KafkaSettings } from './config-schema';
+import { settingsOf } from './defaults';
 import { BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
 
-/** The Kafka settings of a configuration; where it has none, Kafka's defaults. */
-export function settingsOf(config: ClusterConfig): KafkaSettings {
-  return config.kafka ?? kafkaDefaults(config.brokers);
-}
-
 /** Refuses what the rules cannot work with. Throws InputError with the field. */
-export function checkConfig(config: ClusterConfig): void {
+export function checkConfig(config: KafkaConfig): void {
   const { brokers } = config;
   if (brokers.length === 0 || brokers.length > BROKERS_MAX) {
     throw new InputError('brokers', t().brokersNeeded(BROKERS_MAX));

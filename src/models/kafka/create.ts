@@ -1,10 +1,11 @@
-import type { ClusterConfig, KafkaSettings } from '../../core/config';
+import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 import { emptyLog } from '../../core/log';
 import type { StepContext } from '../../core/model';
 import { because } from '../../core/why';
 import { passTime } from './rules/clock';
-import { checkConfig, settingsOf } from './config';
+import { checkConfig } from './config';
+import { settingsOf } from './defaults';
 import { createPartition, publish } from './rules/controller';
 import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './rules/process';
 import { RULES } from './rule-catalogue';
@@ -23,7 +24,7 @@ const EMPTY_DISK: Disk = {
 };
 
 /** A cluster whose brokers are registered and unfenced; the topic does not exist yet. */
-export function create(config: ClusterConfig): KafkaState {
+export function create(config: KafkaConfig): KafkaState {
   checkConfig(config);
   const settings = settingsOf(config);
   const ids = config.brokers.toSorted((one, other) => one - other);
@@ -83,7 +84,7 @@ export function create(config: ClusterConfig): KafkaState {
 
 /** A broker that runs and knows of no topic. Periodic timers of different brokers are out of step. */
 function freshBroker(
-  config: ClusterConfig,
+  config: KafkaConfig,
   settings: KafkaSettings,
   { brokerId, index }: { brokerId: BrokerId; index: number },
 ): BrokerState {

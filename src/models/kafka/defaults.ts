@@ -1,4 +1,4 @@
-import type { KafkaBehaviour, KafkaSettings } from '../../core/config';
+import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 
 /** Apache Kafka 4.4 as it is (specs/kafka.md 0.2). */
@@ -50,4 +50,9 @@ export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
     showRoutine: false,
     behaviour: KAFKA_4_4,
   };
+}
+
+/** The Kafka settings of a configuration; where it has none, Kafka's defaults. */
+export function settingsOf(config: KafkaConfig): KafkaSettings {
+  return config.kafka ?? kafkaDefaults(config.brokers);
 }

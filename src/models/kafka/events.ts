@@ -1,4 +1,5 @@
-import type { LinkState, RunCondition } from '../../core/command';
+import type { LinkState } from '../../core/view';
+import type { RunCondition } from './commands/time';
 import type { ControllerEvent } from './controller-events';
 import type {
   BrokerId,

@@ -1,64 +1,50 @@
-import type { CommandType } from '../../core/command';
-import { KAFKA_METRICS } from './metrics/metrics';
 import { metricIndex } from '../../core/metric';
-import type { ClusterConfig, Model } from '../../core/model';
-import { decide } from './decide';
+import type { TimelineModel } from '../../engine/timeline-model';
+import { causeOf } from './causes';
+import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
+import { decide } from './decide';
 import { olderRules } from './defaults';
+import { explain } from './explain';
+import { messageExplainer } from './explain/message-journey';
+import { history, type KafkaHistory } from './history';
+import { INVARIANTS } from './invariants';
+import { markOf } from './marks';
+import { KAFKA_METRICS } from './metrics/metrics';
 import { clusterSentenceOf } from './narration/events';
-import { INVARIANTS } from './invariants/index';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
 
-const COMMANDS: readonly CommandType[] = [
-  'produce',
-  'advanceClock',
-  'runUntil',
-  'read',
-  'crash',
-  'pause',
-  'resume',
-  'start',
-  'shutdown',
-  'alterConfig',
-  'electLeader',
-  'setLink',
-  'deliverMessage',
-  'dropMessage',
-  'delayMessage',
-  'listOffsets',
-  'offsetForLeaderEpoch',
-  'loseLog',
-  'loseCleanShutdownFile',
-  'unregisterBroker',
-  'setTimer',
-];
-
 /** The version, and how many of its rules this run has as an older version had them. */
-function titleOf({ kafka: own }: ClusterConfig): string {
+function titleOf({ kafka: own }: KafkaConfig): string {
   const older = own === undefined ? 0 : olderRules(own.behaviour);
   if (older === 0) return 'Apache Kafka 4.4';
   return `Kafka 4.4, ${older} older ${older === 1 ? 'rule' : 'rules'}`;
 }
 
 /** Apache Kafka 4.4 (KRaft), one partition: processes, messages and timers on a virtual clock. */
-export const kafka: Model<KafkaState> = {
+export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   id: 'kafka',
   titleOf,
-  commands: COMMANDS,
+  history,
   invariants: INVARIANTS,
   metrics: metricIndex(KAFKA_METRICS),
   create,
   open,
-  decide: (turn, command) => {
-    const sim = new Sim(turn);
+  decide: (context, command) => {
+    const sim = new Sim(context);
     decide(sim, command);
     sim.finish();
   },
   view,
   assertWellFormed,
   sentenceOf: clusterSentenceOf,
-  explainer: async () => (await import('./explain/index')).explain,
+  explain,
+  markOf,
+  causeOf,
+  messages: messageExplainer,
 };
+
+export default kafka;

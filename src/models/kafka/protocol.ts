@@ -1,4 +1,4 @@
-import type { AlterConfigCommand } from '../../core/command';
+import type { CommandOf } from '../../core/command';
 import type { ClientAnswered, EpochEnd } from './events';
 import type { Acks } from '../../core/event';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
@@ -46,7 +46,7 @@ export type Content =
   | { readonly kind: 'Metadata'; readonly image: MetadataImage }
   | ClientRequestContent
   | { readonly kind: 'ClientReply'; readonly answer: ClientAnswered; readonly why: Why }
-  | { readonly kind: 'AlterConfig'; readonly command: AlterConfigCommand }
+  | { readonly kind: 'AlterConfig'; readonly command: CommandOf<'alterConfig'> }
   | {
       readonly kind: 'ElectLeaders';
       readonly request: StepNumber;

@@ -1,7 +1,6 @@
-import type { KafkaBehaviour, KafkaSettings } from '../../core/config';
+import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 import { KAFKA_4_4, kafkaDefaults } from './defaults';
-import type { ClusterConfig } from '../../core/model';
 
 /** From the start of the model's clock to its first frame: the topic is created and everybody knows it. */
 const SETTLE_MS = 600;
@@ -19,7 +18,7 @@ export function kafkaCluster({
   minIsr = 2,
   lagMs = 30_000,
   kafka,
-}: Changes = {}): ClusterConfig {
+}: Changes = {}): KafkaConfig {
   return {
     brokers,
     minInsyncReplicas: minIsr,
@@ -32,7 +31,7 @@ export function kafkaCluster({
 }
 
 /** Such a cluster of Kafka 4.4 with one rule as older versions had it. */
-export function olderKafka(switched: keyof KafkaBehaviour, changes: Changes = {}): ClusterConfig {
+export function olderKafka(switched: keyof KafkaBehaviour, changes: Changes = {}): KafkaConfig {
   const behaviour = { ...KAFKA_4_4, [switched]: !KAFKA_4_4[switched] };
   return kafkaCluster({ ...changes, kafka: { ...changes.kafka, behaviour } });
 }

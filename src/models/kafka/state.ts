@@ -1,4 +1,4 @@
-import type { ClusterConfig, KafkaSettings } from '../../core/config';
+import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
 import type { Batch, Log, RecordValue } from '../../core/log';
 import type { ControllerMeters, MetadataRecord } from '../../core/controller-view';
@@ -11,7 +11,7 @@ import type { FetchRequest, Message } from './protocol';
  * objects. Sets of brokers are ascending.
  */
 export interface KafkaState {
-  readonly config: ClusterConfig;
+  readonly config: KafkaConfig;
   readonly settings: KafkaSettings;
   readonly nowMs: Ms;
   readonly open: boolean;

@@ -1,4 +1,4 @@
-import type { KafkaBehaviour } from '../../core/config';
+import type { KafkaBehaviour } from './config-schema';
 import { KAFKA_4_4 } from './defaults';
 
 /** Versions of Kafka whose replication differs in what {@link KafkaBehaviour} can switch, oldest first. */

@@ -1,4 +1,4 @@
-import type { ClusterConfig } from '../../core/config';
+import type { KafkaConfig } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 import type { ControllerView, RegisteredBroker, Registration } from '../../core/controller-view';
 import type {
@@ -161,7 +161,7 @@ function controllerView(controller: ControllerState, sessionMs: number): Control
   return view;
 }
 
-const settingsViews = new WeakMap<ClusterConfig, Settings>();
+const settingsViews = new WeakMap<KafkaConfig, Settings>();
 
 function settingsView({ config, controller }: KafkaState): Settings {
   const { minInsyncReplicas } = controller.image;

@@ -1,3 +1,7 @@
 import type { Capabilities } from '../../core/capabilities';
 
-export const CAPABILITIES: Capabilities = { controller: false, network: false };
+export const CAPABILITIES: Capabilities = {
+  controller: false,
+  network: false,
+  cappedMinIsr: false,
+};

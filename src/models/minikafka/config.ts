@@ -1,5 +1,5 @@
 import { configChecks as t } from '../common/messages/config-checks';
-import type { ClusterConfig } from '../../core/model';
+import type { MiniKafkaConfig } from './config-schema';
 import { InputError } from '../../core/model';
 import { BROKER_ID_MAX, BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
 
@@ -13,7 +13,7 @@ function checkNumber(field: string, value: number, min: number, max = NUMBER_MAX
  * Checks a configuration as MiniKafka does when it opens (specs/minikafka.md 1.4), plus the limits of the page.
  * Throws InputError naming the field. min.insync.replicas may exceed the number of brokers.
  */
-export function checkConfig(config: ClusterConfig): void {
+export function checkConfig(config: MiniKafkaConfig): void {
   if (config.brokers.length === 0) throw new InputError('brokers', t().oneBroker);
   if (config.brokers.length > BROKERS_MAX) {
     throw new InputError('brokers', t().manyBrokers(config.brokers.length, BROKERS_MAX));

@@ -1,22 +1,139 @@
-import {
-  acknowledgedMeansCommitted,
-  consistentReads,
-  highWatermarkNeverFalls,
-  isrHoldsCommittedPrefix,
-  leaderNeverTruncates,
-  logMatching,
-  noAcknowledgedRecordLost,
-  noTruncationBelowHighWatermark,
-  oneLeaderPerEpoch,
-  type Invariant,
-} from '../../core/invariant';
+import { divergenceOf, readableEnd } from '../../core/history';
+import type { Invariant } from '../../core/invariant';
+import { at } from '../../core/vector';
+import { brokerOf } from '../../core/view';
+import { logMatching } from '../common/log-matching';
+import { invariantMessages as t } from '../common/messages/invariants';
+import type { MiniKafkaHistory } from './history';
+
+/** A record acknowledged with acks=all stays in the leader's log. */
+const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
+  id: 'noAcknowledgedRecordLost',
+  claim: () => t().noAcknowledgedRecordLost,
+  source: 'formal-models.md 7.13 NoCommittedLost (acknowledged)',
+  check(before, event, { view, history }) {
+    const { ledger } = history;
+    if (ledger === before.history.ledger) return null;
+    // Only an event of one request shows in the count: a new leader can lose one record and bring another back.
+    if ('request' in event && ledger.counts.lost === before.history.ledger.counts.lost) return null;
+    for (let index = ledger.promises.size - 1; index >= 0; index -= 1) {
+      const promise = at(ledger.promises, index);
+      const was = at(before.history.ledger.promises, index);
+      if (promise?.status !== 'lost' || was?.status === 'lost' || promise.acks !== 'all') continue;
+      return t().brokenNoLoss(promise.baseOffset ?? '?', view.partition.leader ?? '?');
+    }
+    return null;
+  },
+};
+
+/** What a consumer could read, it can still read, unchanged. */
+const consistentReads: Invariant<MiniKafkaHistory> = {
+  id: 'consistentReads',
+  claim: () => t().consistentReads,
+  source: 'formal-models.md 7.15 ConsistentRead',
+  check(before, _event, { view, history }) {
+    const { broker, end } = before.history.readable;
+    const now = readableEnd(view);
+    if (now < end) return t().brokenReadsEnd(end - 1, now);
+    if (view.reader === broker) return null;
+    const offset = divergenceOf(history, { one: broker, other: view.reader });
+    if (offset === null || offset >= end) return null;
+    return t().brokenReadsOther(offset, broker, view.reader);
+  },
+};
+
+/** The high watermark of the partition never falls. */
+const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
+  id: 'highWatermarkNeverFalls',
+  claim: () => t().highWatermarkNeverFalls,
+  source: 'formal-models.md 6 HwMonotone',
+  check(before, _event, after) {
+    const was = before.view.partition.highWatermark;
+    const is = after.view.partition.highWatermark;
+    return is < was ? t().brokenMarkFell(was, is) : null;
+  },
+};
+
+/** Every ISR member holds all committed records, as the leader has them. */
+const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
+  id: 'isrHoldsCommittedPrefix',
+  claim: () => t().isrHoldsCommittedPrefix,
+  source: 'formal-models.md 7.10 StrongIsr',
+  check(_before, _event, { view, history }) {
+    const { isr, leader, highWatermark } = view.partition;
+    for (const member of isr) {
+      const end = brokerOf(view, member)?.log.endOffset ?? 0;
+      if (end < highWatermark) {
+        return t().brokenIsrShort(member, end, highWatermark);
+      }
+      if (leader === null || member === leader) continue;
+      const offset = divergenceOf(history, { one: leader, other: member });
+      if (offset !== null && offset < highWatermark) {
+        return t().brokenIsrDiffers(member, leader, offset, highWatermark);
+      }
+    }
+    return null;
+  },
+};
+
+/** An epoch has one leader for ever. */
+const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
+  id: 'oneLeaderPerEpoch',
+  claim: () => t().oneLeaderPerEpoch,
+  source: 'formal-models.md 7.3 EpochSane',
+  check(_before, event, { history }) {
+    if (event.type !== 'LeaderElected' && event.type !== 'ClusterOpened') return null;
+    const { leader, leaderEpoch } = event;
+    const first = at(history.leaders, leaderEpoch);
+    if (first === undefined || first === leader) return null;
+    return t().brokenOtherLed(leaderEpoch, first, leader);
+  },
+};
+
+/** acks=all is acknowledged only for records below the high watermark. */
+const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
+  id: 'acknowledgedMeansCommitted',
+  claim: () => t().acknowledgedMeansCommitted,
+  source: 'formal-models.md 7.7 AckImpliesHw',
+  check(_before, event, { view }) {
+    if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return null;
+    const { highWatermark } = view.partition;
+    if (event.nextOffset <= highWatermark) return null;
+    return t().brokenAcknowledged(event.nextOffset, highWatermark);
+  },
+};
+
+/** Whoever becomes leader keeps its log. */
+const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
+  id: 'leaderNeverTruncates',
+  claim: () => t().leaderNeverTruncates,
+  source: 'formal-models.md 7.19 LeaderNeverTruncates',
+  check(_before, event, { view }) {
+    if (event.type !== 'LogTruncated') return null;
+    if (event.cause !== 'promotion' && event.broker !== view.partition.leader) return null;
+    return t().brokenLeaderCut(event.broker, event.from, event.to);
+  },
+};
+
+/** No replica loses records below its high watermark. */
+const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
+  id: 'noTruncationBelowHighWatermark',
+  claim: () => t().noTruncationBelowHighWatermark,
+  source: 'formal-models.md 7.20 NoTruncationBelowHw',
+  check(before, event) {
+    if (event.type !== 'LogTruncated') return null;
+    const highWatermark = brokerOf(before.view, event.broker)?.highWatermark ?? 0;
+    if (event.to >= Math.min(highWatermark, event.from)) return null;
+    return t().brokenCutBelow(event.broker, event.to, highWatermark);
+  },
+};
 
 /**
- * The claims that are evaluated on MiniKafka. It breaks some on purpose (formal-models.md section 6): log
+ * The invariants that are checked on MiniKafka. It breaks some on purpose (formal-models.md section 6): log
  * matching, consistent reads and the ISR's prefix by a bare refresh after a promotion; acks=all before the high
- * watermark by its captured set; a falling high watermark by a restart; a leader that cuts itself by promotion.
+ * watermark by its captured set; a falling high watermark by a restart; a leader that truncates its own log by promotion.
  */
-export const INVARIANTS: readonly Invariant[] = [
+export const INVARIANTS: readonly Invariant<MiniKafkaHistory>[] = [
   logMatching,
   noAcknowledgedRecordLost,
   consistentReads,

@@ -1,4 +1,5 @@
-import type { IsrChanged, SimulationEvent } from '../../core/event';
+import type { SimulationEvent } from '../../core/event';
+import type { IsrChanged } from './events';
 import type { BrokerId, FrameIndex } from '../../core/ids';
 import type { Comparison } from '../../core/why';
 import type { Rows } from '../../engine/rows';

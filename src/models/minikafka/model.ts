@@ -1,148 +1,66 @@
-import { MINIKAFKA_METRICS } from './metrics';
-import { metricIndex } from '../../core/metric';
-import type { Command, CommandType } from '../../core/command';
 import type { SimulationEvent } from '../../core/event';
 import type { StepNumber } from '../../core/ids';
-import type { ClusterConfig, Model, StepContext } from '../../core/model';
-import { emptyLog } from '../../core/log';
-import { produce } from './rules/append';
-import { checkConfig } from './config';
+import { metricIndex } from '../../core/metric';
+import type { StepContext } from '../../core/model';
+import type { TimelineModel } from '../../engine/timeline-model';
+import { causeOf } from './causes';
+import type { MiniKafkaConfig } from './config-schema';
+import { create } from './create';
+import { decide } from './decide';
 import { evolve } from './evolve';
-import { sentenceOf } from './narration/events';
-import { fetchFollowers } from './rules/fetch-round';
+import { explain } from './explain';
+import { history, type MiniKafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
-import { promote, rejoin } from './rules/leadership';
-import { openProducer, registerProducer } from './rules/producers';
-import { read } from './rules/read';
-import { refreshIsr } from './rules/refresh-isr';
-import { removeFromIsr } from './rules/remove-from-isr';
-import { openCluster, restartCluster } from './rules/restart';
-import { advanceClock, notApplicable, truncateReplica } from './rules/small-commands';
+import { markOf } from './marks';
+import { MINIKAFKA_METRICS } from './metrics';
+import { sentenceOf } from './narration/events';
+import { openCluster } from './rules/restart';
 import type { MiniKafkaState } from './state';
-import { assertWellFormed } from './well-formed';
 import { view } from './view';
+import { assertWellFormed } from './well-formed';
 
-const COMMANDS: readonly CommandType[] = [
-  'produce',
-  'fetchFollowers',
-  'refreshIsr',
-  'read',
-  'advanceClock',
-  'promote',
-  'removeFromIsr',
-  'rejoin',
-  'restartCluster',
-  'openProducer',
-  'registerProducer',
-];
-
-function create(config: ClusterConfig): MiniKafkaState {
-  checkConfig(config);
-  const [leader = 0] = config.brokers;
-  return {
-    config,
-    open: false,
-    nowMs: config.startMs,
-    leader,
-    leaderEpoch: 0,
-    isr: [],
-    highWatermark: 0,
-    replicas: config.brokers
-      .toSorted((one, other) => one - other)
-      .map((brokerId) => ({
-        brokerId,
-        log: emptyLog(),
-        stampEpoch: 0,
-        lastFetchMs: config.startMs,
-      })),
-    waiters: [],
-    producers: [],
-    saved: { leader, leaderEpoch: 0, identities: [] },
-    tampered: false,
-  };
-}
-
-function decide(turn: StepContext<MiniKafkaState>, command: Command): void {
-  switch (command.type) {
-    case 'produce':
-      produce(turn, command);
-      return;
-    case 'fetchFollowers':
-      fetchFollowers(turn, command);
-      return;
-    case 'advanceClock':
-      advanceClock(turn, command);
-      return;
-    case 'refreshIsr':
-      refreshIsr(turn, 'refresh');
-      return;
-    case 'removeFromIsr':
-      removeFromIsr(turn, command);
-      return;
-    case 'promote':
-      promote(turn, command);
-      return;
-    case 'rejoin':
-      rejoin(turn, command);
-      return;
-    case 'restartCluster':
-      restartCluster(turn, command);
-      return;
-    case 'read':
-      read(turn, command);
-      return;
-    case 'registerProducer':
-      registerProducer(turn, command);
-      return;
-    case 'openProducer':
-      openProducer(turn, command);
-      return;
-    case 'truncateReplica':
-      truncateReplica(turn, command);
-      return;
-    default:
-      notApplicable(turn, command);
-  }
-}
-
-/** The same turn, on which each event is written into the state by `evolve` before it becomes a frame. */
-class EvolvingTurn implements StepContext<MiniKafkaState> {
-  constructor(private readonly turn: StepContext<MiniKafkaState>) {}
+/** The same context, on which each event is written into the state by `evolve` before it becomes a frame. */
+class EvolvingContext implements StepContext<MiniKafkaState> {
+  constructor(private readonly context: StepContext<MiniKafkaState>) {}
 
   get state(): MiniKafkaState {
-    return this.turn.state;
+    return this.context.state;
   }
 
   get step(): StepNumber {
-    return this.turn.step;
+    return this.context.step;
   }
 
   write(state: MiniKafkaState): void {
-    this.turn.write(state);
+    this.context.write(state);
   }
 
   emit(event: SimulationEvent): void {
-    this.turn.write(evolve(this.turn.state, event));
-    this.turn.emit(event);
+    this.context.write(evolve(this.context.state, event));
+    this.context.emit(event);
   }
 }
 
 /** MiniKafka, one replicated partition: every call is atomic, replication and time move only by command. */
-export const miniKafka: Model<MiniKafkaState> = {
+export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafkaHistory> = {
   id: 'minikafka',
   titleOf: () => 'MiniKafka',
-  commands: COMMANDS,
+  history,
   metrics: metricIndex(MINIKAFKA_METRICS),
   invariants: INVARIANTS,
   create,
-  open: (turn) => {
-    openCluster(new EvolvingTurn(turn), true);
+  open: (context) => {
+    openCluster(new EvolvingContext(context), true);
   },
-  decide: (turn, command) => {
-    decide(new EvolvingTurn(turn), command);
+  decide: (context, command) => {
+    decide(new EvolvingContext(context), command);
   },
   view,
   assertWellFormed,
   sentenceOf,
-  explainer: async () => (await import('./explain')).explain,
+  explain,
+  markOf,
+  causeOf,
 };
+
+export default miniKafka;

@@ -1,11 +1,11 @@
 import type { Acks } from '../../core/event';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
 import type { Log, ProducerStamp, RecordValue } from '../../core/log';
-import type { ClusterConfig } from '../../core/model';
+import type { MiniKafkaConfig } from './config-schema';
 
 /** Everything MiniKafka knows of one replicated partition (specs/minikafka.md section 1). Plain data. */
 export interface MiniKafkaState {
-  readonly config: ClusterConfig;
+  readonly config: MiniKafkaConfig;
   readonly open: boolean;
   readonly nowMs: Ms;
   readonly leader: BrokerId;

@@ -6,14 +6,14 @@ import type {
   Settings,
   WaiterView,
 } from '../../core/view';
-import type { ClusterConfig } from '../../core/model';
+import type { MiniKafkaConfig } from './config-schema';
 import type { AckWaiter, MiniKafkaState, ProducerState, Replica, Saved } from './state';
 import { CAPABILITIES } from './capabilities';
 
-const settingsOf = new WeakMap<ClusterConfig, Settings>();
+const settingsOf = new WeakMap<MiniKafkaConfig, Settings>();
 
 /** The settings of a configuration; one object per configuration, since views are made for every frame. */
-function settings(config: ClusterConfig): Settings {
+function settings(config: MiniKafkaConfig): Settings {
   const known = settingsOf.get(config);
   if (known !== undefined) return known;
   const { minInsyncReplicas, replicaLagTimeMaxMs, replicaLagMaxOffsets, replicaFetchMaxBytes } =

@@ -1,5 +1,5 @@
 import { InputError } from '../../core/model';
-import { openTrack } from '../../models/index';
+import { openTrack } from '../../models/load';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkGrowth } from '../growth-limits';
 import type { RunRepository } from './run-repository';

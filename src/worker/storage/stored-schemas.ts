@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import type { Batch } from '../../core/log';
 import { NUMBER_MAX, RUN_STEPS_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
 import type { Schema } from '../../input/validate';
-import { clusterConfig, recordValue, runTitle } from '../check-input';
-import { text, whole } from '../../input/schemas';
+import { configSchemaFor, runTitle } from '../check-input';
+import { recordValue, text, whole } from '../../input/schemas';
 import { STORE_VERSION, type BrokerMetadata, type Head } from './stored-format';
 
 /** Shapes of what stored-format.ts describes. Loaded with the first stored value that is read. */
@@ -22,19 +22,21 @@ export const titleOnly = v.object({ title: text(TITLE_LENGTH_MAX) });
 /** Scenario of a head whatever else it holds; what to show instead. */
 export const scenarioOnly = v.object({ scenarioId: v.nullable(id) });
 
-export const head: Schema<Head> = v.strictObject({
-  version: v.literal(STORE_VERSION),
-  runId: id,
-  kind: v.picklist(['scenario', 'own']),
-  title: runTitle,
-  scenarioId: v.nullable(id),
-  modelId: id,
-  config: clusterConfig,
-  forkedFrom: v.nullable(v.strictObject({ runId: id, step: count, frame: count })),
-  createdSeq: count,
-  steps: whole(0, RUN_STEPS_MAX),
-  frames: whole(1),
-});
+export const head: Schema<Head> = v.lazy((input) =>
+  v.strictObject({
+    version: v.literal(STORE_VERSION),
+    runId: id,
+    kind: v.picklist(['scenario', 'own']),
+    title: runTitle,
+    scenarioId: v.nullable(id),
+    modelId: id,
+    config: configSchemaFor(input),
+    forkedFrom: v.nullable(v.strictObject({ runId: id, step: count, frame: count })),
+    createdSeq: count,
+    steps: whole(0, RUN_STEPS_MAX),
+    frames: whole(1),
+  }),
+);
 
 export const session = v.strictObject({ runId: id });
 export const solution = v.strictObject({ runId: id, frame: count });

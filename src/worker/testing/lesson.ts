@@ -77,6 +77,7 @@ export const exercise: Exercise = {
   task: 'Get acks=all acknowledged.',
   hint: 'Recover first.',
   answer: 'Fetch, then produce.',
+  modelId: 'minikafka',
   scenarioId: 'lesson',
   solvedBy: ({ event }) => event.type === 'ProduceAcknowledged' && event.acks === 'all',
 };

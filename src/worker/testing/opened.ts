@@ -1,8 +1,8 @@
 import { scenarios } from '../../lessons/catalogue';
 import type { BrokerId } from '../../core/ids';
-import { kafkaDefaults } from '../../models/kafka/defaults';
+import { kafkaDefaults, settingsOf } from '../../models/kafka/defaults';
 import type { ClusterConfig } from '../../core/model';
-import { openTrack } from '../../models';
+import { openTrack } from '../../models/load';
 import { frameData } from '../frame-data';
 import type { FrameData } from '../protocol';
 import { openTab, type Tab } from './worlds';
@@ -22,7 +22,11 @@ export async function openScenario(scenarioId: string): Promise<{ tab: Tab; fram
 function onBrokers(config: ClusterConfig, brokers: readonly BrokerId[]): ClusterConfig {
   const defaults = kafkaDefaults(brokers);
   const { replicas, metadataMs } = defaults;
-  return { ...config, brokers, kafka: { ...defaults, ...config.kafka, replicas, metadataMs } };
+  return {
+    ...config,
+    brokers,
+    kafka: { ...defaults, ...settingsOf(config), replicas, metadataMs },
+  };
 }
 
 /** Every frame of a Kafka scenario's commands, on its own brokers or on others. */

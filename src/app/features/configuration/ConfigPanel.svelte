@@ -2,11 +2,12 @@
   import { series } from '../../../i18n/words';
   import { panels as t } from '../../ui/messages/panels';
   import type { ClusterConfig } from '../../../core/model';
-  import type { ConfigValues } from './config-field';
-  import { configFields, configFrom } from './config-form';
   import BreakableName from '../../ui/BreakableName.svelte';
+  import { modelOf } from '../../../models';
+  import type { FieldValues } from '../../../models/common/command-definition';
 
   const {
+    modelId,
     config,
     scenarioId,
     title,
@@ -14,6 +15,7 @@
     onedit,
     oncreate,
   }: {
+    modelId: string;
     config: ClusterConfig;
     scenarioId: string | null;
     title: string;
@@ -24,14 +26,15 @@
     oncreate: (config: ClusterConfig, scenarioId: string | null, title: string) => void;
   } = $props();
 
-  let values = $state.raw<ConfigValues>({});
+  let values = $state.raw<FieldValues>({});
   let keepCommands = $state(true);
-  const fields = $derived(configFields(config));
+  const { configForm } = $derived(modelOf(modelId));
+  const fields = $derived(configForm.fields(config));
   const filled = $derived({
     ...Object.fromEntries(fields.map((f) => [f.name, f.start])),
     ...values,
   });
-  const result = $derived(configFrom(filled, config));
+  const result = $derived(configForm.parse(filled, config));
   const wrong = $derived('problem' in result ? result.problem : null);
 
   /** What is wrong with an input: it is no number, or the worker refused what it holds. */

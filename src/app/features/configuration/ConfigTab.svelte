@@ -10,6 +10,7 @@
 <!-- Edits do not carry over to another run. -->
 {#key run.runId}
   <ConfigPanel
+    modelId={run.modelId}
     config={run.config}
     scenarioId={run.scenarioId}
     title={run.title}

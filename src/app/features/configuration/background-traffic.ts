@@ -1,5 +1,7 @@
 import type { Session } from '../../run/session.svelte';
 import { panels as t } from '../../ui/messages/panels';
+import { modelOf } from '../../../models';
+import type { ClusterConfig } from '../../../core/config';
 
 /** End of the title of a run that shows routine. */
 const routineWords = () => t().routineShown;
@@ -10,10 +12,15 @@ const routineWords = () => t().routineShown;
  */
 export async function showBackgroundTraffic(session: Session, shown: boolean): Promise<void> {
   const { run, index } = session;
-  if (run?.config.kafka === undefined) return;
-  const config = { ...run.config, kafka: { ...run.config.kafka, showRoutine: shown } };
+  if (run === null) return;
+  const config = modelOf(run.modelId).backgroundTraffic?.withShown(run.config, shown);
+  if (config === undefined) return;
   const stem = run.title.replace(routineWords(), '');
   const title = shown ? `${stem}${routineWords()}` : stem;
   const { modelId, scenarioId } = run;
   await session.create(modelId, config, { scenarioId, title, copyAt: index });
+}
+
+export function showsBackgroundTraffic(run: { modelId: string; config: ClusterConfig }): boolean {
+  return modelOf(run.modelId).backgroundTraffic?.isShown(run.config) ?? false;
 }

@@ -1,19 +1,17 @@
 <script lang="ts">
   import { dialogs as t } from '../../ui/messages/dialogs';
   import type { Command, CommandType } from '../../../core/command';
-  import { fieldsOf } from './command-fields';
-  import { commandFrom } from './command-form';
+  import { commandFrom, fieldsOf } from './command-form';
   import { groupsOf } from './command-groups';
-  import { choicesOf, type Offer } from './field';
-  import type { FieldValues } from './form-values';
-  import { commandName } from '../../../models/common/command-name';
+  import type { FieldValues, FormContext } from '../../../models/common/command-definition';
+  import { commandName, offeredCommand } from '../../../models';
   import type { Preview } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
   import PreviewText from './PreviewText.svelte';
 
   const {
-    types,
-    offer,
+    modelId,
+    context,
     opened,
     start,
     note,
@@ -21,8 +19,8 @@
     onsend,
     onclose,
   }: {
-    types: readonly CommandType[];
-    offer: Offer;
+    modelId: string;
+    context: FormContext;
     /** Command whose form is open; null shows the list with a filter. */
     opened: CommandType | null;
     /** What its inputs hold at first, where that is not the usual. */
@@ -38,19 +36,18 @@
   let filter = $state('');
   let values = $state.raw<FieldValues>({});
   const type = $derived(picked ?? opened);
-  const fields = $derived(type === null ? [] : fieldsOf(type, offer));
+  const definition = $derived(type === null ? null : offeredCommand(modelId, type));
+  const fields = $derived(definition === null ? [] : fieldsOf(definition, context));
   const filled = $derived({
     ...Object.fromEntries(fields.map((f) => [f.name, f.start])),
     ...(picked === null ? start : {}),
     ...values,
   });
-  const result = $derived(type === null ? null : commandFrom(type, filled, offer.cluster));
+  const result = $derived(definition === null ? null : commandFrom(definition, filled, context));
   const preview = $derived(
     result !== null && 'command' in result ? onpreview(result.command) : null,
   );
-  const matches = (t: CommandType): boolean => commandName(t).includes(filter.trim().toLowerCase());
-  const matching = $derived(types.filter(matches));
-  const groups = $derived(groupsOf(types, matching));
+  const groups = $derived(groupsOf(modelId, filter));
 
   function send(event: SubmitEvent): void {
     event.preventDefault();
@@ -76,14 +73,14 @@
         }}
         autofocus
         onkeydown={(event) => {
-          const [only] = matching;
-          if (event.key !== 'Enter' || only === undefined) return;
+          const first = groups[0]?.types[0];
+          if (event.key !== 'Enter' || first === undefined) return;
           event.preventDefault();
-          pick(only);
+          pick(first);
         }}
       />
     </label>
-    {#each matching.length === 0 ? [] : groups as group (group.title)}
+    {#each groups as group (group.title)}
       {#if group.title !== ''}<h3>{group.title}</h3>{/if}
       <ul>
         {#each group.types as candidate (candidate)}
@@ -107,7 +104,7 @@
           result !== null && 'problem' in result && result.problem.field === field.name
             ? result.problem.reason
             : null}
-        {@const choices = choicesOf(field, offer.brokers)}
+        {@const { choices } = field}
         <label class="field">
           <span>{field.label}{field.optional ? t().optional : ''}</span>
           {#if choices !== null}
@@ -125,7 +122,7 @@
             <!-- svelte-ignore a11y_autofocus -->
             <input
               type="text"
-              inputmode={field.kind === 'number' ? 'numeric' : 'text'}
+              inputmode={field.numeric ? 'numeric' : 'text'}
               value={filled[field.name]}
               autofocus={index === 0}
               aria-invalid={problem !== null}

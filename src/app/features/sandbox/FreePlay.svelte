@@ -1,10 +1,9 @@
 <script lang="ts">
   import { play as t } from './messages/play';
   import type { Command } from '../../../core/command';
-  import { commandName } from '../../../models/common/command-name';
+  import { commandName, modelOf } from '../../../models';
   import type { RunInfo } from '../../../worker/protocol';
   import { quickCommands } from './command-groups';
-  import { freshConfig } from '../configuration/fresh-config';
   import { keepFocus } from '../../ui/keep-focus';
   import { menuOf, valuesOf, type MenuItem } from './menu';
   import ClockButtons from './ClockButtons.svelte';
@@ -25,7 +24,7 @@
   );
 
   /** With processes a command only sends something: what comes of it is seen when the clock runs. */
-  const hasClock = $derived(run.commandTypes.includes('crash'));
+  const hasClock = $derived(modelOf(run.modelId).capabilities.network);
   const note = $derived(
     continues
       ? hasClock
@@ -64,7 +63,7 @@
   /** Starts an empty run of a model, with the configuration in which free play begins. */
   function startFree(modelId: string, name: string): void {
     const of = { scenarioId: null, title: t().freeRunOf(name) };
-    runs.create(modelId, freshConfig(modelId), of);
+    runs.create(modelId, modelOf(modelId).defaultConfig, of);
   }
 
   function isTouch(event: MouseEvent): boolean {
@@ -156,7 +155,7 @@
         >
       </div>
     {:else}
-      {#each quickCommands(run.commandTypes) as type (type)}
+      {#each quickCommands(run.modelId) as type (type)}
         <button
           type="button"
           onclick={() => {

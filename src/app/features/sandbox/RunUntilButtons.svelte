@@ -1,6 +1,6 @@
 <script lang="ts">
   import { play as t } from './messages/play';
-  import type { RunCondition } from '../../../core/command';
+  import type { RunCondition } from '../../../models/kafka/commands/time';
 
   /** Lets the clock run until something is so; the last button asks for the rest (null). */
   const {

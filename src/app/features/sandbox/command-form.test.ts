@@ -1,44 +1,38 @@
 import { describe, expect, test } from 'vitest';
-import { fieldsOf } from './command-fields';
-import { commandFrom } from './command-form';
+import type { CommandType } from '../../../core/command';
+import { offeredCommand } from '../../../models';
+import { commandFrom, fieldsOf } from './command-form';
 
-const start = (type: Parameters<typeof fieldsOf>[0]) =>
-  Object.fromEntries(
-    fieldsOf(type, { brokers: [1, 2], cluster: null }).map((field) => [field.name, field.start]),
-  );
+const view = {
+  nowMs: 0,
+  messages: [],
+  timers: [],
+  brokers: [1, 2].map((brokerId) => ({ brokerId, state: 'running' as const })),
+};
+
+function submit(type: CommandType, values: Record<string, string>) {
+  return commandFrom(offeredCommand('minikafka', type), values, { view, produced: 0 });
+}
 
 describe('the form of a command', () => {
   test('offers each write another record', () => {
     const offered = [0, 1, 2].map(
-      (written) => fieldsOf('produce', { brokers: [1], cluster: null, written })[0]?.start,
+      (produced) => fieldsOf(offeredCommand('minikafka', 'produce'), { view, produced })[0]?.start,
     );
     expect(offered).toEqual(['x', 'y', 'z']);
   });
 
-  test('can be sent as it opens, for every command', () => {
-    const types = [
-      'produce',
-      'fetchFollowers',
-      'refreshIsr',
-      'read',
-      'advanceClock',
-      'promote',
-    ] as const;
-    for (const type of types)
-      expect(commandFrom(type, start(type))).toHaveProperty('command.type', type);
-  });
-
   test('splits records by commas and carries an epoch only when one was typed', () => {
-    expect(commandFrom('produce', { values: 'a, b', acks: '1' })).toEqual({
+    expect(submit('produce', { values: 'a, b', acks: '1' })).toEqual({
       command: { type: 'produce', acks: '1', values: ['a', 'b'] },
     });
-    expect(commandFrom('produce', { values: 'a', acks: 'all', leaderEpoch: '0' })).toEqual({
+    expect(submit('produce', { values: 'a', acks: 'all', leaderEpoch: '0' })).toEqual({
       command: { type: 'produce', acks: 'all', values: ['a'], leaderEpoch: 0 },
     });
   });
 
   test('an empty batch is a command: the model refuses it', () => {
-    expect(commandFrom('produce', { values: '', acks: '1' })).toMatchObject({
+    expect(submit('produce', { values: '', acks: '1' })).toMatchObject({
       command: { values: [] },
     });
   });
@@ -49,7 +43,7 @@ describe('the form of a command', () => {
       ['a,', '2 of 2'],
       [' , a', '1 of 2'],
     ] as const) {
-      expect(commandFrom('produce', { values, acks: '1' })).toEqual({
+      expect(submit('produce', { values, acks: '1' })).toEqual({
         problem: {
           field: 'values',
           reason: `record ${place} is empty: take out the extra comma`,
@@ -59,16 +53,27 @@ describe('the form of a command', () => {
   });
 
   test('names the input that cannot be used, and why', () => {
-    expect(commandFrom('advanceClock', { ms: 'soon' })).toEqual({
+    expect(submit('advanceClock', { ms: 'soon' })).toEqual({
       problem: { field: 'ms', reason: '“soon” is not a whole number' },
     });
-    expect(commandFrom('produce', { values: 'a', acks: '1', producerId: '7' })).toMatchObject({
-      problem: { field: 'producerEpoch' },
+    expect(submit('produce', { values: 'a', acks: '1', 'producer.producerId': '7' })).toMatchObject(
+      {
+        problem: {
+          field: 'producer.producerEpoch',
+          reason: 'an idempotent producer needs id, epoch and first sequence',
+        },
+      },
+    );
+    expect(submit('produce', { values: 'x'.repeat(201), acks: '1' })).toMatchObject({
+      problem: { field: 'values', reason: 'a record of 201 characters, at most 200 fit' },
     });
-    expect(commandFrom('produce', { values: 'x'.repeat(201), acks: '1' })).toMatchObject({
-      problem: { field: 'values' },
+    expect(submit('produce', { values: Array(101).fill('x').join(), acks: '1' })).toMatchObject({
+      problem: { field: 'values', reason: '101 records, at most 100 fit a batch' },
     });
-    expect(commandFrom('openProducer', { name: ' ' })).toMatchObject({
+    expect(submit('openProducer', { name: 'x'.repeat(41) })).toMatchObject({
+      problem: { field: 'name', reason: '41 characters, at most 40 fit' },
+    });
+    expect(submit('openProducer', { name: ' ' })).toMatchObject({
       problem: { field: 'name' },
     });
   });

@@ -1,140 +1,145 @@
-import { formProblems } from './messages/form-problems';
-import type { ClusterCommand, Command, CommandType } from '../../../core/command';
-import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX, VALUE_LENGTH_MAX } from '../../../core/limits';
-import { clusterCommandOf } from './cluster-command-form';
-import type { Offer } from './field';
-import {
-  atLeast,
-  clusterStepMs,
-  given,
-  givenFromZero,
-  numberOf,
-  optionalNumber,
-  Problem,
-  type FieldProblem,
-  type FieldValues,
-} from './form-values';
+import * as v from 'valibot';
+import type { Command } from '../../../core/command';
+import { parseWholeNumber } from '../../../input/whole-number';
+import type {
+  Choice,
+  CommandDefinition,
+  FieldProblem,
+  FieldValues,
+  FormContext,
+  InputHints,
+} from '../../../models/common/command-definition';
+import { typeOf } from '../../../models/common/command-definition';
+import { commandForm as t } from './messages/command-form';
+import { schemaField, type SchemaField } from './schema-field';
 
-function recordsOf(values: FieldValues): readonly string[] {
-  const records = (values['values'] ?? '').split(',').map((value) => value.trim());
-  if (records.length === 1 && records[0] === '') return [];
-  const empty = records.indexOf('');
-  if (empty !== -1) {
-    throw new Problem({
-      field: 'values',
-      reason: formProblems().emptyRecord(empty + 1, records.length),
-    });
-  }
-  const long = records.find((value) => value.length > VALUE_LENGTH_MAX);
-  if (long !== undefined) {
-    throw new Problem({
-      field: 'values',
-      reason: formProblems().longRecord(long.length, VALUE_LENGTH_MAX),
-    });
-  }
-  if (records.length > BATCH_RECORDS_MAX) {
-    throw new Problem({
-      field: 'values',
-      reason: formProblems().manyRecords(records.length, BATCH_RECORDS_MAX),
-    });
-  }
-  return records;
+/** One input of a command's form. */
+export interface Field {
+  readonly name: string;
+  readonly label: string;
+  readonly hint: string;
+  readonly start: string;
+  readonly optional: boolean;
+  readonly numeric: boolean;
+  /** Null for an input that is typed into. */
+  readonly choices: readonly Choice[] | null;
 }
 
-function produceOf(values: FieldValues): Command {
-  const producerId = optionalNumber(values, 'producerId');
-  const producerEpoch = optionalNumber(values, 'producerEpoch');
-  const sequence = optionalNumber(values, 'sequence');
-  const stamp = [producerId, producerEpoch, sequence];
-  if (stamp.some((part) => part !== null) && stamp.includes(null)) {
-    const missing =
-      ['producerId', 'producerEpoch', 'sequence'][stamp.indexOf(null)] ?? 'producerId';
-    throw new Problem({
-      field: missing,
-      reason: formProblems().producerNeeds,
-    });
-  }
-  return {
-    type: 'produce',
-    acks: values['acks'] ?? 'all',
-    values: recordsOf(values),
-    ...given(values, 'leaderEpoch'),
-    ...given(values, 'broker'),
-    ...given(values, 'timeoutMs'),
-    ...(producerId === null || producerEpoch === null || sequence === null
-      ? {}
-      : { producer: { producerId, producerEpoch, sequence } }),
-  };
+interface Input {
+  readonly name: string;
+  readonly hints: InputHints;
+  readonly schema: SchemaField;
 }
 
-/** Inputs of requests that no client of Kafka takes below 0. MiniKafka has its own answers to those. */
-const FROM_ZERO: Partial<Record<CommandType, readonly string[]>> = {
-  produce: ['timeoutMs', 'producerId', 'producerEpoch', 'sequence'],
-  read: ['offset', 'max', 'leaderEpoch', 'lastFetchedEpoch'],
-};
-
-function build(type: CommandType, values: FieldValues, cluster: Offer['cluster']): Command {
-  if (cluster !== null) givenFromZero(values, ...(FROM_ZERO[type] ?? []));
-  switch (type) {
-    case 'produce':
-      return produceOf(values);
-    case 'promote':
-    case 'removeFromIsr':
-    case 'rejoin':
-      return { type, broker: numberOf(values, 'broker') };
-    case 'advanceClock':
-      return { type, ms: (cluster === null ? atLeast : clusterStepMs)(values, 'ms', 0) };
-    case 'read':
-      return {
-        type,
-        offset: numberOf(values, 'offset'),
-        max: numberOf(values, 'max'),
-        ...given(values, 'broker'),
-        ...given(values, 'leaderEpoch'),
-        ...given(values, 'lastFetchedEpoch'),
-      };
-    case 'restartCluster':
-      return { type, how: values['how'] === 'crash' ? 'crash' : 'clean' };
-    case 'openProducer':
-      return { type, name: nameOf(values) };
-    case 'registerProducer':
-      return {
-        type,
-        producerId: numberOf(values, 'producerId'),
-        producerEpoch: numberOf(values, 'producerEpoch'),
-      };
-    case 'truncateReplica':
-      return { type, broker: numberOf(values, 'broker'), to: numberOf(values, 'to') };
-    case 'fetchFollowers':
-    case 'refreshIsr':
-      return { type };
-    default:
-      return clusterCommandOf(type satisfies ClusterCommand['type'], values, cluster?.nowMs ?? 0);
-  }
+/** The inputs of a command's form, in order. */
+export function fieldsOf(definition: CommandDefinition, context: FormContext): readonly Field[] {
+  return inputsOf(definition, context).map((input) => ({
+    name: input.name,
+    label: input.hints.label,
+    hint: input.hints.hint ?? '',
+    start: String(input.hints.start ?? ''),
+    optional: input.schema.empty !== 'invalid',
+    numeric: input.schema.kind === 'number' && input.hints.parse === undefined,
+    choices: choicesOf(input, context),
+  }));
 }
 
-function nameOf(values: FieldValues): string {
-  const name = (values['name'] ?? '').trim();
-  if (name === '') throw new Problem({ field: 'name', reason: formProblems().nameNeeded });
-  if (name.length > PRODUCER_NAME_MAX) {
-    throw new Problem({
-      field: 'name',
-      reason: formProblems().longName(name.length, PRODUCER_NAME_MAX),
-    });
-  }
-  return name;
-}
-
-/** The command that was filled in, or the first input that cannot be used. What the model refuses is no problem. */
+/** The command that was filled in, or the first input that cannot be used. What the model rejects is no problem. */
 export function commandFrom(
-  type: CommandType,
+  definition: CommandDefinition,
   values: FieldValues,
-  cluster: Offer['cluster'] = null,
+  context: FormContext,
 ): { command: Command } | { problem: FieldProblem } {
-  try {
-    return { command: build(type, values, cluster) };
-  } catch (error) {
-    if (error instanceof Problem) return { problem: error.problem };
-    throw error;
+  const inputs = inputsOf(definition, context);
+  const draft: Record<string, unknown> = { type: typeOf(definition) };
+  for (const input of inputs) {
+    const reason = readInto(draft, input, values);
+    if (reason !== null) return { problem: { field: input.name, reason } };
   }
+  const result = v.safeParse(definition.schema, draft, { abortEarly: true });
+  if (!result.success) return { problem: problemOf(result.issues[0], inputs) };
+  const problem = definition.checkForm?.(result.output) ?? null;
+  // The type Command is the union of what the definitions' schemas accept.
+  return problem === null ? { command: result.output as Command } : { problem };
+}
+
+function inputsOf(definition: CommandDefinition, context: FormContext): readonly Input[] {
+  return Object.entries(definition.form?.(context) ?? {}).flatMap(([name, hints]) =>
+    hints === undefined ? [] : [{ name, hints, schema: schemaField(definition.schema, name) }],
+  );
+}
+
+function choicesOf({ hints, schema }: Input, { view }: FormContext): Field['choices'] {
+  const ids = view.brokers.map(({ brokerId: id }) => ({
+    value: String(id),
+    label: t().brokerChoice(id),
+  }));
+  const nodes = [...ids, { value: 'controller', label: t().controllerChoice }];
+  const byKind: Partial<Record<SchemaField['kind'], readonly Choice[]>> = {
+    broker: ids,
+    node: nodes,
+    endPoint: [...nodes, { value: 'client', label: t().clientChoice }],
+    choice: schema.options.map((value) => ({ value, label: value })),
+  };
+  const choices = hints.choices ?? byKind[schema.kind];
+  if (choices === undefined) return null;
+  return schema.empty === 'invalid' ? choices : [{ value: '', label: t().emptyChoice }, ...choices];
+}
+
+/** Adds what one input holds to the draft of a command. Returns what is wrong with it, or null. */
+function readInto(
+  draft: Record<string, unknown>,
+  input: Input,
+  values: FieldValues,
+): string | null {
+  const { name, hints, schema } = input;
+  const text = (values[name] ?? '').trim();
+  if (hints.parse !== undefined) {
+    const fields = hints.parse(text, values);
+    if (typeof fields === 'string') return fields;
+    Object.assign(draft, fields);
+    return null;
+  }
+  if (text === '' && schema.empty === 'absent') return null;
+  if (text === '' && schema.empty === 'invalid' && hints.missing !== undefined)
+    return hints.missing;
+  const parsed = text === '' && schema.empty === 'null' ? { value: null } : parse(text, input);
+  if (typeof parsed === 'string') return parsed;
+  const [outer = name, inner] = name.split('.');
+  draft[outer] =
+    inner === undefined ? parsed.value : Object.assign({}, draft[outer], { [inner]: parsed.value });
+  return null;
+}
+
+function parse(text: string, { hints, schema }: Input): { value: unknown } | string {
+  const { kind } = schema;
+  if (kind === 'text' || kind === 'choice') return { value: text };
+  if (kind === 'list') {
+    const items = text === '' ? [] : text.split(',').map((item) => item.trim());
+    const empty = items.indexOf('');
+    return empty === -1 ? { value: items } : t().emptyRecord(empty + 1, items.length);
+  }
+  const isNamed = kind === 'node' || kind === 'endPoint';
+  if (isNamed && (text === 'controller' || text === 'client')) return { value: text };
+  const min = hints.min ?? schema.min ?? -Infinity;
+  const value = parseWholeNumber(text, { min, max: hints.max ?? schema.max ?? Infinity });
+  return typeof value === 'string' ? value : { value };
+}
+
+/** Puts what the schema rejected into the words of the form, at the input that it concerns. */
+function problemOf(issue: v.BaseIssue<unknown>, inputs: readonly Input[]): FieldProblem {
+  const path = v.getDotPath(issue) ?? '';
+  const input = inputs.find(({ name }) => `${path}.`.startsWith(`${name}.`)) ?? inputs[0];
+  return { field: input?.name ?? path, reason: reasonOf(issue, input) ?? issue.message };
+}
+
+function reasonOf(issue: v.BaseIssue<unknown>, input: Input | undefined): string | undefined {
+  if (issue.input === undefined) return input?.hints.missing;
+  if (issue.expected === 'never') return input?.hints.unexpected;
+  if (issue.type !== 'max_length') return undefined;
+  const [length, max] = [issue.received, String(issue.requirement)];
+  if (Array.isArray(issue.input)) return t().tooManyRecords(length, max);
+  return input?.schema.kind === 'list'
+    ? t().recordTooLong(length, max)
+    : t().textTooLong(length, max);
 }

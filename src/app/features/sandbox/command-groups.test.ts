@@ -1,37 +1,30 @@
 import { expect, test } from 'vitest';
-import type { CommandType } from '../../../core/command';
+import { offeredTypes } from '../../../models';
 import { groupsOf, quickCommands } from './command-groups';
 
-const MINI: readonly CommandType[] = ['produce', 'fetchFollowers', 'refreshIsr'];
-const CLUSTER: readonly CommandType[] = [
-  'produce',
-  'advanceClock',
-  'crash',
-  'dropMessage',
-  'loseLog',
-];
-
-test('a model without processes has one list', () => {
-  expect(groupsOf(MINI)).toEqual([{ title: '', types: MINI }]);
-  expect(quickCommands(MINI)).toEqual(MINI);
+test('MiniKafka has one list', () => {
+  expect(groupsOf('minikafka', '')).toEqual([{ title: '', types: offeredTypes('minikafka') }]);
 });
 
-test('a cluster’s commands stand in groups, each once, and no group is empty', () => {
-  const groups = groupsOf(CLUSTER);
+test('Kafka’s commands are grouped, each once', () => {
+  const groups = groupsOf('kafka', '');
   expect(groups.map(({ title }) => title)).toEqual([
     'Clients',
     'Time',
     'Processes',
     'Network',
+    'Settings and elections',
     'Disks',
   ]);
-  expect(groups.flatMap(({ types }) => types).toSorted()).toEqual(CLUSTER.toSorted());
-  expect(quickCommands(CLUSTER)).toEqual(['produce', 'crash']);
+  expect(groups.flatMap(({ types }) => types)).toEqual(offeredTypes('kafka'));
 });
 
-test('a filter keeps the groups of what it finds, and nothing is lost that no group knows', () => {
-  expect(groupsOf(CLUSTER, ['crash'])).toEqual([{ title: 'Processes', types: ['crash'] }]);
-  expect(groupsOf([...CLUSTER, 'rejoin'], ['rejoin'])).toEqual([
-    { title: 'Others', types: ['rejoin'] },
-  ]);
+test('a filter keeps only the groups of what it finds', () => {
+  expect(groupsOf('kafka', ' Crash')).toEqual([{ title: 'Processes', types: ['crash'] }]);
+  expect(groupsOf('kafka', 'rejoin')).toEqual([]);
+});
+
+test('the most used commands have a button', () => {
+  expect(quickCommands('minikafka')).toEqual(offeredTypes('minikafka').slice(0, 6));
+  expect(quickCommands('kafka')).toEqual(['produce', 'crash', 'start', 'setLink']);
 });

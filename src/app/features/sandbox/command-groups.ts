@@ -1,38 +1,23 @@
 import type { CommandType } from '../../../core/command';
-import { forms as t } from './messages/forms';
+import { commandName, modelOf, offeredCommand, offeredTypes } from '../../../models';
+import { typeOf } from '../../../models/common/command-definition';
 
-/** Commands that belong together; without a title where there are too few to sort. */
-export interface CommandGroup {
-  readonly title: string;
-  readonly types: readonly CommandType[];
-}
-
-const commandGroups = (): readonly CommandGroup[] => [
-  { title: t().clients, types: ['produce', 'read', 'listOffsets', 'offsetForLeaderEpoch'] },
-  { title: t().time, types: ['advanceClock', 'runUntil', 'setTimer'] },
-  { title: t().processes, types: ['crash', 'pause', 'resume', 'start', 'shutdown'] },
-  { title: t().network, types: ['setLink', 'deliverMessage', 'delayMessage', 'dropMessage'] },
-  { title: t().settingsAndElections, types: ['alterConfig', 'electLeader', 'unregisterBroker'] },
-  { title: t().disks, types: ['loseLog', 'loseCleanShutdownFile'] },
-];
-
-/** The wanted ones of a model's commands in groups that are not empty; one group where it has no processes. */
+/** The offered commands whose name contains `filter`, in the model's groups. Empty groups are left out. */
 export function groupsOf(
-  types: readonly CommandType[],
-  wanted: readonly CommandType[] = types,
-): readonly CommandGroup[] {
-  if (!types.includes('crash')) return [{ title: '', types: wanted }];
-  const known = new Set(commandGroups().flatMap((group) => group.types));
-  const others = { title: t().others, types: types.filter((type) => !known.has(type)) };
-  return [...commandGroups(), others]
-    .map((group) => ({ ...group, types: group.types.filter((type) => wanted.includes(type)) }))
-    .filter((group) => group.types.length > 0);
+  modelId: string,
+  filter: string,
+): readonly { title: string; types: readonly CommandType[] }[] {
+  const wanted = filter.trim().toLowerCase();
+  const matching = offeredTypes(modelId).filter((type) => commandName(type).includes(wanted));
+  return modelOf(modelId)
+    .commandGroups.map((group) => ({
+      title: group.title(),
+      types: matching.filter((type) => group.commands.some((command) => typeOf(command) === type)),
+    }))
+    .filter(({ types }) => types.length > 0);
 }
 
-/** Commands that are one click away under the stage, in order. */
-export function quickCommands(types: readonly CommandType[]): readonly CommandType[] {
-  const quick: readonly CommandType[] = types.includes('crash')
-    ? ['produce', 'crash', 'start', 'setLink']
-    : types.slice(0, 6);
-  return quick.filter((type) => types.includes(type));
+/** The commands that have a button under the stage, in order. */
+export function quickCommands(modelId: string): readonly CommandType[] {
+  return offeredTypes(modelId).filter((type) => offeredCommand(modelId, type).quick);
 }

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { CommandType } from '../../../core/command';
 import { kafkaMoment, type KafkaSnapshot } from '../stage/layout/testing/kafka-frames';
-import { fieldsOf } from './command-fields';
-import { commandFrom } from './command-form';
-import { offerOf } from './field';
+import { commandFrom, fieldsOf } from './command-form';
 import { menuOf, valuesOf } from './menu';
+import { offeredCommand } from '../../../models';
 
 const ALL: readonly CommandType[] = [
   'produce',
@@ -93,11 +92,13 @@ describe('the menu of what is selected', () => {
     const items = selections.flatMap((selected) => menuOf(selected, view, ALL)?.items ?? []);
     expect(items.length).toBeGreaterThan(15);
     for (const { command } of items) {
-      const start = fieldsOf(command.type, offerOf([1, 2, 3], view)).map(
+      const definition = offeredCommand('kafka', command.type);
+      const context = { view, produced: 0 };
+      const start = fieldsOf(definition, context).map(
         (field) => [field.name, field.start] as const,
       );
       const filled = { ...Object.fromEntries(start), ...valuesOf(command) };
-      expect(commandFrom(command.type, filled)).toEqual({ command });
+      expect(commandFrom(definition, filled, context)).toEqual({ command });
     }
   });
 });

@@ -2,7 +2,7 @@ import type { Command, CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import { capitalized, nodeNamed } from '../../../i18n/words';
 import { brokerOf, type ClusterView, type LogWindow, type MessageView } from '../../../core/view';
-import type { FieldValues } from './form-values';
+import type { FieldValues } from '../../../models/common/command-definition';
 import { panels as t } from '../../ui/messages/panels';
 
 /** One thing that can be done with what is selected. */
@@ -103,7 +103,7 @@ function processItems(node: NodeId, state: string): readonly MenuItem[] {
 function brokerItems(broker: BrokerId, view: View): readonly MenuItem[] {
   const found = brokerOf(view, broker);
   if (found === undefined) return [];
-  if (view.controller === null) {
+  if (!view.capabilities.controller) {
     return [
       now(t().promote, { type: 'promote', broker }),
       now(t().rejoin, { type: 'rejoin', broker }),

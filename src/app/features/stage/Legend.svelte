@@ -1,12 +1,13 @@
 <script lang="ts">
   import { dialogs as t } from '../../ui/messages/dialogs';
   import Terms from '../glossary/Terms.svelte';
+  import { modelOf } from '../../../models';
 
   const { modelId, onmarks }: { modelId: string; onmarks: () => void } = $props();
 
   /** What the commonest marks of the stage mean, in one line; the whole list is one press away. */
   const marks = $derived(
-    modelId === 'kafka'
+    modelOf(modelId).capabilities.controller
       ? ([
           ['solid', t().belowItsOwnHw],
           ['hatched', t().aboveIt],

@@ -3,12 +3,15 @@
   import Hatches from './marks/Hatches.svelte';
   import Sample from './marks/legend/Sample.svelte';
   import Terms from '../glossary/Terms.svelte';
+  import { modelOf } from '../../../models';
 
   /** Every mark of a model's stage, drawn as the stage draws it, with what it means. */
   const { modelId }: { modelId: string } = $props();
 
   const patterns = $props.id();
-  const marks = $derived(modelId === 'kafka' ? kafkaMarks() : miniKafkaMarks());
+  const marks = $derived(
+    modelOf(modelId).capabilities.controller ? kafkaMarks() : miniKafkaMarks(),
+  );
 </script>
 
 <svg width="0" height="0" aria-hidden="true"><Hatches id={patterns} scale={1} /></svg>

@@ -5,7 +5,10 @@
   import { durationText } from '../timeline/layout/folds';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
-  import { showBackgroundTraffic } from '../configuration/background-traffic';
+  import {
+    showBackgroundTraffic,
+    showsBackgroundTraffic,
+  } from '../configuration/background-traffic';
 
   /** What is due as things stand: messages, timers and sessions, with their times. */
   const { run, moment }: PanelProps = $props();
@@ -14,7 +17,7 @@
   /** The upcoming events would give away the answer to an open question. */
   const predicting = $derived(predictions.blankAfter !== null);
   /** Whether heartbeats, empty fetches and checks are frames of this run. */
-  const routineShown = $derived(run.config.kafka?.showRoutine ?? false);
+  const routineShown = $derived(showsBackgroundTraffic(run));
 
   const all = $derived(upcoming(view));
   const told = $derived(all.filter(({ isQuiet }) => !isQuiet));

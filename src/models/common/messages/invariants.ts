@@ -21,8 +21,6 @@ export const invariantMessages = messages('invariants', {
   brokenIsrDiffers: (broker: Value, leader: Value, offset: Value, highWatermark: Value) =>
     `Broker ${broker} is in the ISR and differs from leader ${leader} at offset ${offset}, below the high watermark ${highWatermark}.`,
   oneLeaderPerEpoch: 'A leader epoch has one leader.',
-  brokenNobodyLed: (epoch: Value, leader: Value) =>
-    `Nobody leads epoch ${epoch}, and broker ${leader} does.`,
   brokenOtherLed: (epoch: Value, first: Value, leader: Value) =>
     `Epoch ${epoch} was led by broker ${first} and is led by broker ${leader} now.`,
   acknowledgedMeansCommitted: 'acks=all is acknowledged only below the high watermark.',

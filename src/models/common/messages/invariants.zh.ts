@@ -21,8 +21,6 @@ export const invariantMessages: Translation<typeof english> = {
   brokenIsrDiffers: (broker, leader, offset, highWatermark) =>
     `broker ${broker} 在 ISR 中，却在偏移量 ${offset} 处与 leader ${leader} 不同，而它低于高水位 ${highWatermark}。`,
   oneLeaderPerEpoch: '一个 leader epoch 只有一个 leader。',
-  brokenNobodyLed: (epoch, leader) =>
-    `epoch ${epoch} 本来没有 leader，而 broker ${leader} 成了 leader。`,
   brokenOtherLed: (epoch, first, leader) =>
     `epoch ${epoch} 的 leader 曾是 broker ${first}，现在是 broker ${leader}。`,
   acknowledgedMeansCommitted: 'acks=all 只确认高水位以下的记录。',

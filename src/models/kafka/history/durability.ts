@@ -9,7 +9,7 @@ export interface Prefix {
   readonly end: Offset;
 }
 
-/** What a cluster of processes (Kafka) has promised so far. Stays empty for a model without a controller. */
+/** What the cluster has exposed to consumers and acknowledged to producers so far. */
 export interface Durability {
   /** The longest prefix ever covered by any broker's own high watermark: what a consumer may have read. */
   readonly exposed: Prefix;
@@ -40,7 +40,6 @@ export function observeDurability(
   event: SimulationEvent,
   after: ClusterView,
 ): Durability {
-  if (after.controller === null) return known;
   let { exposed } = known;
   after.brokers.forEach((broker, index) => {
     if (broker !== before.brokers[index]) exposed = longer(exposed, broker);

@@ -210,8 +210,7 @@ describe('the ledger of a cluster', () => {
       'acknowledged',
       'lost',
     ]);
-    const { leaders, lastLeader } = histories(...run).at(-1) ?? {};
-    expect(leaders === undefined ? [] : slice(leaders)).toEqual([1, null, 1]);
+    const { lastLeader } = histories(...run).at(-1) ?? {};
     expect(lastLeader).toMatchObject({ broker: 1, leaderEpoch: 2 });
   });
 

@@ -1,10 +1,9 @@
 import { invariantMessages } from '../../common/messages/invariants';
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
-import type { Invariant } from '../../../core/invariant';
-import { establishedLeader } from '../history/established-leader';
+import type { KafkaInvariant } from '../history';
+import { establishedLeader, brokerOf, type ClusterView } from '../../../core/view';
 import type { Registration } from '../../../core/controller-view';
 import { braces } from '../../../i18n/words';
-import { brokerOf, type ClusterView } from '../../../core/view';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';
@@ -13,7 +12,7 @@ import { changedBrokers } from './high-watermark';
  * IV-7. May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
  * controller grants a proposal that its leader dropped (BL-1).
  */
-export const quorumSuperset: Invariant = {
+export const quorumSuperset: KafkaInvariant = {
   id: 'quorumSuperset',
   claim: () => t().quorumSuperset,
   source: 'kafka.md IV-7',
@@ -28,7 +27,7 @@ export const quorumSuperset: Invariant = {
 };
 
 /** IV-9. */
-export const oneLeaderPerEpoch: Invariant = {
+export const oneLeaderPerEpoch: KafkaInvariant = {
   id: 'oneLeaderPerEpoch',
   claim: () => invariantMessages().oneLeaderPerEpoch,
   source: 'kafka.md IV-9',
@@ -60,7 +59,7 @@ export const oneLeaderPerEpoch: Invariant = {
 };
 
 /** IV-10. A process that starts anew knows nothing. */
-export const epochsNeverFall: Invariant = {
+export const epochsNeverFall: KafkaInvariant = {
   id: 'epochsNeverFall',
   claim: () => t().epochsNeverFall,
   source: 'kafka.md IV-10',
@@ -114,7 +113,7 @@ function fencedFinding({ partition, controller }: ClusterView): string | null {
 }
 
 /** IV-11. May break when fenced brokers may join the ISR (before KIP-841). */
-export const registrationShape: Invariant = {
+export const registrationShape: KafkaInvariant = {
   id: 'registrationShape',
   claim: () => t().registrationShape,
   source: 'kafka.md IV-11',
@@ -129,7 +128,7 @@ export const registrationShape: Invariant = {
 /**
  * IV-17. May break when a log is deleted after an orderly stop, or by a last-known-leader or unclean election.
  */
-export const uncleanExclusion: Invariant = {
+export const uncleanExclusion: KafkaInvariant = {
   id: 'uncleanExclusion',
   claim: () => t().uncleanExclusion,
   source: 'kafka.md IV-17',

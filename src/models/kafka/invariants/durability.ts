@@ -2,7 +2,7 @@ import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import { firstMissing, type Prefix } from '../history/durability';
 import type { SimulationEvent } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';
-import type { Invariant, Situation } from '../../../core/invariant';
+import type { KafkaInvariant, KafkaSituation } from '../history';
 import { firstDifference } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
 
@@ -34,7 +34,7 @@ function leaderToCheck(event: SimulationEvent, view: ClusterView): BrokerId | nu
 
 function missingAtLeader(
   event: SimulationEvent,
-  after: Situation,
+  after: KafkaSituation,
   prefix: Prefix,
 ): { leader: BrokerId; offset: Offset } | null {
   const leader = leaderToCheck(event, after.view);
@@ -45,7 +45,7 @@ function missingAtLeader(
 }
 
 /** IV-1: whoever leads holds what was committed before. Holds unless lossy. */
-export const noCommittedLoss: Invariant = {
+export const noCommittedLoss: KafkaInvariant = {
   id: 'noCommittedLoss',
   claim: () => t().noCommittedLoss,
   source: 'kafka.md IV-1',
@@ -57,7 +57,7 @@ export const noCommittedLoss: Invariant = {
 };
 
 /** IV-2: acks=all is answered for committed records only, and they stay. Holds unless lossy. */
-export const ackedAllDurable: Invariant = {
+export const ackedAllDurable: KafkaInvariant = {
   id: 'ackedAllDurable',
   claim: () => t().ackedAllDurable,
   source: 'kafka.md IV-2',
@@ -85,7 +85,7 @@ export const ackedAllDurable: Invariant = {
  * IV-5: any replica answers consumers up to its own high watermark, and no answer contradicts an earlier one.
  * Holds unless lossy.
  */
-export const consistentRead: Invariant = {
+export const consistentRead: KafkaInvariant = {
   id: 'consistentRead',
   claim: () => t().consistentRead,
   source: 'kafka.md IV-5',
@@ -119,9 +119,9 @@ export function electable({ partition }: ClusterView): readonly BrokerId[] {
 
 /** Members whose logs must be compared from which offset on; all others were compared before. */
 function membersToCheck(
-  before: Situation,
+  before: KafkaSituation,
   event: SimulationEvent,
-  after: Situation,
+  after: KafkaSituation,
 ): { members: readonly BrokerId[]; from: Offset } | null {
   const members = electable(after.view);
   const was = before.history.committed;
@@ -135,7 +135,7 @@ function membersToCheck(
 }
 
 /** IV-8: whoever could be elected cleanly holds what is committed. Holds unless lossy. */
-export const isrHoldsCommitted: Invariant = {
+export const isrHoldsCommitted: KafkaInvariant = {
   id: 'isrHoldsCommitted',
   claim: () => t().isrHoldsCommitted,
   source: 'kafka.md IV-8',

@@ -1,13 +1,13 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import type { SimulationEvent } from '../../../core/event';
-import type { Invariant, Situation } from '../../../core/invariant';
+import type { KafkaInvariant, KafkaSituation } from '../history';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 import { effectiveMinIsr } from '../state';
 
 /** Every broker that is not as it was, with what it was. */
 export function changedBrokers(
-  before: Situation,
-  after: Situation,
+  before: KafkaSituation,
+  after: KafkaSituation,
 ): readonly { was: BrokerView; is: BrokerView }[] {
   const changed: { was: BrokerView; is: BrokerView }[] = [];
   after.view.brokers.forEach((is, index) => {
@@ -18,7 +18,7 @@ export function changedBrokers(
 }
 
 /** IV-6. */
-export const highWatermarkInsideLog: Invariant = {
+export const highWatermarkInsideLog: KafkaInvariant = {
   id: 'highWatermarkInsideLog',
   claim: () => t().highWatermarkInsideLog,
   source: 'kafka.md IV-6',
@@ -34,7 +34,7 @@ export const highWatermarkInsideLog: Invariant = {
 };
 
 /** IV-12. Not true for a replica that follows, nor across elections (FF-13). */
-export const highWatermarkNeverFallsInEpoch: Invariant = {
+export const highWatermarkNeverFallsInEpoch: KafkaInvariant = {
   id: 'termHighWatermarkNeverFalls',
   claim: () => t().termHighWatermarkNeverFalls,
   source: 'kafka.md IV-12',
@@ -59,7 +59,7 @@ function advanced(event: SimulationEvent, view: ClusterView): BrokerView | undef
 }
 
 /** IV-13. May break before 3.7 (strict min ISR off). */
-export const highWatermarkNeedsMinIsr: Invariant = {
+export const highWatermarkNeedsMinIsr: KafkaInvariant = {
   id: 'highWatermarkNeedsMinIsr',
   claim: () => t().highWatermarkNeedsMinIsr,
   source: 'kafka.md IV-13',
@@ -77,7 +77,7 @@ export const highWatermarkNeedsMinIsr: Invariant = {
  * IV-15. An epoch that the same leader had before counts too: nobody else led in between (BL-2). May break without
  * the epoch check of fetches (before KIP-320).
  */
-export const countsSameEpochOnly: Invariant = {
+export const countsSameEpochOnly: KafkaInvariant = {
   id: 'countsSameEpochOnly',
   claim: () => t().countsSameEpochOnly,
   source: 'kafka.md IV-15',

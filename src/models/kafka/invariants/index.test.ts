@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../core/command';
 import type { SimulationEvent } from '../../../core/event';
-import type { Situation } from '../../../core/invariant';
 import type { BrokerView, ClusterView, BrokerInternals } from '../../../core/view';
 import { because } from '../../../core/why';
 import { INVARIANTS } from './index';
 import { crash, FENCED, link, pause, produce, resume, start, wait } from '../testing/commands';
 import { play, type Player } from '../testing/player';
 import { plainCluster } from '../testing/walk-clusters';
+import type { KafkaSituation } from '../history';
 
 const UNCLEAN = 'unclean.leader.election.enable';
 
@@ -120,7 +120,7 @@ describe('the claims that can only be broken by a bug', () => {
     change: Partial<BrokerView>,
     internals: Partial<BrokerInternals> = {},
     partition: Partial<ClusterView['partition']> = {},
-  ): Situation {
+  ): KafkaSituation {
     const { view, history } = before;
     const brokers = view.brokers.map((broker) =>
       broker.brokerId === 1 && broker.internals !== null
@@ -130,7 +130,11 @@ describe('the claims that can only be broken by a bug', () => {
     return { view: { ...view, brokers, partition: { ...view.partition, ...partition } }, history };
   }
 
-  function finding(id: string, after: Situation, event: SimulationEvent = TICK): string | null {
+  function finding(
+    id: string,
+    after: KafkaSituation,
+    event: SimulationEvent = TICK,
+  ): string | null {
     const claim = INVARIANTS.find((invariant) => invariant.id === id);
     if (claim === undefined) throw new Error(`there is no claim ${id}`);
     return claim.check(before, event, after);

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../core/invariant';
+import type { KafkaInvariant } from '../history';
 import {
   epochsNeverFall,
   oneLeaderPerEpoch,
@@ -24,7 +24,7 @@ import {
 /**
  * The claims that are evaluated on Kafka (specs/kafka.md 5.2), what it promises first. The comment of each says when it may break.
  */
-export const INVARIANTS: readonly Invariant[] = [
+export const INVARIANTS: readonly KafkaInvariant[] = [
   noCommittedLoss,
   ackedAllDurable,
   consistentRead,

@@ -1,5 +1,6 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
-import { logMatching as sharedLogMatching, type Invariant } from '../../../core/invariant';
+import { logMatching as sharedLogMatching } from '../../common/log-matching';
+import type { KafkaInvariant } from '../history';
 import type { SimulationEvent } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';
 import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../core/log';
@@ -7,13 +8,13 @@ import { at } from '../../../core/vector';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 
 /** IV-4. Holds unless lossy (durability.ts). */
-export const logMatching: Invariant = {
+export const logMatching: KafkaInvariant = {
   ...sharedLogMatching,
   source: 'kafka.md IV-4',
 };
 
 /** An epoch has one leader, and that writes each offset once. */
-export const epochOffsetUnique: Invariant = {
+export const epochOffsetUnique: KafkaInvariant = {
   id: 'epochOffsetUnique',
   claim: () => t().epochOffsetUnique,
   source: 'formal-models.md 7.2 EpochOffsetUnique',
@@ -65,7 +66,7 @@ function* batchesFrom(log: Log, from: Offset): Generator<{ batch: Batch; former?
 }
 
 /** IV-9, second half. */
-export const epochsRiseAlongLog: Invariant = {
+export const epochsRiseAlongLog: KafkaInvariant = {
   id: 'epochsRiseAlongLog',
   claim: () => t().epochsRiseAlongLog,
   source: 'kafka.md IV-9',
@@ -88,7 +89,7 @@ export const epochsRiseAlongLog: Invariant = {
 };
 
 /** IV-14. */
-export const epochCacheFits: Invariant = {
+export const epochCacheFits: KafkaInvariant = {
   id: 'epochCacheFits',
   claim: () => t().epochCacheFits,
   source: 'kafka.md IV-14',
@@ -138,7 +139,7 @@ function recordFinding({ brokerId, internals, log }: BrokerView, from: Offset): 
 }
 
 /** IV-16. Looks back only to the producer's batch before this one. */
-export const idempotence: Invariant = {
+export const idempotence: KafkaInvariant = {
   id: 'idempotence',
   claim: () => t().idempotence,
   source: 'kafka.md IV-16',

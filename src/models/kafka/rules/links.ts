@@ -1,4 +1,4 @@
-import type { SetLinkCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import type { EndPoint, Ms } from '../../../core/ids';
 import type { LinkView } from '../../../core/view';
 import { because } from '../../../core/why';
@@ -14,7 +14,7 @@ export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkVie
 }
 
 /** Holds, cuts, slows or opens one direction of a link. A cut loses what is on its way there. */
-export function setLink(sim: Sim, command: SetLinkCommand): void {
+export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   const { from, to, state } = command;
   const known = linkOf(sim.state, from, to);
   const delayMs = command.delayMs === undefined ? (known?.delayMs ?? null) : command.delayMs;

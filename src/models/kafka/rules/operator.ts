@@ -1,4 +1,4 @@
-import type { AlterConfigCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { because, compareKnown, type Comparison, type Why } from '../../../core/why';
@@ -13,7 +13,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 
 /** OP-5, OP-6: the controller on a changed setting of the topic. A value that is set already writes nothing. */
-export function serveAlterConfig(sim: Sim, { name, value }: AlterConfigCommand): void {
+export function serveAlterConfig(sim: Sim, { name, value }: CommandOf<'alterConfig'>): void {
   const { controller } = sim.state;
   if (name === 'unclean.leader.election.enable') {
     const from = controller.uncleanLeaderElection ? 1 : 0;

@@ -1,4 +1,4 @@
-import type { StartCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import type { BrokerId, NodeId, Offset } from '../../../core/ids';
 import { emptyLog } from '../../../core/log';
 import type { ControllerMeters } from '../../../core/controller-view';
@@ -175,7 +175,7 @@ export function resume(sim: Sim, node: NodeId): void {
 }
 
 /** Starts a process that is down. Its meters begin at 0, as those of a new JVM do. */
-export function start(sim: Sim, command: StartCommand): void {
+export function start(sim: Sim, command: CommandOf<'start'>): void {
   const { node } = command;
   const { settings, config } = sim.state;
   const why = because(RULES.start);

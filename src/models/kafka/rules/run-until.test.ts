@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunCondition } from '../../../core/command';
+import type { RunCondition } from '../commands/time';
 import { clusterSentenceOf as sentenceOf } from '../narration/events';
 import { milliseconds } from '../../../i18n/words';
 import { clock, link, produce, Run } from '../testing/play';

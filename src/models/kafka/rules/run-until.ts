@@ -1,4 +1,4 @@
-import type { RunUntilCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import type { RunValues } from '../events';
 import type { Ms } from '../../../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
@@ -11,7 +11,7 @@ import { timersOf, type TimerName } from './timers';
 import { partitionView } from '../view';
 
 /** Whether a run is asked to end at a moment that is over. */
-export function isPast(sim: Sim, { until }: RunUntilCommand): boolean {
+export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
   return until.kind === 'time' && until.atMs < sim.nowMs;
 }
 
@@ -19,7 +19,7 @@ export function isPast(sim: Sim, { until }: RunUntilCommand): boolean {
  * Lets the clock run until something is so, or until the limit is over. A change ends the run with the very event
  * that made it; what else is due at that moment comes with the next command.
  */
-export function runUntil(sim: Sim, { until, limitMs }: RunUntilCommand): void {
+export function runUntil(sim: Sim, { until, limitMs }: CommandOf<'runUntil'>): void {
   const fromMs = sim.nowMs;
   const before = valuesOf(sim.state);
   const lastMs = fromMs + limitMs;

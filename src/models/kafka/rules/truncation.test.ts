@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KafkaBehaviour } from '../../../core/config';
+import type { KafkaBehaviour } from '../config-schema';
 import { recordsBetween } from '../../../core/log';
 import { because } from '../../../core/why';
 import { Rig } from '../testing/rig';

@@ -1,6 +1,5 @@
-import type { KafkaBehaviour, KafkaSettings } from '../../../core/config';
+import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
 import type { BrokerId, Ms } from '../../../core/ids';
-import type { ClusterConfig } from '../../../core/model';
 import { KAFKA_4_4, kafkaDefaults } from '../defaults';
 
 /** Virtual time of a rig's start: far from 0, as the rules ask for. */
@@ -16,7 +15,7 @@ export interface RigOptions {
 }
 
 /** The configuration for these options. */
-export function configOf(options: RigOptions): ClusterConfig {
+export function configOf(options: RigOptions): KafkaConfig {
   const { brokers = [1, 2, 3], minIsr = 1, lagMs = 30_000, kafka, behaviour } = options;
   return {
     brokers,

@@ -1,16 +1,15 @@
 import type { Command } from '../../../core/command';
 import type { SimulationEvent } from '../../../core/event';
-import { observe, startHistory } from '../../../core/history';
 import type { StepNumber } from '../../../core/ids';
-import type { Situation } from '../../../core/invariant';
-import type { ClusterConfig } from '../../../core/model';
+import type { KafkaConfig } from '../config-schema';
 import { takeStep } from '../../../core/step';
 import { brokerOf } from '../../../core/view';
-import { settingsOf } from '../config';
+import { settingsOf } from '../defaults';
 import { INVARIANTS } from '../invariants/index';
 import { kafka } from '../model';
 import { effectiveMinIsr, type KafkaState } from '../state';
 import { assertWellFormed } from '../well-formed';
+import type { KafkaSituation } from '../history';
 
 /** A claim that broke: at which step, by which event, with which values. */
 export interface Violation {
@@ -47,14 +46,14 @@ export class Player {
   readonly unexcused: Violation[] = [];
   /** The first reason why promises may be broken from now on; null: they may not. */
   excuse: Excuse | null = null;
-  #situation: Situation;
+  #situation: KafkaSituation;
   #losses = 0;
   #least: number;
 
-  constructor(readonly config: ClusterConfig) {
+  constructor(readonly config: KafkaConfig) {
     this.state = kafka.create(config);
     const view = kafka.view(this.state);
-    this.#situation = { view, history: startHistory(view) };
+    this.#situation = { view, history: kafka.history.start(view) };
     this.#least = config.minInsyncReplicas;
     this.#run(null);
   }
@@ -64,7 +63,7 @@ export class Player {
     this.#run(command);
   }
 
-  get situation(): Situation {
+  get situation(): KafkaSituation {
     return this.#situation;
   }
 
@@ -72,7 +71,10 @@ export class Player {
     for (const { event, state } of takeStep(kafka, this.state, this.commands.length, command)) {
       const before = this.#situation;
       const view = kafka.view(state);
-      const after = { view, history: observe(before.history, before.view, event, view) };
+      const after = {
+        view,
+        history: kafka.history.observe(before.history, before.view, event, view),
+      };
       assertWellFormed(state);
       this.state = state;
       this.events.push(event);
@@ -84,7 +86,7 @@ export class Player {
     }
   }
 
-  #check(before: Situation, event: SimulationEvent, after: Situation): void {
+  #check(before: KafkaSituation, event: SimulationEvent, after: KafkaSituation): void {
     for (const invariant of INVARIANTS) {
       const { id } = invariant;
       if (this.violations.some(({ claim }) => claim === id)) continue;
@@ -122,7 +124,7 @@ export class Player {
  * Whether a leader's proposal is dropped by a record that it knew already (BL-1: an equal partition epoch counts).
  * The controller may still grant the proposal, and until the leader hears of it IV-7 does not hold: Kafka's own gap.
  */
-function dropsProposal({ view }: Situation, event: SimulationEvent): boolean {
+function dropsProposal({ view }: KafkaSituation, event: SimulationEvent): boolean {
   if (event.type !== 'IsrCommitted' || event.by !== 'metadata') return false;
   const known = brokerOf(view, event.leader)?.internals;
   if (!known) return false;
@@ -130,7 +132,7 @@ function dropsProposal({ view }: Situation, event: SimulationEvent): boolean {
 }
 
 /** Plays a list of commands. */
-export function play(config: ClusterConfig, commands: readonly Command[]): Player {
+export function play(config: KafkaConfig, commands: readonly Command[]): Player {
   const player = new Player(config);
   for (const command of commands) player.take(command);
   return player;

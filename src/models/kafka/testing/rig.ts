@@ -5,9 +5,8 @@ import type { Registration } from '../../../core/controller-view';
 import { deliver } from '../rules/deliver';
 import { checkSessions } from '../rules/heartbeat';
 import { checkIsr } from '../rules/isr-shrink';
-import type { Content } from '../protocol';
+import type { Content, FetchResponse, FetchRequest } from '../protocol';
 import { expireParkedFetches } from '../rules/purgatory';
-import type { FetchResponse, FetchRequest } from '../protocol';
 import { Bench } from './bench';
 
 /**

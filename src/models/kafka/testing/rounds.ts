@@ -1,8 +1,7 @@
 import type { BrokerId } from '../../../core/ids';
 import { deliver } from '../rules/deliver';
 import { sendFetch } from '../rules/follower-fetch';
-import type { Message } from '../protocol';
-import type { FetchResponse, FetchRequest } from '../protocol';
+import type { Message, FetchResponse, FetchRequest } from '../protocol';
 import type { Rig } from './rig';
 
 /** One fetch of a follower and what came of it; the reply is null when the fetch was parked. */

@@ -1,8 +1,6 @@
 import fc from 'fast-check';
-import type { KafkaBehaviour } from '../../../core/config';
-import { KAFKA_4_4 } from '../defaults';
-import type { ClusterConfig } from '../../../core/model';
-import { settingsOf } from '../config';
+import type { KafkaBehaviour, KafkaConfig } from '../config-schema';
+import { KAFKA_4_4, settingsOf } from '../defaults';
 import { wait } from './commands';
 import { play, type Excuse, type Player } from './player';
 import { anyWalk, walk, WALK_STEPS, type Walk } from './walk';
@@ -62,10 +60,7 @@ export function shows({ switched, claim }: Target, player: Player): boolean {
 }
 
 /** The cluster with the rules of 4.4, but for these. */
-export function withBehaviour(
-  config: ClusterConfig,
-  changes: Partial<KafkaBehaviour>,
-): ClusterConfig {
+export function withBehaviour(config: KafkaConfig, changes: Partial<KafkaBehaviour>): KafkaConfig {
   return { ...config, kafka: { ...settingsOf(config), behaviour: { ...KAFKA_4_4, ...changes } } };
 }
 

@@ -1,6 +1,6 @@
 import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/model';
-import { settingsOf } from '../config';
+import type { KafkaConfig } from '../config-schema';
+import { settingsOf } from '../defaults';
 import { wait } from './commands';
 import { Player } from './player';
 import { shows, walkOlder, type Target } from './search';
@@ -8,7 +8,7 @@ import type { Walk, Wish } from './walk';
 
 /** A cluster and its commands. */
 export interface Run {
-  readonly config: ClusterConfig;
+  readonly config: KafkaConfig;
   readonly commands: readonly Command[];
 }
 
@@ -35,7 +35,7 @@ export function shrink(target: Target, { config, wishes }: Walk): Run {
 }
 
 /** Shrinks commands, and goes on without jitter where the break does not need it. */
-function shrinkSteps(target: Target, config: ClusterConfig, steps: readonly Step[]): Run {
+function shrinkSteps(target: Target, config: KafkaConfig, steps: readonly Step[]): Run {
   const edits = [leaveOut<Step>(1), joinWaits, leaveOutTwo, plainer, moveOverWait];
   const few = reduce(steps, edits, (some) => shows(target, replay(config, some)));
   const settings = settingsOf(config);
@@ -130,7 +130,7 @@ function stepsOf({ config, commands }: Run): readonly Step[] {
 }
 
 /** Plays steps; records are called a, b, c in their order. */
-function replay(config: ClusterConfig, steps: readonly Step[]): Player {
+function replay(config: KafkaConfig, steps: readonly Step[]): Player {
   const player = new Player(config);
   let records = 0;
   for (const { command, route } of steps) {

@@ -1,4 +1,5 @@
-import type { Command, LinkState } from '../../../core/command';
+import type { Command } from '../../../core/command';
+import type { LinkState } from '../../../core/view';
 import type { BrokerId, EndPoint } from '../../../core/ids';
 import type { Message } from '../protocol';
 import { brokerState, isAlive, type BrokerState, type KafkaState } from '../state';

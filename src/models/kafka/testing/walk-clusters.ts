@@ -1,12 +1,11 @@
 import fc from 'fast-check';
-import type { KafkaBehaviour, KafkaSettings } from '../../../core/config';
+import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
 import type { BrokerId } from '../../../core/ids';
 import { KAFKA_4_4 } from '../defaults';
-import type { ClusterConfig } from '../../../core/model';
 import { configOf } from './options';
 
 /** Two or three brokers of 4.4 with Kafka's own times, as scenarios have them; with jitter, messages overtake. */
-export const anyPlainCluster: fc.Arbitrary<ClusterConfig> = fc
+export const anyPlainCluster: fc.Arbitrary<KafkaConfig> = fc
   .record({
     brokers: fc.constantFrom([1, 2], [1, 2, 3], [1, 2, 3]),
     minInsyncReplicas: fc.constantFrom(1, 2, 2, 2, 2),
@@ -21,12 +20,12 @@ export function plainCluster(
   brokers: readonly BrokerId[],
   minInsyncReplicas: number,
   changes: Partial<Omit<KafkaSettings, 'behaviour'>>,
-): ClusterConfig {
+): KafkaConfig {
   return { ...configOf({ brokers, minIsr: minInsyncReplicas, kafka: changes }), startMs: 99_400 };
 }
 
 /** A cluster whose times are short, so that leases, lags and time-outs are met in few steps. */
-const anyHastyCluster: fc.Arbitrary<ClusterConfig> = fc
+const anyHastyCluster: fc.Arbitrary<KafkaConfig> = fc
   .record({
     brokers: fc.constantFrom(
       [1, 2],
@@ -72,7 +71,7 @@ export interface WalkChoice {
 }
 
 /** The configuration of a cluster with short times. */
-export function walkConfig(choice: WalkChoice): ClusterConfig {
+export function walkConfig(choice: WalkChoice): KafkaConfig {
   const { brokers, sessionMs, waitMs, lagMs } = choice;
   const replicas = choice.spare && brokers.length > 2 ? brokers.slice(0, -1) : brokers;
   return {
@@ -106,4 +105,4 @@ export function walkConfig(choice: WalkChoice): ClusterConfig {
 }
 
 /** Any cluster of 4.4 that is walked through: up to five brokers, with Kafka's own times or with short ones. */
-export const anyCluster: fc.Arbitrary<ClusterConfig> = fc.oneof(anyPlainCluster, anyHastyCluster);
+export const anyCluster: fc.Arbitrary<KafkaConfig> = fc.oneof(anyPlainCluster, anyHastyCluster);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { ClusterConfig } from '../../../core/model';
+import type { KafkaConfig } from '../config-schema';
 import type { KafkaState } from '../state';
 import { Player } from './player';
 import { ACTIONS, WRITES } from './walk-actions';
@@ -20,7 +20,7 @@ export type Wish = Readonly<Record<'write' | 'action' | 'wait', Draw>>;
 
 /** A cluster, and what is wished of it. */
 export interface Walk {
-  readonly config: ClusterConfig;
+  readonly config: KafkaConfig;
   readonly wishes: readonly Wish[];
 }
 
@@ -55,7 +55,7 @@ export function anyWalk(steps: number, clusters = anyCluster): fc.Arbitrary<Walk
 
 /** Plays wishes; stops after the command that makes `ends` true: by default where a claim breaks that must hold. */
 export function walk(
-  config: ClusterConfig,
+  config: KafkaConfig,
   wishes: readonly Wish[],
   ends = ({ unexcused }: Player): boolean => unexcused.length > 0,
 ): Player {

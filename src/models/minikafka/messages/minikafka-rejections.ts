@@ -2,6 +2,7 @@ import { messages } from '../../../i18n/messages';
 
 /** Why a command of processes does not apply to MiniKafka, and what it has instead. */
 export const miniKafkaRejections = messages('minikafka-rejections', {
+  noSuchCommand: 'MiniKafka has no such command.',
   noProcess: 'MiniKafka’s brokers are no processes: only the whole cluster stops and opens again.',
   noMessage: 'MiniKafka’s calls are atomic: nothing is ever on its way.',
   noController: 'MiniKafka has no controller: a leader is promoted by command.',

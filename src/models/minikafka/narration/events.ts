@@ -3,7 +3,7 @@ import type { KafkaEvent } from '../../kafka/events';
 import type { ClusterOpened, LogTruncated, SimulationEvent } from '../../../core/event';
 import { readableEnd } from '../../../core/history';
 import type { ClusterView } from '../../../core/view';
-import { commandName } from '../../common/command-name';
+import { commandName } from '../..';
 import { fetchedSentence, fetchRejectedSentence } from './fetch';
 import { isrChangedSentence, isrUnchangedSentence } from './isr';
 import {

@@ -1,6 +1,7 @@
 import { fetchRound as t } from '../messages/fetch-round';
 import { words } from '../../../i18n/messages/words';
-import type { FetchRejected, FollowerFetched, SimulationEvent } from '../../../core/event';
+import type { FollowerFetched, SimulationEvent } from '../../../core/event';
+import type { FetchRejected } from '../events';
 import { brokerOf, type ClusterView } from '../../../core/view';
 import { brokersNamed, quoted } from '../../../i18n/words';
 

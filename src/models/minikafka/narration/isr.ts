@@ -1,6 +1,7 @@
 import { isrSentence as t } from '../messages/isr-sentence';
 import { words } from '../../../i18n/messages/words';
-import type { IsrCause, IsrChanged, SimulationEvent } from '../../../core/event';
+import type { SimulationEvent } from '../../../core/event';
+import type { IsrCause, IsrChanged } from '../events';
 import type { BrokerId } from '../../../core/ids';
 import type { Comparison, Why } from '../../../core/why';
 import { operandName } from '../../common/operand-name';

@@ -1,4 +1,4 @@
-import type { ProduceCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import type { Acks, ProduceAcknowledged, ProduceRejected } from '../../../core/event';
 import type { StepContext } from '../../../core/model';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
@@ -34,7 +34,7 @@ type Refusal = Pick<ProduceRejected, 'error'> & {
  * acks=all. Then the append, the high watermark and the answer. Never refreshes the ISR.
  * MiniKafka: PartitionReplicaSet.append.
  */
-export function produce(turn: StepContext<MiniKafkaState>, command: ProduceCommand): void {
+export function produce(turn: StepContext<MiniKafkaState>, command: CommandOf<'produce'>): void {
   const acks = parseAcks(command.acks);
   if (command.values.length === 0) {
     const why = because(RULES.emptyBatch, compare('records', 0, '>', 'none', 0));
@@ -91,7 +91,7 @@ function checkIsrSize(state: MiniKafkaState, request: ProduceRequest): Refusal |
 
 function reject(
   turn: StepContext<MiniKafkaState>,
-  command: ProduceCommand,
+  command: CommandOf<'produce'>,
   refusal: Refusal,
 ): void {
   turn.emit({

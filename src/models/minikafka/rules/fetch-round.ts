@@ -1,5 +1,5 @@
-import type { FetchFollowersCommand } from '../../../core/command';
-import type { FetchRejected } from '../../../core/event';
+import type { CommandOf } from '../../../core/command';
+import type { FetchRejected } from '../events';
 import type { BrokerId, Offset } from '../../../core/ids';
 import {
   batchIndexAbove,
@@ -24,7 +24,7 @@ import { leaderReplica, replicaOf, type MiniKafkaState, type Replica } from '../
  */
 export function fetchFollowers(
   turn: StepContext<MiniKafkaState>,
-  command: FetchFollowersCommand,
+  command: CommandOf<'fetchFollowers'>,
 ): void {
   const { only } = command;
   const followers = turn.state.replicas

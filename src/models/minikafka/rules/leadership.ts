@@ -1,4 +1,4 @@
-import type { Command, PromoteCommand } from '../../../core/command';
+import type { Command, CommandOf } from '../../../core/command';
 import type { StepContext } from '../../../core/model';
 import { isBatchBoundary, recordsBetween } from '../../../core/log';
 import { because, compare, condition } from '../../../core/why';
@@ -12,7 +12,7 @@ import { leaderReplica, replicaOf, type MiniKafkaState } from '../state';
  * times stay, the high watermark is not recomputed. The current leader may be promoted. `persist: false` is the
  * call on the running partition that saves nothing. MiniKafka: promote (specs/minikafka.md section 7.1).
  */
-export function promote(turn: StepContext<MiniKafkaState>, command: PromoteCommand): void {
+export function promote(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
   const { broker } = command;
   const before = turn.state;
   const candidate = replicaOf(before, broker);
@@ -45,7 +45,7 @@ export function promote(turn: StepContext<MiniKafkaState>, command: PromoteComma
   takeOver(turn, command);
 }
 
-function takeOver(turn: StepContext<MiniKafkaState>, command: PromoteCommand): void {
+function takeOver(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
   const { leader, leaderEpoch, isr, waiters, highWatermark } = turn.state;
   const { broker } = command;
   turn.emit({

@@ -1,4 +1,4 @@
-import type { ReadCommand } from '../../../core/command';
+import type { CommandOf } from '../../../core/command';
 import { recordsBetween } from '../../../core/log';
 import type { StepContext } from '../../../core/model';
 import { because, compare } from '../../../core/why';
@@ -10,7 +10,7 @@ import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
  * saved) and stops at the high watermark; between it and the log end the answer is empty, outside the log an
  * error. MiniKafka: BrokerCluster.fetch (specs/minikafka.md section 5, "Reads").
  */
-export function read(turn: StepContext<MiniKafkaState>, command: ReadCommand): void {
+export function read(turn: StepContext<MiniKafkaState>, command: CommandOf<'read'>): void {
   const { saved, highWatermark } = turn.state;
   const end = logEndOffset(turn.state, saved.leader);
   const log = replicaOf(turn.state, saved.leader)?.log;

@@ -1,4 +1,4 @@
-import type { IsrCause } from '../../../core/event';
+import type { IsrCause } from '../events';
 import type { BrokerId } from '../../../core/ids';
 import type { StepContext } from '../../../core/model';
 import { about, because, compare, type Comparison } from '../../../core/why';

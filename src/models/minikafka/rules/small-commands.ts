@@ -1,5 +1,5 @@
 import { miniKafkaRejections } from '../messages/minikafka-rejections';
-import type { ClusterCommand, Command } from '../../../core/command';
+import type { Command, CommandType } from '../../../core/command';
 import { isBatchBoundary, recordsBetween } from '../../../core/log';
 import type { StepContext } from '../../../core/model';
 import { because, compare } from '../../../core/why';
@@ -58,18 +58,18 @@ export function truncateReplica(
 }
 
 /** Answers a command for processes, links or a controller, of which MiniKafka has none. */
-export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: ClusterCommand): void {
+export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: Command): void {
   turn.emit({
     type: 'CommandNotApplicable',
     command: type,
-    reason: miniKafkaRejections()[INSTEAD[type]],
+    reason: miniKafkaRejections()[INSTEAD[type] ?? 'noSuchCommand'],
     why: because(RULES.open),
   });
 }
 
 /** What MiniKafka has instead of what a command is for. */
 const INSTEAD: Readonly<
-  Record<ClusterCommand['type'], keyof ReturnType<typeof miniKafkaRejections>>
+  Partial<Record<CommandType, keyof ReturnType<typeof miniKafkaRejections>>>
 > = {
   crash: 'noProcess',
   pause: 'noProcess',

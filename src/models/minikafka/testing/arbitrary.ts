@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/model';
+import type { MiniKafkaConfig } from '../config-schema';
 
 /** A small cluster of two to five brokers whose limits are met soon. */
-const anyConfig: fc.Arbitrary<ClusterConfig> = fc.record({
+const anyConfig: fc.Arbitrary<MiniKafkaConfig> = fc.record({
   brokers: fc.constantFrom([1, 2], [2, 1], [1, 2, 3], [3, 1, 2], [5, 0, 3, 4], [4, 3, 2, 1, 0]),
   minInsyncReplicas: fc.constantFrom(1, 1, 2, 3),
   replicaLagMaxOffsets: fc.constantFrom(0, 2, 5, 100),
@@ -15,7 +15,7 @@ const anyConfig: fc.Arbitrary<ClusterConfig> = fc.record({
 /** A run: a configuration and commands for its brokers; every value is another one. Never cuts a log by hand. */
 export function anyRun(
   steps: number,
-): fc.Arbitrary<{ config: ClusterConfig; commands: readonly Command[] }> {
+): fc.Arbitrary<{ config: MiniKafkaConfig; commands: readonly Command[] }> {
   return anyConfig.chain((config) =>
     fc.record({
       config: fc.constant(config),
@@ -33,7 +33,7 @@ function withOwnValues(command: Command, index: number): Command {
 }
 
 /** What a run mostly consists of comes often, what ends or resets everything comes seldom. */
-function anyCommand(config: ClusterConfig): fc.Arbitrary<Command> {
+function anyCommand(config: MiniKafkaConfig): fc.Arbitrary<Command> {
   const broker = fc.constantFrom(...config.brokers);
   return fc.oneof(
     { weight: 40, arbitrary: anyProduce },

@@ -1,11 +1,11 @@
 import { miniKafka } from '../model';
 import { appendStep, createTrack, frameCount, framesBetween } from '../../../engine/track';
 import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/model';
+import type { MiniKafkaConfig } from '../config-schema';
 import { sentenceOf } from '../narration/events';
 
 /** Two brokers, a minimum of 2 and a cap of 0. */
-export const CONFIG: ClusterConfig = {
+export const CONFIG: MiniKafkaConfig = {
   brokers: [1, 2],
   minInsyncReplicas: 2,
   replicaLagMaxOffsets: 0,
@@ -13,8 +13,8 @@ export const CONFIG: ClusterConfig = {
   replicaFetchMaxBytes: 1_048_576,
   startMs: 0,
 };
-export const GENEROUS: ClusterConfig = { ...CONFIG, replicaLagMaxOffsets: 100 };
-export const THREE: ClusterConfig = { ...CONFIG, brokers: [1, 2, 3] };
+export const GENEROUS: MiniKafkaConfig = { ...CONFIG, replicaLagMaxOffsets: 100 };
+export const THREE: MiniKafkaConfig = { ...CONFIG, brokers: [1, 2, 3] };
 
 export const FETCH: Command = { type: 'fetchFollowers' };
 export const REFRESH: Command = { type: 'refreshIsr' };
@@ -28,7 +28,10 @@ export function promote(broker: number): Command {
 }
 
 /** Sentences of the last command's frames (of the opening, without commands). */
-export function narrate(config: ClusterConfig, ...commands: readonly Command[]): readonly string[] {
+export function narrate(
+  config: MiniKafkaConfig,
+  ...commands: readonly Command[]
+): readonly string[] {
   const track = createTrack(miniKafka, config);
   for (const command of commands) appendStep(track, miniKafka, command);
   return framesBetween(track, miniKafka, { from: 0, to: frameCount(track) })

@@ -1,14 +1,14 @@
 import type { Command } from '../../../core/command';
 import type { SimulationEvent } from '../../../core/event';
 import { recordsBetween } from '../../../core/log';
-import type { ClusterConfig } from '../../../core/model';
+import type { MiniKafkaConfig } from '../config-schema';
 import { takeStep } from '../../../core/step';
 import { miniKafka } from '../model';
 import type { MiniKafkaState } from '../state';
 import { assertLogs, assertWellFormed } from '../well-formed';
 
 /** Two brokers and settings that keep everyone in the ISR. */
-const CONFIG: ClusterConfig = {
+const CONFIG: MiniKafkaConfig = {
   brokers: [1, 2],
   minInsyncReplicas: 1,
   replicaLagMaxOffsets: 10_000,
@@ -63,7 +63,7 @@ export class Run {
   events: readonly SimulationEvent[] = [];
   private step = 0;
 
-  constructor(config: Partial<ClusterConfig> = {}) {
+  constructor(config: Partial<MiniKafkaConfig> = {}) {
     this.state = miniKafka.create({ ...CONFIG, ...config });
     this.take(null);
   }

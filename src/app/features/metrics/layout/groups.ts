@@ -1,6 +1,5 @@
 import { series } from '../../../../i18n/words';
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
-import { KAFKA_METRICS } from '../../../../models/kafka/metrics/metrics';
 import {
   listMetrics,
   readingOf,
@@ -8,7 +7,6 @@ import {
   type MetricValue,
   type Reading,
 } from '../../../../core/metric';
-import { MINIKAFKA_METRICS } from '../../../../models/minikafka/metrics';
 import { NUMBERS } from '../../../../models/common/metrics';
 import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
@@ -16,6 +14,7 @@ import type { Moment } from '../../../run/moment';
 import { meaningOf } from './meanings';
 import { metrics as t } from '../messages/metrics';
 import { nameIn } from '../../../../i18n/messages';
+import { modelOf } from '../../../../models';
 
 /** A value before and after the frame. Brokers whose numbers are the same in every column share a line. */
 export interface MetricLine {
@@ -68,7 +67,7 @@ export function metricGroups(
   broker: BrokerId | null,
 ): readonly MetricGroup[] {
   const { view } = frame;
-  const set = view.controller === null ? MINIKAFKA_METRICS : KAFKA_METRICS;
+  const set = modelOf(view.modelId).metrics;
   const now = reading(frame);
   const was = before === null ? now : reading(before);
   const measured = listMetrics(

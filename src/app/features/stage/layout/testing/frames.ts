@@ -47,7 +47,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
   const { nowMs = 0, lastFetchMs = 0, cap = 0, open = true, event = OPENED } = picture;
   const view: ClusterView<LogWindow> = {
     modelId: 'minikafka',
-    capabilities: { controller: false, network: false },
+    capabilities: { controller: false, network: false, cappedMinIsr: false },
     nowMs,
     open,
     settings: {

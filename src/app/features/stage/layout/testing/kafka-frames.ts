@@ -73,7 +73,7 @@ function frameFrom(picture: KafkaSnapshot): FrameData {
     view: {
       ...view,
       modelId: 'kafka',
-      capabilities: { controller: true, network: true },
+      capabilities: { controller: true, network: true, cappedMinIsr: true },
       brokers: view.brokers.map((broker) => ({
         ...broker,
         believes: { leader, leaderEpoch: 0 },

@@ -1,0 +1,16 @@
+/**
+ * The types of every model, by model id. The core names no model: each one adds its own entry from its
+ * `definition.ts`, by declaration merging, so that switches over commands and events stay exhaustive.
+ *
+ *     declare module '../../core/registry' {
+ *       interface ModelTypes {
+ *         example: { config: ExampleConfig; command: ExampleCommand; event: ExampleEvent };
+ *       }
+ *     }
+ */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- filled in by the models
+export interface ModelTypes {}
+
+/** The union of one part of every model's types. */
+export type AnyModel<Part extends 'config' | 'command' | 'event'> =
+  ModelTypes[keyof ModelTypes][Part];

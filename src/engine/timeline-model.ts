@@ -1,0 +1,58 @@
+import type { ClusterConfig } from '../core/config';
+import type { SimulationEvent } from '../core/event';
+import type { History } from '../core/history';
+import type { FrameIndex, Ms } from '../core/ids';
+import type { Explanation, Model } from '../core/model';
+import type { Journey } from './journeys';
+import type { Mark } from './mark';
+import type { Rows } from './rows';
+
+/** A model, with what the timeline needs to know about its events. */
+export interface TimelineModel<
+  State,
+  Config = ClusterConfig,
+  Past extends History = History,
+> extends Model<State, Config, Past> {
+  /** The mark of a frame, read from the rows up to it. */
+  readonly markOf: (rows: Rows, frame: FrameIndex) => Mark;
+  /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
+  readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
+  /** Only with the `network` capability. */
+  readonly messages?: MessageExplainer;
+}
+
+/** A frame whose cause is wanted. */
+export interface Effect {
+  readonly index: FrameIndex;
+  readonly event: SimulationEvent;
+  /** The first frame of its step. */
+  readonly stepStart: FrameIndex;
+  /** The first frame of each step; without them, a request is not traced back to its sending. */
+  readonly stepStarts?: readonly FrameIndex[];
+}
+
+/** A message and when it was sent. */
+export type SentMessage = Pick<Journey, 'kind' | 'from' | 'to'> & {
+  readonly sent: { readonly frame: FrameIndex; readonly ms: Ms };
+};
+
+/** A message that has arrived or was lost. */
+export type EndedJourney = Journey & { readonly end: NonNullable<Journey['end']> };
+
+export interface MessageExplainer {
+  /** The frame that made the sender send it; null if no frame shows that. */
+  causeOf(rows: Rows, message: SentMessage): FrameIndex | null;
+  /**
+   * Explains a message that the state no longer holds. `inFlight` is its last explanation while it travelled, `arrival`
+   * the sentence of the frame that ended it.
+   */
+  explainEnded(
+    journey: EndedJourney,
+    context: { inFlight: Explanation; arrival: string },
+  ): Explanation;
+}
+
+/** The frame before, if it belongs to the same step. */
+export function previousInStep({ index, stepStart }: Effect): FrameIndex | null {
+  return index > stepStart ? index - 1 : null;
+}

@@ -1,0 +1,127 @@
+import * as v from 'valibot';
+import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX } from '../../core/limits';
+import { milliseconds, quoted } from '../../i18n/words';
+import { brokerId, list, recordValue, signed, text, whole } from '../../input/schemas';
+import { defineCommand, type FormContext, type InputHints } from './command-definition';
+import { commonCommands as t } from './messages/common-commands';
+
+/** The commands that every model has. A model adds the form that suits it, and ignores fields it has no use for. */
+
+/** A producer's request with one batch. */
+export const produce = defineCommand({
+  schema: v.strictObject({
+    type: v.literal('produce'),
+    /** 'all', '1', '0' or an alias that the model knows. */
+    acks: text(PRODUCER_NAME_MAX),
+    values: list(recordValue, BATCH_RECORDS_MAX),
+    /** The leader epoch that the request carries. */
+    leaderEpoch: v.exactOptional(signed),
+    producer: v.exactOptional(
+      v.strictObject({ producerId: signed, producerEpoch: signed, sequence: signed }),
+    ),
+    /** Where it is sent; absent: to the registered leader. */
+    broker: v.exactOptional(brokerId),
+    /** The producer's request.timeout.ms; absent: 30 s. */
+    timeoutMs: v.exactOptional(signed),
+  }),
+  name: () => t().produceName,
+  describe({ acks, values, leaderEpoch, producer, broker, timeoutMs }) {
+    const records = values.length === 0 ? t().emptyBatch : quoted(values);
+    const fields = [
+      `acks=${acks}`,
+      leaderEpoch === undefined ? '' : t().withLeaderEpoch(leaderEpoch),
+      producer === undefined
+        ? ''
+        : t().withProducer(producer.producerId, producer.producerEpoch, producer.sequence),
+      timeoutMs === undefined ? '' : t().withTimeout(milliseconds(timeoutMs)),
+    ];
+    return t().produce(records, fields.join(''), broker ?? null);
+  },
+  quick: true,
+});
+
+/** Offered in turn, so that records can be told apart. */
+const RECORD_VALUES = 'xyzwvutsrqp';
+
+/** The first inputs of a produce form. `acksAll` says what acks=all waits for in this model. */
+export function batchInputs({ produced }: FormContext, acksAll: string) {
+  return {
+    values: {
+      label: t().recordsLabel,
+      start: RECORD_VALUES.charAt(produced % RECORD_VALUES.length),
+      hint: t().recordsHint,
+    },
+    acks: {
+      label: 'acks',
+      start: 'all',
+      choices: [
+        { value: 'all', label: acksAll },
+        { value: '1', label: t().acksOne },
+        { value: '0', label: t().acksZero },
+      ],
+    },
+  };
+}
+
+/** The inputs that make a produce request idempotent. */
+export function producerInputs(bounds: Pick<InputHints, 'min'> = {}) {
+  const each = { ...bounds, missing: t().producerIncomplete };
+  return {
+    'producer.producerId': { ...each, label: t().producerIdLabel, hint: t().producerHint },
+    'producer.producerEpoch': { ...each, label: t().producerEpochLabel },
+    'producer.sequence': { ...each, label: t().sequenceLabel },
+  };
+}
+
+/** A consumer's read. */
+export const read = defineCommand({
+  schema: v.strictObject({
+    type: v.literal('read'),
+    offset: signed,
+    /** 0 or less: no limit. */
+    max: signed,
+    /** Absent: the broker that the model chooses. */
+    broker: v.exactOptional(brokerId),
+    /** The leader epoch that the consumer knows. */
+    leaderEpoch: v.exactOptional(signed),
+    /** The epoch of the consumer's last record, by which the broker detects truncation. */
+    lastFetchedEpoch: v.exactOptional(signed),
+  }),
+  name: () => t().readName,
+  describe({ offset, max, broker, leaderEpoch, lastFetchedEpoch }) {
+    const fields = [
+      leaderEpoch === undefined ? '' : t().inLeaderEpoch(leaderEpoch),
+      lastFetchedEpoch === undefined ? '' : t().afterEpoch(lastFetchedEpoch),
+    ];
+    return t().read(offset, fields.join(''), max > 0 ? max : null, broker ?? null);
+  },
+});
+
+/** The first inputs of a read form. */
+export function rangeInputs(bounds: Pick<InputHints, 'min'> = {}) {
+  return {
+    offset: { ...bounds, label: t().offsetLabel, start: 0 },
+    max: { ...bounds, label: t().maxRecordsLabel, start: 0 },
+  };
+}
+
+export const advanceClock = defineCommand({
+  schema: v.strictObject({
+    type: v.literal('advanceClock'),
+    ms: signed,
+    /** Of the messages and timers that are due in the last ms, only this many happen; absent: all. */
+    stopAfter: v.exactOptional(whole(1)),
+  }),
+  name: () => t().advanceClockName,
+  describe: ({ ms }) => t().advanceClock(milliseconds(ms)),
+});
+
+/** The input of an advanceClock form. */
+export function durationInput(bounds: Pick<InputHints, 'max'> = {}) {
+  return { ms: { ...bounds, label: t().millisecondsLabel, start: 5000, min: 0 } };
+}
+
+/** The only input of a command about one broker. The first broker usually leads, so the form starts with the last. */
+export function brokerInput({ view }: FormContext) {
+  return { broker: { label: t().brokerLabel, start: view.brokers.at(-1)?.brokerId } };
+}

@@ -1,0 +1,20 @@
+import * as v from 'valibot';
+import { BROKERS_MAX } from '../../core/limits';
+import { signed, whole } from '../../input/schemas';
+
+/** The fields that every configuration has in `isrscope-run/1` and in stored runs, whether its model uses them or not. */
+export const commonConfigEntries = {
+  /** In order: the first leads at the start. */
+  brokers: v.pipe(v.array(signed), v.minLength(1), v.maxLength(BROKERS_MAX), v.readonly()),
+  minInsyncReplicas: whole(1),
+  /** How many offsets a follower may be behind; Kafka has had no such setting since 0.9. */
+  replicaLagMaxOffsets: whole(0),
+  replicaLagTimeMaxMs: whole(1),
+  replicaFetchMaxBytes: whole(1),
+  /** The clock at the start. */
+  startMs: whole(0),
+};
+
+export type CommonConfig = Readonly<
+  v.InferOutput<v.StrictObjectSchema<typeof commonConfigEntries, undefined>>
+>;

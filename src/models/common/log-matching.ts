@@ -1,0 +1,24 @@
+import type { Invariant } from '../../core/invariant';
+import { brokerOf } from '../../core/view';
+import { invariantMessages as t } from './messages/invariants';
+
+/** Two replicas hold the same records below the high watermark of both. */
+export const logMatching: Invariant = {
+  id: 'logMatching',
+  claim: () => t().logMatching,
+  source: 'formal-models.md 7.16 LogMatching',
+  check(_before, _event, { view, history }) {
+    for (const { brokers, offset } of history.divergences) {
+      if (offset === null) continue;
+      const [one, other] = brokers;
+      const committed = Math.min(
+        brokerOf(view, one)?.highWatermark ?? 0,
+        brokerOf(view, other)?.highWatermark ?? 0,
+      );
+      if (offset < committed) {
+        return t().brokenLogMatching(one, other, offset, committed);
+      }
+    }
+    return null;
+  },
+};

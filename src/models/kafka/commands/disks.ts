@@ -1,0 +1,22 @@
+import * as v from 'valibot';
+import { brokerInput } from '../../common/commands';
+import { brokerId } from '../../../input/schemas';
+import { defineCommand } from '../../common/command-definition';
+import { kafkaCommands as t } from '../messages/kafka-commands';
+
+/** Commands that delete files of a stopped broker. */
+export const DISK_COMMANDS = [
+  defineCommand({
+    schema: v.strictObject({ type: v.literal('loseLog'), broker: brokerId }),
+    name: () => t().loseLogName,
+    describe: ({ broker }) => t().loseLog(broker),
+    form: brokerInput,
+  }),
+
+  defineCommand({
+    schema: v.strictObject({ type: v.literal('loseCleanShutdownFile'), broker: brokerId }),
+    name: () => t().loseCleanShutdownFileName,
+    describe: ({ broker }) => t().loseCleanShutdownFile(broker),
+    form: brokerInput,
+  }),
+] as const;

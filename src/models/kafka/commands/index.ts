@@ -1,0 +1,20 @@
+import type { CommandsOf } from '../../common/command-definition';
+import { kafkaCommands as t } from '../messages/kafka-commands';
+import { ADMIN_COMMANDS } from './admin';
+import { CLIENT_COMMANDS } from './clients';
+import { DISK_COMMANDS } from './disks';
+import { NETWORK_COMMANDS } from './network';
+import { PROCESS_COMMANDS } from './processes';
+import { TIME_COMMANDS } from './time';
+
+/** Kafka's commands, in the order in which the page offers them. Their effects are in decide.ts. */
+export const COMMAND_GROUPS = [
+  { title: () => t().clientsGroup, commands: CLIENT_COMMANDS },
+  { title: () => t().timeGroup, commands: TIME_COMMANDS },
+  { title: () => t().processesGroup, commands: PROCESS_COMMANDS },
+  { title: () => t().networkGroup, commands: NETWORK_COMMANDS },
+  { title: () => t().adminGroup, commands: ADMIN_COMMANDS },
+  { title: () => t().disksGroup, commands: DISK_COMMANDS },
+] as const;
+
+export type KafkaCommand = CommandsOf<(typeof COMMAND_GROUPS)[number]['commands'][number]>;

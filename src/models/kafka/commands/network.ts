@@ -1,0 +1,97 @@
+import * as v from 'valibot';
+import { milliseconds, nodeNamed } from '../../../i18n/words';
+import { labelText } from '../narration/message-label';
+import { duration, endPoint, signed } from '../../../input/schemas';
+import { defineCommand, type FormContext } from '../../common/command-definition';
+import { kafkaCommands as t } from '../messages/kafka-commands';
+
+/** Commands for links and for single messages in flight. */
+export const NETWORK_COMMANDS = [
+  defineCommand({
+    // One direction of a link.
+    schema: v.strictObject({
+      type: v.literal('setLink'),
+      from: endPoint,
+      to: endPoint,
+      state: v.picklist(['open', 'held', 'cut']),
+      /** Replaces the configured delay; null restores it. */
+      delayMs: v.exactOptional(v.nullable(duration)),
+    }),
+    name: () => t().setLinkName,
+    describe({ from, to, state, delayMs }) {
+      const sentences = { open: t().openLink, held: t().holdLink, cut: t().disconnectLink };
+      return sentences[state](t().link(nodeNamed(from), nodeNamed(to)), withDelay(delayMs));
+    },
+    form: ({
+      view: {
+        brokers: [first, second = first],
+      },
+    }) => ({
+      from: { label: t().fromLabel, start: first?.brokerId },
+      to: { label: t().toLabel, start: second?.brokerId },
+      state: {
+        label: t().linkStateLabel,
+        start: 'cut',
+        choices: [
+          { value: 'cut', label: t().linkDisconnected },
+          { value: 'held', label: t().linkHeld },
+          { value: 'open', label: t().linkOpen },
+        ],
+      },
+      delayMs: { label: t().delayLabel, hint: t().delayHint },
+    }),
+    checkForm: ({ from, to }) => (from === to ? { field: 'to', reason: t().sameEnds } : null),
+    quick: true,
+  }),
+
+  defineCommand({
+    // The message arrives at once, whatever holds it.
+    schema: v.strictObject({ type: v.literal('deliverMessage'), message: signed }),
+    name: () => t().deliverMessageName,
+    describe: ({ message }) => t().deliverMessage(message),
+    form: messageInput,
+  }),
+
+  defineCommand({
+    schema: v.strictObject({
+      type: v.literal('delayMessage'),
+      message: signed,
+      /** Null holds the message until it is given a time. */
+      ms: v.nullable(duration),
+    }),
+    name: () => t().delayMessageName,
+    describe: ({ message, ms }) =>
+      ms === null ? t().holdMessage(message) : t().delayMessage(message, milliseconds(ms)),
+    form: (context) => ({
+      ...messageInput(context),
+      ms: { label: t().arrivesInLabel, start: 1000, hint: t().arrivesInHint },
+    }),
+  }),
+
+  defineCommand({
+    schema: v.strictObject({ type: v.literal('dropMessage'), message: signed }),
+    name: () => t().dropMessageName,
+    describe: ({ message }) => t().dropMessage(message),
+    form: messageInput,
+  }),
+] as const;
+
+function withDelay(delayMs: number | null | undefined): string {
+  if (delayMs === undefined) return '';
+  return delayMs === null ? t().withConfiguredDelay : t().withDelay(milliseconds(delayMs));
+}
+
+function messageInput({ view: { messages } }: FormContext) {
+  return {
+    message: {
+      label: t().messageLabel,
+      start: messages[0]?.id,
+      hint: messages.length === 0 ? t().noMessageHint : '',
+      missing: t().messageMissing,
+      choices: messages.map(({ id, from, to, kind, saying }) => ({
+        value: String(id),
+        label: `${kind} ${from} → ${to}: ${labelText(saying)}`,
+      })),
+    },
+  };
+}

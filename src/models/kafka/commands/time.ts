@@ -1,0 +1,102 @@
+import * as v from 'valibot';
+import { CLUSTER_STEP_MS_MAX, TIMER_NAME_MAX } from '../../../core/limits';
+import { milliseconds, nodeNamed } from '../../../i18n/words';
+import * as common from '../../common/commands';
+import { duration, nodeId, signed, text, whole } from '../../../input/schemas';
+import { defineCommand } from '../../common/command-definition';
+import { kafkaCommands as t } from '../messages/kafka-commands';
+
+/** How long runUntil waits unless it is told otherwise, in virtual ms. */
+export const RUN_LIMIT_MS = 60_000;
+
+const runCondition = v.variant('kind', [
+  v.strictObject({ kind: v.literal('time'), atMs: signed }),
+  v.strictObject({ kind: v.picklist(['isrChange', 'leaderChange', 'highWatermark', 'settled']) }),
+]);
+
+/** A time, a change of the registered ISR, leader or high watermark, or a state that only background traffic follows. */
+export type RunCondition = v.InferOutput<typeof runCondition>;
+
+/** Commands for the virtual clock and its timers. */
+export const TIME_COMMANDS = [
+  defineCommand({
+    ...common.advanceClock,
+    form: () => common.durationInput({ max: CLUSTER_STEP_MS_MAX }),
+  }),
+
+  defineCommand({
+    schema: v.strictObject({
+      type: v.literal('runUntil'),
+      until: runCondition,
+      limitMs: whole(1, CLUSTER_STEP_MS_MAX),
+    }),
+    name: () => t().runUntilName,
+    describe({ until, limitMs }) {
+      const limit = milliseconds(limitMs);
+      if (until.kind === 'time') return t().runUntilTime(milliseconds(until.atMs), limit);
+      const sentences = {
+        isrChange: t().runUntilIsrChange,
+        leaderChange: t().runUntilLeaderChange,
+        highWatermark: t().runUntilHighWatermark,
+        settled: t().runUntilSettled,
+      };
+      return sentences[until.kind](limit);
+    },
+    form: ({ view }) => ({
+      'until.kind': {
+        label: t().untilLabel,
+        start: 'settled',
+        choices: [
+          { value: 'isrChange', label: t().untilIsrChange },
+          { value: 'leaderChange', label: t().untilLeaderChange },
+          { value: 'highWatermark', label: t().untilHighWatermark },
+          { value: 'settled', label: t().untilSettled },
+          { value: 'time', label: t().untilTime },
+        ],
+      },
+      'until.atMs': {
+        label: t().timeLabel,
+        hint: t().timeHint(milliseconds(view.nowMs)),
+        min: view.nowMs,
+        missing: t().timeMissing,
+        unexpected: t().timeUnexpected,
+      },
+      limitMs: { label: t().limitLabel, start: RUN_LIMIT_MS, hint: t().limitHint },
+    }),
+  }),
+
+  defineCommand({
+    // Sets when a running timer fires next. Timers have the names that the view gives them.
+    schema: v.strictObject({
+      type: v.literal('setTimer'),
+      node: nodeId,
+      timer: text(TIMER_NAME_MAX),
+      ms: duration,
+    }),
+    name: () => t().setTimerName,
+    describe: ({ timer, node, ms }) => t().setTimer(timer, nodeNamed(node), milliseconds(ms)),
+    form({ view }) {
+      const choices = view.timers.map(({ owner, name, dueMs }) => ({
+        value: `${owner}/${name}`,
+        label: t().timerChoice(owner, name, milliseconds(dueMs)),
+      }));
+      return {
+        timer: {
+          label: t().timerLabel,
+          start: choices[0]?.value,
+          hint: choices.length === 0 ? t().noTimerHint : '',
+          choices,
+          parse: parseTimer,
+        },
+        ms: { label: t().firesInLabel, start: 0 },
+      };
+    },
+  }),
+] as const;
+
+/** One choice, such as `1/fetch`, names both a process and its timer. */
+function parseTimer(choice: string): object | string {
+  const [, owner, timer] = /^([^/]*)\/(.*)$/.exec(choice) ?? [];
+  if (owner === undefined) return t().timerMissing;
+  return { node: owner === 'controller' ? owner : Number(owner), timer };
+}

@@ -1,0 +1,193 @@
+import type { BrokerId } from '../../core/ids';
+import type { FieldProblem, FieldValues } from '../common/command-definition';
+import {
+  commonFields,
+  numberField,
+  parseCommonFields,
+  parseNumber,
+  parseNumbers,
+  startField,
+  type ConfigField,
+  type ConfigForm,
+} from '../common/config-form';
+import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema';
+import { kafkaDefaults, settingsOf } from './defaults';
+import { kafkaConfig as t } from './messages/kafka-config';
+import { GENERATIONS } from './versions';
+
+export const configForm: ConfigForm<KafkaConfig> = {
+  fields: (config) => [
+    ...commonFields(config),
+    numberField(config, 'replicaLagTimeMaxMs', {
+      label: 'replica.lag.time.max.ms',
+      hint: t().lagTimeHint,
+    }),
+    ...settingsFields(settingsOf(config), config.brokers),
+    startField(config, { hint: t().startHint, group: t().displayGroup }),
+  ],
+  parse(values, base) {
+    const common = parseCommonFields(values, base);
+    if ('problem' in common) return common;
+    const own = parseSettings(values, { brokers: common.config.brokers, before: settingsOf(base) });
+    return 'problem' in own ? own : { config: { ...common.config, kafka: own.kafka } };
+  },
+};
+
+/** Settings that are one whole number: field, label, hint. */
+const numberFields = () =>
+  [
+    ['brokerSessionTimeoutMs', 'broker.session.timeout.ms', t().sessionTimeoutHint],
+    ['brokerHeartbeatIntervalMs', 'broker.heartbeat.interval.ms', ''],
+    ['replicaFetchWaitMaxMs', 'replica.fetch.wait.max.ms', t().fetchWaitHint],
+    ['replicaFetchBackoffMs', 'replica.fetch.backoff.ms', t().fetchBackoffHint],
+    ['replicaSocketTimeoutMs', 'replica.socket.timeout.ms', t().socketTimeoutHint],
+    ['linkMs', t().linkDelayLabel, t().linkDelayHint],
+    ['commitMs', t().commitDelayLabel, t().commitDelayHint],
+    ['jitterMs', t().jitterLabel, t().jitterHint],
+    ['seed', t().seedLabel, t().seedHint],
+  ] as const satisfies readonly (readonly [keyof KafkaSettings, string, string])[];
+
+/** Fields above the delays: how long Kafka waits for something. */
+const TIMES: ReadonlySet<string> = new Set([
+  'brokerSessionTimeoutMs',
+  'brokerHeartbeatIntervalMs',
+  'replicaFetchWaitMaxMs',
+  'replicaFetchBackoffMs',
+  'replicaSocketTimeoutMs',
+]);
+
+const SWITCH = [
+  { value: 'false', label: 'false' },
+  { value: 'true', label: 'true' },
+];
+
+/** The ELR as it is in the chosen version. */
+const asUsual = () => ({ value: '', label: t().versionDefault });
+
+function isUsual(behaviour: KafkaBehaviour, generation: string | null): boolean {
+  const usual = Object.entries(GENERATIONS).find(([name]) => name === generation)?.[1];
+  return usual?.eligibleLeaderReplicas === behaviour.eligibleLeaderReplicas;
+}
+
+/** The name of the version in which Kafka behaved so; null for a mixture. The ELR is a setting of its own. */
+function generationOf(behaviour: KafkaBehaviour): string | null {
+  const key = (one: KafkaBehaviour): string =>
+    JSON.stringify(Object.entries({ ...one, eligibleLeaderReplicas: false }).sort());
+  const known = Object.entries(GENERATIONS).find(([, one]) => key(one) === key(behaviour));
+  return known?.[0] ?? null;
+}
+
+/** The inputs of Kafka's own settings, filled with `config`. */
+function settingsFields(
+  config: KafkaSettings,
+  brokers: readonly BrokerId[],
+): readonly ConfigField[] {
+  const generation = generationOf(config.behaviour);
+  const names = Object.keys(GENERATIONS).sort((one, other) => Number(other) - Number(one));
+  const delays = kafkaDefaults(brokers).metadataMs.join(', ');
+  const metadata = config.metadataMs.join(', ');
+  const toggle = (name: string, label: string, of: { on: boolean; hint: string }): ConfigField => ({
+    name: `kafka.${name}`,
+    label,
+    start: String(of.on),
+    hint: of.hint,
+    group: '',
+    choices: SWITCH,
+  });
+  const numbers = numberFields().map(([name, label, hint]): ConfigField => ({
+    name: `kafka.${name}`,
+    label,
+    start: String(config[name]),
+    hint,
+    group: TIMES.has(name) ? t().timesGroup : t().delaysGroup,
+    choices: [],
+  }));
+  return [
+    toggle('uncleanLeaderElection', 'unclean.leader.election.enable', {
+      on: config.uncleanLeaderElection,
+      hint: t().uncleanElectionHint,
+    }),
+    {
+      name: 'generation',
+      label: t().versionLabel,
+      start: generation ?? 'mixed',
+      hint: t().versionHint,
+      group: '',
+      choices: [
+        ...names.map((name) => ({ value: name, label: name })),
+        ...(generation === null ? [{ value: 'mixed', label: t().mixedVersion }] : []),
+      ],
+    },
+    {
+      ...toggle('behaviour.eligibleLeaderReplicas', t().elrLabel, {
+        on: config.behaviour.eligibleLeaderReplicas,
+        hint: t().elrHint,
+      }),
+      start: isUsual(config.behaviour, generation)
+        ? asUsual().value
+        : String(config.behaviour.eligibleLeaderReplicas),
+      choices: [asUsual(), ...SWITCH],
+    },
+    ...numbers.filter(({ group }) => group === t().timesGroup),
+    ...numbers.filter(({ group }) => group === t().delaysGroup),
+    {
+      name: 'kafka.metadataMs',
+      label: t().metadataDelaysLabel,
+      start: metadata === delays ? '' : metadata,
+      hint: t().metadataDelaysHint(delays),
+      group: t().delaysGroup,
+      choices: [],
+    },
+    {
+      ...toggle('showRoutine', t().backgroundTrafficLabel, {
+        on: config.showRoutine,
+        hint: t().backgroundTrafficHint,
+      }),
+      group: t().displayGroup,
+    },
+  ];
+}
+
+/** Kafka's settings as they were typed, or the first input that is no whole number. The rest is as `before`. */
+function parseSettings(
+  values: FieldValues,
+  { brokers, before }: { brokers: readonly BrokerId[]; before: KafkaSettings },
+): { kafka: KafkaSettings } | { problem: FieldProblem } {
+  const numbers: Partial<Record<ReturnType<typeof numberFields>[number][0], number>> = {};
+  for (const [name] of numberFields()) {
+    const parsed = parseNumber(`kafka.${name}`, values[`kafka.${name}`] ?? String(before[name]));
+    if ('problem' in parsed) return parsed;
+    numbers[name] = parsed.number;
+  }
+  const typed = (values['kafka.metadataMs'] ?? '').trim();
+  const delays =
+    typed === ''
+      ? { numbers: kafkaDefaults(brokers).metadataMs }
+      : parseNumbers('kafka.metadataMs', typed);
+  if ('problem' in delays) return delays;
+  const isOn = (name: string, otherwise: boolean): boolean => {
+    const value = values[`kafka.${name}`] ?? '';
+    return value === '' ? otherwise : value === 'true';
+  };
+  const { behaviour, replicas } = before;
+  const chosen = Object.entries(GENERATIONS).find(([name]) => name === values['generation']);
+  const version = chosen?.[1] ?? behaviour;
+  const sameBrokers = replicas.every((id) => brokers.includes(id));
+  return {
+    kafka: {
+      ...before,
+      ...numbers,
+      metadataMs: delays.numbers,
+      replicas: sameBrokers && replicas.length === brokers.length ? replicas : brokers,
+      uncleanLeaderElection: isOn('uncleanLeaderElection', before.uncleanLeaderElection),
+      showRoutine: isOn('showRoutine', before.showRoutine),
+      behaviour: {
+        ...version,
+        eligibleLeaderReplicas: isOn(
+          'behaviour.eligibleLeaderReplicas',
+          version.eligibleLeaderReplicas,
+        ),
+      },
+    },
+  };
+}

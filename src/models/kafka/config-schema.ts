@@ -1,0 +1,81 @@
+import * as v from 'valibot';
+import { BROKERS_MAX, CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS } from '../../core/limits';
+import { list, signed, whole } from '../../input/schemas';
+import { commonConfigEntries } from '../common/config';
+
+/** How long something takes. */
+const time = whole(0, CLUSTER_TIME_MAX_MS);
+/** How often something is done, or tried again. */
+const interval = whole(CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS);
+
+/** What older Kafka versions did differently. Switching one off shows why it is there. */
+const behaviour = v.strictObject({
+  /** A follower truncates its log to its own high watermark instead of asking for epochs (before KIP-101). */
+  truncateByHighWatermark: v.boolean(),
+  /** The leader's response on divergence names the epoch too, not only an offset (KIP-279). */
+  epochInReply: v.boolean(),
+  /** Fetch requests are checked for their leader epoch (KIP-320). */
+  fetchEpochCheck: v.boolean(),
+  /** The high watermark counts an unconfirmed ISR change on the safe side (KIP-497). */
+  maximalIsr: v.boolean(),
+  /** Broker epochs are compared when the ISR changes (KIP-903). */
+  brokerEpochCheck: v.boolean(),
+  /** Fenced and stopping brokers cannot join the ISR (KIP-841). */
+  eligibilityCheck: v.boolean(),
+  /** The high watermark does not advance while the ISR is below min.insync.replicas (KAFKA-15583). */
+  strictMinIsr: v.boolean(),
+  /** Eligible leader replicas are kept (KIP-966). */
+  eligibleLeaderReplicas: v.boolean(),
+  /** The last known leader must be alive to be elected (KAFKA-19522). */
+  lastKnownLeaderAlive: v.boolean(),
+  /** A follower rejects fetch responses of an older epoch and batches newer than its fetch (KAFKA-18991, 18723). */
+  staleFetchGuard: v.boolean(),
+  /** A rejoining follower must reach the start of the current epoch (KAFKA-7128). */
+  epochStartCheck: v.boolean(),
+  /** The controller heeds unclean.leader.election.enable (KRaft before 3.9 did not: KAFKA-12670). */
+  uncleanElectionSetting: v.boolean(),
+  /** A new leader's epoch cache has an entry before the first record of the epoch (KAFKA-7415). */
+  epochEntryAtElection: v.boolean(),
+  /** A removal from the ISR by the controller begins a new leader epoch (before KAFKA-15021). */
+  epochBumpOnShrink: v.boolean(),
+});
+
+/** Kafka's settings under Kafka's names, and the model's delays for what Kafka leaves to machine and network. Times are ms. */
+const settings = v.strictObject({
+  /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
+  replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
+  uncleanLeaderElection: v.boolean(),
+  replicaFetchWaitMaxMs: interval,
+  replicaFetchBackoffMs: interval,
+  replicaSocketTimeoutMs: interval,
+  /** The controller checks sessions eight times per timeout. */
+  brokerSessionTimeoutMs: whole(8 * CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS),
+  brokerHeartbeatIntervalMs: interval,
+  highWatermarkCheckpointIntervalMs: interval,
+  requestTimeoutMs: time,
+  /** From a request to the controller until its records are committed. */
+  commitMs: time,
+  /** One way over any link. */
+  linkMs: time,
+  /** From the commit of a record to its arrival at each broker, in the order of `brokers`. */
+  metadataMs: list(time, BROKERS_MAX),
+  /** From the start of a process to its registration, and from there until it asks to be unfenced. */
+  startMs: time,
+  recoveryMs: time,
+  /** Up to so many ms are added to each delay, chosen by `seed`. */
+  jitterMs: time,
+  seed: whole(0),
+  /** Heartbeats, empty fetches and other background traffic become frames too. */
+  showRoutine: v.boolean(),
+  behaviour,
+});
+
+/** Without `kafka`, a run has Kafka's defaults. */
+export const configSchema = v.strictObject({
+  ...commonConfigEntries,
+  kafka: v.exactOptional(settings),
+});
+
+export type KafkaBehaviour = Readonly<v.InferOutput<typeof behaviour>>;
+export type KafkaSettings = Readonly<v.InferOutput<typeof settings>>;
+export type KafkaConfig = Readonly<v.InferOutput<typeof configSchema>>;

@@ -1,0 +1,65 @@
+import type { EventType } from '../../../core/event';
+import type { FrameIndex } from '../../../core/ids';
+import type { Journey } from '../../../engine/journeys';
+import type { Rows } from '../../../engine/rows';
+import type { Explanation } from '../../../core/model';
+import type { EndedJourney, MessageExplainer, SentMessage } from '../../../engine/timeline-model';
+import { nameIn } from '../../../i18n/messages';
+import { milliseconds, nodeNamed } from '../../../i18n/words';
+import { kafkaFacts as t } from '../messages/kafka-facts';
+import { labelText } from '../narration/message-label';
+
+/** The events at which a kind of message is sent, and the end of the message that they are about. */
+const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'from' | 'to' }>> = {
+  Fetch: {
+    kinds: ['FollowerFetched', 'BecameFollower', 'LogTruncated', 'FollowerHighWatermarkMoved'],
+    about: 'from',
+  },
+  FetchReply: { kinds: ['FetchAnswered'], about: 'to' },
+  AlterPartition: { kinds: ['IsrChangeProposed'] },
+  AlterPartitionReply: { kinds: ['PartitionChanged', 'AlterPartitionAnswered'] },
+  Metadata: { kinds: ['PartitionChanged', 'BrokerRegistrationChanged', 'ConfigChanged'] },
+};
+
+/** The frame that made its sender send a message; null for background traffic and for responses to clients. */
+function causeOf(rows: Rows, journey: SentMessage): FrameIndex | null {
+  const { kind, from, sent } = journey;
+  if (from === 'client') return sent.frame;
+  const { kinds = [], about } = SENT_AT[kind] ?? {};
+  for (let at = sent.frame; (rows.nowMs[at] ?? -1) >= sent.ms; at -= 1) {
+    if (rows.nowMs[at] !== sent.ms || !kinds.some((one) => one === rows.kinds[at])) continue;
+    if (about === undefined || rows.subjects[at] === journey[about]) return at;
+  }
+  return null;
+}
+
+function explainEnded(
+  journey: EndedJourney,
+  { inFlight, arrival }: { inFlight: Explanation; arrival: string },
+): Explanation {
+  const { kind, from, to, saying, sent, end, hasEffect } = journey;
+  const ends = { from: nodeNamed(from), to: nodeNamed(to) };
+  const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
+  // These two facts are relative to the earlier frame.
+  const times = ['sent', 'due'].map((name) => nameIn('fact-names', name));
+  return {
+    sentence: t().message(
+      kind,
+      ends,
+      labelText(saying),
+      ended(milliseconds(sent.ms), milliseconds(end.ms)),
+    ),
+    why: inFlight.why,
+    notes: [...(hasEffect ? [t().arrivalToldAt(end.frame, arrival)] : []), ...waitNotes(journey)],
+    facts: (inFlight.facts ?? []).filter(({ name }) => !times.includes(name)),
+  };
+}
+
+function waitNotes({ wait, to }: Journey): readonly string[] {
+  if (!wait?.to) return [];
+  if (wait.why === 'held') return [t().wasHeldUntil(milliseconds(wait.to.ms))];
+  const time = milliseconds(wait.to.ms - wait.from.ms);
+  return [wait.why === 'paused' ? t().waitedAtPaused(time, nodeNamed(to)) : t().waitedAtLink(time)];
+}
+
+export const messageExplainer: MessageExplainer = { causeOf, explainEnded };

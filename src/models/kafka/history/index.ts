@@ -1,0 +1,47 @@
+import type { SimulationEvent } from '../../../core/event';
+import {
+  afterTruncation,
+  observeShared,
+  startHistory,
+  type History,
+  type HistoryTracker,
+} from '../../../core/history';
+import type { Invariant, Situation } from '../../../core/invariant';
+import { trackSentRequest } from '../../../core/produce-requests';
+import { observeDurability, startDurability, type Durability } from './durability';
+import { observeEstablishedLeader, observeLosses } from './established-leader';
+
+export interface KafkaHistory extends History {
+  readonly durability: Durability;
+}
+
+export type KafkaInvariant = Invariant<KafkaHistory>;
+export type KafkaSituation = Situation<KafkaHistory>;
+
+export const history: HistoryTracker<KafkaHistory> = {
+  start: (view) => ({ ...startHistory(view), durability: startDurability() }),
+  observe(known, before, event, after) {
+    const next = observeShared(known, event, after);
+    const divergences = observeLostRecords(next.divergences, event);
+    const lastLeader = observeEstablishedLeader(next.lastLeader, event, after);
+    const sent = event.type === 'ProduceSent' ? trackSentRequest(next.ledger, event) : next.ledger;
+    const ledger = observeLosses(sent, { before: next.lastLeader, now: lastLeader }, event);
+    const durability = observeDurability(next.durability, before, event, after);
+    const isSame =
+      divergences === next.divergences &&
+      lastLeader === next.lastLeader &&
+      ledger === next.ledger &&
+      durability === next.durability;
+    return isSame ? next : { ...next, divergences, lastLeader, ledger, durability };
+  },
+};
+
+/** A crash that loses unflushed records, or a deleted log, shortens a log as a truncation does. */
+function observeLostRecords(
+  divergences: History['divergences'],
+  event: SimulationEvent,
+): History['divergences'] {
+  if (event.type !== 'NodeChanged' || event.node === 'controller') return divergences;
+  const to = event.change === 'logLost' ? 0 : event.lostFrom;
+  return to === null ? divergences : afterTruncation(divergences, { broker: event.node, to });
+}

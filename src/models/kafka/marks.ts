@@ -1,0 +1,62 @@
+import type { FrameIndex } from '../../core/ids';
+import { isrMark, leaderMark, markByType, SHARED_MARKS } from '../../engine/event-marks';
+import type { Mark } from '../../engine/mark';
+import type { Rows } from '../../engine/rows';
+import type { BrokerRegistrationChanged } from './controller-events';
+import type { KafkaEvent, NodeChanged } from './events';
+
+/** The events whose mark depends on what they changed. */
+type MarkedByChange = 'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationChanged';
+
+const MARKS: Readonly<Record<Exclude<KafkaEvent['type'], MarkedByChange>, Mark>> = {
+  ...SHARED_MARKS,
+  ProduceSent: 'sent',
+  FetchAnswered: 'fetch',
+  FollowerProgressed: 'progressed',
+  FollowerHighWatermarkMoved: 'progressed',
+  FetchFailed: 'fetchFailed',
+  IsrChangeProposed: 'proposed',
+  AlterPartitionAnswered: 'controllerRefused',
+  AlterPartitionFailed: 'controllerRefused',
+  IsrCommitted: 'settled',
+  RegistrationRefused: 'controllerRefused',
+  BecameLeader: 'learned',
+  BecameFollower: 'learned',
+  ConfigChanged: 'configured',
+  ElectionAnswered: 'answered',
+  LinkChanged: 'link',
+  MessageChanged: 'link',
+  ClientAnswered: 'read',
+  RunEnded: 'clock',
+  Routine: 'routine',
+};
+
+/** Marks of a process and of a broker's registration, by what changed. */
+const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
+  crashed: 'crashed',
+  logLost: 'crashed',
+  cleanFileLost: 'crashed',
+  paused: 'paused',
+  stopping: 'paused',
+  stopped: 'paused',
+  resumed: 'started',
+  started: 'started',
+  fenced: 'fenced',
+  shuttingDown: 'registered',
+  unregistered: 'fenced',
+  registered: 'unfenced',
+  unfenced: 'unfenced',
+} satisfies Record<(NodeChanged | BrokerRegistrationChanged)['change'], Mark>;
+
+/** The timeline's mark for a frame. */
+export function markOf(rows: Rows, at: FrameIndex): Mark {
+  switch (rows.kinds[at]) {
+    case 'PartitionChanged':
+      return leaderMark(rows, at) ?? isrMark(rows, at) ?? 'registered';
+    case 'NodeChanged':
+    case 'BrokerRegistrationChanged':
+      return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
+    default:
+      return markByType(MARKS, rows, at);
+  }
+}

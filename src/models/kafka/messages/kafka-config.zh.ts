@@ -1,0 +1,33 @@
+import type { Translation } from '../../../i18n/messages';
+import type { kafkaConfig as english } from './kafka-config';
+
+export const kafkaConfig: Translation<typeof english> = {
+  lagTimeHint: 'ISR 成员上次完全追上最多可以是多久以前。leader 每隔一半时间检查一次。',
+  startHint: '主题在最初 600 ms 内创建。',
+  displayGroup: '显示',
+  sessionTimeoutHint: '沉默多久之后被隔离。',
+  fetchWaitHint: '空的拉取等待多久。',
+  fetchBackoffHint: '拉取失败后暂停多久。',
+  socketTimeoutHint: '多久之后放弃一次丢失的拉取。',
+  linkDelayLabel: '链路延迟（ms）',
+  linkDelayHint: '单程，元数据除外。',
+  commitDelayLabel: 'controller 提交（ms）',
+  commitDelayHint: '一个决定从作出到提交并发出的时间。',
+  jitterLabel: '抖动（ms）',
+  jitterHint: '每个延迟最多再加这么多。',
+  seedLabel: '随机种子',
+  seedHint: '决定抖动：种子相同，运行就相同。',
+  versionDefault: '保持原样',
+  timesGroup: '时间',
+  delaysGroup: '延迟',
+  uncleanElectionHint: '没有别的选择时，ISR 之外的 broker 能否当 leader。',
+  versionLabel: '行为等同于 Kafka',
+  versionHint: '旧版本的不同之处。协议仍是 4.4 的。',
+  mixedVersion: '混合',
+  elrLabel: '合格 leader 副本（ELR）',
+  elrHint: 'KIP-966，从 4.1 起在新集群中默认开启。',
+  metadataDelaysLabel: '元数据延迟（ms）',
+  metadataDelaysHint: (delays) => `各 broker 得知的时间，按其顺序。留空：${delays}。`,
+  backgroundTrafficLabel: '显示例行事件',
+  backgroundTrafficHint: '心跳、空拉取和检查也成为帧。',
+};

@@ -1,0 +1,66 @@
+import type { CommandType } from '../../../core/command';
+import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
+import { because } from '../../../core/why';
+import { nodeNamed } from '../../../i18n/words';
+import { kafkaRejections as t } from '../messages/kafka-rejections';
+import type { Message } from '../protocol';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+
+/** Checks that a command can be carried out. A guard that fails emits the event that says why. */
+
+type ProcessState = 'running' | 'paused' | 'down';
+
+/** Whether the process that a command names is in the state that the command needs; `up` is running or paused. */
+export function isInState(
+  sim: Sim,
+  command: { readonly type: CommandType } & (
+    { readonly node: NodeId } | { readonly broker: BrokerId }
+  ),
+  needed: ProcessState | 'up',
+): boolean {
+  const node = 'node' in command ? command.node : command.broker;
+  if (!isKnown(sim, command.type, node)) return false;
+  const { process } = node === 'controller' ? sim.state.controller : sim.broker(node);
+  const state: ProcessState = process === 'running' || process === 'paused' ? process : 'down';
+  if (needed === 'up' ? state !== 'down' : state === needed) return true;
+  const reasons = {
+    up: t().downAlready,
+    running: state === 'paused' ? t().isPaused : t().isDown,
+    paused: t().notPaused,
+    down: t().notDown,
+  };
+  notApplicable(sim, command.type, reasons[needed](nodeNamed(node)));
+  return false;
+}
+
+/** The message in flight that a command names, or null. */
+export function messageOf(
+  sim: Sim,
+  command: { readonly type: CommandType; readonly message: number },
+): Message | null {
+  const message = sim.state.messages.find(({ id }) => id === command.message);
+  if (message === undefined) notApplicable(sim, command.type, t().noMessage(command.message));
+  return message ?? null;
+}
+
+export function isKnown(sim: Sim, command: CommandType, node: EndPoint): boolean {
+  if (typeof node === 'string' || sim.state.brokers.some(({ brokerId }) => brokerId === node)) {
+    return true;
+  }
+  reject(sim, command, node, 'KEY_ERROR');
+  return false;
+}
+
+export function reject(
+  sim: Sim,
+  command: CommandType,
+  broker: BrokerId | null,
+  error: 'VALUE_ERROR' | 'KEY_ERROR' | 'INVALID_RECORD',
+): void {
+  sim.emit({ type: 'CommandRejected', command, broker, error, range: null }, because(RULES.clock));
+}
+
+export function notApplicable(sim: Sim, command: CommandType, reason: string): void {
+  sim.emit({ type: 'CommandNotApplicable', command, reason }, because(RULES.clock));
+}

@@ -1,0 +1,87 @@
+import type { CommandOf } from '../../../core/command';
+import type { BrokerId, NodeId } from '../../../core/ids';
+import { because } from '../../../core/why';
+import type { ClientRequestContent } from '../protocol';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+import { isAlive } from '../state';
+import { isKnown, reject } from './command-guards';
+import { parseAcks } from './produce';
+
+/** Sends the requests of clients and administrators. They take effect when they arrive. */
+
+const REQUEST_TIMEOUT_MS = 30_000;
+
+/** Whom a request goes to when none is named: the registered leader, else the first broker that lives. */
+function defaultBroker(sim: Sim): BrokerId {
+  const { controller, brokers } = sim.state;
+  const leader = controller.image.partition?.leader;
+  return leader ?? brokers.find(isAlive)?.brokerId ?? brokers[0]?.brokerId ?? 0;
+}
+
+export function sendProduce(sim: Sim, command: CommandOf<'produce'>): void {
+  const broker = command.broker ?? defaultBroker(sim);
+  if (!isKnown(sim, command.type, broker)) return;
+  if (command.values.length === 0) {
+    reject(sim, command.type, broker, 'INVALID_RECORD');
+    return;
+  }
+  const { acks, values, producer, timeoutMs = REQUEST_TIMEOUT_MS } = command;
+  sim.send('client', broker, {
+    kind: 'Produce',
+    request: sim.step,
+    acks: parseAcks(acks),
+    acksWord: acks,
+    values,
+    producer: producer ?? null,
+    timeoutMs,
+  });
+  sim.emit(
+    { type: 'ProduceSent', request: sim.step, broker, acks: parseAcks(acks) ?? acks, values },
+    because(RULES.network),
+  );
+}
+
+export function sendToBroker(
+  sim: Sim,
+  broker: BrokerId | undefined,
+  question: Pick<ClientRequestContent, 'api'> & Partial<ClientRequestContent>,
+): void {
+  const to = broker ?? defaultBroker(sim);
+  const type = question.api === 'Fetch' ? 'read' : 'listOffsets';
+  if (!isKnown(sim, type, to)) return;
+  sim.send('client', to, {
+    offset: 0,
+    max: 0,
+    epoch: -1,
+    currentLeaderEpoch: null,
+    lastFetchedEpoch: null,
+    ...question,
+    kind: 'ClientRequest',
+    request: sim.step,
+  });
+  sent(sim, to, question.api);
+}
+
+export function sendToController(sim: Sim, content: Parameters<Sim['send']>[2]): void {
+  sim.send('client', 'controller', content);
+  sent(sim, 'controller', content.kind);
+}
+
+/** Emits the request that was sent last; on a disconnected link it is lost already. */
+function sent(sim: Sim, to: NodeId, kind: string): void {
+  const id = sim.state.nextMessageId - 1;
+  const message = sim.state.messages.find((candidate) => candidate.id === id);
+  sim.emit(
+    {
+      type: 'MessageChanged',
+      message: id,
+      kind,
+      from: 'client',
+      to,
+      change: message === undefined ? 'dropped' : 'sent',
+      dueMs: message?.dueMs ?? null,
+    },
+    because(RULES.network),
+  );
+}

@@ -1,0 +1,14 @@
+import type { ClusterConfig } from '../core/config';
+import type { TimelineModel } from '../engine/timeline-model';
+import { openTrackOf, type TrackHandle } from '../engine/track-handle';
+import { modelOf } from './index';
+
+/** Each model's rules are a chunk of their own, fetched when its first run is opened. */
+const loaders = import.meta.glob<TimelineModel<unknown>>('./*/model.ts', { import: 'default' });
+
+/** A new run of a model. Rejects with InputError for an unknown model or a configuration that the model rejects. */
+export async function openTrack(modelId: string, config: ClusterConfig): Promise<TrackHandle> {
+  const load = loaders[`./${modelOf(modelId).id}/model.ts`];
+  if (load === undefined) throw new Error(`src/models/${modelId} has no model.ts`);
+  return openTrackOf(await load(), config);
+}

@@ -1,0 +1,31 @@
+import { emptyLog } from '../../core/log';
+import { checkConfig } from './config';
+import type { MiniKafkaConfig } from './config-schema';
+import type { MiniKafkaState } from './state';
+
+/** The state before the cluster is opened. Throws InputError for a configuration that MiniKafka rejects. */
+export function create(config: MiniKafkaConfig): MiniKafkaState {
+  checkConfig(config);
+  const [leader = 0] = config.brokers;
+  return {
+    config,
+    open: false,
+    nowMs: config.startMs,
+    leader,
+    leaderEpoch: 0,
+    isr: [],
+    highWatermark: 0,
+    replicas: config.brokers
+      .toSorted((one, other) => one - other)
+      .map((brokerId) => ({
+        brokerId,
+        log: emptyLog(),
+        stampEpoch: 0,
+        lastFetchMs: config.startMs,
+      })),
+    waiters: [],
+    producers: [],
+    saved: { leader, leaderEpoch: 0, identities: [] },
+    tampered: false,
+  };
+}

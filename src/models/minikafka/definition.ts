@@ -1,0 +1,31 @@
+import type { ModelDefinition } from '../common/model-definition';
+import { CAPABILITIES } from './capabilities';
+import { COMMANDS, type MiniKafkaCommand } from './commands';
+import { configForm } from './config-form';
+import { configSchema, type MiniKafkaConfig } from './config-schema';
+import type { MiniKafkaEvent } from './events';
+import { MINIKAFKA_METRICS } from './metrics';
+
+declare module '../../core/registry' {
+  interface ModelTypes {
+    minikafka: { config: MiniKafkaConfig; command: MiniKafkaCommand; event: MiniKafkaEvent };
+  }
+}
+
+export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
+  id: 'minikafka',
+  name: 'MiniKafka',
+  capabilities: CAPABILITIES,
+  commandGroups: [{ title: () => '', commands: COMMANDS }],
+  metrics: MINIKAFKA_METRICS,
+  configSchema,
+  configForm,
+  defaultConfig: {
+    brokers: [1, 2, 3],
+    minInsyncReplicas: 2,
+    replicaLagMaxOffsets: 0,
+    replicaFetchMaxBytes: 1_048_576,
+    replicaLagTimeMaxMs: 10_000,
+    startMs: 0,
+  },
+};

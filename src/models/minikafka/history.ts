@@ -1,0 +1,82 @@
+import type { EventType, SimulationEvent } from '../../core/event';
+import {
+  divergenceOf,
+  observeShared,
+  readableEnd,
+  startHistory,
+  type History,
+  type HistoryTracker,
+} from '../../core/history';
+import type { BrokerId, Offset } from '../../core/ids';
+import { checkLossesAbove, type ProduceRequests } from '../../core/produce-requests';
+import { append, emptyVector, type Vector } from '../../core/vector';
+import { brokerOf, type ClusterView } from '../../core/view';
+
+export interface MiniKafkaHistory extends History {
+  /** The first leader of each epoch, by epoch. */
+  readonly leaders: Vector<BrokerId>;
+  /** The longest prefix that consumers could read: the first `end` records of `broker`'s log, as it was then. */
+  readonly readable: { readonly broker: BrokerId; readonly end: Offset };
+}
+
+/** After these events the leader's log may be another one. */
+const CHANGES_LEADER_LOG: ReadonlySet<EventType> = new Set([
+  'LogTruncated',
+  'LeaderElected',
+  'ClusterOpened',
+]);
+const CHANGES_READABLE: ReadonlySet<EventType> = new Set([
+  ...CHANGES_LEADER_LOG,
+  'HighWatermarkAdvanced',
+  'FollowerFetched',
+]);
+
+export const history: HistoryTracker<MiniKafkaHistory> = {
+  start: (view) => ({
+    ...startHistory(view),
+    leaders: emptyVector(),
+    readable: { broker: view.reader, end: 0 },
+  }),
+  observe(known, before, event, after) {
+    const next = observeShared(known, event, after);
+    const ledger = CHANGES_LEADER_LOG.has(event.type)
+      ? checkLosses(next, before, after)
+      : next.ledger;
+    const leaders = observeLeaders(next.leaders, event);
+    const readable = CHANGES_READABLE.has(event.type)
+      ? longestReadable(next, after)
+      : next.readable;
+    const isSame = ledger === next.ledger && leaders === next.leaders && readable === next.readable;
+    return isSame ? next : { ...next, ledger, leaders, readable };
+  },
+};
+
+function observeLeaders(leaders: Vector<BrokerId>, event: SimulationEvent): Vector<BrokerId> {
+  if (event.type !== 'LeaderElected' && event.type !== 'ClusterOpened') return leaders;
+  let next = leaders;
+  while (next.size <= event.leaderEpoch) next = append(next, event.leader);
+  return next;
+}
+
+/** What was readable is never forgotten: a shorter prefix does not replace it. */
+function longestReadable(
+  { readable }: MiniKafkaHistory,
+  after: ClusterView,
+): MiniKafkaHistory['readable'] {
+  const end = readableEnd(after);
+  if (after.reader === readable.broker && end <= readable.end) return readable;
+  return end >= readable.end ? { broker: after.reader, end } : readable;
+}
+
+/** Checks the acknowledged requests against the leader's log, from where it differs from the previous leader's. */
+function checkLosses(history: History, before: ClusterView, after: ClusterView): ProduceRequests {
+  const now = brokerOf(after, after.partition.leader);
+  const was = brokerOf(before, before.partition.leader);
+  if (!now || !was) return history.ledger;
+  const ends = [now.log.endOffset, was.log.endOffset];
+  const from =
+    divergenceOf(history, { one: now.brokerId, other: was.brokerId }) ?? Math.min(...ends);
+  return from < Math.max(...ends)
+    ? checkLossesAbove(history.ledger, now.log, from)
+    : history.ledger;
+}
