@@ -40,7 +40,7 @@ test.describe('axe', () => {
     await simulator.page.setViewportSize({ width: 390, height: 844 });
     await simulator.open('#/minikafka/acked-and-lost');
     await simulator.press('End');
-    // At the end of the page the bar at the bottom covers no button by half.
+    // Scroll to the end, where the sticky footer covers no button.
     await simulator.page.evaluate(() => {
       scrollTo(0, document.documentElement.scrollHeight);
     });
@@ -59,7 +59,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
       if (node === null || node === document.body) return null;
       const { outlineStyle, outlineWidth } = getComputedStyle(node);
       return {
-        // Firefox stops at a list that scrolls too; it holds the same words.
+        // Firefox also focuses a scrollable list, which contains the same text.
         text: node.tagName === 'BUTTON' ? node.textContent : '',
         ring: outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2,
         html: node.outerHTML.slice(0, 100),
@@ -88,7 +88,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
   await expect(simulator.title).toContainText('Branch');
 });
 
-test('each frame’s sentence is spoken once the frame rests', async ({ simulator }) => {
+test('the sentence of a frame is announced once the animation ends', async ({ simulator }) => {
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/0`);
   const spoken = simulator.page.getByTestId('spoken');
@@ -97,9 +97,7 @@ test('each frame’s sentence is spoken once the frame rests', async ({ simulato
   await expect(spoken).toContainText('Frame 1. Broker 1 appends “one”');
 });
 
-test('reduced motion shows the same frames without anything between them', async ({
-  simulator,
-}) => {
+test('reduced motion shows the same frames without transitions', async ({ simulator }) => {
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/6`);
   const moved = await simulator.stage.innerHTML();
@@ -153,11 +151,11 @@ test('on a phone the marks of the stage are large enough for a finger', async ({
       }),
     );
     expect(marks.length).toBeGreaterThan(5);
-    // A message's line is as wide as its room.
+    // The touch target of a message is limited by the space between its neighbours.
     const small = marks.filter(({ name, size }) => size < 43.9 && !/ from broker/.test(name));
     expect(small).toEqual([]);
   }
-  // Below the flag of the high watermark, in the room between two lanes.
+  // Click below the high watermark's flag, in the gap between two lanes.
   const flag = simulator.stage.getByRole('button', { name: /^High watermark/ });
   const box = await flag.boundingBox();
   await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + (box?.height ?? 0) - 6);

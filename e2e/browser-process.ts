@@ -4,9 +4,9 @@ import { createInterface } from 'node:readline';
 import { chromium, type LaunchOptions } from '@playwright/test';
 import { SimulatorPage } from './simulator-page';
 
-/** A Chromium that was started here, so that it can be killed as a crash would. */
+/** A Chromium that the test starts itself, so that it can kill it as a crash would. */
 export interface BrowserProcess {
-  /** A page whose relative addresses start at `baseURL`. */
+  /** Opens a page whose relative URLs start at `baseURL`. */
   open(baseURL: string): Promise<SimulatorPage>;
   /** Ends the process at once, without any clean-up, and waits until it is gone. */
   kill(): Promise<void>;

@@ -2,7 +2,7 @@ import { violations } from './axe';
 import { untranslatedTexts } from './untranslated';
 import { expect, FULL, test, type SimulatorPage } from './simulator-page';
 
-// The page in Chinese: what a person reads has no English word but those that Chinese texts on Kafka keep.
+// The Chinese interface contains no English, except for the terms that Chinese texts on Kafka keep.
 
 async function open(simulator: SimulatorPage, hash: string): Promise<void> {
   await simulator.page.goto(`./?lang=zh${hash}`);
@@ -10,7 +10,9 @@ async function open(simulator: SimulatorPage, hash: string): Promise<void> {
   await expect(simulator.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
 }
 
-test('the experiment: list, stage, timeline, every tab and space-time', async ({ simulator }) => {
+test('MiniKafka: the list, the stage, the timeline, every tab and the space-time view', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
   const words = (): Promise<readonly string[]> => untranslatedTexts(page);
@@ -24,7 +26,7 @@ test('the experiment: list, stage, timeline, every tab and space-time', async ({
   expect(await words(), 'space-time').toEqual([]);
 });
 
-test('the first five scenarios are told to their ends', async ({ simulator }) => {
+test('the first five scenarios, with their notes', async ({ simulator }) => {
   const { page } = simulator;
   const ids = [
     'shrink-recover-fence',
@@ -42,7 +44,7 @@ test('the first five scenarios are told to their ends', async ({ simulator }) =>
   }
 });
 
-test('dialogs: keys, commands with their forms, a film', async ({ simulator }) => {
+test('the dialogs for keys, commands and video export', async ({ simulator }) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
   const dialog = page.getByRole('dialog');
@@ -63,7 +65,7 @@ test('dialogs: keys, commands with their forms, a film', async ({ simulator }) =
   expect(await words(), 'film').toEqual([]);
 });
 
-test('in front of a room, and in the presenter’s window', async ({ simulator, context }) => {
+test('the audience view and the presenter window', async ({ simulator, context }) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/shrink');
   await page.keyboard.press('p');
@@ -74,7 +76,7 @@ test('in front of a room, and in the presenter’s window', async ({ simulator, 
   expect(await untranslatedTexts(presenter), 'presenter').toEqual([]);
 });
 
-test('a sentence in quotes is read, a value in quotes is not', async ({ page }) => {
+test('the check reports a quoted sentence, but not a quoted value', async ({ page }) => {
   await page.setContent('<p>broker 1 追加“zz”，按“Step forward”继续</p><p>broker 1 追加“zz”</p>');
   expect(await untranslatedTexts(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
 });
@@ -86,13 +88,13 @@ test('the reference pages', async ({ simulator }) => {
     await page.evaluate((place) => (location.hash = `#/${place}`), name);
     await expect(page.getByTestId(name).getByRole('heading').first()).toBeVisible();
     await expect(page.getByTestId(name)).not.toContainText('正在加载');
-    // Terms of the glossary are named in both; scenarios and comparisons that have no Chinese are named in English.
+    // Glossary terms appear in both languages. Untranslated scenarios and comparisons keep their English titles.
     const except = '.shown, dt, option, optgroup';
     expect(await untranslatedTexts(page, { except }), name).toEqual([]);
   }
 });
 
-test('Kafka’s stage, what is next, settings and commands', async ({ simulator }) => {
+test('Kafka’s stage, tabs and commands', async ({ simulator }) => {
   const { page } = simulator;
   await open(simulator, '#/kafka/slow-follower/38');
   const stage = { within: '[data-testid="stage"]' };
@@ -118,7 +120,7 @@ for (const [size, details] of [
       await page.emulateMedia({ colorScheme: 'dark' });
       await page.setViewportSize(size);
       await open(simulator, '#/minikafka/shrink-recover-fence/5');
-      // At the end of the page the bar at the bottom covers no button by half.
+      // Scroll to the end, where the sticky footer covers no button.
       await page.evaluate(() => {
         scrollTo(0, document.documentElement.scrollHeight);
       });
@@ -129,7 +131,7 @@ for (const [size, details] of [
   );
 }
 
-test('a page to read changes its language where the desk does', async ({ simulator }) => {
+test('a reference page has a language switch', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.page.goto('./#/playlists');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Playlists');

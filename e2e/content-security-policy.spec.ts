@@ -21,7 +21,7 @@ test('the built page’s policy allows its own origin and nothing inline', () =>
   for (const name of ['base-uri', 'form-action']) expect(policy.get(name)).toEqual(["'none'"]);
   const allowed = new Set(["'none'", "'self'", 'data:', 'blob:']);
   expect([...policy.values()].flat().filter((source) => !allowed.has(source))).toEqual([]);
-  // The policy stands before everything that it is about.
+  // The policy precedes everything that it governs.
   expect(html.indexOf('Content-Security-Policy')).toBeLessThan(html.search(/<script|<link|<style/));
   expect(html.match(/<script(?![^>]*\ssrc=)/g) ?? []).toEqual([]);
   expect(html.match(/<style|\sstyle=|\son\w+=/g) ?? []).toEqual([]);
@@ -29,7 +29,7 @@ test('the built page’s policy allows its own origin and nothing inline', () =>
   expect(addresses.filter((address) => !address?.startsWith('./'))).toEqual([]);
 });
 
-test('no program of the build makes code of text', () => {
+test('no script of the build uses eval or new Function', () => {
   const programs = readdirSync('dist/assets').filter((name) => name.endsWith('.js'));
   expect(programs.length).toBeGreaterThan(20);
   const bad = programs.filter((name) =>
@@ -38,8 +38,8 @@ test('no program of the build makes code of text', () => {
   expect(bad).toEqual([]);
 });
 
-test('inline script, inline style, eval and other origins are refused', async ({ page }) => {
-  // The browser reports what it refuses as errors of the page: this test must not fail for them.
+test('inline script, inline style, eval and other origins are blocked', async ({ page }) => {
+  // The browser logs violations as console errors, so this test does not use the `simulator` fixture.
   await page.goto('./');
   const refused = await page.evaluate(async () => {
     const found: string[] = [];
@@ -66,7 +66,7 @@ test('inline script, inline style, eval and other origins are refused', async ({
       () => true,
       () => false,
     );
-    // The tool that runs this function may evaluate; a timer of the page may not.
+    // Playwright's own call is exempt from the policy, but a timer of the page is not.
     const evaluated = await new Promise<boolean>((resolve) => {
       setTimeout(() => {
         try {
@@ -76,7 +76,7 @@ test('inline script, inline style, eval and other origins are refused', async ({
         }
       }, 50);
     });
-    // What is refused is reported a moment later.
+    // Violations are reported a moment later.
     await new Promise((resolve) => setTimeout(resolve, 200));
     return {
       directives: [...new Set(found)].sort(),
@@ -96,7 +96,7 @@ test('inline script, inline style, eval and other origins are refused', async ({
   }
 });
 
-test('nothing that the page does itself is refused', async ({ simulator }) => {
+test('the policy blocks nothing that the page itself does', async ({ simulator }) => {
   const { page } = simulator;
   await page.addInitScript(() => {
     document.addEventListener('securitypolicyviolation', (event) => {

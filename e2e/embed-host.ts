@@ -2,13 +2,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type FrameLocator, type Page } from '@playwright/test';
 
-/** A message of the embedded page as its host heard it. */
+/** A message that the host page received from the embed. */
 export interface ReceivedMessage {
   readonly origin: string;
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-/** A page of a school that shows `frame` (its HTML) and notes what the frame tells it. */
+/** A host page that contains `frame` (HTML) and records the messages that it sends. */
 export function hostHtml(frame: string): string {
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>A lesson</title><style>
@@ -21,7 +21,7 @@ addEventListener('message', ({ origin, data, source }) => {
 </script></body></html>`;
 }
 
-/** A web server with one page, of an origin of its own; the page may be put in place later. */
+/** A web server with its own origin and one page. Set `html` before opening it. */
 export async function hostServer(): Promise<{
   readonly origin: string;
   html: string;
@@ -46,7 +46,7 @@ export async function hostServer(): Promise<{
   });
 }
 
-/** A host page that is openEmbed, with what a lesson's own script would do. */
+/** An open host page, with what its own script would do. */
 export class HostPage {
   readonly frame: FrameLocator;
 
@@ -54,7 +54,7 @@ export class HostPage {
     this.frame = page.locator('iframe').first().contentFrame();
   }
 
-  /** The embedded page shows what was asked for. */
+  /** Waits until the embed is idle. */
   async idle(): Promise<void> {
     await expect(this.frame.locator('[data-idle="true"]')).toBeVisible();
   }
@@ -71,7 +71,7 @@ export class HostPage {
     return this.page.evaluate(() => (window as unknown as { heard: ReceivedMessage[] }).heard);
   }
 
-  /** Waits for a message that comes after the first `after` ones; answers it. */
+  /** Waits for a matching message after the first `after` messages, and returns it. */
   async waitForMessage(
     part: Readonly<Record<string, unknown>>,
     after = 0,
@@ -82,7 +82,7 @@ export class HostPage {
     return (await found()) as ReceivedMessage;
   }
 
-  /** Number of the frame at the playhead inside. */
+  /** The frame at the embed's playhead. */
   async currentFrame(): Promise<number> {
     return Number(await this.frame.getByRole('slider').getAttribute('aria-valuenow'));
   }
@@ -92,7 +92,7 @@ function matches(data: ReceivedMessage['data'], part: Readonly<Record<string, un
   return Object.entries(part).every(([name, value]) => data[name] === value);
 }
 
-/** The HTML of a frame that shows an address. */
+/** The HTML of an iframe that shows a URL. */
 export function iframeHtml(address: string): string {
   const src = address.replaceAll('&', '&amp;');
   return `<iframe src="${src}" title="A scenario" width="1100" height="640"></iframe>`;

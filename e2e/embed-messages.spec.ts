@@ -4,7 +4,7 @@ import { KAFKA_SCENARIO } from './embedded-page';
 import { expect, test } from './simulator-page';
 import { staticHost } from './static-host';
 
-/** Opens a page of another origin that embeds the scenario with `origin` as the address says it. */
+/** Opens a cross-origin page that embeds the scenario. `query` builds the parameters from that page's origin. */
 async function crossOrigin(
   page: Page,
   baseURL: string | undefined,
@@ -20,7 +20,7 @@ async function crossOrigin(
   return Object.assign(host, { close: () => server.close() });
 }
 
-test('a page of another origin drives the frame by messages, and is told where it is', async ({
+test('a cross-origin host controls the embed with messages and receives its position', async ({
   page,
   baseURL,
 }) => {
@@ -51,7 +51,7 @@ test('a page of another origin drives the frame by messages, and is told where i
     ),
   );
   await host.waitForMessage({ type: 'beat', label: 'healthy' });
-  // Seek by frame and by beat.
+  // Seek by frame and by step.
   await host.send({ isrscope: 1, type: 'seek', frame: 38 });
   const asked = await host.waitForMessage({ type: 'frame', frame: 38 });
   expect(asked.data).toMatchObject({ isrscope: 1, timeMs: 115_650 });
@@ -60,7 +60,7 @@ test('a page of another origin drives the frame by messages, and is told where i
   const cut = await host.waitForMessage({ type: 'beat', label: 'cut' });
   expect(cut.data['text']).toContain('link');
   expect(await host.currentFrame()).toBe(cut.data['frame']);
-  // Play until the next frame is told, then pause: nothing moves any more.
+  // Play until the next frame is reported, then pause.
   const from = cut.data['frame'] as number;
   const before = (await host.messages()).length;
   await host.send({ isrscope: 1, type: 'play' });
@@ -74,7 +74,7 @@ test('a page of another origin drives the frame by messages, and is told where i
   await host.close();
 });
 
-test('a bad message is answered with the field and the reason, and changes nothing', async ({
+test('an invalid message gets an error with the field and the reason, and changes nothing', async ({
   page,
   baseURL,
 }) => {
@@ -101,7 +101,7 @@ test('a bad message is answered with the field and the reason, and changes nothi
     const { data } = await host.waitForMessage({ type: 'error', field }, before);
     expect(data['reason']).toMatch(reason);
   }
-  // What is none of ours is not answered: the answer to the next message is the next that is heard.
+  // Messages of other libraries get no response, so the next message received belongs to the seek.
   const before = (await host.messages()).length;
   await host.send({ source: 'another library' });
   await host.send('text');
@@ -118,10 +118,7 @@ for (const [name, query] of [
   ['another origin', () => '&frame=12&origin=https://other.example'],
   ['an origin that is none', (origin: string) => `&frame=12&origin=${origin}/`],
 ] as const) {
-  test(`with ${name} in the address nothing is told and nothing is heard`, async ({
-    page,
-    baseURL,
-  }) => {
+  test(`with ${name} in the URL, no message is sent or accepted`, async ({ page, baseURL }) => {
     const host = await crossOrigin(page, baseURL, query);
     await host.send({ isrscope: 1, type: 'seek', frame: 20 });
     await page.waitForTimeout(500);
@@ -131,7 +128,7 @@ for (const [name, query] of [
   });
 }
 
-test('another window of the host’s origin is not heard', async ({ page, baseURL }) => {
+test('messages from another window of the host’s origin are ignored', async ({ page, baseURL }) => {
   const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
   await page.evaluate(() => {
     const other = document.body.appendChild(document.createElement('iframe'));
@@ -151,7 +148,7 @@ test('another window of the host’s origin is not heard', async ({ page, baseUR
   await host.close();
 });
 
-test('a page of another path embeds it with the HTML that Share gives', async ({ page }) => {
+test('a page under another path embeds a scenario with the HTML from Share', async ({ page }) => {
   const site = await staticHost('/tools/isrscope/');
   const origin = new URL(site.url).origin;
   await page.goto(`${site.url}${KAFKA_SCENARIO}/38`);
@@ -163,7 +160,7 @@ test('a page of another path embeds it with the HTML that Share gives', async ({
   await dialog.getByLabel('Theme').selectOption('dark');
   await dialog.getByLabel('Language').selectOption('zh');
   await dialog.getByLabel('Start at').selectOption('beat');
-  // What is wrong is said where it is, and there is no HTML until it is right.
+  // An invalid origin hides the HTML until it is corrected.
   await dialog.getByLabel('Origin of your page').fill(`${origin}/`);
   await expect(dialog.getByLabel('HTML')).toBeHidden();
   await dialog.getByLabel('Origin of your page').fill(origin);

@@ -3,8 +3,8 @@ import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './e
 import { expect, test } from './simulator-page';
 import { staticHost } from './static-host';
 
-/** What this browser keeps for the page's origin. */
-function keptHere(page: Page) {
+/** Everything that the browser stores for the page's origin. */
+function storedData(page: Page) {
   return page.evaluate(async () => ({
     localStorage: Object.keys(localStorage),
     sessionStorage: Object.keys(sessionStorage),
@@ -15,7 +15,7 @@ function keptHere(page: Page) {
   }));
 }
 
-test.describe('what the browser keeps', () => {
+test.describe('the storage of an embed', () => {
   test.use({ serviceWorkers: 'allow' });
 
   const NOTHING = {
@@ -27,26 +27,26 @@ test.describe('what the browser keeps', () => {
     locks: [],
   };
 
-  test('is nothing, unless the address asks for it', async ({ page }) => {
+  test('stays empty unless the URL has store=1', async ({ page }) => {
     await openEmbed(page, '&frame=12&theme=dark&lang=zh&parts=stage,sentence,timeline,panel');
     for (const key of ['ArrowRight', 'Shift+ArrowRight', 's', 's', '3', 'End', 'Home']) {
       await page.keyboard.press(key);
     }
     await page.getByTestId('stage').getByRole('button').first().click();
-    // Longer than a playhead waits until it is kept.
+    // Longer than the delay before the playhead is saved.
     await page.waitForTimeout(600);
-    expect(await keptHere(page)).toEqual(NOTHING);
-    // The same look finds what is kept when it is asked for.
+    expect(await storedData(page)).toEqual(NOTHING);
+    // With store=1, the same check finds stored data.
     await openEmbed(page, '&frame=12&store=1');
     await page.keyboard.press('ArrowRight');
     await page.waitForTimeout(600);
-    const kept = await keptHere(page);
+    const kept = await storedData(page);
     expect(kept).toMatchObject({ localStorage: ['isrscope.progress/1'], databases: ['isrscope'] });
     expect(kept.locks).toHaveLength(1);
     expect(kept.workers).toBe(0);
   });
 
-  test('nothing of what the page itself keeps is read', async ({ page }) => {
+  test('does not include the preferences of the main page', async ({ page }) => {
     await page.addInitScript(() => {
       localStorage.setItem('isrscope.theme', 'dark');
       localStorage.setItem('isrscope.language', 'zh');
@@ -56,7 +56,7 @@ test.describe('what the browser keeps', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   });
 
-  test('a page that was kept earlier embeds without a network', async ({
+  test('allows offline use once the main page was cached', async ({
     page,
     context,
     browserName,

@@ -2,7 +2,7 @@ import { violationsInBothThemes } from './axe';
 import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './embedded-page';
 import { expect, FULL, test } from './simulator-page';
 
-test('what is wrong with the address is said with its field, and the scenario shown from its start', async ({
+test('an invalid parameter is reported by name, and the scenario opens at its start', async ({
   page,
 }) => {
   await openEmbed(page, '&frame=999&theme=blue&parts=stage,timeline,words&x=1');
@@ -80,10 +80,7 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
   expect(new URL(whole.url()).search).toBe('');
 });
 
-test('it plays by itself only where that was asked for and motion is wanted', async ({
-  page,
-  browserName,
-}) => {
+test('autoplay needs autoplay=1 and respects reduced motion', async ({ page, browserName }) => {
   test.skip(browserName === 'firefox', 'its media cannot be emulated');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openEmbed(page, '&frame=12');
@@ -144,7 +141,7 @@ test('axe finds nothing in an embed or in the embed dialog', async ({ page }) =>
   expect(await violationsInBothThemes(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 844 });
   await openEmbed(page, '&frame=999', MINIKAFKA_SCENARIO);
-  // At the end of the page the bar at the bottom covers no button by half.
+  // Scroll to the end, where the sticky footer covers no button.
   await page.evaluate(() => {
     scrollTo(0, document.documentElement.scrollHeight);
   });

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 import { expect } from './simulator-page';
 
-/** The part from # on of a scenario of Apache Kafka, and of one of MiniKafka. */
+/** The URL hashes of one scenario of each model. */
 export const KAFKA_SCENARIO = '#/kafka/slow-follower';
 export const MINIKAFKA_SCENARIO = '#/minikafka/shrink-recover-fence';
 
-/** Opens an embedded page by itself; it is the same one inside a frame. */
+/** Opens an embed as a top-level page. It behaves the same inside an iframe. */
 export async function openEmbed(page: Page, query: string, hash = KAFKA_SCENARIO): Promise<void> {
   await page.goto(`./?embed=1${query}${hash}`);
   await expect(page.locator('[data-idle="true"]')).toBeVisible();

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './simulator-page';
 
-// Where the focus of the keyboard is after something that took its place away: never on the body, where Tab begins
-// at the top of the page again.
+// When the focused element disappears, the focus must not fall back to the body, where Tab starts again at the
+// top of the page.
 
 const SLOW = '#/kafka/slow-follower';
 const strip = (page: Page) => page.getByTestId('free-play');
 
-test('after a command of a form the focus is where its form was opened', async ({ simulator }) => {
+test('after a command form closes, the focus returns to its button', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
   const produce = strip(page).getByRole('button', { name: 'produce', exact: true });
@@ -22,7 +22,7 @@ test('after a command of a form the focus is where its form was opened', async (
   await expect(produce).toBeFocused();
 });
 
-test('after a command of the menu, which goes with it, the focus is in the strip', async ({
+test('after a menu command closes the menu, the focus moves to the command bar', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -40,7 +40,7 @@ test('after a command of the menu, which goes with it, the focus is in the strip
   await expect(strip(page).getByRole('button').first()).toBeFocused();
 });
 
-test('after a run until something the focus stays on its button', async ({ simulator }) => {
+test('after “run until”, the focus stays on its button', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
   await simulator.press('End');
@@ -51,7 +51,7 @@ test('after a run until something the focus stays on its button', async ({ simul
   await expect(until).toBeFocused();
 });
 
-test('after the events of a step were asked for the focus is in the panel', async ({
+test('after the events of a step are expanded, the focus is in the panel', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -76,7 +76,7 @@ test('with a broker selected the clock can run, and its menu is there', async ({
     await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
 });
 
-test('all of a long line of what a command did can be read', async ({ simulator }) => {
+test('a long command result can be expanded', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
   await simulator.press('End');

@@ -9,7 +9,7 @@ async function isFull(page: Page): Promise<boolean> {
   return await page.evaluate(() => document.fullscreenElement === document.documentElement);
 }
 
-/** Notes each wake lock that the browser gives. */
+/** Records each wake lock that the browser grants. */
 async function noteLocks(page: Page): Promise<void> {
   await page.addInitScript(() => {
     if (!('wakeLock' in navigator)) return;
@@ -32,11 +32,11 @@ async function locksHeld(page: Page): Promise<readonly boolean[]> {
   });
 }
 
-test('presenting fills the screen and gives it back', async ({ simulator }) => {
+test('presenting enters and leaves full screen', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, PLACE);
   await expect.poll(() => isFull(page)).toBe(true);
-  // Out of it and into it again in the middle of a talk.
+  // Leave full screen and enter it again during the presentation.
   await page.keyboard.press('f');
   await expect.poll(() => isFull(page)).toBe(false);
   await expect(currentStep(page)).toHaveText('append');
@@ -47,7 +47,7 @@ test('presenting fills the screen and gives it back', async ({ simulator }) => {
   await expect(simulator.title).toBeVisible();
 });
 
-test('a screen that was full before the talk stays so after it', async ({ simulator }) => {
+test('full screen stays on after a presentation if it was on before', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(PLACE);
   await page.locator('body').press('Shift');
@@ -60,7 +60,7 @@ test('a screen that was full before the talk stays so after it', async ({ simula
   expect(await isFull(page)).toBe(true);
 });
 
-test('where the browser refuses the full screen, the talk goes on', async ({ simulator }) => {
+test('the presentation continues if the browser denies full screen', async ({ simulator }) => {
   const { page } = simulator;
   await page.addInitScript(() => {
     Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('refused'));
@@ -71,7 +71,7 @@ test('where the browser refuses the full screen, the talk goes on', async ({ sim
   await expect(page.getByTestId('room-question')).toBeVisible();
 });
 
-test('the screen stays awake for as long as one presents', async ({
+test('the screen stays awake during a presentation', async ({
   simulator,
   context,
   browserName,
@@ -93,7 +93,7 @@ test('the screen stays awake for as long as one presents', async ({
   await expect.poll(() => locksHeld(page)).toEqual([false, false]);
 });
 
-test('without wake locks the talk goes on', async ({ simulator }) => {
+test('the presentation continues without the wake lock API', async ({ simulator }) => {
   const { page } = simulator;
   await page.addInitScript(() => {
     Reflect.deleteProperty(Navigator.prototype, 'wakeLock');

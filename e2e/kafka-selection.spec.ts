@@ -61,7 +61,7 @@ test('a message is selected by the pointer, and Up and Down go from one to the n
   await expect(messages.getByRole('button').nth(1)).toBeFocused();
 });
 
-test('a phone’s strip opens the controller, and a lane the leader’s book', async ({
+test('on a phone, Why shows the controller’s records and the leader’s view of a follower', async ({
   simulator,
 }) => {
   await simulator.page.setViewportSize({ width: 390, height: 844 });
@@ -106,14 +106,17 @@ test('axe finds nothing on Kafka’s stage or in the list of marks', async ({ si
   expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'marks').toEqual([]);
 });
 
-test('Why answers for an answer that has arrived', async ({ simulator }) => {
+test('Why explains a response that has arrived', async ({ simulator }) => {
   await simulator.open('#/kafka/a-late-answer/24');
   await choose(simulator, /^ProduceReply/);
   await expect(simulator.sentence).toContainText('arrived at 113,004 ms');
   await expect(facts(simulator)).toContainText('base offset');
 });
 
-test('messages on one track are each selected by words and head', async ({ simulator, page }) => {
+test('messages on one route can each be selected by label and by arrowhead', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open('#/kafka/second-fetch/5');
   const messages = page.getByRole('group', { name: 'Messages on their way' }).getByRole('button');
   await expect(messages).toHaveCount(2);

@@ -16,7 +16,7 @@ async function expectNumbers(
   }
 }
 
-/** Goes to a beat of a scenario and shows its numbers. */
+/** Goes to a step of a scenario and opens the Metrics tab. */
 async function atStep(simulator: SimulatorPage, scenario: string, beat: string): Promise<void> {
   await simulator.open(`#/kafka/${scenario}/${encodeURIComponent(beat)}`);
   await simulator.tab('Metrics');
@@ -62,7 +62,7 @@ async function offered(simulator: SimulatorPage, command: string, field: string)
   return labels;
 }
 
-/** Loses the first message whose line in the form begins so. */
+/** Drops the first message whose label in the form begins with `start`. */
 async function drop(simulator: SimulatorPage, start: string): Promise<void> {
   const labels = await offered(simulator, 'drop message', 'Message');
   const label = labels.find((one) => one.startsWith(start));
@@ -71,7 +71,9 @@ async function drop(simulator: SimulatorPage, start: string): Promise<void> {
 }
 
 test.describe('the scenarios of Kafka', () => {
-  test('a dead follower is fenced by the controller and let in again', async ({ simulator }) => {
+  test('a dead follower is fenced by the controller and later rejoins the ISR', async ({
+    simulator,
+  }) => {
     await atStep(simulator, 'dead-follower', 'no shrink');
     await expectNumbers(simulator, { 'ISR size': 3, 'partition epoch': 0, 'fenced brokers': 0 });
     await atStep(simulator, 'dead-follower', 'fenced');
@@ -90,7 +92,7 @@ test.describe('the scenarios of Kafka', () => {
     });
   });
 
-  test('a slow follower holds the high watermark until the controller has answered', async ({
+  test('a slow follower holds back the high watermark until the controller responds', async ({
     simulator,
   }) => {
     await atStep(simulator, 'slow-follower', 'proposed');
@@ -137,7 +139,7 @@ test('the list says which model a chapter is about', async ({ simulator }) => {
   expect(new Set(models.slice(1))).toEqual(new Set(['Apache Kafka']));
 });
 
-test('a reload in the middle keeps messages and timers, and the run goes on the same', async ({
+test('a reload keeps in-flight messages and timers, and the run continues as before', async ({
   simulator,
 }) => {
   await freePlay(simulator);
@@ -155,7 +157,7 @@ test('a reload in the middle keeps messages and timers, and the run goes on the 
   await simulator.page.reload();
   await simulator.idle();
   expect(await seen()).toEqual(before);
-  // What the record was on its way to happens: both followers have it, and it is acknowledged.
+  // The run continues: both followers get the record, and it is acknowledged.
   await simulator.page.getByRole('button', { name: 'next event' }).click();
   await expect(simulator.title).toHaveText('Free play, Apache Kafka');
   await simulator.press('r');
@@ -164,7 +166,7 @@ test('a reload in the middle keeps messages and timers, and the run goes on the 
   await expectNumbers(simulator, { 'high watermark': 1, 'waiting requests': 0 });
 });
 
-test('a message that is dropped by hand changes what comes of the run', async ({ simulator }) => {
+test('dropping a message changes the outcome of the run', async ({ simulator }) => {
   await freePlay(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await give(simulator, 'advance clock', { Milliseconds: '3' });
@@ -176,7 +178,7 @@ test('a message that is dropped by hand changes what comes of the run', async ({
     'waiting requests': 0,
     'LEO of broker 3': 1,
   });
-  // Back to where the reply to broker 3 is on its way, and lose it.
+  // Go back to where the response to broker 3 is in flight, and drop it.
   await simulator.press('Home');
   await simulator.press('ArrowRight', fork);
   expect(await simulator.frame()).toBe(fork);
@@ -191,9 +193,7 @@ test('a message that is dropped by hand changes what comes of the run', async ({
   });
 });
 
-test('a step of one frame stays where it is, and more time goes on at the end', async ({
-  simulator,
-}) => {
+test('commands given during playback continue the run at its end', async ({ simulator }) => {
   await simulator.enableAnimation();
   await freePlay(simulator);
   for (const record of ['a', 'b']) {
@@ -212,7 +212,7 @@ test('a step of one frame stays where it is, and more time goes on at the end', 
   await expect(simulator.page.getByText(/t = 103,000 ms/)).toBeVisible();
 });
 
-test('settings of Kafka start another run, and a wrong one is named at its field', async ({
+test('changed settings start a new run, and an invalid one is reported at its field', async ({
   simulator,
 }) => {
   await freePlay(simulator);
@@ -228,7 +228,7 @@ test('settings of Kafka start another run, and a wrong one is named at its field
   await expect(simulator.title).toContainText('behaves as Kafka 3.6');
 });
 
-test('the notes say what a scenario is taken from', async ({ simulator }) => {
+test('the notes list the sources of a scenario', async ({ simulator }) => {
   await simulator.open('#/kafka/timed-out-and-read');
   await simulator.press('n');
   const sources = simulator.page.getByTestId('sources');

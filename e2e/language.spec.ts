@@ -19,7 +19,7 @@ test('the language changes in the middle of a run: run and frame stay, a reload 
   await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
 });
 
-test('the address may name the language', async ({ page }) => {
+test('the URL can select the language', async ({ page }) => {
   await page.goto('/?lang=zh#/kafka/slow-follower/38');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(page.getByText('115,650 ms').first()).toBeVisible();

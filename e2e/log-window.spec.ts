@@ -41,7 +41,7 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
     await expect(record('l')).toBeVisible();
     await map.press('Home');
 
-    // A talk shows the end of the logs.
+    // A presentation shows the end of the logs.
     await page.keyboard.press('p');
     await expect(page.locator('[aria-label^="Record l at"]').first()).toBeVisible();
   });

@@ -35,7 +35,7 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   }
 });
 
-test('the sentence follows a dragged playhead at a pace, and at once when it is let go', async ({
+test('the sentence is throttled while the playhead is dragged, and updates on release', async ({
   page,
   simulator,
 }) => {
@@ -60,7 +60,7 @@ test('the sentence follows a dragged playhead at a pace, and at once when it is 
   await dragTo(900);
   await page.mouse.up();
   await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
-  // What was told on the way was the sentence of that frame.
+  // The sentence shown during the drag belonged to that frame.
   await page.mouse.click(500, 600);
   await expect(spoken).toContainText(held);
 });

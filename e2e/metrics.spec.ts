@@ -62,7 +62,7 @@ test.describe('metrics', () => {
     );
   });
 
-  test('the last change is a way back to its frame', async ({ simulator }) => {
+  test('the last change links to its frame', async ({ simulator }) => {
     await at(simulator, 'dead-follower/34', 'Metrics');
     const lines = await bean(simulator, MANAGER, 'name=UnderReplicatedPartitions');
     const link = lines.getByRole('button', { name: 'Frame 25' });
@@ -71,7 +71,7 @@ test.describe('metrics', () => {
     expect(await simulator.frame()).toBe(25);
   });
 
-  test('a slow follower: the answer to the leader’s proposal is counted', async ({ simulator }) => {
+  test('a slow follower: the AlterPartition response is counted', async ({ simulator }) => {
     await at(simulator, 'slow-follower/38', 'Metrics');
     await expect(simulator.page.getByTestId('metrics')).toContainText(
       'Leader 1 has asked for the ISR {1, 2}',
@@ -90,7 +90,7 @@ test.describe('metrics', () => {
     await expectLine(simulator, { ...shrinks, of: 'broker 1' }, ['1', '1', '', '42']);
   });
 
-  test('a beat of the clock tells what its step changed, and where that was decided', async ({
+  test('a step that advances the clock shows what changed and where it was decided', async ({
     simulator,
     page,
   }) => {
@@ -104,7 +104,7 @@ test.describe('metrics', () => {
     await expect(page.getByRole('tabpanel')).toBeFocused();
   });
 
-  test('a crashed leader reports nothing; the next one counts when it has heard', async ({
+  test('a crashed leader reports nothing, and the next one counts once it has the metadata', async ({
     simulator,
   }) => {
     await at(simulator, 'leader-crash/36', 'Metrics');
@@ -134,7 +134,7 @@ test.describe('metrics', () => {
 });
 
 test.describe('client', () => {
-  test('describes, reads and tells what no tool shows', async ({ simulator }) => {
+  test('shows the describe output and the state that no tool shows', async ({ simulator }) => {
     await at(simulator, 'slow-follower/38', 'Client');
     const { page } = simulator;
     await expect(page.getByTestId('describe')).toContainText('Isr: 1,2,3\tElr:');

@@ -21,7 +21,7 @@ test.afterEach(async () => {
   await host.close();
 });
 
-/** Waits until the page is kept: its service worker answers for it. */
+/** Waits until the service worker controls the page. */
 async function kept(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 }
@@ -31,7 +31,7 @@ function caches(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => globalThis.caches.keys());
 }
 
-test('below any path, it opens without a network after the first visit, with all its parts', async ({
+test('after the first visit, every feature works offline under any path', async ({
   page,
   context,
 }) => {
@@ -52,7 +52,7 @@ test('below any path, it opens without a network after the first visit, with all
   expect(await simulator.frame()).toBe(3);
 });
 
-test('a newer version is offered, waits until it is asked for, and the old oneâ€™s cache goes', async ({
+test('an update is offered, waits to be accepted, and then deletes the old cache', async ({
   page,
 }) => {
   const simulator = new SimulatorPage(page, host.url);
@@ -77,9 +77,7 @@ test('a newer version is offered, waits until it is asked for, and the old oneâ€
   expect(await caches(page)).not.toContain(before);
 });
 
-test('half of a deployment is not taken: what is kept stays, and the whole is offered later', async ({
-  page,
-}) => {
+test('a partial deployment is ignored, and the complete one is offered later', async ({ page }) => {
   const simulator = new SimulatorPage(page, host.url);
   await simulator.open('#/minikafka/shrink-recover-fence/5');
   await kept(page);
@@ -105,7 +103,7 @@ test('half of a deployment is not taken: what is kept stays, and the whole is of
   simulator.problems.length = 0;
 });
 
-test('a page that stays open looks for a newer version when one comes back, not before a room', async ({
+test('an open page checks for an update when it becomes visible, but not while presenting', async ({
   page,
 }) => {
   await page.clock.install();
@@ -131,7 +129,7 @@ test('a page that stays open looks for a newer version when one comes back, not 
   await offered(page.getByTestId('update')).toContainText('A newer version of isrscope is ready');
 });
 
-test('in front of a room nothing is offered', async ({ page }) => {
+test('no update is offered during a presentation', async ({ page }) => {
   const simulator = new SimulatorPage(page, host.url);
   await simulator.open('#/minikafka/shrink-recover-fence/5');
   await kept(page);
@@ -144,7 +142,7 @@ test('in front of a room nothing is offered', async ({ page }) => {
   await expect(page.getByTestId('update')).toBeVisible();
 });
 
-test('another tab goes on with the version it runs, parts that it has not fetched yet included', async ({
+test('another tab keeps its version, including chunks that it has not loaded yet', async ({
   page,
   context,
 }) => {

@@ -8,7 +8,7 @@ const items = (page: Page): Locator => page.getByTestId('playlist-items').getByR
 const beats = (page: Page): Promise<readonly string[]> =>
   page.getByTestId('playlist-items').locator('b').allTextContents();
 
-/** Makes a playlist of three beats of one scenario and two of another, with a title and a note. */
+/** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
 async function make(simulator: SimulatorPage): Promise<void> {
   const { page } = simulator;
   await simulator.open('#/playlists');
@@ -30,7 +30,7 @@ async function add(page: Page, scenarioId: string, labels: readonly string[]): P
   await page.getByRole('button', { name: 'Add chosen beats' }).click();
 }
 
-/** The link that is copied, read where the browser refuses to copy: the page shows it then. */
+/** The playlist's link. The page displays it when the browser denies access to the clipboard. */
 async function linkOf(page: Page): Promise<string> {
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('refused'));
@@ -39,7 +39,7 @@ async function linkOf(page: Page): Promise<string> {
   return await page.getByLabel('Link of this playlist').inputValue();
 }
 
-test('a playlist is made, ordered, and there after a reload', async ({ simulator }) => {
+test('a playlist can be created and reordered, and survives a reload', async ({ simulator }) => {
   const { page } = simulator;
   await make(simulator);
   await page.getByRole('button', { name: 'Move 3, refuse up' }).click();
@@ -76,7 +76,7 @@ test('it is saved as a file, deleted, and opened from the file', async ({ simula
   await expect(page.getByLabel('Note at 2, shrink')).toHaveValue('Why may it leave?');
 });
 
-test('a damaged file is refused with field and reason, and nothing is lost', async ({
+test('a damaged file is rejected with the field and the reason, and nothing is lost', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -133,7 +133,7 @@ test('a link opens it in another browser; a damaged link says what is wrong', as
   await context.close();
 });
 
-test('room and presenter follow it: the next press leads into the next scenario', async ({
+test('the audience view and the presenter window follow a playlist across scenarios', async ({
   simulator,
 }) => {
   await simulator.enableAnimation();
@@ -157,7 +157,7 @@ test('room and presenter follow it: the next press leads into the next scenario'
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText('refuse');
-  // Pressed twice at once, into another scenario and on in it, to the question before its second beat.
+  // Two quick presses lead into the next scenario and on to the question before its second step.
   await expect(presenter.page.getByText('Another scenario begins.')).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
@@ -188,7 +188,7 @@ test('room and presenter follow it: the next press leads into the next scenario'
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
 });
 
-test('the presenter knows the question of the next scenario before the room is asked', async ({
+test('the presenter sees the next scenario’s question before the audience does', async ({
   simulator,
 }) => {
   const { page } = simulator;

@@ -77,9 +77,7 @@ test('at 200 % the presenter’s window is one column that scrolls', async ({ si
   await expect(currentStep(simulator.page)).toHaveText('promote');
 });
 
-test('where the stage scrolls, the laser points at what is pointed at, and a broker is zoomed to', async ({
-  simulator,
-}) => {
+test('the laser pointer and the zoom account for a scrolled stage', async ({ simulator }) => {
   const { page } = simulator;
   await page.setViewportSize({ width: 640, height: 360 });
   await present(simulator, '#/kafka/slow-follower/38');
@@ -108,7 +106,7 @@ test('where the stage scrolls, the laser points at what is pointed at, and a bro
     .toBe('seen');
 });
 
-test('on a phone the talk’s buttons are large enough for a thumb', async ({ simulator }) => {
+test('on a phone the presentation buttons are large enough for a thumb', async ({ simulator }) => {
   const { page } = simulator;
   await page.setViewportSize({ width: 390, height: 844 });
   await present(simulator, '#/minikafka/shrink-recover-fence/append');

@@ -12,7 +12,7 @@ test.beforeEach(preventFirefoxFullscreen);
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('a clicker moves by one beat or question, also when its key repeats', async ({
+test('a clicker moves by one step or question, also when its key repeats', async ({
   simulator,
 }) => {
   await simulator.enableAnimation();
@@ -48,7 +48,7 @@ test('b is a black screen while presenting and a branch outside of it', async ({
   await expect(page.getByTestId('message')).toContainText('A branch starts');
 });
 
-test('the view does not change behind the room', async ({ simulator }) => {
+test('the view shortcut does nothing during a presentation', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/append`);
   await simulator.page.keyboard.press('s');
   await simulator.page.keyboard.press('Escape');
@@ -60,7 +60,7 @@ test('the view does not change behind the room', async ({ simulator }) => {
   );
 });
 
-test('nothing comes before the room that nobody asked for', async ({ simulator }) => {
+test('shortcuts of the main layout open nothing during a presentation', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, '#/kafka/slow-follower/25');
   const { hash } = new URL(page.url());
@@ -140,7 +140,7 @@ test('either window drives both, and one goes on without the other', async ({ si
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   await expect(page.getByRole('button', { name: 'Black screen' })).toBeVisible();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
-  // A fault is a branch in both; Back leads to the beat.
+  // A fault starts a branch in both windows, and Back returns to the step.
   await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
   await expect(currentStep(page)).toHaveText('promote');
   await presenter.page.keyboard.press('PageUp');
@@ -151,7 +151,7 @@ test('either window drives both, and one goes on without the other', async ({ si
   await expect(page.getByTestId('room-question')).toBeVisible();
 });
 
-test('a press on the stage gives the keys back to the talk', async ({ simulator }) => {
+test('a click on the stage gives the keyboard back to the presentation', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
@@ -163,12 +163,12 @@ test('a press on the stage gives the keys back to the talk', async ({ simulator 
   await expect(page.getByTestId('room-question')).toBeVisible();
 });
 
-test('the presenter goes on when the room is lost', async ({ simulator }) => {
+test('the presenter window continues after the audience view closes', async ({ simulator }) => {
   await simulator.enableAnimation();
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
-  // It has followed the room to the end of the step.
+  // Wait until the presenter window has reached the end of the step.
   await presenter.idle();
   await simulator.page.close();
   await expect(presenter.page.getByTestId('room-state')).toContainText('no room window');
@@ -176,7 +176,7 @@ test('the presenter goes on when the room is lost', async ({ simulator }) => {
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 3 of 7');
 });
 
-test('without a second window the notes are shown in the room’s own', async ({ simulator }) => {
+test('without a second window, the notes appear in the audience view', async ({ simulator }) => {
   const { page } = simulator;
   await page.addInitScript(() => {
     window.open = () => null;

@@ -3,7 +3,7 @@ import type { Scenario } from '../src/lessons/scenario';
 import { expect, type SimulatorPage } from './simulator-page';
 import { currentStep, present } from './presentation';
 
-/** What a walk through a scenario's stops found. */
+/** What a walk through one scenario found. */
 interface Walked {
   readonly beats: number;
   readonly questions: number;
@@ -11,8 +11,8 @@ interface Walked {
 }
 
 /**
- * Presents scenarios, one after the other, and goes through all their stops; answers what is wrong, each with its
- * place. `minFontPx` and `small` as for `walk`.
+ * Presents each scenario and goes through all its steps and questions. Returns the layout problems, each with its
+ * position. See `walk` for `minFontPx` and `small`.
  */
 export async function presentationProblems(
   simulator: SimulatorPage,
@@ -33,7 +33,7 @@ export async function presentationProblems(
     // Each model's stage is fetched with its first scenario.
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, minFontPx, small);
-    // No stop was left out; the opening itself is a beat.
+    // No step or question was left out. The opening counts as a step.
     expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
       id,
       beats: 1 + steps.filter(({ beat }) => beat !== undefined).length,
@@ -45,9 +45,9 @@ export async function presentationProblems(
 }
 
 /**
- * Goes through the open scenario with the clicker's key, from its first stop to its last, and reads at each what the
- * room sees: texts that leave the window or their third of it, that lie on another, or that are too small. All of it
- * in the page: a thousand stops are no thousand messages. `minFontPx` is of a window 1280 wide, of a small one as it is.
+ * Goes through the open scenario with PageDown and reports texts that are clipped, overlap or are too small. The loop
+ * runs in the page to save round trips. `minFontPx` applies at a width of 1280 and scales with the window, unless
+ * the window is `small`.
  */
 async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walked> {
   return await page.evaluate(
@@ -131,7 +131,7 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         const isPair = (a: Seen, b: Seen): boolean => !small || a.drawn === b.drawn;
         return [
           ...(root.scrollWidth > width || root.scrollHeight > height ? ['the page scrolls'] : []),
-          // A picture without words would pass.
+          // An empty stage would pass the other checks.
           ...(texts.filter(({ drawn }) => drawn).length < 12 ? ['the stage is not there'] : []),
           ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
           ...texts
@@ -154,7 +154,7 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
         await rested();
       };
-      /** The stop that is shown: its beat's name, or the question. */
+      /** The current step's name, or the current question. */
       const stopNow = (): { readonly asks: boolean; readonly name: string } => {
         const question = document.querySelector('[data-testid="room-question"] h1');
         const beat = document.querySelector('[aria-label="Beats"] [aria-current="step"]');

@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test';
 import { expect, SimulatorPage } from './simulator-page';
 
-/** What the room reads, and the beat or question that its rail marks. */
+/** The caption of the audience view. */
 export const audienceCaption = (page: Page) => page.getByTestId('room-sentence');
 export const currentStep = (page: Page) =>
   page.locator('[aria-label="Beats"] [aria-current="step"]');
 
-/** Opens a place and presents it. */
+/** Opens a URL and starts presenting. */
 export async function present(simulator: SimulatorPage, hash: string): Promise<void> {
   await simulator.open(hash);
   await simulator.page.keyboard.press('p');
   await expect(currentStep(simulator.page)).toBeVisible();
 }
 
-/** Opens the presenter's window from the room's; answers it once both are joined. */
+/** Opens the presenter window from the audience view, and returns it once both are connected. */
 export async function openPresenterWindow(simulator: SimulatorPage): Promise<SimulatorPage> {
   const opening = simulator.page.context().waitForEvent('page');
   await simulator.page.keyboard.press('o');
@@ -22,7 +22,7 @@ export async function openPresenterWindow(simulator: SimulatorPage): Promise<Sim
   return presenter;
 }
 
-/** Before a test. Even a headless Firefox really fills its screen: that is another size, and takes the first Esc. */
+/** For `beforeEach`. Headless Firefox does go full screen, which resizes the page and consumes the first Esc. */
 export async function preventFirefoxFullscreen({
   page,
   browserName,

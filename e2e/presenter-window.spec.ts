@@ -3,7 +3,9 @@ import { currentStep, present, openPresenterWindow, audienceCaption } from './pr
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('two rooms in two tabs go their own ways, each with its presenter', async ({ simulator }) => {
+test('two presentations in two tabs are independent, each with its own presenter window', async ({
+  simulator,
+}) => {
   const other = new SimulatorPage(await simulator.page.context().newPage());
   await present(simulator, `${EXPERIMENT}/append`);
   await present(other, '#/kafka/slow-follower/cut');
@@ -15,15 +17,13 @@ test('two rooms in two tabs go their own ways, each with its presenter', async (
   await expect(currentStep(other.page)).toHaveText('send b');
   await one.press('PageUp');
   await expect(currentStep(simulator.page)).toHaveText('start');
-  // Longer than a window waits before it says what is new.
+  // Longer than the delay before a window broadcasts its state.
   await simulator.page.waitForTimeout(600);
   await expect(currentStep(simulator.page)).toHaveText('start');
   await expect(currentStep(other.page)).toHaveText('send b');
 });
 
-test('a presenter’s window opened by hand finds the room and keeps to it', async ({
-  simulator,
-}) => {
+test('a presenter window opened by URL connects to the audience view', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/shrink`);
   const presenter = new SimulatorPage(await simulator.page.context().newPage());
   await presenter.page.goto('./?presenter');
@@ -32,7 +32,7 @@ test('a presenter’s window opened by hand finds the room and keeps to it', asy
   expect(new URL(presenter.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
 });
 
-test('a presenter’s window that stayed open speaks the language of the next talk', async ({
+test('a presenter window that stayed open uses the language of the next presentation', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -45,7 +45,7 @@ test('a presenter’s window that stayed open speaks the language of the next ta
   await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
   await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
-  // It follows the room to its new run, and does not lead it back to the old one.
+  // The presenter window follows to the new run, and does not pull the audience view back to the old one.
   const here = await audienceCaption(page).innerText();
   await page.waitForTimeout(1_500);
   expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
@@ -53,7 +53,9 @@ test('a presenter’s window that stayed open speaks the language of the next ta
   await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
 });
 
-test('between two beats timeline, notes and talk name the same one', async ({ simulator }) => {
+test('between two steps, the timeline, the notes and the presentation name the same step', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower/10');
   await expect(simulator.timeline).toHaveAttribute('aria-valuetext', /after beat start/);
@@ -67,7 +69,7 @@ test('between two beats timeline, notes and talk name the same one', async ({ si
   await expect(page.getByTestId('room-sentence')).toContainText('Three brokers are in the ISR');
 });
 
-test('the presenter reads before what the room reads next', async ({ simulator }) => {
+test('the presenter window previews the next caption', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, '#/kafka/slow-follower/0');
   const presenter = await openPresenterWindow(simulator);
@@ -88,7 +90,7 @@ test('the presenter reads before what the room reads next', async ({ simulator }
   }
 });
 
-test('a beat of which more is said gets more of the time', async ({ simulator }) => {
+test('a step with longer notes gets more of the time', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/start`);
   const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 1 of 7');

@@ -1,10 +1,10 @@
 import { expect, test } from './simulator-page';
 
-// The run as a text, the words of the glossary where one reads, and the tour.
+// The transcript, the glossary and the tour.
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('the transcript has the sentence of every frame, in order, under the beats', async ({
+test('the transcript has the sentence of every frame, in order, grouped by step', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -50,7 +50,7 @@ test('the transcript can be copied as a text', async ({ simulator, browserName }
   expect(text).toContain(`5. 0 ms: ${sentence}`);
 });
 
-test('a term opens its entry where one reads, and gives the focus back', async ({ simulator }) => {
+test('a term opens its glossary entry in place, and returns the focus', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${EXPERIMENT}/refuse`);
   const term = simulator.why.getByRole('link', { name: 'ISR', exact: true }).first();
@@ -61,7 +61,7 @@ test('a term opens its entry where one reads, and gives the focus back', async (
   await page.keyboard.press('Escape');
   await expect(entry).toBeHidden();
   await expect(term).toBeFocused();
-  // All of the glossary is a page, where the entry has an address.
+  // The whole glossary is a page, on which each entry has a URL.
   await term.press('Enter');
   await entry.getByRole('link', { name: 'Glossary' }).click();
   await expect(page.getByTestId('glossary').locator('#isr')).toBeFocused();
@@ -70,7 +70,7 @@ test('a term opens its entry where one reads, and gives the focus back', async (
   await expect(simulator.why).toBeVisible();
 });
 
-test('the tour is begun by a press only, goes in five stops and ends with Escape', async ({
+test('the tour starts only on request, has five stops and ends with Escape', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -86,7 +86,7 @@ test('the tour is begun by a press only, goes in five stops and ends with Escape
   }
   await expect(tour).toBeHidden();
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(false);
-  // It is nowhere forced again, and can be begun again; the page goes on working beside it.
+  // The tour does not restart by itself but can be restarted, and the page keeps working beside it.
   await page.reload();
   await simulator.idle();
   await expect(tour).toBeHidden();

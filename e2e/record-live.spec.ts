@@ -107,15 +107,15 @@ test('a script can use every released method of `tour`', async () => {
   expect(readdirSync(folder)).toEqual(expect.arrayContaining(['methods.webm', 'methods.png']));
 });
 
-test('what a script does is the same film in two browser starts, byte for byte', FULL, async () => {
+test('two recordings of a script are identical, byte for byte', FULL, async () => {
   const args = scriptOf('short.mjs', SCRIPT);
-  const films: Buffer[] = [];
-  while (films.length < 2) {
+  const videos: Buffer[] = [];
+  while (videos.length < 2) {
     expect(await record(folder, args)).toMatchObject({ code: 0 });
-    films.push(readFileSync(join(folder, 'short.webm')));
+    videos.push(readFileSync(join(folder, 'short.webm')));
   }
-  expect(films[0]?.length).toBeGreaterThan(20_000);
-  expect(films[0]?.equals(films[1] ?? Buffer.alloc(0))).toBe(true);
+  expect(videos[0]?.length).toBeGreaterThan(20_000);
+  expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
   const kinds = ['chapters.vtt', 'md', 'mjs', 'png', 'vtt', 'webm'];
   expect(readdirSync(folder).sort()).toEqual([
     'films.json',
@@ -135,7 +135,7 @@ test('what a script does is the same film in two browser starts, byte for byte',
 });
 
 test(
-  'a failure names script, step and video frame, and a stopped recording leaves no film',
+  'a failure names the script, step and video frame, and a stopped recording leaves no video',
   FULL,
   async () => {
     const args = scriptOf('broken.ts', BROKEN);
@@ -158,43 +158,55 @@ function actScript(act: string, summary = 'For a test.'): string {
   return `export default { title: 'One act', summary: '${summary}', start: '${start}', run: async (tour) => { ${act} } };`;
 }
 
-test('a worker that never answers ends a recording, and Ctrl+C ends the wait', FULL, async () => {
-  // The program of this worker hears nothing.
-  const ask = `new Worker(URL.createObjectURL(new Blob(['']))).postMessage({ id: 1 })`;
-  const wait = `await tour.page.evaluate(() => { ${ask}; document.title = 'asked'; }); console.log('asked'); await tour.pause(1);`;
-  const args = scriptOf('mute.mjs', actScript(wait));
-  const stopped = await record(folder, args, /asked/);
-  expect(stopped).toMatchObject({ code: 130 });
-  const failed = await record(folder, args);
-  expect(failed.code).toBe(1);
-  expect(failed.text).toMatch(
-    /mute, step 1 \(pause 1 s\), video frame \d+: the page is not at rest after 30 s: a worker owes an answer/,
-  );
-  expect(readdirSync(folder)).toEqual(['mute.mjs']);
-});
-
-test('a part that is on its way is in the next picture, however long it takes', FULL, async () => {
-  // The page’s own file, asked for anew, and what stands on the page once it is here.
-  const late = `await tour.page.evaluate(() => { void fetch('./?late').then((answer) => answer.text()).then(() => { document.body.dataset.late = 'here'; }); });`;
-  const look = `await tour.pause(0.1); if (await tour.page.locator('body[data-late]').count() === 0) throw new Error('it is not here');`;
-  const slow = `await tour.page.page().route('**/?late', async (route) => { await new Promise((done) => setTimeout(done, 1500)); await route.continue(); });`;
-  const args = scriptOf('late.mjs', actScript(`${slow} ${late} ${look}`));
-  expect(await record(folder, args)).toMatchObject({ code: 0 });
-});
-
-test('an empty text empties the field, and the shortest film has one picture', FULL, async () => {
-  const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
-  const open = `await tour.click(tour.page.getByTestId('free-play').getByRole('button', { name: 'produce' }));`;
-  const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
-  const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
-  const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));
-  expect(await record(folder, args)).toMatchObject({ code: 0 });
-  const least = await record(folder, [...args, '--seconds', '0.1', '--fps', '4']);
-  expect(least).toMatchObject({ code: 0 });
-});
+test(
+  'a worker that never responds fails the recording, and Ctrl+C ends the wait',
+  FULL,
+  async () => {
+    // This worker ignores every message.
+    const ask = `new Worker(URL.createObjectURL(new Blob(['']))).postMessage({ id: 1 })`;
+    const wait = `await tour.page.evaluate(() => { ${ask}; document.title = 'asked'; }); console.log('asked'); await tour.pause(1);`;
+    const args = scriptOf('mute.mjs', actScript(wait));
+    const stopped = await record(folder, args, /asked/);
+    expect(stopped).toMatchObject({ code: 130 });
+    const failed = await record(folder, args);
+    expect(failed.code).toBe(1);
+    expect(failed.text).toMatch(
+      /mute, step 1 \(pause 1 s\), video frame \d+: the page is not at rest after 30 s: a worker owes an answer/,
+    );
+    expect(readdirSync(folder)).toEqual(['mute.mjs']);
+  },
+);
 
 test(
-  'a form that the layout has not, and a summary that does not fit, are refused',
+  'a pending request finishes before the next video frame, however long it takes',
+  FULL,
+  async () => {
+    // Request the page's own file again, and mark the page when the response arrives.
+    const late = `await tour.page.evaluate(() => { void fetch('./?late').then((answer) => answer.text()).then(() => { document.body.dataset.late = 'here'; }); });`;
+    const look = `await tour.pause(0.1); if (await tour.page.locator('body[data-late]').count() === 0) throw new Error('it is not here');`;
+    const slow = `await tour.page.page().route('**/?late', async (route) => { await new Promise((done) => setTimeout(done, 1500)); await route.continue(); });`;
+    const args = scriptOf('late.mjs', actScript(`${slow} ${late} ${look}`));
+    expect(await record(folder, args)).toMatchObject({ code: 0 });
+  },
+);
+
+test(
+  'typing an empty text clears the field, and the shortest video has one frame',
+  FULL,
+  async () => {
+    const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
+    const open = `await tour.click(tour.page.getByTestId('free-play').getByRole('button', { name: 'produce' }));`;
+    const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
+    const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
+    const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));
+    expect(await record(folder, args)).toMatchObject({ code: 0 });
+    const least = await record(folder, [...args, '--seconds', '0.1', '--fps', '4']);
+    expect(least).toMatchObject({ code: 0 });
+  },
+);
+
+test(
+  'another aspect ratio than 16:9 and a summary that is too long are rejected',
   FULL,
   async () => {
     const size = await record(folder, [
@@ -210,7 +222,7 @@ test(
   },
 );
 
-test('a film whose chapters are gone leaves the gallery', FULL, async () => {
+test('a video whose chapters file is missing is removed from the gallery', FULL, async () => {
   for (const name of ['one', 'two']) {
     expect(await record(folder, scriptOf(`${name}.mjs`, actScript('')))).toMatchObject({ code: 0 });
     rmSync(join(folder, 'one.chapters.vtt'), { force: true });
@@ -218,10 +230,10 @@ test('a film whose chapters are gone leaves the gallery', FULL, async () => {
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('one film');
 });
 
-test('the scripts of e2e/videos do what they say on the page as it is now', FULL, async () => {
+test('the scripts in e2e/videos work on the current page', FULL, async () => {
   const names = ['first-look', 'own-scenario'];
   const files = names.flatMap((name) => ['--live', `e2e/videos/${name}.mjs`]);
-  // A picture or two for each step.
+  // One or two video frames for each step.
   expect(await record(folder, [...files, '--fps', '1', '--pace', '20'])).toMatchObject({ code: 0 });
   for (const name of names) {
     const transcript = readFileSync(join(folder, `${name}.md`), 'utf8');

@@ -24,14 +24,14 @@ test.setTimeout(120_000);
 let folder: string;
 
 test.beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'isrscope-films-'));
+  folder = mkdtempSync(join(tmpdir(), 'isrscope-videos-'));
 });
 
 test.afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs the recorder; films go to the test's own folder. */
+/** Runs the recorder with the test's own output folder. */
 function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResult> {
   return recordTo(folder, args, stopAt);
 }
@@ -69,7 +69,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
   try {
     await page.goto(url);
     expect(await violations(page)).toEqual([]);
-    // The words are in the picture already: captions would cover them.
+    // The text is part of the video already, and captions would cover it.
     await expect(page.locator('track[default]')).toHaveCount(0);
     const told = await page.evaluate(async () => {
       const video = document.querySelector('video');
@@ -140,25 +140,21 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
   expect(await cues).toBe(2);
 });
 
-test(
-  'an MP4 and an animation are what they say, and the animation has a picture for each that differs',
-  FULL,
-  async () => {
-    for (const format of ['mp4', 'gif']) {
-      const args = [...SHORT, '--format', format];
-      expect(await record(args)).toMatchObject({ code: 0 });
-    }
-    const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
-    expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
-    const gif = readFileSync(join(folder, 'shrink-recover-fence.gif'));
-    expect(gif.subarray(0, 6).toString()).toBe('GIF89a');
-    // Six seconds at rest: the title, then the first beat.
-    expect(gif.toString('latin1').split('\x21\xf9\x04')).toHaveLength(3);
-    expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
-  },
-);
+test('MP4 and GIF files are valid, and the GIF stores each distinct frame once', FULL, async () => {
+  for (const format of ['mp4', 'gif']) {
+    const args = [...SHORT, '--format', format];
+    expect(await record(args)).toMatchObject({ code: 0 });
+  }
+  const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
+  expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
+  const gif = readFileSync(join(folder, 'shrink-recover-fence.gif'));
+  expect(gif.subarray(0, 6).toString()).toBe('GIF89a');
+  // Six seconds without motion: the title, then the first step.
+  expect(gif.toString('latin1').split('\x21\xf9\x04')).toHaveLength(3);
+  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
+});
 
-test('what is stopped leaves no file behind, and what was there stays', FULL, async () => {
+test('a stopped recording leaves no file behind', FULL, async () => {
   const long = ['slow-follower', '--size', '320x180', '--fps', '60'];
   const stopped = await record(long, /frame \d+ of \d+, \d+ %/);
   expect(stopped.text).toContain('stopped');
@@ -166,7 +162,7 @@ test('what is stopped leaves no file behind, and what was there stays', FULL, as
   expect(readdirSync(folder)).toEqual([]);
 });
 
-/** Runs in the filmed page: from the second frame on it cannot be shown. */
+/** Runs in the recorded page and makes every frame from the second on fail. */
 const BREAKS = `const look = setInterval(() => {
   const film = window.isrscopeFilm;
   if (film === undefined) return;
@@ -212,13 +208,13 @@ test('a wrong name or option is explained', async () => {
   expect(size.text).toContain('width is 641; it has to be even');
 });
 
-test('the stage at every beat of every scenario looks as its picture', async () => {
+test('the stage at every step of every scenario matches its screenshot', async () => {
   test.setTimeout(600_000);
   expect(await record(['--check'])).toMatchObject({ code: 0 });
 });
 
-test('a picture that differs is named, and the difference is written as an image', async () => {
-  // Two scenarios with as many beats: each has the other's pictures.
+test('a screenshot that differs is named, and the difference is written as an image', async () => {
+  // Two scenarios with the same number of steps, each with the other's screenshots.
   for (const [one, other] of [
     ['shrink-recover-fence', 'two-clocks'],
     ['two-clocks', 'shrink-recover-fence'],

@@ -7,7 +7,7 @@ export interface RecorderResult {
 }
 
 /**
- * Runs `npm run record` on the built page; films go to `folder`. `stopAt` ends it with Ctrl+C once its output says so.
+ * Runs `npm run record` on the built page and writes to `folder`. Sends Ctrl+C once the output matches `stopAt`.
  */
 export function record(
   folder: string,

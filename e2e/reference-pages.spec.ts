@@ -6,9 +6,9 @@ const PAGES = [
   ['#/questions', 'Questions'],
   ['#/fidelity', 'Checked against'],
 ] as const;
-const PLACES = [...PAGES.map(([hash]) => hash), '#/kips/lost-record'];
+const URLS = [...PAGES.map(([hash]) => hash), '#/kips/lost-record'];
 
-/** Opens a page to read and waits for all of it. */
+/** Opens a reference page and waits for all of it. */
 async function read(simulator: SimulatorPage, hash: string): Promise<void> {
   await simulator.open(hash);
   await expect(simulator.page.getByRole('heading', { level: 1 })).toBeVisible();
@@ -23,9 +23,11 @@ function sides(simulator: SimulatorPage) {
   return { stages, before: sentences.nth(0), after: sentences.nth(1) };
 }
 
-test.describe('pages to read', () => {
+test.describe('reference pages', () => {
   for (const [hash, title] of PAGES) {
-    test(`${title}: by address, by click, and Back returns to the frame`, async ({ simulator }) => {
+    test(`${title} opens by URL and by link, and Back returns to the frame`, async ({
+      simulator,
+    }) => {
       await read(simulator, hash);
       await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(title);
       await expect(simulator.page).toHaveTitle(`${title} · isrscope`);
@@ -54,7 +56,7 @@ test.describe('pages to read', () => {
     await expect(simulator.title).toContainText('A follower falls behind');
   });
 
-  test('their keys are the browser’s: no step is taken behind them', async ({ simulator }) => {
+  test('arrow keys do not move the run behind them', async ({ simulator }) => {
     await simulator.open('#/kafka/slow-follower/proposed');
     const frame = await simulator.frame();
     await simulator.page.evaluate(() => {
@@ -70,7 +72,7 @@ test.describe('pages to read', () => {
     expect(await simulator.frame()).toBe(frame);
   });
 
-  test('an address that names nothing is explained', async ({ simulator }) => {
+  test('an unknown comparison in the URL is explained', async ({ simulator }) => {
     await simulator.open('#/kips/nothing');
     await expect(simulator.page.getByRole('alert')).toContainText('there is no “nothing”');
     await simulator.page.getByRole('link', { name: 'All changes' }).click();
@@ -79,7 +81,7 @@ test.describe('pages to read', () => {
 });
 
 test.describe('a comparison', () => {
-  test('opens from its row where the runs part, with both stages', async ({ simulator }) => {
+  test('opens where the runs diverge, with both stages', async ({ simulator }) => {
     const { page } = simulator;
     await read(simulator, '#/kips');
     const link = page.getByRole('link', { name: 'A record that all three replicas had is lost' });
@@ -97,7 +99,7 @@ test.describe('a comparison', () => {
     await expect(link).toBeFocused();
   });
 
-  test('steps and scrubs both runs together, and is shared by its address', async ({
+  test('steps and scrubs both runs together, and can be shared by its URL', async ({
     simulator,
   }) => {
     const { page } = simulator;
@@ -120,7 +122,7 @@ test.describe('a comparison', () => {
     await expect(page.getByTestId('instant')).toContainText('here they part');
   });
 
-  test('says so where the runs never part', async ({ simulator }) => {
+  test('says so if the runs never diverge', async ({ simulator }) => {
     await read(simulator, '#/kips/paused-leader');
     await expect(simulator.page.getByTestId('instant')).toContainText('they never part');
     const rows = simulator.page.getByTestId('facts').getByRole('row');
@@ -130,7 +132,7 @@ test.describe('a comparison', () => {
   });
 });
 
-test('a question’s link lands on its beat, and Back returns to the question', async ({
+test('a question’s link opens its step, and Back returns to the question', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -146,14 +148,14 @@ test('a question’s link lands on its beat, and Back returns to the question', 
   await expect(link).toBeInViewport();
 });
 
-test('a part of a page has an address', async ({ simulator }) => {
+test('a section of a page has a URL', async ({ simulator }) => {
   await simulator.open('#/fidelity/left-out');
   const heading = simulator.page.getByRole('heading', { name: 'Left out' });
   await expect(heading).toBeFocused();
   await expect(heading).toBeInViewport();
 });
 
-for (const hash of PLACES) {
+for (const hash of URLS) {
   test(`axe finds nothing on ${hash}`, async ({ simulator }) => {
     await read(simulator, hash);
     // The links in the table of contents of the fidelity page are closer than the minimum target spacing.
@@ -165,7 +167,7 @@ for (const hash of PLACES) {
 test('on a phone nothing is cut off sideways, and both stages are there', async ({ simulator }) => {
   const { page } = simulator;
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const hash of PLACES) {
+  for (const hash of URLS) {
     await read(simulator, hash);
     const overflow = await page
       .locator('main')

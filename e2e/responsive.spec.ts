@@ -73,7 +73,7 @@ test('on a phone the actions are in two full rows and scenarios are high enough 
   ]);
   expect(Math.max(...actions.map(({ right }) => right))).toBeLessThanOrEqual(390);
   expect(Math.min(...actions.map(({ height }) => height))).toBeGreaterThanOrEqual(44);
-  // The playhead stands over the tracks, not over the buttons below them.
+  // The playhead lies over the tracks, not over the buttons below them.
   const tops = await page
     .getByRole('group', { name: /^(Tracks|Beats)$/ })
     .evaluateAll((layers) => layers.map((layer) => layer.getBoundingClientRect().top));
@@ -85,7 +85,7 @@ test('on a phone the actions are in two full rows and scenarios are high enough 
   await expect(page.getByTestId('title')).toContainText('A dead follower');
 });
 
-test('on a tablet held upright the stage has all of it, and why and commands stand side by side', async ({
+test('on a portrait tablet the stage is complete, with Why and the commands side by side', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 768, height: 1024 });

@@ -51,7 +51,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await until(simulator, 'ISR changes');
   await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
   await expect(simulator.sentence).toContainText('the ISR is now {1, 2}, before {1, 2, 3}.');
-  // More than half a minute is folded into the room of its length.
+  // The timeline skips more than half a minute of idle time and marks the gap.
   await expect(page.getByRole('img', { name: /^\d+ s pass before frame/ }).first()).toBeAttached();
   // The menu of the broker says beforehand what a crash does.
   await selectBroker(simulator, 1);
@@ -75,9 +75,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await expect(said(simulator)).toContainText('HW 1 → 2');
 });
 
-test('undo and redo take back and bring back, over a reload, until another command is given', async ({
-  simulator,
-}) => {
+test('undo and redo survive a reload, and a new command starts a branch', async ({ simulator }) => {
   const { page } = simulator;
   await freePlay(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
@@ -111,7 +109,7 @@ test('undo and redo take back and bring back, over a reload, until another comma
   expect(await simulator.frame()).toBe(last);
 });
 
-test('with the keyboard alone: what a request will be told, and a run that meets its limit', async ({
+test('with the keyboard alone: preview a response, and run until a time limit', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -142,7 +140,9 @@ test('with the keyboard alone: what a request will be told, and a run that meets
   await expect(simulator.sentence).toContainText('broker 1 leads still.');
 });
 
-test('what is next is listed with its time, and routine can be shown', async ({ simulator }) => {
+test('the Next tab lists upcoming events, and background traffic can be shown', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await freePlay(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
@@ -216,7 +216,7 @@ test('a button says when its command comes after a later frame', async ({ simula
   await expect(said(simulator)).toContainText('Would, after frame 5:');
 });
 
-test('commands given during a replay continue the run, and a resting pointer is told what they did', async ({
+test('commands given during a replay continue the run, and their results are shown under a resting pointer', async ({
   simulator,
   page,
 }) => {

@@ -46,7 +46,7 @@ test('the form says what would happen before the command is given', async ({ sim
   await expect(dialog).toBeHidden();
 });
 
-test('wrong input is refused with the field and the reason', async ({ simulator }) => {
+test('invalid input is rejected with the field and the reason', async ({ simulator }) => {
   await simulator.open(EXPERIMENT);
   await simulator.page.keyboard.press('/');
   const dialog = simulator.page.getByRole('dialog');
@@ -56,7 +56,7 @@ test('wrong input is refused with the field and the reason', async ({ simulator 
   await expect(dialog.getByRole('button', { name: 'Give the command' })).toBeDisabled();
 });
 
-test('a refusal of the settings goes when the form is changed or something newer is said', async ({
+test('a settings error disappears when the form changes or a newer message appears', async ({
   simulator,
 }) => {
   const { page } = simulator;

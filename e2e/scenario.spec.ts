@@ -30,7 +30,7 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
   await expect(notes.getByRole('button')).toHaveCount(7);
 });
 
-test('the chapter’s experiment plays to its end and shows its six facts in their order', async ({
+test('the first scenario plays to its end and shows its six facts in order', async ({
   simulator,
 }) => {
   await simulator.enableAnimation();
@@ -54,14 +54,14 @@ test('the chapter’s experiment plays to its end and shows its six facts in the
     seen.set(at, await stage.innerText());
     if (at === 10) break;
     const play = page.getByRole('button', { name: 'Play (Space)' });
-    // It may stop at the question only after it was looked whether it has.
+    // Playback may stop at the question just after the button was checked.
     await expect(async () => {
       if (await play.isVisible()) await play.click({ timeout: 1000 });
       await expect(timeline).not.toHaveAttribute('aria-valuenow', String(at), { timeout: 1000 });
     }).toPass();
   }
   for (const [frame, words] of facts) {
-    // A frame that went by too fast, or was seen half way, is looked at again: pictures are functions of the frame.
+    // A frame that passed too quickly or mid-animation is opened again, since the stage depends only on the frame.
     if (seen.get(frame)?.includes(words) !== true) {
       await simulator.open(`${EXPERIMENT}/${frame}`);
       seen.set(frame, await stage.innerText());
@@ -80,7 +80,7 @@ test('playing goes to the end by itself and can be paused', async ({ simulator }
   await simulator.open(`${EXPERIMENT}/8`);
   await simulator.page.keyboard.press('5');
   await simulator.page.keyboard.press('Space');
-  // A question waits at the beat before the end: playing stops there and goes on when asked again.
+  // Playback stops at the question before the last step, and continues on the next key press.
   await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '9');
   await simulator.idle();
   await simulator.page.keyboard.press('Space');
@@ -88,7 +88,7 @@ test('playing goes to the end by itself and can be paused', async ({ simulator }
   await simulator.idle();
 });
 
-test('scrubbing back and forth gives the same picture', async ({ simulator }) => {
+test('scrubbing back and forth gives the same stage', async ({ simulator }) => {
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/7`);
   const first = await simulator.stage.innerHTML();
@@ -116,7 +116,7 @@ for (const hash of [EXPERIMENT, '#/kafka/slow-follower']) {
   });
 }
 
-test('the pointer scrubs the timeline and the address follows without filling the history', async ({
+test('the pointer scrubs the timeline, and the URL follows without filling the history', async ({
   simulator,
 }) => {
   await simulator.open(`${EXPERIMENT}/0`);
@@ -141,7 +141,7 @@ test('the pointer scrubs the timeline and the address follows without filling th
   expect(await simulator.page.evaluate(() => history.length)).toBe(before);
 });
 
-test('a beat whose name has no room on the rail says it under the pointer and to a reader', async ({
+test('a step label that does not fit is available as a tooltip and to screen readers', async ({
   simulator,
 }) => {
   const { page, timeline } = simulator;
@@ -160,7 +160,7 @@ test('a beat whose name has no room on the rail says it under the pointer and to
   await simulator.expectHash(`#/minikafka/acked-and-lost/${at}`);
 });
 
-test('an address opens its frame, a beat’s name too', async ({ simulator }) => {
+test('a URL with a step label opens that step’s frame', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/promote`);
   await expect(simulator.sentence).toContainText('reset to broker 2');
   expect(await simulator.frame()).toBe(9);
@@ -183,7 +183,7 @@ test('an invalid URL says what is wrong and opens the first scenario', async ({ 
   }
 });
 
-test('a wrong address typed over an open run gives way to that of the run', async ({
+test('an invalid URL typed over an open run is replaced by the run’s URL', async ({
   page,
   simulator,
 }) => {

@@ -18,7 +18,7 @@ export class SimulatorPage {
     opened.push(this);
   }
 
-  /** Opens an address; `hash` such as `#/minikafka/shrink-recover-fence/5`. */
+  /** Opens a URL hash such as `#/minikafka/shrink-recover-fence/5`. */
   async open(hash = ''): Promise<void> {
     await this.page.goto(`${this.base}${hash}`);
     await this.idle();
@@ -29,7 +29,7 @@ export class SimulatorPage {
     await this.page.emulateMedia({ reducedMotion: 'no-preference' });
   }
 
-  /** What is shown is what was asked for, and nothing moves. */
+  /** Waits until nothing is loading or animating. */
   async idle(): Promise<void> {
     await expect(this.page.locator('[data-idle="true"]')).toBeVisible();
   }
@@ -86,13 +86,13 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** The address's part after `#`, once it has caught up with the playhead. */
+  /** Waits until the URL hash has caught up with the playhead. */
   async expectHash(hash: string): Promise<void> {
     await expect.poll(() => new URL(this.page.url()).hash).toBe(hash);
   }
 }
 
-/** Opens the experiment and starts a branch that appends `value`. */
+/** Opens the first scenario and starts a branch that appends `value`. */
 export async function branchWith(simulator: SimulatorPage, value: string): Promise<void> {
   await simulator.open('#/minikafka/shrink-recover-fence/refuse');
   await simulator.command('produce', { Records: value, acks: '1' });

@@ -3,14 +3,14 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 
 const VIEW = '?view=space-time';
 
-/** Opens a frame in space-time and waits for its picture. */
+/** Opens a frame in the space-time view and waits for the diagram. */
 async function openSpaceTime(simulator: SimulatorPage, place: string): Promise<void> {
   await simulator.open(`#/${place}${VIEW}`);
-  await expect(picture(simulator)).toBeVisible();
+  await expect(diagram(simulator)).toBeVisible();
   await simulator.idle();
 }
 
-function picture({ page }: SimulatorPage) {
+function diagram({ page }: SimulatorPage) {
   return page.locator('svg.space-time').first();
 }
 
@@ -35,19 +35,19 @@ async function metric(simulator: SimulatorPage, name: string): Promise<string> {
   return await row.getByRole('cell').nth(1).innerText();
 }
 
-test('a key and a button switch the view, and the address carries it', async ({ simulator }) => {
+test('a key and a button switch the view, and the URL carries it', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/leader-crash/21');
   await expect(page.getByRole('button', { name: 'Stage' })).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('s');
-  await expect(picture(simulator)).toBeVisible();
+  await expect(diagram(simulator)).toBeVisible();
   await simulator.expectHash(`#/kafka/leader-crash/21${VIEW}`);
   await page.reload();
-  await expect(picture(simulator)).toBeVisible();
+  await expect(diagram(simulator)).toBeVisible();
   await simulator.idle();
   expect(await simulator.frame()).toBe(21);
   await page.getByRole('button', { name: 'Stage' }).click();
-  await expect(picture(simulator)).toBeHidden();
+  await expect(diagram(simulator)).toBeHidden();
   await simulator.expectHash('#/kafka/leader-crash/21');
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toContainText('stage or space-time');
@@ -58,8 +58,8 @@ test('a click and a drag move the one playhead, and pages turn with the keys', a
 }) => {
   const { page } = simulator;
   await openSpaceTime(simulator, 'kafka/leader-crash/12');
-  const box = await picture(simulator).boundingBox();
-  if (box === null) throw new Error('no picture');
+  const box = await diagram(simulator).boundingBox();
+  if (box === null) throw new Error('no diagram');
   const y = box.y + box.height - 20;
   await page.mouse.move(box.x + box.width * 0.35, y);
   await page.mouse.down();
@@ -72,11 +72,11 @@ test('a click and a drag move the one playhead, and pages turn with the keys', a
   await simulator.idle();
   expect(second).toBeGreaterThan(first + 2);
   await expect(simulator.sentence).not.toBeEmpty();
-  const from = Number(await picture(simulator).getAttribute('data-from'));
+  const from = Number(await diagram(simulator).getAttribute('data-from'));
   await simulator.press('ArrowRight', 12);
   expect(await simulator.frame()).toBe(second + 12);
   await expect
-    .poll(async () => Number(await picture(simulator).getAttribute('data-from')))
+    .poll(async () => Number(await diagram(simulator).getAttribute('data-from')))
     .toBeGreaterThan(from);
 });
 
@@ -108,7 +108,7 @@ test('what is selected here is selected on the stage, and why answers', async ({
 });
 
 for (const scenario of ['leader-crash', 'slow-follower']) {
-  test(`says at some frames of ${scenario} what the panels say`, async ({ simulator }) => {
+  test(`agrees with the Metrics panel at several frames of ${scenario}`, async ({ simulator }) => {
     await openSpaceTime(simulator, `kafka/${scenario}/0`);
     await simulator.tab('Metrics');
     const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
@@ -182,7 +182,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         ).length,
       }));
       expect(paper).toEqual({ body: 'rgb(255, 255, 255)', ground: '#fff', others: 0 });
-      await expect(picture(simulator)).toBeVisible();
+      await expect(diagram(simulator)).toBeVisible();
       const image = await page.screenshot();
       expect(await darkPart(page, image.toString('base64'))).toBeLessThan(0.12);
       expect(await darkPart(page, image.toString('base64'))).toBeGreaterThan(0.002);
@@ -228,8 +228,8 @@ test('on a phone time runs downwards, a tap goes there, and the sentence stays',
   const { page } = simulator;
   await page.setViewportSize({ width: 390, height: 844 });
   await openSpaceTime(simulator, 'kafka/leader-crash/30');
-  const box = await picture(simulator).boundingBox();
-  if (box === null) throw new Error('no picture');
+  const box = await diagram(simulator).boundingBox();
+  if (box === null) throw new Error('no diagram');
   // Between the lines, where there is no mark.
   await page.mouse.click(box.x + 118, box.y + box.height - 14);
   await simulator.idle();
@@ -247,7 +247,7 @@ test('a model without messages shows its events', async ({ simulator }) => {
   await openSpaceTime(simulator, 'minikafka/shrink-recover-fence/10');
   await expect(simulator.page.getByText('no messages travel')).toBeVisible();
   await expect(
-    picture(simulator)
+    diagram(simulator)
       .getByRole('button', { name: /^High watermark 1/ })
       .first(),
   ).toBeVisible();

@@ -6,13 +6,13 @@ import { preview } from 'vite';
 
 /** A static host below a path of its own, whose files can be replaced as a new release replaces them. */
 export interface StaticHost {
-  /** Address of the page's folder, with the slash at its end. */
+  /** URL of the page's folder, with a trailing slash. */
   readonly url: string;
   /** Puts a newer version in place: its page carries `title`, all else is as it was. */
   release(title: string): void;
   /** Puts the newer version's service worker in place, and not yet its page: the middle of a deployment. */
   releaseHalf(title: string): void;
-  /** Puts a page of somebody else's beside it; `file` relative to the folder. Answers its address. */
+  /** Adds another page at `file`, relative to the folder, and returns its URL. */
   put(file: string, html: string): string;
   close(): Promise<void>;
 }

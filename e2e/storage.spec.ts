@@ -67,7 +67,7 @@ test('a second tab follows the first and takes over when it closes', async ({
   await expect(second.sentence).toContainText('“second”');
   await simulator.press('Home');
   await expect(second.timeline).toHaveAttribute('aria-valuenow', '0');
-  // A command in the reader starts a run of its own... only after it closes the reader writes here.
+  // The second tab becomes the writer only after the first one closes.
   await simulator.page.close();
   await expect(page.getByTestId('reader')).toBeHidden();
   await second.press('End');
@@ -78,7 +78,7 @@ test('a second tab follows the first and takes over when it closes', async ({
 
 /** Changes what is stored under the first key that ends with `ending`; the page is closed. */
 async function tamper(page: Page, ending: string, change: string): Promise<void> {
-  // A page of the same origin without the program; browsers ask it for an icon.
+  // The icon has the origin of the app but runs none of its code. Browsers request a favicon for it.
   await page.route('**/favicon.ico', (route) => route.fulfill({ status: 204 }));
   await page.goto('./icon.svg');
   await page.evaluate(
@@ -121,11 +121,11 @@ async function tamper(page: Page, ending: string, change: string): Promise<void>
 
 test.describe('stored runs that cannot be used', () => {
   for (const [kind, change, words] of [
-    ['stored logs that differ from the replay', 'different', '“other”'],
+    ['a run whose stored logs differ from the replay', 'different', '“other”'],
     ['a run of a newer version', 'newer', 'newer'],
     ['a damaged run', 'damaged', 'damaged'],
   ] as const) {
-    test(`${kind}: said with a file to save, and left as they are`, async ({ simulator }) => {
+    test(`${kind} can be saved as a file and is not modified`, async ({ simulator }) => {
       await branchWith(simulator, 'kept');
       const { hash } = new URL(simulator.page.url());
       const runId = decodeURIComponent(hash.split('/')[2] ?? '');
@@ -142,7 +142,7 @@ test.describe('stored runs that cannot be used', () => {
         banner.getByRole('button', { name: 'Save the run as a file' }).click(),
       );
       expect(file).not.toBe('');
-      // A second look finds the same: nothing was repaired.
+      // A second visit shows the same problem, so nothing was repaired.
       await simulator.page.goto('./icon.svg');
       await simulator.open(hash);
       await expect(banner).toContainText(words);
@@ -151,7 +151,7 @@ test.describe('stored runs that cannot be used', () => {
 });
 
 test.describe('storage that does not work', () => {
-  test('refused: the page says so and the run goes on in memory', async ({ simulator }) => {
+  test('denied: the page says so and the run continues in memory', async ({ simulator }) => {
     await simulator.page.route(/simulator.*\.js/, async (route) => {
       const response = await route.fetch();
       const refuse =
@@ -176,7 +176,7 @@ test.describe('storage that does not work', () => {
       const context = await startProfile(profile, { launchOptions, baseURL });
       const page = await context.newPage();
       if (quotaSize !== undefined) {
-        // Before the first write: Chromium remembers for a while how much room there was.
+        // Set before the first write, because Chromium caches the available space for a while.
         const cdp = await context.newCDPSession(page);
         const origin = new URL(baseURL ?? '').origin;
         await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize });

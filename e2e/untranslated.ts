@@ -23,8 +23,8 @@ const STAYS: readonly RegExp[] = [
 ];
 
 /**
- * Texts that are shown below `within` on a page in Chinese and hold a word of two Latin letters that no list lets stay.
- * What says that it is English (`lang`), keys, the output of tools and what matches `except` are passed over.
+ * The texts inside `within` that contain an English word which is not on the list above. Elements with `lang="en"`,
+ * key names, tool output and elements that match `except` are ignored.
  */
 export async function untranslatedTexts(
   page: Page,

@@ -26,13 +26,13 @@ async function choose(dialog: Locator, height: string, from: number, to: number)
   await dialog.getByLabel('Last frame').fill(String(to));
 }
 
-/** A number of bytes that stands in a text as kB or MB. */
+/** The number of bytes in a text that gives it in kB or MB. */
 function bytesIn(text: string): number {
   const [, size = '', unit] = /([\d.]+) (kB|MB)/.exec(text) ?? [];
   return Number(size) * (unit === 'MB' ? 1e6 : 1e3);
 }
 
-/** What a browser finds in the film that was made; `at` in seconds. */
+/** The size and duration of the exported video, and its frame at `at` seconds. */
 async function played(
   page: Page,
   at: number,
@@ -61,7 +61,7 @@ async function played(
   }, at);
 }
 
-/** The captions of the film that was made, as the browser reads them: times in seconds. */
+/** The captions of the exported video as the browser parses them, with times in seconds. */
 async function captions(
   page: Page,
 ): Promise<{ readonly from: number; readonly to: number; readonly text: string }[]> {
@@ -81,7 +81,7 @@ async function captions(
   });
 }
 
-/** How many of the pixels of two pictures are further apart than compression explains, in the first picture's upper part. */
+/** The share of stage pixels in which two images differ by more than compression explains. */
 async function differing(page: Page, one: string, other: string): Promise<number> {
   return await page.evaluate(
     async (addresses) => {
@@ -110,18 +110,18 @@ async function differing(page: Page, one: string, other: string): Promise<number
   );
 }
 
-/** The stage of the room, as the page shows it at 1280x720. */
-async function roomStage(simulator: SimulatorPage, frame: number): Promise<string> {
+/** A screenshot of the stage in the audience view at 1280x720. */
+async function audienceStage(simulator: SimulatorPage, frame: number): Promise<string> {
   await simulator.open(`#/minikafka/shrink-recover-fence/${frame}`);
   await simulator.page.keyboard.press('p');
   await simulator.page.waitForFunction(
     () => document.querySelector('svg.stage')?.clientHeight === 480,
   );
-  // Letters may come after the first picture.
+  // The font may load after the first paint.
   await simulator.page.waitForFunction(() =>
     [...document.fonts].some(({ family, status }) => family === 'Inter' && status === 'loaded'),
   );
-  // What is pressed lies over a corner until nobody moves.
+  // The controls cover a corner until the pointer rests.
   await simulator.page.evaluate(() => {
     for (const node of document.querySelectorAll<HTMLElement>(
       '.upper > :not([data-testid="stage"])',
@@ -135,7 +135,7 @@ async function roomStage(simulator: SimulatorPage, frame: number): Promise<strin
   return `data:image/png;base64,${png.toString('base64')}`;
 }
 
-test('a part of a run becomes a film that plays, seeks and shows the page’s own stage', async ({
+test('part of a run exports as a video that plays, seeks and shows the page’s own stage', async ({
   simulator,
   page,
 }) => {
@@ -165,17 +165,17 @@ test('a part of a run becomes a film that plays, seeks and shows the page’s ow
   expect((await download).suggestedFilename()).toBe('shrink-recover-fence-8-9.webm');
   await expect(dialog.getByRole('link', { name: 'Save the captions' })).toBeVisible();
   await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
-  // What is told there is what the page says at this frame.
+  // The caption is the page's sentence for this frame.
   expect(told[0]?.text.length).toBeGreaterThan(20);
   await expect(simulator.why).toContainText(told[0]?.text ?? '');
   // The frame itself, and for comparison the one before it.
-  const shown = await roomStage(simulator, 9);
-  const other = await roomStage(simulator, 7);
+  const shown = await audienceStage(simulator, 9);
+  const other = await audienceStage(simulator, 7);
   expect(await differing(page, png, shown)).toBeLessThan(0.002);
   expect(await differing(page, png, other)).toBeGreaterThan(0.006);
 });
 
-test('an export that is given up leaves nothing behind', async ({ simulator, page }) => {
+test('a cancelled export leaves nothing behind', async ({ simulator, page }) => {
   const dialog = await dialogAt(simulator, '#/kafka/slow-follower/20');
   await dialog.getByLabel('Size').selectOption('360');
   const before = await page.evaluate(() => document.body.childElementCount);
@@ -216,7 +216,7 @@ test('a browser without an encoder says so, and makes a GIF', async ({ simulator
   expect(gif).toEqual([640, 360]);
 });
 
-test('what cannot be exported is refused with the reason', async ({ simulator, page }) => {
+test('an invalid export is rejected with the reason', async ({ simulator, page }) => {
   const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
   await choose(dialog, '360', 9, 3);
   await expect(dialog.getByTestId('export-plan')).toContainText('the first one first');

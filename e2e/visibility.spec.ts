@@ -35,13 +35,13 @@ test('the first visit shows its choices whole', async ({ simulator, page }) => {
   await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
 });
 
-test('the list has a pip for each beat', async ({ simulator, page }) => {
+test('the list has a dot for each step', async ({ simulator, page }) => {
   await simulator.open('#/kafka/leader-crash/elected');
   await expect(page.locator('.pips')).toHaveText('9 of 19');
   await expect(page.locator('.pips i')).toHaveCount(19);
 });
 
-test('what comes next is told once one has predicted', async ({ simulator, page }) => {
+test('the next event is revealed only after the prediction', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await simulator.tab('Next');
   await expect(page.getByTestId('next')).toContainText('once you have predicted');
@@ -64,7 +64,7 @@ test('run until, the branches and the view switch share one row', async ({ simul
   expect(await cutOff(page.getByTestId('run-until'))).toBe(0);
 });
 
-test('a message goes with the next click beside it', async ({ simulator, page }) => {
+test('a click outside a message dismisses it', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await page.getByRole('button', { name: 'Branch here' }).click();
   const message = page.getByTestId('message');
@@ -86,7 +86,7 @@ test('a message leaves the stage in sight', async ({ simulator, page }) => {
   }
 });
 
-test('the pages to read stand in two even rows on a phone', async ({ page }) => {
+test('on a phone the links to the reference pages form two even rows', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('#/questions');
   const links = page.getByRole('navigation', { name: 'Learn' }).getByRole('link');
@@ -111,7 +111,7 @@ test('describe has two lines, which scroll or wrap in the panel', async ({ simul
   expect(await simulator.frame()).toBe(76);
 });
 
-test('broken invariants leave the title its room', async ({ simulator, page }) => {
+test('broken invariants do not truncate the title', async ({ simulator, page }) => {
   await simulator.open('#/kafka/two-rounds/76');
   for (const width of [1280, 1200, 1024]) {
     await page.setViewportSize({ width, height: 720 });
@@ -119,7 +119,7 @@ test('broken invariants leave the title its room', async ({ simulator, page }) =
   }
 });
 
-test('the notes keep the beat of the playhead in view', async ({ page, simulator }) => {
+test('the notes keep the current step in view', async ({ page, simulator }) => {
   await simulator.open('#/kafka/frozen-leader/0');
   await page.getByRole('tab', { name: 'Notes' }).click();
   await simulator.press('End');
