@@ -35,8 +35,8 @@ const startInOneFile = {
 };
 
 /**
- * One chunk for each chapter of scenarios, going by the prefix of the file name (`k2-02-slow-follower.ts`). A lesson
- * then waits for a few kB, and the list for about ten requests instead of one for each scenario.
+ * Groups scenarios by chapter, going by the prefix of the file name (`k2-02-slow-follower.ts`), into chunks of a few
+ * scenarios each. A lesson then waits for about 6 kB (gzip) at most, and the list does not take a request per scenario.
  */
 const scenariosByChapter = {
   name: (id: string) => {
@@ -44,6 +44,8 @@ const scenariosByChapter = {
       /models[\\/](\w+)[\\/]scenarios[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
     return model === undefined ? null : `${model}-${chapter}scenarios`;
   },
+  debugName: 'scenarios',
+  maxSize: 32_000,
   includeDependenciesRecursively: false,
 };
 

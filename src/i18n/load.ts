@@ -1,13 +1,13 @@
 import { ENGLISH, type Chosen, type Language } from './messages';
 
-/** Fetches a language. English is always here; another one comes when it is first wanted. Rejects without a network. */
+/** Loads a language. English is always bundled; any other is fetched on first use, which rejects offline. */
 export async function loadLanguage(language: Language): Promise<Chosen> {
   if (language === 'en') return ENGLISH;
   const { zh } = await import('./zh');
   return { language, tables: zh, lessons: null };
 }
 
-/** The same with what the language says of the lessons, for the worker. */
+/** Loads a language together with its lesson texts, for the worker. */
 export async function loadLanguageAndLessons(language: Language): Promise<Chosen> {
   const known = await loadLanguage(language);
   if (language === 'en') return known;

@@ -20,7 +20,7 @@ const chapters: Readonly<Record<Chapter, string>> = {
   'Found by random walks': '随机游走发现的错误',
 };
 
-/** Chinese of the lessons: the chapters, the exercises, and the scenarios that the list shows first. */
+/** The Chinese lesson texts: chapter titles, exercises and the first scenarios of the list. */
 export const lessons: LessonTexts = {
   chapters,
   exercises,

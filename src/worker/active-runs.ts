@@ -3,12 +3,19 @@ import type { FrameIndex, StepNumber } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import type { Exercise } from '../lessons/exercise';
 import { checkGrowth } from './growth-limits';
-import { retryWriting, showUpTo, undoneOf, type ActiveRun, type OpenRun } from './open-run';
+import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
 import { Rejection } from './rejection';
 import type { Run, RunSource } from './run';
 import { loadRun, newRun, replay } from './storage/load-run';
 import type { RunRepository } from './storage/run-repository';
-import { saveRun, sessionPut, solve, toMemory, undonePut, type Puts } from './storage/save-run';
+import {
+  saveRun,
+  sessionPut,
+  recordSolutions,
+  fallBackToMemory,
+  undonePut,
+  type Puts,
+} from './storage/save-run';
 import { anyTrouble, browserTrouble } from './storage/store-problem';
 import type { TabMessage } from './tab-message';
 import type { Role, TabCoordinator } from './tabs';
@@ -82,12 +89,12 @@ export class ActiveRuns {
     if (active === null) {
       return await this.activate(runId, puts, async (role) => {
         const open = await this.load(runId, fresh, role);
-        movePlayhead(open, frameOf(open.whole));
+        movePlayhead(open, frameOf(open.fullTrack));
         return open;
       });
     }
     const { open } = active;
-    movePlayhead(open, frameOf(open.whole));
+    movePlayhead(open, frameOf(open.fullTrack));
     if (active.role === 'writer') retryWriting(open);
     await saveRun(this.repository, active, puts);
     return active;
@@ -104,13 +111,13 @@ export class ActiveRuns {
     const parent = this.parentWithUndoneCommands(run);
     const puts = [
       ...sessionPut(run.runId),
-      ...solve(this.repository, this.exercises, open, from),
+      ...recordSolutions(this.repository, this.exercises, open, from),
       ...(parent === null || parent.open.writer === null ? [] : undonePut(parent.open, 0)),
     ];
     const active = await this.activate(run.runId, puts, () => Promise.resolve(open));
     // A stored parent changes only if the transaction that records the change succeeded.
     if (parent !== null && (open.writer !== null || parent.open.writer === null)) {
-      showUpTo(parent.open, parent.open.whole.commands.length);
+      showUpTo(parent.open, parent.open.fullTrack.commands.length);
       await this.announce(parent);
     }
     return active;
@@ -123,7 +130,11 @@ export class ActiveRuns {
     const from = open.track.frameCount;
     open.track.perform(command);
     open.playhead = open.track.frameCount - 1;
-    await saveRun(this.repository, active, solve(this.repository, this.exercises, open, from));
+    await saveRun(
+      this.repository,
+      active,
+      recordSolutions(this.repository, this.exercises, open, from),
+    );
     await this.announce(active);
     return active;
   }
@@ -133,7 +144,7 @@ export class ActiveRuns {
     const { open } = active;
     showUpTo(open, step);
     open.playhead = open.track.frameCount - 1;
-    const puts = open.writer === null ? [] : undonePut(open, undoneOf(open));
+    const puts = open.writer === null ? [] : undonePut(open, undoneCount(open));
     await saveRun(this.repository, active, puts);
     await this.announce(active);
     return active;
@@ -147,7 +158,7 @@ export class ActiveRuns {
     try {
       await open.writer?.savePlayhead(frame);
     } catch (error) {
-      toMemory(this.repository, open, browserTrouble(error, open.run.runId));
+      fallBackToMemory(this.repository, open, browserTrouble(error, open.run.runId));
     }
   }
 
@@ -157,12 +168,12 @@ export class ActiveRuns {
     // A run that fell back to memory in this tab has steps of its own.
     if (active?.role !== 'reader' || this.repository.memory.has(message.runId)) return null;
     const { open } = active;
-    const { whole } = open;
-    const known = whole.commands.length;
+    const { fullTrack } = open;
+    const known = fullTrack.commands.length;
     try {
       if (message.steps > known) {
         const added = await this.repository.store?.readSince(message.runId, known);
-        for (const command of added?.commands ?? []) whole.perform(command);
+        for (const command of added?.commands ?? []) fullTrack.perform(command);
       }
     } catch (error) {
       open.trouble = anyTrouble(error, message.runId);
@@ -173,16 +184,16 @@ export class ActiveRuns {
 
   /** Becomes the writer of a run that this tab followed, and reloads it. False if the run has been closed. */
   async takeOver(active: ActiveRun): Promise<boolean> {
-    const { run, whole, playhead } = active.open;
+    const { run, fullTrack, playhead } = active.open;
     if (this.find(run.runId) !== active) return false;
     active.role = 'writer';
     try {
-      const loaded = await this.load(run.runId, { run, commands: whole.commands }, 'writer');
+      const loaded = await this.load(run.runId, { run, commands: fullTrack.commands }, 'writer');
       active.open = loaded;
       loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
       if (this.repository.memory.has(run.runId)) await saveRun(this.repository, active, []);
     } catch (error) {
-      toMemory(this.repository, active.open, anyTrouble(error, run.runId));
+      fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
     }
     return true;
   }
@@ -190,16 +201,17 @@ export class ActiveRuns {
   /** Replays every open run in the current language. */
   async replayAll(): Promise<void> {
     for (const { open } of this.runs.values()) {
-      const { run, whole, track } = open;
-      open.whole = await replay({ run, commands: whole.commands });
-      open.track = track === whole ? open.whole : open.whole.upTo(track.commands.length);
+      const { run, fullTrack, track } = open;
+      open.fullTrack = await replay({ run, commands: fullTrack.commands });
+      open.track =
+        track === fullTrack ? open.fullTrack : open.fullTrack.upTo(track.commands.length);
     }
   }
 
   /** Branching ends redo on the parent, which shows its undone commands again. Null if there are none to show. */
   private parentWithUndoneCommands({ forkedFrom }: Run): ActiveRun | null {
     const parent = forkedFrom === null ? null : this.find(forkedFrom.runId);
-    return parent?.role === 'writer' && undoneOf(parent.open) > 0 ? parent : null;
+    return parent?.role === 'writer' && undoneCount(parent.open) > 0 ? parent : null;
   }
 
   private async load(runId: string, fresh: RunSource | null, role: Role): Promise<OpenRun> {

@@ -37,7 +37,7 @@ function summaryOf(scenario: Scenario): ScenarioSummary {
   const { id, number, modelId, start, steps } = scenario;
   const localized = localizeScenario(scenario);
   const beats: StepSummary[] = [];
-  // A question is asked on the way to the next beat, also where its own step has none.
+  // A question counts towards the next labelled step, even if its own step has no label.
   let asked = '';
   for (const { beat, question } of [{ beat: start, question: undefined }, ...steps]) {
     asked += question === undefined ? '' : localized.question(question, beat).ask;

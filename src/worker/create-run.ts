@@ -70,7 +70,10 @@ async function copiedRun(
   return { ...result, playhead: result.track.lastFrameOf(step) };
 }
 
-/** The run of a file. Rejects with InputError that names the field, with a Refusal for what is no run file. */
+/**
+ * The run in a file. Rejects with an InputError that names the field, or with a Rejection if it is no run
+ * file.
+ */
 export async function importedRun(
   scenarios: Scenarios,
   text: string,
@@ -94,7 +97,7 @@ async function replayNew(
   return { run, track, from, playhead: 0 };
 }
 
-/** Replays what a person gave; a configuration that the model refuses is named as the input it is. */
+/** Replays the user's input. If the model rejects the configuration, the error names the field under `config`. */
 async function replayInput(source: Parameters<typeof replay>[0]): Promise<TrackHandle> {
   try {
     return await replay(source);

@@ -64,7 +64,7 @@ export const handlers = {
   }),
 
   /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
-  catalogue: async ({ queue, scenarios, exercises, repository }: WorkerContext, _: object) => {
+  catalogue: async ({ queue, scenarios, exercises, repository }: WorkerContext) => {
     // Outside the queue, so that frames do not wait for the network.
     const loaded = await scenarios.loadAll();
     return await queue.run(async () => {
@@ -74,7 +74,7 @@ export const handlers = {
   },
 
   /** Opens the run that was open last, or else the first scenario. */
-  openLast: opening(({ loader }, _: object) => loader.openLast()),
+  openLast: opening(({ loader }) => loader.openLast()),
 
   /** Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. */
   openScenario: opening(({ loader }, params: { scenarioId: string; at: number | string | null }) =>
@@ -158,16 +158,19 @@ export const handlers = {
 
   /** Lists the comparisons: the same commands before and after a change to Kafka. */
   comparisons: queued(
-    ({ comparisons }, _: object): ComparisonList => comparisons.list() as ComparisonList,
+    async (context): Promise<ComparisonList> =>
+      (await context.loadComparisons()).list() as ComparisonList,
   ),
 
   /** One instant of a comparison; null selects the instant at which its runs diverge. */
   compare: queued(
-    (
-      { comparisons }: WorkerContext,
+    async (
+      context,
       params: { id: string; at: number | null; columns: number },
     ): Promise<ComparedInstant> =>
-      comparisons.compare({ type: 'compare', ...params }) as Promise<ComparedInstant>,
+      (await (
+        await context.loadComparisons()
+      ).compare({ type: 'compare', ...params })) as ComparedInstant,
   ),
 };
 

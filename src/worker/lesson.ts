@@ -9,14 +9,14 @@ import { worker as t } from './messages/worker';
 import type { StepInfo, QuestionInfo } from './protocol';
 import { sameData } from './storage/same-data';
 
-/** Beats of steps given by hand that are listed; the newest. A rail with more of them tells nothing. */
-const HAND_BEATS_MAX = 500;
+/** How many of the user's newest commands are listed as steps. A progress bar with more would be unreadable. */
+const USER_STEPS_MAX = 500;
 
-/** What a scenario says about a run: the words of the steps that the run has in common with it. */
+/** The scenario's narration and questions for the steps that a run shares with it. */
 export interface Lesson {
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
-  /** The language that the words of beats and questions are in. */
+  /** The language of the narration and the questions. */
   readonly language: Language;
   /** What the scenario is taken from. */
   readonly sources: readonly Source[];
@@ -25,18 +25,18 @@ export interface Lesson {
 }
 
 /**
- * The lesson of a run. Its leading steps that are the scenario's have the scenario's beats and questions. With
- * another configuration there are none, since names, texts and questions tell what happens with the scenario's
- * numbers. All further steps were given by hand and are called by their command. Throws when no choice of a
- * question is right: our bug.
+ * The lesson of a run. Leading steps that match the scenario get its labels, narration and questions. A run
+ * with another configuration gets none, because those texts depend on the scenario's numbers. All later steps
+ * are the user's and are named after their command. Throws if no choice of a question is correct, which is a
+ * bug.
  */
 export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
   const shared = sharedSteps(taught, track);
   return {
     beats: [
-      ...scenarioBeats(taught, track, shared),
-      ...handBeats(track, Math.max(shared, track.commands.length - HAND_BEATS_MAX)),
+      ...scenarioSteps(taught, track, shared),
+      ...userSteps(track, Math.max(shared, track.commands.length - USER_STEPS_MAX)),
     ],
     questions: taught === null ? [] : questionsOf(taught, track, { shared, grade }),
     language: taught === null ? chosen().language : localizeScenario(taught).language,
@@ -53,14 +53,14 @@ export function sharedSteps(scenario: Scenario | null, track: TrackHandle): Step
 }
 
 /** How many leading commands of the run the scenario gave, under whatever configuration: undo ends there. */
-export function givenSteps(scenario: Scenario | null, track: TrackHandle): StepNumber {
+export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): StepNumber {
   if (scenario === null) return 0;
   const equal = equalSteps(scenario, track);
   const next = track.commands[equal];
-  // A step of the scenario's clock that a branch cut short was not given by hand.
+  // A clock step of the scenario that a branch shortened is not the user's command.
   const own = scenario.steps[equal]?.command.type;
-  const isCut = next?.type === 'advanceClock' && next.stopAfter !== undefined;
-  return isCut && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
+  const isShortened = next?.type === 'advanceClock' && next.stopAfter !== undefined;
+  return isShortened && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
 }
 
 function equalSteps(scenario: Scenario, track: TrackHandle): StepNumber {
@@ -74,28 +74,28 @@ function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario i
   return scenario !== null && sameData(scenario.config, track.config);
 }
 
-function scenarioBeats(
+function scenarioSteps(
   scenario: Scenario | null,
   track: TrackHandle,
   shared: StepNumber,
 ): readonly StepInfo[] {
   if (scenario === null)
-    return [beatAt(track, 0, { label: 'opening', name: t().opening, text: null })];
-  const told = localizeScenario(scenario);
+    return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
+  const localized = localizeScenario(scenario);
   const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
   return beats.flatMap((beat, step) =>
-    beat === undefined ? [] : [beatAt(track, step, told.beat(beat))],
+    beat === undefined ? [] : [stepInfo(track, step, localized.beat(beat))],
   );
 }
 
-function handBeats(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
+function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
   return track.commands.slice(after).map(({ type }, index) => {
     const name = commandName(type);
-    return beatAt(track, after + index + 1, { label: type, name, text: null });
+    return stepInfo(track, after + index + 1, { label: type, name, text: null });
   });
 }
 
-function beatAt(
+function stepInfo(
   track: TrackHandle,
   step: StepNumber,
   { label, name, text }: { label: string; name: string; text: string | null },
@@ -110,14 +110,14 @@ function questionsOf(
   track: TrackHandle,
   { shared, grade }: { shared: StepNumber; grade: Grader },
 ): readonly QuestionInfo[] {
-  const told = localizeScenario(scenario);
+  const localized = localizeScenario(scenario);
   return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
     if (asked === undefined) return [];
-    const question = told.question(asked, beat);
+    const question = localized.question(asked, beat);
     const step = index + 1;
     const from = track.stepStarts[step] ?? 0;
     const answeredAt = track.lastFrameOf(step);
-    const judged = grade(scenario, question, track.frames({ from, to: answeredAt + 1 }));
-    return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...judged }];
+    const graded = grade(scenario, question, track.frames({ from, to: answeredAt + 1 }));
+    return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...graded }];
   });
 }

@@ -5,38 +5,41 @@ import type { Run } from './run';
 import type { RunWriter } from './storage/run-writer';
 import type { RunLock, Role } from './tabs';
 
-/** A run that was opened in this tab: what it is, its frames, and where it is kept. */
+/** A run that is loaded in this tab: its identity, its frames and its storage. */
 export interface OpenRun {
   run: Run;
-  /** What is shown: the run without the commands that were taken back last. */
+  /** What is shown: the run without its undone commands. */
   track: TrackHandle;
-  /** The run with them, as it is stored; the same as `track` when none is taken back. */
-  whole: TrackHandle;
+  /** The run as it is stored, including undone commands. It is `track` itself if there are none. */
+  fullTrack: TrackHandle;
   playhead: FrameIndex;
   /** Exercises that this run solves, with the first frame at which it does. */
   solved: ReadonlyMap<string, FrameIndex>;
   /** Where it is written; null for a reader and for a run that goes on in memory. */
   writer: RunWriter | null;
-  /** Writes it when it is opened again, if it went to memory because the browser refused; else null. */
+  /** The writer to retry with when the run is reopened, if a write failed; otherwise null. */
   retry: RunWriter | null;
   trouble: StorageTrouble | null;
 }
 
-/** How many of the run's newest commands are taken back. */
-export function undoneOf({ whole, track }: Pick<OpenRun, 'whole' | 'track'>): StepNumber {
-  return whole.commands.length - track.commands.length;
+/** How many of the run's newest commands are undone. */
+export function undoneCount({
+  fullTrack,
+  track,
+}: Pick<OpenRun, 'fullTrack' | 'track'>): StepNumber {
+  return fullTrack.commands.length - track.commands.length;
 }
 
-/** Shows the run up to and including a step; later commands are taken back, not lost. The playhead stays inside. */
+/** Shows the run up to and including a step. Later commands count as undone, and the playhead is clamped. */
 export function showUpTo(open: OpenRun, step: StepNumber): void {
-  const { whole } = open;
+  const { fullTrack } = open;
   if (step !== open.track.commands.length) {
-    open.track = step >= whole.commands.length ? whole : whole.upTo(step);
+    open.track = step >= fullTrack.commands.length ? fullTrack : fullTrack.upTo(step);
   }
   open.playhead = Math.min(open.playhead, open.track.frameCount - 1);
 }
 
-/** Lets a run that went to memory, because the browser refused, be written again. */
+/** Lets a run that fell back to memory after a failed write be written again. */
 export function retryWriting(open: OpenRun): void {
   if (open.retry === null) return;
   open.writer = open.retry;

@@ -15,18 +15,21 @@ export type { Mark } from '../engine/mark';
 export type { Gap, Overview } from '../engine/overview';
 export type { SpaceTime } from '../engine/space-time';
 
-/** What the worker tells: types only, as replies carry them (protocol.ts). */
+/** The data that responses carry. This file holds only types. */
 
-/** What a command would do, computed on a copy of the frame at which one stands. */
+/** What a command would do, computed on a copy of the run at the current frame. */
 export interface Preview {
-  /** The later frame after which the command comes, since all up to it happens at once; null: after this one. */
+  /**
+   * The later frame after which the command would run, because the frames up to it are atomic; null if it runs
+   * after this one.
+   */
   readonly notBefore: FrameIndex | null;
   readonly sentences: readonly string[];
   /** Name of the first error. */
   readonly error: string | null;
   /** Numbers and states that the command itself changes, such as `HW 1 → 0`. */
   readonly changes: readonly string[];
-  /** The answer to a request that is only sent: what comes of it if nothing else is done meanwhile. */
+  /** For a command that only sends a request: the response that arrives if nothing else is done. */
   readonly later: {
     readonly ms: Ms;
     readonly sentence: string;
@@ -54,7 +57,7 @@ export interface Catalogue {
     readonly scenarios: readonly ScenarioSummary[];
   }[];
   readonly exercises: readonly ExerciseSummary[];
-  /** Runs of one's own that are stored in this browser, newest first. */
+  /** The user's runs in this browser, newest first. */
   readonly runs: readonly RunSummary[];
 }
 
@@ -64,19 +67,19 @@ export interface ScenarioSummary {
   readonly number: string;
   readonly title: string;
   readonly summary: string;
-  /** The language that its words are in: English where the chosen one has none. */
+  /** The language of its texts: English if it has no translation. */
   readonly language: Language;
   readonly modelId: string;
   readonly beats: readonly StepSummary[];
 }
 
-/** A beat of a scenario that is not open. */
+/** A labelled step of a scenario, as the list knows it. */
 export interface StepSummary {
-  /** Names it in addresses and files. */
+  /** Identifies the step in URLs and files. */
   readonly label: string;
-  /** What is read. */
+  /** The display name. */
   readonly name: string;
-  /** Letters of its narration and of the question before it. */
+  /** The length of its narration and of the question before it, in characters. */
   readonly letters: number;
   /** Whether a question is asked before it. */
   readonly isAsked: boolean;
@@ -109,13 +112,13 @@ export interface RunSummary {
 export interface RunInfo {
   readonly runId: string;
   readonly title: string;
-  /** A run of one's own, which commands extend; false for a scenario's own run, which never changes. */
+  /** True for a user's run, which commands extend; false for a scenario's own run, which never changes. */
   readonly isOwn: boolean;
   readonly modelId: string;
   readonly modelTitle: string;
   readonly scenarioId: string | null;
   readonly scenarioNumber: string | null;
-  /** The language that the words of beats and questions are in. */
+  /** The language of the narration and the questions. */
   readonly language: Language;
   readonly config: ClusterConfig;
   /** The commands that the model understands, in the order in which to offer them. */
@@ -138,27 +141,27 @@ export interface RunInfo {
   readonly family: readonly RunBranch[];
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
   readonly role: 'writer' | 'reader';
-  /** Names of the command that undo takes back and of the one that redo gives again; null: there is none. */
+  /** The names of the commands that undo and redo would affect; null if there is none. */
   readonly undo: string | null;
   readonly redo: string | null;
   readonly storage: StorageInfo;
 }
 
-/** One line of the branches' railway. */
+/** One run in the tree of branches. */
 export interface RunBranch {
   readonly runId: string;
   readonly title: string;
   readonly parentId: string | null;
-  /** Frame of the parent after which it parts. */
+  /** The frame of the parent after which it diverges. */
   readonly parentFrame: FrameIndex | null;
   readonly frames: number;
 }
 
-/** A named moment; `frame` is the last frame of its step. Steps given by hand have their command's name. */
+/** A labelled step; `frame` is its last frame. The user's steps are named after their command. */
 export interface StepInfo {
-  /** Names it in addresses and files. */
+  /** Identifies the step in URLs and files. */
   readonly label: string;
-  /** What is read. */
+  /** The display name. */
   readonly name: string;
   readonly step: StepNumber;
   readonly firstFrame: FrameIndex;
@@ -168,7 +171,7 @@ export interface StepInfo {
   readonly text: string | null;
 }
 
-/** Asked while the playhead stands before `step`. */
+/** Asked while the playhead is just before `step`. */
 export interface QuestionInfo extends GradedQuestion {
   readonly step: StepNumber;
   /** Last frame before the step: where it is asked. */
@@ -190,7 +193,7 @@ export interface InvariantInfo {
   } | null;
 }
 
-/** Where the run is kept. `trouble` is a sentence for the page; the run goes on in memory. */
+/** Where the run is stored. With `trouble`, the run continues in memory. */
 export interface StorageInfo {
   readonly kind: 'indexeddb' | 'memory';
   readonly trouble: StorageTrouble | null;
@@ -207,7 +210,10 @@ export interface StorageTrouble {
   readonly runId: string | null;
 }
 
-/** One frame as the page draws it. Logs are cut to a window of `columns` offsets that ends at the next free one. */
+/**
+ * One frame as the page draws it. Logs are limited to a window of `columns` offsets that ends at the next free
+ * one.
+ */
 export interface FrameData {
   readonly index: FrameIndex;
   readonly step: StepNumber;
@@ -230,7 +236,7 @@ export interface FrameData {
   readonly readableEnd: Offset;
 }
 
-/** An answer to why, with the frame that caused it, if there is one. */
+/** An explanation for Why, with the frame that caused it, if there is one. */
 export interface Answer extends Explanation {
   readonly cause: { readonly frame: FrameIndex; readonly sentence: string } | null;
 }
@@ -238,14 +244,14 @@ export interface Answer extends Explanation {
 /** Two runs of the same commands at one instant of their common virtual time. */
 export interface Compared {
   readonly comparison: ComparisonSummary;
-  /** How many instants there are, which one this is, and from which on the runs differ; null: they never do. */
+  /** The number of instants, the index of this one, and the first at which the runs differ (null if none). */
   readonly instants: number;
   readonly at: number;
   readonly parts: number | null;
   readonly nowMs: Ms;
   readonly before: ComparedFrame;
   readonly after: ComparedFrame;
-  /** Leader, ISR, high watermark, logs and answers of both, as lines of text. */
+  /** Leader, ISR, high watermark, logs and responses of both runs, as lines of text. */
   readonly facts: readonly ComparedFact[];
 }
 

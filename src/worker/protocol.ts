@@ -18,11 +18,16 @@ export const NO_STORE = 'memory';
 
 type Handlers = typeof handlers;
 
+/** A handler's second parameter; `unknown` if it has none. */
+type ParamsOf<Handler> = Handler extends (context: never, params: infer Params) => unknown
+  ? Params
+  : never;
+
 export type RequestType = keyof Handlers;
 
 /** A request of the given type: its name and the parameters of its handler. */
 export type RequestOf<Type extends RequestType> = {
-  [Name in Type]: { readonly type: Name } & Parameters<Handlers[Name]>[1];
+  [Name in Type]: { readonly type: Name } & ParamsOf<Handlers[Name]>;
 }[Type];
 
 export type Request = RequestOf<RequestType>;

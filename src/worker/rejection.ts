@@ -43,7 +43,7 @@ export function nothingTo(
 }
 
 /** Another tab writes this run. */
-export function readerOnly(title: string): Rejection {
+export function lockedByAnotherTab(title: string): Rejection {
   return new Rejection({ kind: 'reader', field: 'runId' }, (t) => ({
     reason: t.openElsewhere(title),
     advice: t.doItThere,

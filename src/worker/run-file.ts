@@ -53,10 +53,7 @@ export function writeRunFile(source: RunSource): string {
   return `{\n${fields.join('')}  "commands": [${lines}${end}]\n}\n`;
 }
 
-/**
- * Reads the text of a run file. Throws InputError naming the field and the reason, or a Refusal when a newer
- * isrscope wrote it.
- */
+/** Parses a run file. Throws an InputError that names the field, or a Rejection for a newer format. */
 export function readRunFile(fileText: unknown): RunFile {
   if (typeof fileText !== 'string') throw wrongInput('file', (t) => t.notAText);
   if (fileText.length > RUN_FILE_BYTES_MAX) {

@@ -3,12 +3,12 @@ import type { StepNumber } from '../core/ids';
 import { commandName, offeredTypes } from '../models';
 import type { Scenario } from '../lessons/scenario';
 import { endsFrom } from '../engine/runs-clock';
-import { givenSteps, lessonOf } from './lesson';
+import { scenarioCommandCount, lessonOf } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import type { ActiveRun } from './open-run';
 import type { RunInfo } from './protocol';
 
-/** Everything about the run on the page that does not depend on the frame. */
+/** Everything about an open run that does not depend on the frame. */
 export function runInfo(
   active: ActiveRun,
   around: {
@@ -52,18 +52,18 @@ export function runInfo(
       .filter(([, frame]) => frame < track.frameCount)
       .map(([exerciseId, frame]) => ({ exerciseId, frame })),
     role: active.role,
-    ...ends(active, givenSteps(scenario, track)),
+    ...ends(active, scenarioCommandCount(scenario, track)),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
   };
 }
 
-/** What undo and redo would do: only the writer of a run of one's own has either, and the scenario's steps stay. */
+/** What undo and redo would do. Only the writer of a user's run has them, and the scenario's steps stay. */
 function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo' | 'redo'> {
-  const { run, track, whole } = open;
+  const { run, track, fullTrack } = open;
   if (run.kind !== 'own' || role !== 'writer') return { undo: null, redo: null };
   const { length } = track.commands;
   const last = length > given ? track.commands[length - 1] : undefined;
-  const next = whole.commands[length];
+  const next = fullTrack.commands[length];
   return {
     undo: last === undefined ? null : commandName(last.type),
     redo: next === undefined ? null : commandName(next.type),

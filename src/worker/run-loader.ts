@@ -4,7 +4,7 @@ import type { FrameIndex, StepNumber } from '../core/ids';
 import { forkAt } from '../engine/fork';
 import { endsFrom } from '../engine/runs-clock';
 import type { TrackHandle } from '../engine/track-handle';
-import { givenSteps } from './lesson';
+import { scenarioCommandCount } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import { checkCommand } from './check-input';
 import {
@@ -14,12 +14,12 @@ import {
   type NewRun,
   type NewRunOptions,
 } from './create-run';
-import { undoneOf, type OpenRun, type ActiveRun } from './open-run';
+import { undoneCount, type OpenRun, type ActiveRun } from './open-run';
 import type { StorageTrouble } from './protocol';
 import { checkGrowth } from './growth-limits';
 import { rejections } from './messages/rejections';
 import { checkFrame } from './queries';
-import { notFound, nothingTo, readerOnly, Rejection, wrongInput } from './rejection';
+import { notFound, nothingTo, lockedByAnotherTab, Rejection, wrongInput } from './rejection';
 import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
 import type { Scenarios } from './scenarios';
 import { UnusableRun } from './storage/store-problem';
@@ -126,7 +126,7 @@ export class RunLoader {
     if (!offeredTypes(track.modelId).includes(command.type)) {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
-    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneOf(open) === 0;
+    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneCount(open) === 0;
     if (isEnd && run.kind === 'own' && role === 'writer')
       return await this.runs.extend(active, command);
     return await this.branch(active, after, command);
@@ -135,7 +135,7 @@ export class RunLoader {
   /** Undoes the newest command of a user's run. Commands that came from the scenario cannot be undone. */
   async undo(active: ActiveRun): Promise<ActiveRun> {
     const { run, track } = this.editable(active);
-    const given = givenSteps(this.scenarios.cached(run.scenarioId), track);
+    const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
     const { length } = track.commands;
     if (length <= given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
     return await this.runs.showStep(active, length - 1);
@@ -143,9 +143,9 @@ export class RunLoader {
 
   /** Redoes the command that was undone last. */
   async redo(active: ActiveRun): Promise<ActiveRun> {
-    const { track, whole } = this.editable(active);
+    const { track, fullTrack } = this.editable(active);
     const { length } = track.commands;
-    if (length === whole.commands.length) {
+    if (length === fullTrack.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
     }
     return await this.runs.showStep(active, length + 1);
@@ -153,7 +153,7 @@ export class RunLoader {
 
   /** Throws a Rejection unless this is a user's run and this tab writes it. */
   private editable({ open, role }: ActiveRun): OpenRun {
-    if (role === 'reader') throw readerOnly(this.repository.titleOf(open.run));
+    if (role === 'reader') throw lockedByAnotherTab(this.repository.titleOf(open.run));
     if (open.run.kind === 'own') return open;
     throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
   }

@@ -1,6 +1,6 @@
 import type { RunRepository } from './storage/run-repository';
 import { runOf } from './storage/load-run';
-import { notFound, readerOnly, Rejection, storageFailed, wrongInput } from './rejection';
+import { notFound, lockedByAnotherTab, Rejection, storageFailed, wrongInput } from './rejection';
 import { fileNameOf } from '../i18n/file-name';
 import { writeRunFile } from './run-file';
 import type { RunSource } from './run';
@@ -48,7 +48,7 @@ export class RunManagement {
   private async asWriter(runId: string, title: string, action: () => Promise<void>): Promise<void> {
     const lock = await this.tabs.lock(runId, () => undefined);
     try {
-      if (lock.role === 'reader') throw readerOnly(title);
+      if (lock.role === 'reader') throw lockedByAnotherTab(title);
       await action();
     } finally {
       lock.release();
@@ -57,8 +57,8 @@ export class RunManagement {
 
   /** The run's commands, or its id when only its raw stored values can be exported. */
   private async sourceOf(runId: string): Promise<RunSource | string> {
-    const kept = this.runs.find(runId)?.open ?? this.repository.memory.get(runId);
-    if (kept !== undefined) return { run: kept.run, commands: kept.track.commands };
+    const inMemory = this.runs.find(runId)?.open ?? this.repository.memory.get(runId);
+    if (inMemory !== undefined) return { run: inMemory.run, commands: inMemory.track.commands };
     try {
       const stored = (await this.repository.store?.read(runId)) ?? null;
       if (stored === null) throw notFound('run', runId);

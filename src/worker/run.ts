@@ -39,7 +39,7 @@ export function scenarioRunId(scenario: Scenario): string {
   return `${scenario.id}@${shortHash(JSON.stringify([scenario.modelId, config, commands]))}`;
 }
 
-/** The scenario that an id of {@link scenarioRunId} names; null for the id of a run of one's own. */
+/** The scenario that an id from {@link scenarioRunId} names; null for the id of a user's run. */
 export function scenarioIdOf(runId: string): string | null {
   const end = runId.indexOf('@');
   return end === -1 ? null : runId.slice(0, end);
@@ -62,7 +62,7 @@ export function scenarioRun(scenario: Scenario): RunSource {
   };
 }
 
-/** Eight hexadecimal digits of a text (FNV-1a, 32 bit): tells texts apart, protects nothing. */
+/** A 32-bit FNV-1a hash as eight hexadecimal digits. It is not cryptographic. */
 function shortHash(text: string): string {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index += 1) {
@@ -71,7 +71,7 @@ function shortHash(text: string): string {
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Id of the oldest known ancestor; `parentOf` answers null for a run without one or an unknown run. */
+/** The id of the oldest known ancestor. `parentOf` returns null for an unknown run or one without a parent. */
 export function rootOf(runId: string, parentOf: (runId: string) => string | null): string {
   const seen = new Set<string>();
   let root = runId;

@@ -2,7 +2,7 @@ import type { FrameIndex } from '../core/ids';
 import type { Exercise } from '../lessons/exercise';
 import type { Grader } from '../lessons/grading';
 import { ActiveRuns } from './active-runs';
-import { ComparisonRunner } from './comparison-runner';
+import type { ComparisonRunner } from './comparison-runner';
 import { handlers } from './handlers';
 import type { ActiveRun } from './open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
@@ -37,6 +37,7 @@ export interface SimulationOptions {
  */
 export class Simulation {
   private readonly context: WorkerContext;
+  private comparisons: ComparisonRunner | null = null;
   private revision = 0;
 
   constructor(private readonly options: SimulationOptions) {
@@ -60,7 +61,7 @@ export class Simulation {
       runs,
       loader: new RunLoader({ scenarios, repository, runs, newId: () => options.newId() }),
       management: new RunManagement(repository, runs, tabs),
-      comparisons: new ComparisonRunner(),
+      loadComparisons: () => this.loadComparisons(),
       snapshot: (active) => this.snapshot(active),
     };
     tabs.listen((message) => {
@@ -79,6 +80,12 @@ export class Simulation {
     } catch (error) {
       return this.fail(error, 'runId' in request ? request.runId : undefined);
     }
+  }
+
+  /** Comparisons have their own routes and import a dozen scenarios, which would break the first frame's size budget. */
+  private async loadComparisons(): Promise<ComparisonRunner> {
+    this.comparisons ??= new (await import('./comparison-runner')).ComparisonRunner();
+    return this.comparisons;
   }
 
   /** Queues work that another tab caused. */
@@ -120,7 +127,7 @@ export class Simulation {
 function rescue(active: ActiveRun | null): string | null {
   if (active === null) return null;
   try {
-    return writeRunFile({ run: active.open.run, commands: active.open.whole.commands });
+    return writeRunFile({ run: active.open.run, commands: active.open.fullTrack.commands });
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import { whole } from '../input/schemas';
 
-/** What the writer of a run tells its readers. */
+/** What the writer of a run broadcasts to its readers. */
 export interface TabMessage {
   readonly runId: string;
   readonly steps: StepNumber;
@@ -15,7 +15,7 @@ const tabMessage = v.strictObject({
   frame: v.nullable(whole(0)),
 });
 
-/** What another tab told; null for anything else: another version of isrscope may speak another language here. */
+/** Parses a broadcast; null for anything else, such as a message from another version of isrscope. */
 export function readTabMessage(data: unknown): TabMessage | null {
   const result = v.safeParse(tabMessage, data);
   return result.success ? result.output : null;

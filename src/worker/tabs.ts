@@ -3,7 +3,7 @@ import { readTabMessage, type TabMessage } from './tab-message';
 /** Writes the run, or follows the tab that does. */
 export type Role = 'writer' | 'reader';
 
-/** A tab's place at a run, from the moment it opens it until it releases it. */
+/** A tab's lock on a run, held (writer) or waited for (reader) until it is released. */
 export interface RunLock {
   readonly role: Role;
   release(): void;
@@ -12,16 +12,16 @@ export interface RunLock {
 /** How the tabs of one browser agree who writes a run. */
 export interface TabCoordinator {
   /**
-   * Takes the place of the writer if it is free, else one among the readers. `promoted` is called once, when a
-   * reader's lock has become the writer's.
+   * Takes the lock if it is free, and otherwise waits for it as a reader. `promoted` is called once, when a
+   * reader gets the lock.
    */
   lock(runId: string, promoted: () => void): Promise<RunLock>;
   broadcast(message: TabMessage): void;
-  /** The listener of what other tabs tell; there is one. */
+  /** Sets the only listener for broadcasts from other tabs. */
   listen(listener: (message: TabMessage) => void): void;
 }
 
-/** For a browser without locks: this tab always writes and nobody else is heard. */
+/** For a browser without Web Locks: this tab always writes and ignores other tabs. */
 export class OnlyTab implements TabCoordinator {
   lock(): Promise<RunLock> {
     return Promise.resolve({
@@ -41,7 +41,7 @@ export class OnlyTab implements TabCoordinator {
   }
 }
 
-/** Web Locks decide who writes; a BroadcastChannel carries the news. The browser frees the lock of a closed tab. */
+/** Web Locks decide who writes, and a BroadcastChannel reports changes. Closing a tab frees its locks. */
 export class BrowserTabs implements TabCoordinator {
   private readonly locks: LockManager;
   private readonly channel: BroadcastChannel;
@@ -105,7 +105,7 @@ function withResolvers(): { promise: Promise<void>; resolve: () => void } {
   return { promise, resolve };
 }
 
-/** The tabs of this browser, or this one alone where the browser cannot tell tabs apart. */
+/** Coordinates with the other tabs of this browser, if the browser supports it. */
 export function browserTabs(): TabCoordinator {
   const { locks } = globalThis.navigator as Partial<Pick<Navigator, 'locks'>>;
   if (locks === undefined || typeof BroadcastChannel === 'undefined') return new OnlyTab();

@@ -18,6 +18,6 @@ export interface WorkerContext {
   readonly runs: ActiveRuns;
   readonly loader: RunLoader;
   readonly management: RunManagement;
-  readonly comparisons: ComparisonRunner;
+  loadComparisons(): Promise<ComparisonRunner>;
   snapshot(active: ActiveRun): Promise<RunSnapshot>;
 }

@@ -2,9 +2,10 @@ import type { Player } from './player.svelte';
 import type { Session } from './session.svelte';
 
 /**
- * A queue for what a person does to the open run: each action begins when those before it are shown, and is given up
- * when another run was asked for meanwhile. One that had to wait, or that comes while the last is replayed, begins at
- * the end of what they made, not inside it. Playing stops.
+ * Queues the user's actions on the open run, and stops playback. A command is shown from its first frame, so
+ * without the queue a second command given during that replay would branch from the middle of the first. An
+ * action that had to wait, or that arrives during a replay, therefore starts at the end of the run. It is
+ * dropped if another run was requested in the meantime.
  */
 export function actionQueue(
   session: Session,

@@ -9,9 +9,9 @@ import { actionQueue } from './action-queue';
 import type { UiContext } from '../ui/context';
 import { clockCommand } from './run-clock';
 
-/** Free play: what a person does to the open run, and what is said of it before and after. */
+/** The sandbox: the user's actions on the open run, with their previews and announcements. */
 export class Commands {
-  /** The frame at which a command would be given: the playhead's, but the last while the one before is replayed. */
+  /** The frame after which a command would run: the playhead, or the last frame during a replay. */
   readonly frame: number = $derived.by(() =>
     this.player.replaying ? this.session.lastFrame : this.session.index,
   );
@@ -21,7 +21,7 @@ export class Commands {
     if (run === null || run.redo !== null) return false;
     return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
   });
-  private readonly inTurn: ReturnType<typeof actionQueue>;
+  private readonly enqueue: ReturnType<typeof actionQueue>;
 
   constructor(
     private readonly session: Session,
@@ -29,7 +29,7 @@ export class Commands {
     private readonly ui: UiContext,
     private readonly say: (message: string) => void,
   ) {
-    this.inTurn = actionQueue(session, player);
+    this.enqueue = actionQueue(session, player);
   }
 
   readonly branch = (): void => {
@@ -39,47 +39,47 @@ export class Commands {
     });
   };
 
-  /** Takes the newest command back, or gives the one again that was taken back last. */
+  /** Undoes or redoes the newest command. */
   readonly moveBack = (which: 'undo' | 'redo'): void => {
-    this.inTurn(async () => {
+    this.enqueue(async () => {
       const name = this.session.run?.[which] ?? null;
       const done = await this.session.open({ type: which });
       if (done && name !== null) this.say(which === 'undo' ? t().takenBack(name) : t().again(name));
     });
   };
 
-  /** A command from the bar: at once when it has no inputs, else its form; null opens the list. */
+  /** Runs a command from the bar if it has no inputs, and otherwise opens its form. Null opens the list. */
   readonly choose = (
     type: CommandType | null,
     values: Readonly<Record<string, string>> = {},
   ): void => {
     if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
     else {
-      // At once, or what is typed into it would be taken for shortcuts; the playhead follows in its turn.
+      // Open the form now, or typing would trigger shortcuts. The playhead moves in the queue.
       this.ui.dialogs.open({ kind: 'command', type, values });
-      this.inTurn(() => undefined);
+      this.enqueue(() => undefined);
     }
   };
 
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
-    this.inTurn(() => this.give(command));
+    this.enqueue(() => this.performAndReplay(command));
   };
 
-  private async give(command: Command): Promise<void> {
+  private async performAndReplay(command: Command): Promise<void> {
     const { selection, moment } = this.session;
     const isGone =
       selection.kind === 'message' &&
       moment?.frame.view.messages.some(({ id }) => id === selection.message) === false;
-    // Why would go on telling of it, and not of what happens now.
+    // Otherwise Why would keep explaining the old message instead of the new step.
     if (isGone) void this.session.select({ kind: 'frame' });
-    await this.noteSolved(async () => {
+    await this.announceSolved(async () => {
       // The step is shown from its first frame to its last.
       if (await this.session.perform(command)) this.player.replay();
     });
   }
 
-  /** What a command would do now, or at frame `at`, in sentences, with the first error. */
+  /** What a command would do now, or after frame `at`. */
   readonly preview = async (command: Command, at?: number): Promise<Preview> => {
     await Promise.resolve();
     return await this.session.ask('previewed', {
@@ -89,7 +89,7 @@ export class Commands {
     });
   };
 
-  /** What the step of a frame did, in short. */
+  /** A summary of what the step of a frame did. */
   readonly outcome = async (at: number): Promise<Outcome> => {
     await Promise.resolve();
     return await this.session.ask('outcome', { type: 'outcome', at });
@@ -98,24 +98,24 @@ export class Commands {
   readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {
     this.player.stop();
     const modelId = this.session.run?.modelId ?? 'minikafka';
-    void this.noteSolved(async () => {
+    void this.announceSolved(async () => {
       if (!(await this.session.create(modelId, config, { scenarioId, title }))) return;
-      // An exercise is not called solved beside a frame that shows nothing of it.
+      // Show the frame that solves the exercise before announcing it.
       const solved = this.session.run?.exercises[0];
       if (solved !== undefined) await this.session.seek(solved.frame);
     });
   };
 
-  /** Lets the clock of a cluster run for so many ms, or until something is so; null: until something happens. */
+  /** Advances the clock by `to` ms, until a condition holds, or (null) to the next event. */
   readonly runClock = (to: number | RunCondition | null): void => {
-    this.inTurn(async () => {
+    this.enqueue(async () => {
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.ui.toast.show(command);
-      else await this.give(command);
+      else await this.performAndReplay(command);
     });
   };
 
-  /** Lets the clock run until something is so; null: as its form will say. */
+  /** Advances the clock until a condition holds. Null opens the form for the condition. */
   readonly runUntil = (until: RunCondition | null): void => {
     if (until !== null) this.runClock(until);
     else if (this.session.run?.commandTypes.includes('runUntil') === true) {
@@ -123,15 +123,15 @@ export class Commands {
     } else this.say(t().nothingHappensByItself);
   };
 
-  /** Runs something that may solve an exercise, and says so when it does. */
-  private async noteSolved(action: () => Promise<void>): Promise<void> {
+  /** Runs an action and announces an exercise that it solved. */
+  private async announceSolved(action: () => Promise<void>): Promise<void> {
     const solved = (): string[] =>
       (this.session.catalogue?.exercises ?? []).flatMap(({ number, solvedBy }) =>
         solvedBy === null ? [] : [number],
       );
     const before = solved();
     await action();
-    const news = solved().find((number) => !before.includes(number));
-    if (news !== undefined) this.say(t().exerciseIsSolvedBy(news));
+    const newlySolved = solved().find((number) => !before.includes(number));
+    if (newlySolved !== undefined) this.say(t().exerciseIsSolvedBy(newlySolved));
   }
 }

@@ -6,23 +6,23 @@ const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 /** Number of a speed, as on the keys: 1 to 5. */
 export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
-/** A move between two frames, in ms; within the 300 to 600 of the design. */
+/** Duration of the animation between two frames, in ms. */
 const MOVE_MS = 450;
 /** How long a frame stays at normal speed: long enough to read its sentence and its narration. */
 const READ_MS = 700;
 const READ_MS_PER_CHARACTER = 28;
-/** The longest that the frames of one's own command take at normal speed, in ms, and how many of them are shown. */
+/** Limits on the replay of a user's command: its duration at normal speed in ms, and the frames shown. */
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 40;
 const REPLAY_STILLS = 6;
 
 /**
- * Moves the session's position: by steps, beats and playing. Motion is only ever the fraction of the position;
- * a new move ends one that is under way. With reduced motion there is no fraction.
+ * Moves a session's position: by frame, by lesson step, or by playing. An animation is only the fraction of
+ * the position, and a new move ends the current one. With reduced motion there is no fraction.
  */
 export class Player {
   playing = $state(false);
-  /** Whether it plays by itself what a command did: nobody has chosen the frame that is shown. */
+  /** Whether a command is being replayed, in which case the user did not choose the frame on screen. */
   replaying = $state(false);
   /** Whether a replay has frames left to show. */
   readonly hurries: boolean = $derived.by(
@@ -30,16 +30,18 @@ export class Player {
   );
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
-  /** Whether the playhead is held by a pointer that has moved on. Most presses never become a drag. */
+  /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
-  /** Frames that a pointer has asked for since it was pressed; null while none is. */
+  /** Seeks since the pointer was pressed; null while it is not pressed. */
   private pressSeeks: number | null = null;
+  /** Numbers the moves, so that an animation or timer of an earlier move cannot set the position after a later one. */
   private request = 0;
+  /** The session's generation when the move began. A move must not continue in another run or after an undo. */
   private generation = 0;
   private readonly session: Session;
   private readonly world: { reducedMotion: () => boolean; asks: () => boolean };
 
-  /** `asks`: whether playing and going by beats stop at a question. */
+  /** `asks` returns whether playing and stepping through a lesson stop at questions. */
   constructor(session: Session, world: { reducedMotion: () => boolean; asks: () => boolean }) {
     this.session = session;
     this.world = world;
@@ -48,16 +50,16 @@ export class Player {
   /** One frame on (with motion) or back (at once). */
   readonly step = (direction: -1 | 1): void => {
     this.stop();
-    // From where one is going: a press counts even if the frame of the one before is not here yet.
+    // Count from the requested position, so that a key press is not lost while frames are loading.
     const target = Math.ceil(this.session.wanted) + direction;
     if (direction === 1 && target <= this.session.lastFrame) void this.move(target, 1);
     else void this.session.seek(target);
   };
 
-  /** To the next or previous beat, or to a question on the way there, at once. */
+  /** Jumps to the next or previous lesson step, or to a question before it. */
   readonly beat = (direction: -1 | 1): void => {
     this.stop();
-    void this.session.seek(this.beatFrom(Math.ceil(this.session.wanted), direction));
+    void this.session.seek(this.lessonStepFrom(Math.ceil(this.session.wanted), direction));
   };
 
   /** To the first or the last frame. */
@@ -76,7 +78,7 @@ export class Player {
     void this.session.seek(frame);
   };
 
-  /** A pointer takes the playhead or lets it go. */
+  /** Reports that a pointer pressed or released the playhead. */
   readonly drag = (holds: boolean): void => {
     this.pressSeeks = holds ? 0 : null;
     this.dragging = false;
@@ -104,7 +106,7 @@ export class Player {
     this.stop();
     const frames = this.session.lastFrame - this.session.index;
     if (frames === 0) return;
-    // Without motion few frames stand long, or they would flicker; with it, each has a move and a rest.
+    // Reduced motion shows a few frames for longer, to avoid flicker. Otherwise each has a move and a rest.
     const [most, parts] = this.world.reducedMotion() ? [REPLAY_STILLS, 1] : [REPLAY_FRAMES, 2];
     const stride = Math.ceil(frames / most);
     this.replaying = true;
@@ -115,7 +117,7 @@ export class Player {
     this.speed = speed;
   };
 
-  /** Ends a move or playing where it is going. */
+  /** Stops playing and completes the current animation at once. */
   readonly stop = (): void => {
     this.request += 1;
     this.generation = this.session.generation;
@@ -127,8 +129,8 @@ export class Player {
     }
   };
 
-  /** Whether a later request, or another run on the page, has ended the one that moves. */
-  private isOver(request: number): boolean {
+  /** Whether a later move, or a change of run, has cancelled this move. */
+  private isCancelled(request: number): boolean {
     if (request !== this.request) return true;
     if (this.generation === this.session.generation) return false;
     this.moving = false;
@@ -137,7 +139,7 @@ export class Player {
     return true;
   }
 
-  private beatFrom(index: number, direction: -1 | 1): number {
+  private lessonStepFrom(index: number, direction: -1 | 1): number {
     const { beats = [], questions = [] } = this.session.run ?? {};
     const asked = this.world.asks() ? questions.map(({ askedAt }) => askedAt) : [];
     const frames = [...beats.map(({ frame }) => frame), ...asked].sort((a, b) => a - b);
@@ -145,25 +147,25 @@ export class Player {
     return frames.findLast((frame) => frame < index) ?? 0;
   }
 
-  /** Goes `stride` frames at a time; at normal speed neither a move nor the rest after it lasts above `mostMs`. */
-  private async play(mostMs = Infinity, stride = 1): Promise<void> {
+  /** Goes `stride` frames at a time; at normal speed neither a move nor the rest after it lasts above `maxMs`. */
+  private async play(maxMs = Infinity, stride = 1): Promise<void> {
     const request = this.request;
     const { session } = this;
     if (session.index >= session.lastFrame) await session.seek(0);
-    if (this.isOver(request)) return;
+    if (this.isCancelled(request)) return;
     this.playing = true;
     while (session.index < session.lastFrame) {
       const rate = SPEEDS[this.speed - 1] ?? 1;
       const target = Math.min(session.index + stride, session.lastFrame);
-      await this.move(target, rate * Math.max(1, MOVE_MS / mostMs));
-      if (this.isOver(request)) return;
+      await this.move(target, rate * Math.max(1, MOVE_MS / maxMs));
+      if (this.isCancelled(request)) return;
       const isAsked = session.run?.questions.some(({ askedAt }) => askedAt === session.index);
       if (isAsked === true && this.world.asks()) break;
       const sentence = session.moment?.frame.sentence ?? '';
       const narration = session.run?.beats.find(({ frame }) => frame === target)?.text ?? '';
       const letters = sentence.length + narration.length;
-      await wait(Math.min(mostMs, READ_MS + READ_MS_PER_CHARACTER * letters) / rate);
-      if (this.isOver(request)) return;
+      await wait(Math.min(maxMs, READ_MS + READ_MS_PER_CHARACTER * letters) / rate);
+      if (this.isCancelled(request)) return;
     }
     this.playing = false;
     this.replaying = false;
@@ -172,14 +174,14 @@ export class Player {
   private async move(target: number, rate: number): Promise<void> {
     const { request, session } = this;
     await session.seek(target);
-    if (this.isOver(request) || session.index !== target || this.world.reducedMotion()) return;
+    if (this.isCancelled(request) || session.index !== target || this.world.reducedMotion()) return;
     this.moving = true;
     const started = performance.now();
     const from = target - 1;
     session.glide(from + 0.001);
     for (;;) {
       const now = await nextPaint();
-      if (this.isOver(request)) return;
+      if (this.isCancelled(request)) return;
       const progress = ((now - started) * rate) / MOVE_MS;
       if (progress >= 1) break;
       session.glide(Math.max(session.position, from + Math.max(progress, 0.001)));

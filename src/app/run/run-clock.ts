@@ -5,9 +5,8 @@ import type { Session } from './session.svelte';
 import { panels as t } from '../ui/messages/panels';
 
 /**
- * The command that lets a cluster's clock run for so many ms, until something is so, or (null) until something
- * happens. Where there is no such
- * clock, or nothing would happen, a sentence that says so.
+ * The command that advances a cluster's clock by `to` ms, until a condition holds, or (null) to the next
+ * event. Returns a message instead if the model has no such clock or nothing would happen.
  */
 export async function clockCommand(
   session: Session,
@@ -19,7 +18,7 @@ export async function clockCommand(
     return t().nothingIsOnIts(run.modelTitle);
   }
   if (typeof to === 'number') return { type: 'advanceClock', ms: to };
-  // Chosen from a frame of a replay, it may be over at its end.
+  // A time chosen during a replay may have passed by the end of it.
   if (to?.kind === 'time' && to.atMs < moment.frame.view.nowMs) return t().momentIsOver;
   if (to !== null) return { type: 'runUntil', until: to, limitMs: RUN_LIMIT_MS };
   const next = await session.ask('nextEvent', { type: 'nextEvent', after: index });

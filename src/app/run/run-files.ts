@@ -3,7 +3,7 @@ import type { RunInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
 import { panels as t } from '../ui/messages/panels';
 
-/** Hands a run to the person as a file; null means the open one. */
+/** Downloads a run as a file; null means the open run. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {
   await session.attempt(async () => {
     const { name, text } = await session.ask('file', {
@@ -14,7 +14,7 @@ export async function exportRun(session: Session, runId: string | null): Promise
   });
 }
 
-/** Opens the run of a file. A file that is too large or is no run is refused with the reason. */
+/** Imports a run file. A file that is too large or is not a run file is rejected with the reason. */
 export async function importFile(session: Session, file: File): Promise<void> {
   await session.attempt(async () => {
     if (file.size > RUN_FILE_BYTES_MAX) {
@@ -26,7 +26,7 @@ export async function importFile(session: Session, file: File): Promise<void> {
   });
 }
 
-/** Deletes a run of one's own, as the person confirmed. The open one is left first. */
+/** Deletes a user's run. If it is the open run, the session leaves it first. */
 export async function deleteRun(session: Session, runId: string): Promise<void> {
   if (session.run?.runId === runId && !(await leave(session, session.run))) return;
   await session.attempt(async () => {
@@ -35,7 +35,7 @@ export async function deleteRun(session: Session, runId: string): Promise<void> 
   });
 }
 
-/** Opens what a run came from: the run it parts from, else its scenario, else the first one. */
+/** Opens the run's parent, or else its scenario, or else the first scenario. */
 async function leave(session: Session, run: RunInfo): Promise<boolean> {
   const { forkedFrom, scenarioId } = run;
   if (forkedFrom !== null && run.family.some(({ runId }) => runId === forkedFrom.runId)) {
@@ -46,7 +46,7 @@ async function leave(session: Session, run: RunInfo): Promise<boolean> {
   return await session.open({ type: 'openScenario', scenarioId: scenarioId ?? first, at: null });
 }
 
-/** Hands a text to the person as a file. */
+/** Downloads a text as a file. */
 export function saveFile(name: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
   const link = document.createElement('a');

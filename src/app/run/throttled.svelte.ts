@@ -1,7 +1,7 @@
 /** Least time between two values while they come fast, in ms. */
 export const THROTTLE_MS = 100;
 
-/** Follows a value. While it is told that the value hurries, it takes a new one only every {@link THROTTLE_MS}. */
+/** Follows a value. After `hurry`, it updates only every {@link THROTTLE_MS}. */
 export class Throttled<Value> {
   private held = $state.raw<Value | null>(null);
   private timer: ReturnType<typeof setTimeout> | undefined;

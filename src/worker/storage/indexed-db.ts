@@ -12,7 +12,7 @@ export class IndexedDbKeyValue implements KeyValue {
     this.store = store;
   }
 
-  /** Opens the database. Rejects when the browser refuses storage. */
+  /** Opens the database. Rejects when the browser denies storage. */
   static async open(): Promise<IndexedDbKeyValue> {
     const database = await openDatabase();
     // idb-keyval's createStore knows no durability.
@@ -32,7 +32,7 @@ export class IndexedDbKeyValue implements KeyValue {
   }
 
   async write({ puts, deletes, guard }: Change): Promise<void> {
-    // setMany cannot delete; a log that was cut loses segments in the same transaction.
+    // setMany cannot delete, and a truncated log must lose its segments in the same transaction.
     await this.store('readwrite', async (store) => {
       const value: unknown =
         guard === undefined ? null : await promisifyRequest(store.get(guard.key));

@@ -1,7 +1,7 @@
 /** Texts by key with all-or-nothing writes: all that the run store needs of a browser. */
 export interface KeyValue {
   keys(): Promise<readonly string[]>;
-  /** Values in the order of `keys`; undefined for a key without one. Whatever stands there, checked by who asks. */
+  /** Values in the order of `keys`; undefined for a missing key. The caller must validate them. */
   read(keys: readonly string[]): Promise<readonly unknown[]>;
   /** One transaction: when it rejects, nothing of it was written. Rejects with Superseded when `guard` does not hold. */
   write(change: Change): Promise<void>;
@@ -11,7 +11,7 @@ export interface KeyValue {
 export interface Change {
   readonly puts: readonly (readonly [key: string, text: string])[];
   readonly deletes: readonly string[];
-  /** What must stand under a key for the change to be made, looked at in the same transaction. */
+  /** A precondition on one stored value, checked in the same transaction. */
   readonly guard?: { readonly key: string; readonly holds: (value: unknown) => boolean };
 }
 

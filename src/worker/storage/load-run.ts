@@ -13,7 +13,7 @@ import { RunWriter } from './run-writer';
 import { anyTrouble, damageOf, UnusableRun } from './store-problem';
 import { headKey, type Head } from './stored-format';
 
-/** Replays a run. Rejects with InputError for a configuration that the model refuses, naming `config.…`. */
+/** Replays a run. Rejects with an InputError if the model rejects the configuration. */
 export async function replay({ run, commands }: RunSource): Promise<TrackHandle> {
   const track = await openTrack(run.modelId, run.config);
   for (const [index, command] of commands.entries()) {
@@ -28,13 +28,14 @@ export function newRun(repository: RunRepository, run: Run, track: TrackHandle):
   const { store, trouble } = repository;
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, null);
   const solved = solvedBy(repository, run);
-  return { run, track, whole: track, playhead: 0, solved, writer, retry: null, trouble };
+  return { run, track, fullTrack: track, playhead: 0, solved, writer, retry: null, trouble };
 }
 
 /**
- * Opens a run: from memory if it went there, else from the store, compared with its replay. What is stored and
- * cannot be used stays as it is, and the run goes on in memory: from its commands if they can be read, else as
- * `fresh`, which is a scenario's own run. Throws UnusableRun when there is neither, a Refusal for an unknown run.
+ * Loads a run from memory if it fell back there, and otherwise from the store, checked against its replay.
+ * Stored data that cannot be used is left untouched, and the run continues in memory: from its commands if
+ * they can be read, otherwise from `fresh`, a scenario's own run. Throws UnusableRun if there is neither, and
+ * a Rejection for an unknown run.
  */
 export async function loadRun(
   repository: RunRepository,
@@ -86,7 +87,7 @@ async function compared(repository: RunRepository, stored: StoredRun): Promise<O
   return open;
 }
 
-/** Replays a stored run; what the model refuses of it is damage of the head. */
+/** Replays a stored run. Input that the model rejects counts as damage to the head. */
 async function replayStored(source: RunSource): Promise<TrackHandle> {
   try {
     return await replay(source);

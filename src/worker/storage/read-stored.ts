@@ -98,7 +98,7 @@ export function readSolution(key: string, text: unknown): Solution | null {
   return readOrNull(() => validateText(solution, text, key));
 }
 
-/** What `read` answers, or null when it refuses what it finds. */
+/** The result of `read`, or null if it rejects the stored value. */
 function readOrNull<Value>(read: () => Value): Value | null {
   try {
     return read();

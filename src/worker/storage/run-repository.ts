@@ -13,7 +13,7 @@ import { headOf, type Head } from './stored-format';
 
 /** The runs there are: those stored in this browser, and those of this tab that go on in memory. */
 export class RunRepository {
-  /** Null when the browser refuses storage; `trouble` says so. */
+  /** Null if the browser denies storage; `trouble` then says why. */
   store: RunStore | null = null;
   trouble: StorageTrouble | null = null;
   /** Runs that are not, or not wholly, stored; they last as long as the tab. */
@@ -27,7 +27,7 @@ export class RunRepository {
     this.scenarios = scenarios;
   }
 
-  /** Opens the store and reads what there is; a refusal is kept as `trouble`. */
+  /** Opens the store and reads the list. Never rejects: a failure is recorded in `trouble`. */
   async start(openStore: () => Promise<KeyValue>, exerciseIds: readonly string[]): Promise<void> {
     try {
       const store = new RunStore(await openStore());
@@ -47,7 +47,11 @@ export class RunRepository {
 
   /** Takes over what was just stored. */
   note(run: Run, open: OpenRun): void {
-    this.stored.set(run.runId, { runId: run.runId, head: headOf(run, open.whole), problem: null });
+    this.stored.set(run.runId, {
+      runId: run.runId,
+      head: headOf(run, open.fullTrack),
+      problem: null,
+    });
   }
 
   forget(runId: string): void {
@@ -61,8 +65,8 @@ export class RunRepository {
 
   /** The head of a known run; null for an unknown one and for one that cannot be used. */
   head(runId: string): Head | null {
-    const kept = this.memory.get(runId);
-    if (kept !== undefined) return headOf(kept.run, kept.whole);
+    const inMemory = this.memory.get(runId);
+    if (inMemory !== undefined) return headOf(inMemory.run, inMemory.fullTrack);
     return this.stored.get(runId)?.head ?? null;
   }
 
@@ -71,7 +75,7 @@ export class RunRepository {
     return this.stored.get(runId) ?? null;
   }
 
-  /** Runs of one's own, newest first; those that cannot be used last. */
+  /** The user's runs, newest first, followed by those that cannot be used. */
   summaries(): readonly RunSummary[] {
     const own = this.heads()
       .filter(({ kind }) => kind === 'own')
@@ -128,7 +132,7 @@ export class RunRepository {
     }
   }
 
-  /** The title, with a number when a run of one's own has it: `… (2)`. */
+  /** The title, numbered if a user's run already has it: `… (2)`. */
   freeTitle(title: string): string {
     const taken = new Set(this.summaries().map((own) => own.title));
     const stem = title.replace(/ \(\d+\)$/, '');

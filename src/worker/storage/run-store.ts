@@ -82,7 +82,7 @@ export class RunStore {
     return `${JSON.stringify({ format: 'isrscope-stored/1', entries }, null, 2)}\n`;
   }
 
-  /** Deletes a run, as the person asked. */
+  /** Deletes every key of a run. */
   async delete(runId: string): Promise<void> {
     await this.keyValue.write({ puts: [], deletes: await this.keysOf(runId) });
   }

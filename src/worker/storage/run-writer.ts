@@ -20,7 +20,7 @@ type Put = Change['puts'][number];
 
 /**
  * Writes one run. `commit` writes in one transaction what the run gained since the last commit that succeeded:
- * the head, the command segments that grew, the log segments and metadata that changed. A cut log loses its later
+ * the head, the command segments that grew, the log segments and metadata that changed. A truncated log loses its later
  * segments in the same transaction. When a commit rejects nothing was written, and the next one covers it too.
  */
 export class RunWriter {
@@ -70,7 +70,7 @@ export class RunWriter {
     return typeof head === 'string' && stepsOf(head) === this.steps;
   }
 
-  /** Stores where the person is. One write at a time, the latest wins; rejects when the write does. */
+  /** Stores the playhead. One write at a time, the latest wins; rejects when the write does. */
   async savePlayhead(frame: FrameIndex): Promise<void> {
     this.nextPlayhead = frame;
     this.writingPlayhead ??= this.writePlayheads().finally(() => {

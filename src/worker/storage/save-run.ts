@@ -16,7 +16,7 @@ export async function saveRun(
   { open, role }: ActiveRun,
   puts: Puts,
 ): Promise<void> {
-  const { writer, run, whole, playhead } = open;
+  const { writer, run, fullTrack, playhead } = open;
   const { store } = repository;
   if (writer === null) {
     if (role === 'writer') repository.memory.set(run.runId, open);
@@ -26,9 +26,9 @@ export async function saveRun(
     return;
   }
   try {
-    await writer.commit(run, whole, { playhead, puts });
+    await writer.commit(run, fullTrack, { playhead, puts });
   } catch (error) {
-    toMemory(repository, open, anyTrouble(error, run.runId));
+    fallBackToMemory(repository, open, anyTrouble(error, run.runId));
     return;
   }
   open.trouble = null;
@@ -36,21 +36,28 @@ export async function saveRun(
   repository.note(run, open);
 }
 
-/** From now on the run is kept in memory; opening it again may store it after all. */
-export function toMemory(repository: RunRepository, open: OpenRun, trouble: StorageTrouble): void {
+/** Falls back to memory for this run. Reopening the run tries to store it again. */
+export function fallBackToMemory(
+  repository: RunRepository,
+  open: OpenRun,
+  trouble: StorageTrouble,
+): void {
   open.retry = open.writer ?? open.retry;
   open.writer = null;
   open.trouble = trouble;
   repository.memory.set(open.run.runId, open);
 }
 
-/** Says which run was open last. */
+/** Records which run was open last. */
 export function sessionPut(runId: string): Puts {
   return [[SESSION_KEY, JSON.stringify({ runId })]];
 }
 
-/** Looks for exercises that the frames from `from` on solve; answers what to store. Lessons solve none. */
-export function solve(
+/**
+ * Finds the exercises that the frames from `from` on solve, and returns the values to store. Only a user's run
+ * can solve one.
+ */
+export function recordSolutions(
   repository: RunRepository,
   exercises: readonly Exercise[],
   open: OpenRun,
@@ -66,7 +73,7 @@ export function solve(
   return first.map(([id, frame]) => [exerciseKey(id), JSON.stringify({ runId, frame })]);
 }
 
-/** Says how many of a run's newest commands are taken back. */
+/** Records how many of a run's newest commands are undone. */
 export function undonePut({ run }: OpenRun, undone: StepNumber): Puts {
   return [[undoneKey(run.runId), String(undone)]];
 }

@@ -10,7 +10,7 @@ import type { Run } from '../run';
  *     exercise/ID                    { runId, frame }: where it was solved
  *     run/ID                         head: the run without its commands
  *     run/ID/playhead                a frame
- *     run/ID/undone                  how many of the newest commands are taken back; none when it is missing
+ *     run/ID/undone                  how many of the newest commands are undone; none when it is missing
  *     run/ID/commands/N              commands of steps N * 256 + 1 and following, 256 in each but the last
  *     run/ID/broker/B                metadata of broker B and how many batches its log has
  *     run/ID/log/B/N                 batches N * 256 and following of broker B's log

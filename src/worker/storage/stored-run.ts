@@ -9,7 +9,7 @@ export interface StoredRun {
   readonly commands: readonly Command[];
   /** Null when none was stored yet. */
   readonly playhead: FrameIndex | null;
-  /** How many of the newest commands are taken back. */
+  /** How many of the newest commands are undone. */
   readonly undone: number;
   /** Damage with which the run can still be read whole; null for none. It must not be written over. */
   readonly problem: StoreProblem | null;

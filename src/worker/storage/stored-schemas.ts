@@ -13,7 +13,7 @@ export const count: Schema<number> = whole(0);
 const ID_MAX = 200;
 const id = text(ID_MAX, 1);
 
-/** Read before anything else, so that a newer version is told from damage. */
+/** Read first, so that a newer version is not mistaken for damage. */
 export const versionOnly = v.object({ version: whole(1) });
 
 /** Title of a head whatever else it holds; for lists. */

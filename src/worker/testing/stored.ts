@@ -15,7 +15,7 @@ export async function contents(keyValue: KeyValue): Promise<Map<string, unknown>
   return new Map(keys.map((key, index) => [key, values[index]]));
 }
 
-/** Opens the lesson and gives two commands, steps 5 and 6, on a branch; answers the branch's id. */
+/** Opens the lesson and runs two commands, steps 5 and 6, on a branch. Returns the branch's id. */
 export async function grownBranch(tab: Tab): Promise<string> {
   await tab.ask({ type: 'openLast' });
   await tab.ask({ type: 'perform', command: produce('kept'), after: 7 });

@@ -83,7 +83,7 @@ export function openTab(options: TestOptions = {}): Tab {
       return response.failure;
     },
     async settled() {
-      // Twice: what another tab told is put in the queue only now.
+      // Twice, because a broadcast from another tab may be queued behind the first request.
       for (let turn = 0; turn < 2; turn += 1) await simulation.handle({ type: 'catalogue' });
     },
   };
