@@ -1,11 +1,12 @@
-import { existsSync } from 'node:fs';
-import { FETCHED_TOGETHER, fetchedWith } from './scripts/fetched-together.mjs';
+import { BUDGET_KB, firstFrames } from './scripts/first-frame.mjs';
 
-const FOLDER = 'dist/assets';
-const built = existsSync(FOLDER);
+const [largest] = firstFrames('dist');
 
-export default FETCHED_TOGETHER.map(({ name, programs, limit }) => {
-  const files = built ? programs.flatMap((program) => fetchedWith(FOLDER, program)) : [];
-  const path = [...new Set(files)].map((file) => `${FOLDER}/${file}`);
-  return { name, path: [...path, `${FOLDER}/index-*.css`], gzip: true, limit: `${limit} kB` };
-});
+export default [
+  {
+    name: `First frame of the largest lesson (${largest.name})`,
+    path: largest.paths,
+    gzip: true,
+    limit: `${BUDGET_KB} kB`,
+  },
+];

@@ -21,10 +21,10 @@ const CONTENT_SECURITY_POLICY = [
 ].join('; ');
 
 /**
- * What a program imports at its start is one file: many small ones compress worse, and each is a request. The service
- * worker is built with the page, and stays a program of its own.
+ * Everything that an entry imports statically goes into one file, because many small files compress worse and each
+ * costs a request. The service worker is built with the page but stays a separate file.
  */
-const startInOneFile = {
+const oneChunkPerEntry = {
   groups: [
     {
       name: 'index',
@@ -49,6 +49,13 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
+/** The stage's modules that several chunks use. Left to the bundler, they become six files that a lesson all needs. */
+const sharedStageParts = {
+  name: 'stage-parts',
+  test: /features[\\/]stage[\\/]/,
+  minShareCount: 2,
+};
+
 const port = process.env['PORT'];
 
 export default defineConfig({
@@ -62,15 +69,14 @@ export default defineConfig({
     portableNames(),
     offline(),
   ],
-  // Who names a port means that one; otherwise the first free one from 4173 on is taken.
+  // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
     plugins: () => [portableNames()],
     rolldownOptions: {
       output: {
-        codeSplitting: { groups: [...startInOneFile.groups, scenariosByChapter] },
-        postBanner: compileHint,
+        codeSplitting: { groups: [...oneChunkPerEntry.groups, scenariosByChapter] },
         chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId),
       },
     },
@@ -79,7 +85,9 @@ export default defineConfig({
     target: 'es2022',
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    rolldownOptions: { output: { codeSplitting: startInOneFile, postBanner: compileHint } },
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [...oneChunkPerEntry.groups, sharedStageParts] } },
+    },
   },
   test: {
     environment: 'node',
@@ -112,16 +120,8 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Models by name: each is `model.ts` in its own folder. */
+/** Names the chunks that open a model after that model, so that scripts/first-frame.mjs finds them. */
 function chunkName(module: string | null | undefined): string {
-  const [, model] = /\/models\/(\w+)\/model\.ts$/.exec(module ?? '') ?? [];
+  const [, model] = /\/models\/(\w+)\/(?:model|causes)\.ts$/.exec(module ?? '') ?? [];
   return model === undefined ? 'assets/[name]-[hash].js' : `assets/${model}-model-[hash].js`;
-}
-
-/** Models and stages are used nearly whole: V8 compiles them while they arrive, not in the middle of a frame. */
-function compileHint({ moduleIds }: { moduleIds: readonly string[] }): string {
-  const isHot = moduleIds.some((id) =>
-    /src[\\/](models|app[\\/]features[\\/]stage[\\/]marks)[\\/]/.test(id),
-  );
-  return isHot ? '//# allFunctionsCalledOnLoad' : '';
 }

@@ -4,7 +4,6 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { chromium } from 'playwright';
 import { preview } from 'vite';
 import { buildAll } from './bench/build.mjs';
@@ -13,7 +12,7 @@ import { measureExport } from './bench/export.mjs';
 import * as gestures from './bench/gestures.mjs';
 import { row, timeRows } from './bench/rows.mjs';
 import { talk } from './bench/talk.mjs';
-import { FETCHED_TOGETHER, fetchedWith } from './fetched-together.mjs';
+import { BUDGET_KB, firstFrames, gzipKb } from './first-frame.mjs';
 import { recordScenarios } from './record/video.mjs';
 import { watchMemory } from './record/memory.mjs';
 import { optionsOf } from './record/options.mjs';
@@ -236,20 +235,10 @@ function store(file, seeks = 0) {
   );
 }
 
-/** The sums that .size-limit.js limits, and all there is, of this build. */
+/** The size that `npm run size` limits, and the size of the whole build. */
 function printSizes() {
-  const folder = join(outDir, 'page/assets');
-  const all = readdirSync(folder);
-  const sumOf = (files) => {
-    const sizes = files.map(
-      (file) => gzipSync(readFileSync(join(folder, file)), { level: 9 }).length,
-    );
-    return sizes.reduce((one, other) => one + other, 0) / 1000;
-  };
-  const style = all.filter((file) => /^index-.*[.]css$/.test(file));
-  for (const { name, programs, limit } of FETCHED_TOGETHER) {
-    const files = new Set(programs.flatMap((program) => fetchedWith(folder, program)));
-    row(`${name.split(':')[0]}, gzip kB`, sumOf([...files, ...style]), '<=', limit);
-  }
-  row('everything that can be fetched, gzip kB', sumOf(all));
+  const dist = join(outDir, 'page');
+  row('first frame of the largest lesson, gzip kB', firstFrames(dist)[0].kb, '<=', BUDGET_KB);
+  const assets = readdirSync(join(dist, 'assets')).map((file) => join(dist, 'assets', file));
+  row('everything that can be fetched, gzip kB', gzipKb(assets));
 }

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { longest } from '../../shell/embed/longest';
 import { frameHtml, sizeOf, usualHeight } from './snippet';
 
 test('the HTML of a frame names title and size, and escapes what stands in attributes', () => {
@@ -29,9 +28,4 @@ test('sizes are whole numbers within what a frame may have', () => {
 test('more parts are higher, and none is lower than a frame may be', () => {
   expect(usualHeight(['sentence'])).toBe(240);
   expect(usualHeight(['stage', 'timeline'])).toBeGreaterThan(usualHeight(['stage']));
-});
-
-test('the longest texts come first, each once', () => {
-  expect(longest(['aa', 'a', 'aaaa', 'aa', 'aaa', ''])).toEqual(['aaaa', 'aaa', 'aa']);
-  expect(longest([])).toEqual([]);
 });

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import RunTimeline from '../../src/app/features/timeline/RunTimeline.svelte';
+  import { setRunContext, type RunContext } from '../../src/app/run/context';
+  import Stage from '../../src/app/features/stage/Stage.svelte';
+
+  const { context }: { context: RunContext } = $props();
+  const { session, selector, commands } = setRunContext(untrack(() => context));
+  const { run, moment, overview } = $derived(session);
+  const WIDTH = 900;
+</script>
+
+<section data-testid="run" data-run={run?.runId} data-selected={session.selection.kind}>
+  {#if run !== null && moment !== null && overview !== null}
+    <Stage
+      {moment}
+      width={WIDTH}
+      height={420}
+      selection={session.selection}
+      onselect={selector.select}
+      onwindow={session.holdWindow}
+    />
+    <div style:position="relative" style:height="180px">
+      <RunTimeline {run} {overview} width={WIDTH} phone={false} label="" />
+    </div>
+    <button
+      type="button"
+      onclick={() => {
+        commands.perform({ type: 'produce', acks: '1', values: ['x'] });
+      }}>Produce</button
+    >
+  {/if}
+</section>

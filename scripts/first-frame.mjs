@@ -1,0 +1,72 @@
+// Finds the files of a build that a lesson needs for its first frame, on a first visit in English.
+//
+// Fonts are not among them: they use `font-display: swap`, and the stage does not measure text in the browser.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+/** The size budget in kB of gzip. */
+export const BUDGET_KB = 250;
+
+const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*(["'`])\.\/([^"'`]+\.js)\1/g;
+const SCENARIO_CHUNK = /^(\w+)-(?:\w+-)?scenarios-/;
+
+/** The total size of some files after gzip, in kB. */
+export function gzipKb(paths) {
+  const sizes = paths.map((path) => gzipSync(readFileSync(path), { level: 9 }).length);
+  return sizes.reduce((sum, size) => sum + size, 0) / 1000;
+}
+
+/**
+ * The first frame of the lessons in each chunk of scenarios, the largest first. Chunks are found by the names that
+ * vite.config.ts gives them, and a missing one throws.
+ */
+export function firstFrames(dist) {
+  const assets = join(dist, 'assets');
+  const files = readdirSync(assets);
+  const named = (prefix) => {
+    const found = files.filter(
+      (file) => file.toLowerCase().startsWith(prefix) && file.endsWith('.js'),
+    );
+    if (found.length === 0) throw new Error(`${assets} has no ${prefix}*.js`);
+    return found;
+  };
+  const html = readFileSync(join(dist, 'index.html'), 'utf8');
+  const page = files.filter((file) => html.includes(file));
+  const chapters = files.filter((file) => SCENARIO_CHUNK.test(file));
+  if (chapters.length === 0) throw new Error(`${assets} has no chunk of scenarios`);
+
+  return chapters
+    .map((chapter) => {
+      const [, model] = SCENARIO_CHUNK.exec(chapter);
+      const needed = withImports(assets, [
+        ...page,
+        ...named(`${model}stage-`),
+        ...named('simulator.worker-'),
+        ...named(`${model}-model-`),
+        chapter,
+      ]);
+      const names = new Set(needed.map(withoutHash));
+      const styles = files.filter((file) => file.endsWith('.css') && names.has(withoutHash(file)));
+      const paths = [
+        join(dist, 'index.html'),
+        ...[...new Set([...needed, ...styles])].map((file) => join(assets, file)),
+      ];
+      return { name: withoutHash(chapter), paths, kb: gzipKb(paths) };
+    })
+    .sort((a, b) => b.kb - a.kb);
+}
+
+/** Some files with everything that they import statically, directly or not. */
+function withImports(folder, files) {
+  const found = new Set(files);
+  for (const file of found) {
+    const code = readFileSync(join(folder, file), 'utf8');
+    for (const [, , imported] of code.matchAll(STATIC_IMPORT)) found.add(imported);
+  }
+  return [...found];
+}
+
+function withoutHash(file) {
+  return file.replace(/-[\w-]{8}\.\w+$/, '');
+}
