@@ -14,8 +14,8 @@
   import { termOf } from '../glossary/term-lookup.svelte';
   import Prediction from '../lesson/Prediction.svelte';
   import Terms from '../glossary/Terms.svelte';
-  import WhyTable from './WhyTable.svelte';
   import TermEntry from '../glossary/TermEntry.svelte';
+  import DecidingRule from './DecidingRule.svelte';
 
   const {
     frame,
@@ -120,16 +120,7 @@
     {#if !isClock || answer.why.compared.length > 0}
       <div class:error={isFrame && error !== null} class="rule">
         {#if isFrame && error !== null}<code class="name">{error}</code>{/if}
-        <WhyTable
-          compared={answer.why.compared}
-          caption={t().ruleWhatItCompared(answer.why.rule)}
-        />
-        {#if answer.why.compared.length === 0}
-          <p class="quiet">
-            {t().rule} <code>{answer.why.rule}</code>
-            {t().comparesNothingItAlways}
-          </p>
-        {/if}
+        <DecidingRule why={answer.why} />
       </div>
     {/if}
     {#each answer.notes as note, index (index)}<p><Terms text={note} onterm={open} /></p>{/each}

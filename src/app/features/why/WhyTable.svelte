@@ -17,7 +17,7 @@
 {#if table.columns.length > 0}
   <!-- Several columns: what is compared stands above its numbers, so that all are seen in a narrow panel. -->
   <table>
-    <caption>{caption}</caption>
+    <caption class="visually-hidden">{caption}</caption>
     <thead>
       <tr
         >{#each table.columns as column (column)}<th scope="col">{column}</th>{/each}</tr
@@ -35,7 +35,7 @@
 {:else if table.rows.length > 0}
   <div class="scroll">
     <table>
-      <caption>{caption}</caption>
+      <caption class="visually-hidden">{caption}</caption>
       <tbody>
         {#each table.rows as row, index (index)}
           <tr>
@@ -56,12 +56,6 @@
     border-collapse: collapse;
     width: 100%;
     font-size: 13px;
-  }
-  caption {
-    text-align: left;
-    color: var(--ink2);
-    font-size: 12px;
-    padding-bottom: 4px;
   }
   th,
   td {

@@ -48,7 +48,7 @@ export const kafkaWhy = messages('kafka-why', {
   firstMayLack: (set: Value) =>
     `The first of ${set} that is unfenced leads. In this version it may lack what a too small ISR has committed.`,
   lastKnownAwaited: (leader: Value) =>
-    `ISR and ELR are empty: the last known leader, broker ${leader}, is waited for (ELR-5).`,
+    `ISR and ELR are empty: the last known leader, broker ${leader}, is waited for.`,
   uncleanOn:
     'Unclean election is on: any replica that is unfenced is taken when the controller next looks at the partition. The setting alone does not make it look.',
   uncleanOff: 'Unclean election is off: a replica that may lack committed records is not taken.',

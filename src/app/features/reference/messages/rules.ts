@@ -1,0 +1,7 @@
+import { messages } from '../../../../i18n/messages';
+
+/** The rules page. */
+export const rules = messages('rules', {
+  title: 'Rules',
+  source: 'Source:',
+});

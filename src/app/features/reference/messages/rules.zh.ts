@@ -1,0 +1,8 @@
+import type { rules as english } from './rules';
+import type { Translation } from '../../../../i18n/messages';
+
+/** Chinese of rules.ts. */
+export const rules: Translation<typeof english> = {
+  title: '规则',
+  source: '来源：',
+};
