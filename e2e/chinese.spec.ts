@@ -84,7 +84,15 @@ test('the check reports a quoted sentence, but not a quoted value', async ({ pag
 test('the reference pages', async ({ simulator }) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
-  for (const name of ['playlists', 'transcript', 'glossary', 'questions', 'kips', 'fidelity']) {
+  for (const name of [
+    'playlists',
+    'transcript',
+    'glossary',
+    'questions',
+    'kips',
+    'fidelity',
+    'rules',
+  ]) {
     await page.evaluate((place) => (location.hash = `#/${place}`), name);
     await expect(page.getByTestId(name).getByRole('heading').first()).toBeVisible();
     await expect(page.getByTestId(name)).not.toContainText('正在加载');

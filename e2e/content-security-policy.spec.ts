@@ -110,6 +110,7 @@ test('the policy blocks nothing that the page itself does', async ({ simulator }
     '#/kips/lost-record',
     '#/questions',
     '#/fidelity',
+    '#/rules/HW-2',
   ]) {
     await simulator.open(hash);
   }

@@ -7,6 +7,7 @@
   import Fidelity from '../features/reference/Fidelity.svelte';
   import Kips from '../features/reference/Kips.svelte';
   import Questions from '../features/reference/Questions.svelte';
+  import Rules from '../features/reference/Rules.svelte';
   import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
@@ -28,6 +29,7 @@
     transcript: TranscriptPage,
     fidelity: Fidelity,
     playlists: Playlists,
+    rules: Rules,
   };
 
   /** A content page, shown instead of the run, with a link back to the run. */

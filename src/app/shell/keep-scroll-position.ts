@@ -21,7 +21,8 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
   const key = formatContentRoute({ ...place, at: null });
   return (scroller) => {
     document.title = `${contentTitle(place.page)} · isrscope`;
-    const known = left.get(key);
+    // A link to a rule always shows that rule, wherever the last visit ended.
+    const known = place.page === 'rules' ? undefined : left.get(key);
     let link: string | null = null;
     const noteLink = (event: MouseEvent): void => {
       const target = event.target instanceof Element ? event.target.closest('a') : null;

@@ -1,5 +1,6 @@
 import type { ContentRoute } from './content-route';
 import { list as t } from '../../features/library/messages/list';
+import { rules } from '../../features/reference/messages/rules';
 
 /** The pages beside the runs, in the order of their menu. */
 export const contentPages = () =>
@@ -14,5 +15,7 @@ export const contentPages = () =>
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
+  // The rules page is reached from Why, not from the menu.
+  if (name === 'rules') return rules().title;
   return contentPages().find(({ page }) => page === name)?.title ?? '';
 }

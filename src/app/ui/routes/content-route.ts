@@ -3,14 +3,15 @@
  * term, a playlist by its id or as the code of a link.
  */
 export interface ContentRoute {
-  readonly page: 'kips' | 'questions' | 'fidelity' | 'glossary' | 'transcript' | 'playlists';
+  readonly page:
+    'kips' | 'questions' | 'fidelity' | 'glossary' | 'transcript' | 'playlists' | 'rules';
   readonly id: string | null;
   readonly at: number | null;
 }
 
 /** Whether the first part of an address names such a page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(kips|questions|fidelity|glossary|transcript|playlists)$/.test(name);
+  return /^(kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(name);
 }
 
 /** The hash that names a place: `#/kips`, `#/kips/lost-record/35`. */

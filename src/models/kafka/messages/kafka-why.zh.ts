@@ -44,8 +44,7 @@ export const kafkaWhy: Translation<typeof english> = {
   firstLeads: (set) => `${set} 中第一个解除隔离的会成为 leader，不会丢失记录。`,
   firstMayLack: (set) =>
     `${set} 中第一个解除隔离的会成为 leader。在这个版本中，它可能缺少过小的 ISR 提交的记录。`,
-  lastKnownAwaited: (leader) =>
-    `ISR 和 ELR 都为空：要等最后已知的 leader，即 broker ${leader}。`,
+  lastKnownAwaited: (leader) => `ISR 和 ELR 都为空：要等最后已知的 leader，即 broker ${leader}。`,
   uncleanOn:
     '允许 unclean 选举：controller 下次检查这个分区时，任何解除隔离的副本都可以当选。仅修改设置不会触发检查。',
   uncleanOff: '不允许 unclean 选举：可能缺少已提交记录的副本不会被选中。',
