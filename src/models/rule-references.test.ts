@@ -49,6 +49,16 @@ describe('the models', () => {
     expect(modelFiles.filter(({ text }) => literal.test(text)).map(({ path }) => path)).toEqual([]);
   });
 
+  it('start each rule file with the current names of the rules that it cites', () => {
+    const ruleFiles = modelFiles.filter(({ path }) => /^models\/\w+\/rules\//.test(path));
+    expect(ruleFiles.length).toBeGreaterThan(0);
+    for (const { path, text } of ruleFiles) {
+      const header = [...text.matchAll(/^\/\/ - (\S+) (.+) \(/gm)];
+      if (text.includes('RULES.')) expect(header, path).not.toEqual([]);
+      for (const [, id = '', name] of header) expect(name, `${path}: ${id}`).toBe(names.get(id));
+    }
+  });
+
   it('cite every rule in the Kafka catalogue', () => {
     const code = modelFiles
       .filter(({ path }) => path.startsWith('models/kafka/'))

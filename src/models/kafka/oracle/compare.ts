@@ -1,3 +1,4 @@
+import { RULES } from '../rule-catalogue';
 import type { Registration } from '../../../core/controller-view';
 import { firstUnequal } from '../../common/difference';
 import { bandOf, controllerAway, resultBand, sessionBand } from './bands';
@@ -75,7 +76,7 @@ function compareTimes(recording: Recording, outcome: Outcome): RunDifference | n
 function compareSessions(recording: Recording, outcome: Outcome): RunDifference | null {
   const { least, most } = sessionBand(recording.head.sessionTimeoutMs);
   for (const { t, event, frame } of outcome.driver.events) {
-    if (event.type !== 'BrokerRegistrationChanged' || event.why.rule !== 'FN-2') continue;
+    if (event.type !== 'BrokerRegistrationChanged' || event.why.rule !== RULES.session) continue;
     const silence = Number(event.why.compared[0]?.left.value);
     if (silence > least && (silence <= most || controllerAway(recording, t - silence))) continue;
     const expected = `more than ${least}, at most ${most}`;

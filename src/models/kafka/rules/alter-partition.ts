@@ -1,3 +1,15 @@
+// Rules in this file, stated in docs/rules.md:
+// - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+// - ST-3 Committed and maximal ISR (Partition.prepareIsrExpand)
+// - AP-1 AlterPartition request (DefaultAlterPartitionManager)
+// - LR-1 Response after the metadata (Partition.submitAlterPartition)
+// - LR-2 Outdated AlterPartition success (Partition.handleAlterPartitionUpdate)
+// - LR-3 ISR change confirmed (Partition.handleAlterPartitionUpdate)
+// - LR-4 Proposal rolled back (Partition.handleAlterPartitionError)
+// - LR-5 Proposal stays pending (Partition.handleAlterPartitionError)
+// - LR-6 Proposal retried (Partition.handleAlterPartitionError)
+// - LR-7 Metadata replaces a proposal (Partition.makeLeader)
+
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, type Why } from '../../../core/why';
 import { tryAdvanceHighWatermark } from './high-watermark';

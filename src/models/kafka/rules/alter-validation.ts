@@ -1,3 +1,9 @@
+// Rules in this file, stated in docs/rules.md:
+// - FF-3 Leader epoch in other requests (KIP-320)
+// - AP-2 AlterPartition validation (ReplicationControlManager.alterPartition)
+// - EL-8 Leader recovery state (Partition.makeLeader)
+// - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
+
 import type { ErrorCode } from '../../../core/error-codes';
 import type { Registration } from '../../../core/controller-view';
 import {

@@ -1,3 +1,11 @@
+// Rules in this file, stated in docs/rules.md:
+// - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
+// - BF-1 Becoming a follower (Partition.makeFollower)
+// - BF-2 Starting and stopping the fetcher (ReplicaManager.applyLocalFollowersDelta)
+// - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
+// - BF-4 Truncation to the high watermark (AbstractFetcherThread.partitionFetchState)
+// - TR-8 Leaders never truncate (Partition.makeLeader)
+
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
 import { because, compare, compareKnown, knownOrNull } from '../../../core/why';

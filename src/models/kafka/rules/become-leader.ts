@@ -1,3 +1,14 @@
+// Rules in this file, stated in docs/rules.md:
+// - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+// - HW-4 High watermark after an election (Partition.makeLeader)
+// - LR-7 Metadata replaces a proposal (Partition.makeLeader)
+// - BL-1 Leader applies partition metadata (Partition.makeLeader)
+// - BL-2 Becoming the leader (Partition.makeLeader)
+// - BL-3 A new leader keeps its log (Partition.makeLeader)
+// - BL-4 A new leader checks the high watermark (Partition.makeLeader)
+// - BL-5 No record marks an election (Partition.makeLeader)
+// - TR-8 Leaders never truncate (Partition.makeLeader)
+
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
 import { because, compare, compareKnown, knownOrNull } from '../../../core/why';

@@ -1,3 +1,7 @@
+// Rules in this file, stated in docs/rules.md:
+// - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { EndPoint, Ms, NodeId } from '../../../core/ids';
 import { because } from '../../../core/why';
 import { deliver } from './deliver';

@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import { because } from '../../../core/why';

@@ -1,3 +1,13 @@
+// Rules in this file, stated in docs/rules.md:
+// - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
+// - FF-2 Order of fetch checks (ReplicaManager.readFromLog)
+// - FF-2.5 Requests that need the leader (Partition.fetchRecords)
+// - FF-2.10 Leader epoch end offset check (Partition.readRecords)
+// - FF-2.11 Fetch offset out of range (UnifiedLog.read)
+// - FF-3 Leader epoch in other requests (KIP-320)
+// - FF-9 Consumers read to the high watermark (Partition.fetchOffsetForTimestamp)
+// - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
+
 import type { ClientAnswered } from '../events';
 import type { BrokerId } from '../../../core/ids';
 import { recordsBetween } from '../../../core/log';

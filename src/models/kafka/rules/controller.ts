@@ -1,3 +1,11 @@
+// Rules in this file, stated in docs/rules.md:
+// - CT-3 New partition (ReplicationControlManager.buildPartitionRegistration)
+// - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
+// - EL-6 Unclean election without delay (PartitionChangeBuilder.electLeader)
+// - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
+// - FN-3 Fencing removes a broker from the ISR (ReplicationControlManager.handleBrokerFenced)
+// - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
+
 import type { PartitionChangeCause } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import { METADATA_RECORDS_KEPT } from '../../../core/limits';

@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { EndPoint, Ms } from '../../../core/ids';
 import { olderRules } from '../defaults';
 import type { Content } from '../protocol';

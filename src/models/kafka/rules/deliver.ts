@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import { handleAlterPartitionResponse } from './alter-partition';
 import { serveAlterPartition } from './alter-validation';
 import { serveClient } from './consumer';

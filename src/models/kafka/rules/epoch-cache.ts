@@ -1,3 +1,8 @@
+// Rules in this file, stated in docs/rules.md:
+// - TR-1 Adding to the leader epoch cache (LeaderEpochFileCache.assign)
+// - TR-2 End offset of a leader epoch (LeaderEpochFileCache.endOffsetFor)
+// - TR-5 Truncating a log (UnifiedLog.truncateTo)
+
 import type { EpochEnd } from '../events';
 import type { LeaderEpoch, Offset } from '../../../core/ids';
 import type { Batch } from '../../../core/log';

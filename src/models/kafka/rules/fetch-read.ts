@@ -1,3 +1,17 @@
+// Rules in this file, stated in docs/rules.md:
+// - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
+// - FF-2 Order of fetch checks (ReplicaManager.readFromLog)
+// - FF-2.3 Fenced leader epoch (Partition.fetchRecords)
+// - FF-2.4 Unknown leader epoch (Partition.fetchRecords)
+// - FF-2.5 Requests that need the leader (Partition.fetchRecords)
+// - FF-2.6 Fetch from an unassigned replica (Partition.fetchRecords)
+// - FF-2.10 Leader epoch end offset check (Partition.readRecords)
+// - FF-2.11 Fetch offset out of range (UnifiedLog.read)
+// - FF-2.12 Followers read to the log end (Partition.readRecords)
+// - FF-8 Long poll (DelayedFetch.tryComplete)
+// - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
+// - TR-3 Detecting divergence (Partition.readRecords)
+
 import type { BrokerId } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { batchesAbove, type Batch, type Log } from '../../../core/log';

@@ -1,3 +1,14 @@
+// Rules in this file, stated in docs/rules.md:
+// - FF-1 Follower fetch request (RemoteLeaderEndPoint.buildFetch)
+// - FF-10 Stale fetch response (AbstractFetcherThread.processFetchRequest)
+// - FF-11 Response with a diverging epoch (AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete)
+// - FF-12 Follower append (ReplicaFetcherThread.processPartitionData)
+// - FF-13 Follower handles a fetch response (ReplicaFetcherThread.processPartitionData)
+// - FF-14 Follower high watermark lags (ReplicaFetcherThread.processPartitionData)
+// - HW-7 Early first fetch after an election (AbstractFetcherThread.processFetchRequest)
+// - BF-4 Truncation to the high watermark (AbstractFetcherThread.partitionFetchState)
+// - BF-5 Truncation through fetch responses (AbstractFetcherThread.processFetchRequest)
+
 import type { BrokerId, Ms } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { appendBatch, type Batch, type Log } from '../../../core/log';

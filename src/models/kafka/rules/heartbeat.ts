@@ -1,3 +1,21 @@
+// Rules in this file, stated in docs/rules.md:
+// - CT-4 Order of metadata records (ReplicationControlManager)
+// - EL-3 Leader election (PartitionChangeBuilder.electLeader)
+// - FN-1 Broker heartbeat (BrokerLifecycleManager)
+// - FN-2 Session expiry (ReplicationControlManager.maybeFenceOneStaleBroker)
+// - FN-3 Fencing removes a broker from the ISR (ReplicationControlManager.handleBrokerFenced)
+// - UF-1 Unfencing (ReplicationControlManager.handleBrokerUnfenced)
+// - UF-2 Unfencing leaves the ISR unchanged (ReplicationControlManager.handleBrokerUnfenced)
+// - CS-1 Controlled shutdown (ReplicationControlManager.handleBrokerInControlledShutdown)
+// - CS-2 Controlled shutdown of a follower (BrokerHeartbeatManager.calculateNextBrokerState)
+// - CS-3 Shutdown waits for a new leader (BrokerHeartbeatManager.calculateNextBrokerState)
+// - CS-4 Controlled shutdown completes (BrokerHeartbeatManager.calculateNextBrokerState)
+// - CS-5 Shutdown of a fenced broker (BrokerHeartbeatManager.calculateNextBrokerState)
+// - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
+// - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
+// - RG-10 Restart within the session timeout (ClusterControlManager.registerBroker)
+// - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
+
 import type { BrokerId } from '../../../core/ids';
 import { because, compare } from '../../../core/why';
 import {

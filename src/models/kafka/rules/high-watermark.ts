@@ -1,3 +1,10 @@
+// Rules in this file, stated in docs/rules.md:
+// - HW-1 No commit below the minimum ISR (Partition.maybeIncrementLeaderHW)
+// - HW-2 Advancing the high watermark (Partition.maybeIncrementLeaderHW)
+// - HW-5 Waiting for a joining follower (Partition.maybeIncrementLeaderHW)
+// - HW-6 High watermark during an ISR change (Partition.maybeIncrementLeaderHW)
+// - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
+
 import type { BrokerId, Ms } from '../../../core/ids';
 import { about, because, compare, type Comparison } from '../../../core/why';
 import { isIsrEligible } from './isr-eligible';

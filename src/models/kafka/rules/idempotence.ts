@@ -1,3 +1,13 @@
+// Rules in this file, stated in docs/rules.md:
+// - ID-1 No producer id, no sequence check (ProducerStateManager)
+// - ID-2 Duplicate batch (ProducerStateEntry.findDuplicateBatch)
+// - ID-3 Stale producer epoch (ProducerAppendInfo.checkProducerEpoch)
+// - ID-4 New producer epoch starts at 0 (ProducerAppendInfo.checkSequence)
+// - ID-5 Next sequence number (ProducerAppendInfo.checkSequence)
+// - ID-6 Out-of-order sequence (ProducerAppendInfo.checkSequence)
+// - ID-7 Unknown producer (ProducerAppendInfo.checkSequence)
+// - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
+
 import type { Offset } from '../../../core/ids';
 import { batchesAbove, type Batch, type Log, type ProducerStamp } from '../../../core/log';
 import { because, compare, type Why } from '../../../core/why';

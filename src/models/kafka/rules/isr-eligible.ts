@@ -1,3 +1,7 @@
+// Rules in this file, stated in docs/rules.md:
+// - EX-1 Eligibility for the ISR (Partition.isReplicaIsrEligible)
+// - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
+
 import { about, compareKnown, condition, type Comparison } from '../../../core/why';
 import { registrationOf, type BrokerRegistration } from '../metadata-image';
 import type { BrokerState, KafkaState, Remote } from '../state';

@@ -1,3 +1,9 @@
+// Rules in this file, stated in docs/rules.md:
+// - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
+// - EX-2 In sync for joining the ISR (Partition.isFollowerInSync)
+// - EX-3 ISR expansion (Partition.maybeExpandIsr)
+// - EX-4 Followers rejoin one by one (Partition.maybeExpandIsr)
+
 import type { BrokerId } from '../../../core/ids';
 import { about, because, compareKnown, knownOrNull, type Comparison } from '../../../core/why';
 import { submitProposal } from './alter-partition';

@@ -1,3 +1,10 @@
+// Rules in this file, stated in docs/rules.md:
+// - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
+// - SH-1 Periodic ISR check (ReplicaManager.maybeShrinkIsr)
+// - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
+// - SH-3 ISR shrink (Partition.maybeShrinkIsr)
+// - SH-4 Time until a shrink (ReplicaManager.maybeShrinkIsr)
+
 import type { BrokerId } from '../../../core/ids';
 import {
   about,

@@ -1,3 +1,8 @@
+// Rules in this file, stated in docs/rules.md:
+// - CS-1 Controlled shutdown (ReplicationControlManager.handleBrokerInControlledShutdown)
+// - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
+// - RG-6 Catching up before unfencing (BrokerLifecycleManager)
+
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';
 import type { HeartbeatResponseContent } from '../protocol';

@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { CommandOf } from '../../../core/command';
 import type { EndPoint, Ms } from '../../../core/ids';
 import type { LinkView } from '../../../core/view';

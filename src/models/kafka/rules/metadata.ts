@@ -1,3 +1,9 @@
+// Rules in this file, stated in docs/rules.md:
+// - FN-4 Brokers do not fence themselves (BrokerLifecycleManager)
+// - RG-6 Catching up before unfencing (BrokerLifecycleManager)
+// - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
+// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';
 import { becomeFollower } from './become-follower';

@@ -1,3 +1,12 @@
+// Rules in this file, stated in docs/rules.md:
+// - CT-4 Order of metadata records (ReplicationControlManager)
+// - EL-9 Changes that keep the leader epoch (PartitionRegistration.merge)
+// - ELR-6 A new minimum ISR clears the ELR (ConfigurationControlManager)
+// - OP-1 Preferred leader election (ReplicationControlManager.electLeader)
+// - OP-2 Manual unclean election (ReplicationControlManager.electLeader)
+// - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
+// - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
+
 import type { CommandOf } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';

@@ -1,3 +1,21 @@
+// Rules in this file, stated in docs/rules.md:
+// - CT-2 Partition epoch and leader epoch (PartitionRegistration.merge)
+// - EL-1 Building a partition change (PartitionChangeBuilder.build)
+// - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
+// - EL-3 Leader election (PartitionChangeBuilder.electLeader)
+// - EL-4 ISR after an election (PartitionChangeBuilder.build)
+// - EL-5 A valid leader stays (PartitionChangeBuilder.electLeader)
+// - EL-6 Unclean election without delay (PartitionChangeBuilder.electLeader)
+// - EL-7 Losing the last ISR member (PartitionChangeBuilder.build)
+// - EL-8 Leader recovery state (Partition.makeLeader)
+// - EL-9 Changes that keep the leader epoch (PartitionRegistration.merge)
+// - ELR-1 Eligible leader replicas (PartitionChangeBuilder.build)
+// - ELR-2 Unclean election clears the ELR (PartitionChangeBuilder.build)
+// - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
+// - ELR-4 Last known leader (PartitionChangeBuilder.build)
+// - ELR-5 Electing the last known leader (PartitionChangeBuilder.electLeader)
+// - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
+
 import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';

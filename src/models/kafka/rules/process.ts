@@ -1,3 +1,14 @@
+// Rules in this file, stated in docs/rules.md:
+// - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
+// - TR-7 Epochs and high watermark after a restart (LogLoader)
+// - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
+// - UF-4 Sessions after a controller restart (ClusterControlManager.activate)
+// - CS-8 Clean shutdown (CleanShutdownFileHandler)
+// - RG-1 Process start (BrokerLifecycleManager)
+// - RG-3 Detecting a clean shutdown (ClusterControlManager.registerBroker)
+// - RG-8 What survives a crash (LogLoader)
+// - RS-1 Restart with lost records (KIP-966)
+
 import type { CommandOf } from '../../../core/command';
 import type { BrokerId, NodeId, Offset } from '../../../core/ids';
 import { emptyLog } from '../../../core/log';

@@ -1,3 +1,18 @@
+// Rules in this file, stated in docs/rules.md:
+// - PR-2 Order of produce checks (ReplicaManager.appendRecords)
+// - PR-2.2 Valid acks value (ReplicaManager.appendRecords)
+// - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
+// - PR-2.4 Only the leader accepts writes (Partition.appendRecordsToLeader)
+// - PR-2.5 Minimum ISR for acks=all (Partition.appendRecordsToLeader)
+// - PR-3 Leader append (Partition.appendRecordsToLeader)
+// - PR-4 An append wakes waiting requests (ReplicaManager.addCompletePurgatoryAction)
+// - PR-5 No response for acks=0 (KafkaApis.handleProduceRequest)
+// - PR-6 Immediate response for acks=1 (ReplicaManager.appendRecords)
+// - PR-7 acks=all waits for replication (ReplicaManager.appendRecords)
+// - PR-11 Zombie leader (Partition.appendRecordsToLeader)
+// - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
+// - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+
 import type { Acks } from '../../../core/event';
 import type { BrokerId } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';

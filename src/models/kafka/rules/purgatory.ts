@@ -1,3 +1,11 @@
+// Rules in this file, stated in docs/rules.md:
+// - PR-4 An append wakes waiting requests (ReplicaManager.addCompletePurgatoryAction)
+// - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
+// - PR-9 Timeout below the minimum ISR (Partition.maybeIncrementLeaderHW)
+// - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
+// - FF-8 Long poll (DelayedFetch.tryComplete)
+// - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
+
 import type { BrokerId } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { because, compare, type Why } from '../../../core/why';

@@ -1,3 +1,14 @@
+// Rules in this file, stated in docs/rules.md:
+// - CT-4 Order of metadata records (ReplicationControlManager)
+// - RG-1 Process start (BrokerLifecycleManager)
+// - RG-2 Duplicate broker registration (ClusterControlManager.registerBroker)
+// - RG-3 Detecting a clean shutdown (ClusterControlManager.registerBroker)
+// - RG-4 Registration after an unclean shutdown (ReplicationControlManager.handleBrokerShutdown)
+// - RG-5 New broker epoch (ClusterControlManager.registerBroker)
+// - RG-7 Repeated registration (ClusterControlManager.registerBroker)
+// - RG-9 Unregistering a broker (ReplicationControlManager.handleBrokerUnregistered)
+// - RG-10 Restart within the session timeout (ClusterControlManager.registerBroker)
+
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
 import { commit, publish, publishTo, removeFromIsr, writeBroker } from './controller';

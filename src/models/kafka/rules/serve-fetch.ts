@@ -1,3 +1,11 @@
+// Rules in this file, stated in docs/rules.md:
+// - FF-4 Fetch with a stale broker epoch (Replica.updateFetchStateOrThrow)
+// - FF-5 When follower state is updated (Partition.fetchRecords)
+// - FF-6 Last caught-up time (Replica.updateFetchStateOrThrow)
+// - FF-7 Checks after a follower fetch (Partition.updateFollowerFetchState)
+// - FF-8 Long poll (DelayedFetch.tryComplete)
+// - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
 import { respondToFetch, failed, readForFollower } from './fetch-read';

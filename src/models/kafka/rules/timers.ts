@@ -1,3 +1,7 @@
+// Rules in this file, stated in docs/rules.md:
+// - RG-8 What survives a crash (LogLoader)
+// - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
+
 import type { Ms, NodeId } from '../../../core/ids';
 import { retryAlterPartition } from './alter-partition';
 import { fetchLost, fetchTimeoutMs, sendFetch } from './follower-fetch';

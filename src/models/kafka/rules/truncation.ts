@@ -1,3 +1,9 @@
+// Rules in this file, stated in docs/rules.md:
+// - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
+// - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
+// - TR-5 Truncating a log (UnifiedLog.truncateTo)
+// - TR-6 Rounds of truncation (AbstractFetcherThread.getOffsetTruncationState)
+
 import type { EpochEnd } from '../events';
 import type { LogTruncated } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';

@@ -1,3 +1,12 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-2.1 Empty batch (RecordBatch.__post_init__)
+// - MK-2.2 Valid acks value (AckMode.parse)
+// - MK-2.3 Leader epoch fencing (PartitionReplicaSet.append)
+// - MK-2.5 Minimum ISR for acks=all (PartitionReplicaSet.append)
+// - MK-2.6 Leader append (PartitionLog.append)
+// - MK-2.10 No waiting for acks=0 and acks=1 (PartitionReplicaSet.append)
+// - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
+
 import type { CommandOf } from '../../../core/command';
 import type { Acks, ProduceAcknowledged, ProduceRejected } from '../../../core/event';
 import type { StepContext } from '../../../core/model';

@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-2.6 Leader append (PartitionLog.append)
+
 import type { LeaderEpoch, Offset } from '../../../core/ids';
 import type { Batch, RecordValue } from '../../../core/log';
 import type { ProduceRequest } from '../state';

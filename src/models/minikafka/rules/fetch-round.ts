@@ -1,3 +1,10 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-6.1 Truncating a longer follower (PartitionReplicaSet.fetch_followers_once)
+// - MK-6.2 Fetching whole batches (PartitionLog.read_batches)
+// - MK-6.3 Batches must be contiguous (PartitionLog.append_replica_batch)
+// - MK-6.4 Last fetch time (PartitionReplicaSet.fetch_followers_once)
+// - MK-7.6 Truncating a log (PartitionLog.truncate_to)
+
 import type { CommandOf } from '../../../core/command';
 import type { FetchRejected } from '../events';
 import type { BrokerId, Offset } from '../../../core/ids';

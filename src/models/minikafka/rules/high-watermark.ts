@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
+
 import type { StepContext } from '../../../core/model';
 import { about, because, compare } from '../../../core/why';
 import { RULES } from '../rule-catalogue';

@@ -1,3 +1,12 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
+// - MK-7.1.1 Only ISR members are promoted (PartitionReplicaSet.promote)
+// - MK-7.1.2 A new leader truncates (PartitionReplicaSet.promote)
+// - MK-7.1.3 New leader epoch (PartitionReplicaSet.promote)
+// - MK-7.1.4 ISR after a promotion (PartitionReplicaSet.promote)
+// - MK-7.1.5 A promotion fails waiting requests (PartitionReplicaSet.promote)
+// - MK-7.3 Rejoining as a follower (PartitionReplicaSet.rejoin)
+
 import type { Command, CommandOf } from '../../../core/command';
 import type { StepContext } from '../../../core/model';
 import { isBatchBoundary, recordsBetween } from '../../../core/log';

@@ -1,3 +1,10 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-2.4 Duplicate batch (ProducerStateManager.validate)
+// - MK-8.1 Stale producer epoch (ProducerStateManager.validate)
+// - MK-8.4 Out-of-order sequence (ProducerStateManager.validate)
+// - MK-8.5 Registering a producer epoch (ProducerStateManager.register_epoch)
+// - MK-8.6 Producer id and epoch (BrokerCluster.producer)
+
 import type { Command } from '../../../core/command';
 import type { ProduceRejected } from '../../../core/event';
 import { slice } from '../../../core/vector';

@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
+
 import type { CommandOf } from '../../../core/command';
 import { recordsBetween } from '../../../core/log';
 import type { StepContext } from '../../../core/model';

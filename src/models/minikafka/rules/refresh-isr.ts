@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-4.1 ISR refresh (PartitionReplicaSet.refresh_isr)
+
 import type { IsrCause } from '../events';
 import type { BrokerId } from '../../../core/ids';
 import type { StepContext } from '../../../core/model';

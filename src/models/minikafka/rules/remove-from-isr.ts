@@ -1,3 +1,6 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
+
 import type { Command } from '../../../core/command';
 import type { StepContext } from '../../../core/model';
 import { because } from '../../../core/why';

@@ -1,3 +1,7 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-1.1 Opening the cluster (BrokerCluster.open)
+// - MK-7.5 Closing the cluster (BrokerCluster.close)
+
 import type { Command } from '../../../core/command';
 import type { StepContext } from '../../../core/model';
 import { about, because, compare } from '../../../core/why';

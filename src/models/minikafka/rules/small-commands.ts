@@ -1,3 +1,8 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-1.1 Opening the cluster (BrokerCluster.open)
+// - MK-1.5 Manual clock (ManualClock.advance_ms)
+// - MK-7.6 Truncating a log (PartitionLog.truncate_to)
+
 import { miniKafkaRejections } from '../messages/minikafka-rejections';
 import type { Command, CommandType } from '../../../core/command';
 import { isBatchBoundary, recordsBetween } from '../../../core/log';

@@ -1,3 +1,8 @@
+// Rules in this file, stated in docs/rules.md:
+// - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
+// - MK-3.2 ISR too small after the append (PartitionReplicaSet._resolve_ack_waiters)
+// - MK-3.3 Completing an acks=all request (PartitionReplicaSet._resolve_ack_waiters)
+
 import type { StepContext } from '../../../core/model';
 import { about, because, compare, type Comparison } from '../../../core/why';
 import { RULES } from '../rule-catalogue';
