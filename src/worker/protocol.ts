@@ -42,6 +42,13 @@ export type SessionRequest = WithOptionalRunId<Request>;
 /** The response to a request of the given type that succeeded. */
 export type ResponseTo<Type extends RequestType> = Awaited<ReturnType<Handlers[Type]>>;
 
+type OpeningType = {
+  [Type in RequestType]: ResponseTo<Type> extends Opened ? Type : never;
+}[RequestType];
+
+/** A request that opens or changes a run, as it is passed to a session. */
+export type OpeningRequest = WithOptionalRunId<RequestOf<OpeningType>>;
+
 /** Any request can be answered with this instead. A request that fails changes nothing. */
 export interface Failed {
   readonly type: 'failed';

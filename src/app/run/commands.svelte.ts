@@ -40,7 +40,7 @@ export class Commands {
   };
 
   /** Undoes or redoes the newest command. */
-  readonly moveBack = (which: 'undo' | 'redo'): void => {
+  readonly undoOrRedo = (which: 'undo' | 'redo'): void => {
     this.enqueue(async () => {
       const name = this.session.run?.[which] ?? null;
       const done = await this.session.open({ type: which });
@@ -82,7 +82,7 @@ export class Commands {
   /** What a command would do now, or after frame `at`. */
   readonly preview = async (command: Command, at?: number): Promise<Preview> => {
     await Promise.resolve();
-    return await this.session.ask('previewed', {
+    return await this.session.request({
       type: 'preview',
       command,
       after: at ?? this.frame,
@@ -92,7 +92,7 @@ export class Commands {
   /** A summary of what the step of a frame did. */
   readonly outcome = async (at: number): Promise<Outcome> => {
     await Promise.resolve();
-    return await this.session.ask('outcome', { type: 'outcome', at });
+    return await this.session.request({ type: 'outcome', at });
   };
 
   readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {

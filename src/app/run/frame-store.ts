@@ -33,7 +33,7 @@ export class FrameStore {
   /** Fetches frames `index - reach` to `index + reach` (exclusive), clamped to the run, without caching them. */
   async fetch(index: FrameIndex, { runId = this.runId, reach = NEIGHBOURS } = {}): Promise<Frames> {
     const { columns, heldAt } = this;
-    const { frames } = await this.requests.send('frames', {
+    const { frames } = await this.requests.send({
       type: 'frames',
       runId,
       from: Math.max(0, index - reach),

@@ -6,7 +6,7 @@ import type { Session } from './session.svelte';
 /** What the lesson says at the playhead. */
 export class Narrative {
   /** The frame that the panels describe. It lags behind the playhead while the playhead is dragged. */
-  readonly index: number = $derived.by(() => this.session.told.current?.frame.index ?? 0);
+  readonly index: number = $derived.by(() => this.session.throttled.current?.frame.index ?? 0);
   /** The last step whose final frame the playhead has reached. */
   readonly reachedStep: StepInfo | null = $derived.by(() => {
     const { run, index } = this.session;

@@ -24,8 +24,7 @@ export class Player {
   playing = $state(false);
   /** Whether a command is being replayed, in which case the user did not choose the frame on screen. */
   replaying = $state(false);
-  /** Whether a replay has frames left to show. */
-  readonly hurries: boolean = $derived.by(
+  readonly replayHasFramesLeft: boolean = $derived.by(
     () => this.replaying && this.session.index < this.session.lastFrame,
   );
   speed = $state<SpeedNumber>(2);
@@ -57,7 +56,7 @@ export class Player {
   };
 
   /** Jumps to the next or previous lesson step, or to a question before it. */
-  readonly beat = (direction: -1 | 1): void => {
+  readonly lessonStep = (direction: -1 | 1): void => {
     this.stop();
     void this.session.seek(this.lessonStepFrom(Math.ceil(this.session.wanted), direction));
   };
@@ -73,7 +72,7 @@ export class Player {
     this.stop();
     if (this.pressSeeks !== null && this.pressSeeks++ > 0) {
       this.dragging = true;
-      this.session.told.hurry();
+      this.session.throttled.hurry();
     }
     void this.session.seek(frame);
   };
@@ -82,7 +81,7 @@ export class Player {
   readonly drag = (holds: boolean): void => {
     this.pressSeeks = holds ? 0 : null;
     this.dragging = false;
-    this.session.told.rest();
+    this.session.throttled.rest();
   };
 
   /** Plays from here, or from the start when at the end; pauses when playing. */

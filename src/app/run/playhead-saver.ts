@@ -24,6 +24,6 @@ export class PlayheadSaver {
     clearTimeout(this.timer);
     this.unsaved = null;
     // Losing the playhead loses no part of the run, and storage problems have their own message.
-    this.requests.send('done', { type: 'savePlayhead', ...unsaved }).catch(() => undefined);
+    this.requests.send({ type: 'savePlayhead', ...unsaved }).catch(() => undefined);
   };
 }

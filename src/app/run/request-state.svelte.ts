@@ -1,4 +1,4 @@
-import type { Failure, Request, WorkerResponse } from '../../worker/protocol';
+import type { Failure, Request, RequestType, ResponseTo } from '../../worker/protocol';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
 /** Sends one session's requests, and tracks how many are pending and which failure to show. */
@@ -10,13 +10,12 @@ export class RequestState {
   constructor(private readonly simulator: Simulator) {}
 
   /** Rejects with RejectedRequest, and leaves it to the caller to show the failure. */
-  async send<Type extends WorkerResponse['type']>(
-    type: Type,
-    request: Request,
-  ): Promise<Extract<WorkerResponse, { type: Type }>> {
+  async send<Type extends RequestType>(
+    request: Request & { type: Type },
+  ): Promise<ResponseTo<Type>> {
     this.pending += 1;
     try {
-      return await sendRequest(this.simulator, type, request);
+      return await sendRequest<Type>(this.simulator, request);
     } finally {
       this.pending -= 1;
     }

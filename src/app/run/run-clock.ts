@@ -21,7 +21,7 @@ export async function clockCommand(
   // A time chosen during a replay may have passed by the end of it.
   if (to?.kind === 'time' && to.atMs < moment.frame.view.nowMs) return t().momentIsOver;
   if (to !== null) return { type: 'runUntil', until: to, limitMs: RUN_LIMIT_MS };
-  const next = await session.ask('nextEvent', { type: 'nextEvent', after: index });
+  const next = await session.request({ type: 'nextEvent', after: index });
   if (next.ms === null) return t().nothingButRoutineHappens;
   return { type: 'advanceClock', ms: next.ms };
 }

@@ -6,7 +6,7 @@ import { panels as t } from '../ui/messages/panels';
 /** Downloads a run as a file; null means the open run. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {
   await session.attempt(async () => {
-    const { name, text } = await session.ask('file', {
+    const { name, text } = await session.request({
       type: 'exportRun',
       ...(runId === null ? {} : { runId }),
     });
@@ -30,7 +30,7 @@ export async function importFile(session: Session, file: File): Promise<void> {
 export async function deleteRun(session: Session, runId: string): Promise<void> {
   if (session.run?.runId === runId && !(await leave(session, session.run))) return;
   await session.attempt(async () => {
-    await session.ask('done', { type: 'deleteRun', runId });
+    await session.request({ type: 'deleteRun', runId });
     await session.refreshCatalogue();
   });
 }

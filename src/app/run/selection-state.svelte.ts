@@ -35,7 +35,7 @@ export class SelectionState {
     }
     await requests.attempt(async () => {
       const request = { type: 'explain', runId, frame, selection } as const;
-      const { answer } = await requests.send('explained', request);
+      const { answer } = await requests.send(request);
       if (latest === this.latest) this.answer = answer;
     });
   }

@@ -11,10 +11,12 @@ import type {
   Opened,
   Overview,
   Request,
+  RequestType,
+  ResponseTo,
+  OpeningRequest,
   RunInfo,
   RunSnapshot,
   SessionRequest,
-  WorkerResponse,
 } from '../../worker/protocol';
 import { FrameStore, NO_FRAMES } from './frame-store';
 import type { Moment } from './moment';
@@ -97,7 +99,7 @@ export class Session {
     return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
   });
   /** The moment that the panels show. It is throttled while the playhead is dragged, to leave time for the stage. */
-  readonly told = new Throttled(() => this.moment);
+  readonly throttled = new Throttled(() => this.moment);
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
@@ -133,13 +135,12 @@ export class Session {
   }
 
   /** Sends a request, about this session's run unless it names another. Rejects with RejectedRequest. */
-  ask<Type extends WorkerResponse['type']>(
-    type: Type,
-    request: SessionRequest,
-  ): Promise<Extract<WorkerResponse, { type: Type }>> {
+  request<Type extends RequestType>(
+    request: SessionRequest & { type: Type },
+  ): Promise<ResponseTo<Type>> {
     // Untracked, so that an effect does not come to depend on the run just by sending a request.
     const runId = untrack(() => this.run?.runId ?? '');
-    return this.requests.send(type, { runId, ...request } as Request);
+    return this.requests.send<Type>({ runId, ...request } as Request & { type: Type });
   }
 
   /** Runs an action and shows the failure if one of its requests is rejected. Returns whether it succeeded. */
@@ -151,7 +152,7 @@ export class Session {
    * Opens a run, with fallbacks that keep the failure on screen. A scenario without the requested position opens at
    * its start. Otherwise the open run stays, or the last run is opened.
    */
-  async start(request: SessionRequest): Promise<void> {
+  async start(request: OpeningRequest): Promise<void> {
     if (await this.open(request)) return;
     if (request.type === 'openScenario' && this.failure?.field === 'at') {
       await this.open({ ...request, at: 0 }, { keepFailure: true });
@@ -159,28 +160,28 @@ export class Session {
   }
 
   /** Sets the language of the worker, which all of its sessions share. */
-  async tellLanguage(language: Language): Promise<void> {
+  async setWorkerLanguage(language: Language): Promise<void> {
     await this.attempt(async () => {
-      await this.ask('done', { type: 'language', language });
+      await this.request({ type: 'language', language });
     });
   }
 
   /** Shows the same run at the same frame in another language. Call it on every session of the worker. */
-  async speak(language: Language): Promise<void> {
+  async changeLanguage(language: Language): Promise<void> {
     await this.change(async () => {
-      await this.ask('done', { type: 'language', language });
+      await this.request({ type: 'language', language });
       if (this.run === null) return;
-      await this.adopt(await this.ask('opened', { type: 'openRun', frame: this.wanted }));
+      await this.adopt(await this.request({ type: 'openRun', frame: this.wanted }));
     });
     await this.refreshCatalogue();
   }
 
   /** Sends a request that opens or changes a run, and shows the result. Returns false if it was rejected. */
-  async open(request: SessionRequest, options: { keepFailure?: boolean } = {}): Promise<boolean> {
+  async open(request: OpeningRequest, options: { keepFailure?: boolean } = {}): Promise<boolean> {
     if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
     const failure = options.keepFailure === true ? this.failure : null;
     const done = await this.change(async () => {
-      await this.adopt(await this.ask('opened', request));
+      await this.adopt(await this.request(request));
     });
     if (done) await this.refreshCatalogue();
     if (failure !== null) this.failure = failure;
@@ -208,7 +209,7 @@ export class Session {
   /** Runs a command after the current frame, which extends the run or starts a branch. */
   async perform(command: Command): Promise<boolean> {
     const done = await this.change(async () => {
-      const opened = await this.ask('opened', { type: 'perform', command, after: this.index });
+      const opened = await this.request({ type: 'perform', command, after: this.index });
       const { run, frame } = opened;
       const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
@@ -286,7 +287,7 @@ export class Session {
 
   async refreshCatalogue(): Promise<void> {
     await this.attempt(async () => {
-      this.catalogue = (await this.ask('catalogue', { type: 'catalogue' })).catalogue;
+      this.catalogue = (await this.request({ type: 'catalogue' })).catalogue;
     });
   }
 
@@ -329,7 +330,7 @@ export class Session {
 
   private async release({ runId }: RunInfo): Promise<void> {
     // This fails only if the worker is broken, which a notice reports.
-    await this.ask('done', { type: 'closeRun', runId }).catch(() => undefined);
+    await this.request({ type: 'closeRun', runId }).catch(() => undefined);
   }
 
   /**
@@ -344,7 +345,7 @@ export class Session {
     frameStore.columns = this.columnsFor(run.config.brokers);
     const [frames, { overview }] = await Promise.all([
       frameStore.fetch(target, { runId }),
-      this.ask('overview', { type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
+      this.request({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
     ]);
     if (runId !== this.run?.runId) {
       this.playheadSaver.flush();
@@ -357,7 +358,7 @@ export class Session {
     this.overview = overview;
     frameStore.replace(runId, frames);
     this.drawn = { frames, position: target };
-    this.told.rest();
+    this.throttled.rest();
     this.wanted = target;
     this.failure = null;
     this.onFrameChanged();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Request } from '../../worker/protocol';
+import type { OpeningRequest, Request } from '../../worker/protocol';
 import { lesson } from '../../worker/testing/lesson';
 import { Player } from './player.svelte';
 import { deleteRun } from './run-files';
@@ -19,7 +19,7 @@ function world() {
   return { session: new Session(simulator), holding, release, tell };
 }
 
-const START: Request = { type: 'openScenario', scenarioId: lesson.id, at: 0 };
+const START: OpeningRequest = { type: 'openScenario', scenarioId: lesson.id, at: 0 };
 
 test('two commands in quick succession continue one run', async () => {
   const { session } = world();

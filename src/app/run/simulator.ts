@@ -1,5 +1,11 @@
-import type { Failure, Notice, WorkerResponse, Request } from '../../worker/protocol';
-import { page as t } from '../ui/messages/page';
+import type {
+  Failure,
+  Notice,
+  WorkerResponse,
+  Request,
+  RequestType,
+  ResponseTo,
+} from '../../worker/protocol';
 
 /** The worker as the page sees it: one response to each request, and notices. */
 export interface Simulator {
@@ -16,22 +22,13 @@ export class RejectedRequest extends Error {
   }
 }
 
-/** Sends a request and returns its response of the expected type; throws {@link RejectedRequest} for any other. */
-export async function sendRequest<Type extends WorkerResponse['type']>(
+/** Sends a request and returns its response. Throws {@link RejectedRequest} if it failed. */
+export async function sendRequest<Type extends RequestType>(
   simulator: Simulator,
-  type: Type,
-  request: Request,
-): Promise<Extract<WorkerResponse, { type: Type }>> {
+  request: Request & { type: Type },
+): Promise<ResponseTo<Type>> {
   const response = await simulator.ask(request);
-  if (isType(response, type)) return response;
   if (response.type === 'failed') throw new RejectedRequest(response.failure);
-  const reason = t().wasAnsweredWith(request.type, response.type);
-  throw new RejectedRequest({ kind: 'bug', field: null, reason, advice: t().reloadThePage });
-}
-
-function isType<Type extends WorkerResponse['type']>(
-  response: WorkerResponse,
-  type: Type,
-): response is Extract<WorkerResponse, { type: Type }> {
-  return response.type === type;
+  // The worker responds with the result of this request's handler.
+  return response as ResponseTo<Type>;
 }

@@ -156,7 +156,7 @@ describe('two sessions with runs of different models', () => {
     const { left, right } = setUp();
     await Promise.all([left.start(MINIKAFKA), right.start(KAFKA)]);
     const broken = { type: 'explain', frame: 0, selection: null } as never;
-    await expect(left.ask('explained', broken)).rejects.toThrow();
+    await expect(left.request(broken)).rejects.toThrow();
     expect(left.rescued).toContain('"modelId": "minikafka"');
     expect([right.failure, right.rescued]).toEqual([null, null]);
   });

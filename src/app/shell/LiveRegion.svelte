@@ -6,12 +6,14 @@
   /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
   const { silent = false }: { silent?: boolean } = $props();
   const { session, player, narrative, predictions } = getRunContext();
-  const { run, told } = $derived(session);
-  const rests = $derived(!player.hurries && !player.moving && !player.dragging && !silent);
+  const { run, throttled } = $derived(session);
+  const rests = $derived(
+    !player.replayHasFramesLeft && !player.moving && !player.dragging && !silent,
+  );
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests ? t().frame(narrative.index, told.current?.frame.sentence ?? '') : ''}
+  {rests ? t().frame(narrative.index, throttled.current?.frame.sentence ?? '') : ''}
   <span lang={run && foreign(run.language)}>
     {rests ? narrative.narration : ''}
     {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}

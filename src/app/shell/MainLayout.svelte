@@ -123,8 +123,8 @@
   </section>
   <aside aria-label={t().whyAndMore}>
     {#if tools.failed}<p role="alert">{t().thisPartOfThe}</p>
-    {:else if tools.module !== null && session.told.current !== null && run !== null}
-      <tools.module.SidePanel {layout} {exercise} {run} moment={session.told.current} />
+    {:else if tools.module !== null && session.throttled.current !== null && run !== null}
+      <tools.module.SidePanel {layout} {exercise} {run} moment={session.throttled.current} />
     {/if}
   </aside>
 </main>

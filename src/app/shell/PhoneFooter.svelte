@@ -18,7 +18,7 @@
   const { session, narrative, predictions } = getRunContext();
   const { narration } = $derived(narrative);
   const { run } = $derived(session);
-  const moment = $derived(session.told.current);
+  const moment = $derived(session.throttled.current);
   /** The timeline already shows that the clock moved, and the narration needs the space. */
   const onlyNarrated = $derived(narration !== null && moment?.frame.event.type === 'ClockAdvanced');
 

@@ -15,7 +15,7 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
     return;
   }
   pageLanguage.keep();
-  await session.speak(next);
+  await session.changeLanguage(next);
 }
 
 /** Copies the URL of a frame, or shows it if the browser denies access to the clipboard. */

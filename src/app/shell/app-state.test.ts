@@ -51,7 +51,7 @@ test.each([
     presentation,
   } = await appAt(`#/minikafka/${lesson.id}/${given.from}`);
   presentation.active = !given.asks;
-  player.beat(given.direction);
+  player.lessonStep(given.direction);
   await expect.poll(() => session.index).toBe(given.to);
 });
 

@@ -11,7 +11,7 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       player.step(action.direction);
       return;
     case 'beat':
-      player.beat(action.direction);
+      player.lessonStep(action.direction);
       return;
     case 'end':
       player.end(action.which);
@@ -36,7 +36,7 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       return;
     case 'undo':
     case 'redo':
-      commands.moveBack(action.do);
+      commands.undoOrRedo(action.do);
       return;
     case 'why':
       presentation.stop();

@@ -33,7 +33,7 @@ export class Router {
     this.run.view.current = view;
     if (route.kind === 'learn') this.content = route.place;
     else if (route.kind !== 'none') this.onboarding.firstVisit = false;
-    if (pageLanguage.current !== 'en') await session.tellLanguage(pageLanguage.current);
+    if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
     await session.start(requestOf(route) ?? { type: 'openLast' });
     this.explainError(route);
   }

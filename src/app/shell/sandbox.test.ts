@@ -35,7 +35,7 @@ test('commands and undo happen in the order of their presses, in one run', async
   app.run.commands.runClock(1_000);
   app.run.commands.perform({ type: 'crash', node: 1 });
   app.run.commands.runClock(5);
-  app.run.commands.moveBack('undo');
+  app.run.commands.undoOrRedo('undo');
   await expect.poll(() => session.run?.redo, { timeout: 4_000 }).toBe('advance clock');
   expect(session.run?.title).toBe('Mine');
   expect(session.run?.beats.map(({ label }) => label)).toEqual([

@@ -24,7 +24,7 @@ export class ComparedRuns {
     if (this.shown?.comparison.id !== id) this.shown = null;
     try {
       const request = { type: 'compare', id, at, columns: this.columns } as const;
-      const { compared } = await this.session.ask('compared', request);
+      const { compared } = await this.session.request(request);
       if (this.wanted !== place) return;
       this.shown = compared;
       this.refusal = null;

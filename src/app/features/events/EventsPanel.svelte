@@ -24,7 +24,7 @@
     const range = { from: Math.max(0, index - LINES_AROUND), to: index + LINES_AROUND };
     untrack(() => {
       void session.attempt(async () => {
-        all = (await session.ask('sentences', { type: 'sentences', ...range })).sentences;
+        all = (await session.request({ type: 'sentences', ...range })).sentences;
       });
     });
   });

@@ -38,13 +38,13 @@
     // What is on its way is no reason to ask again.
     untrack(() => {
       void session.attempt(async () => {
-        const answer = await session.ask('metricChanges', request);
+        const answer = await session.request(request);
         if (moment.frame === frame) last = answer.last;
       });
       if (stepFrom === null || step !== null) return;
       const before = { type: 'frames', from: stepFrom - 1, to: stepFrom, columns: 1 } as const;
       void session.attempt(async () => {
-        const { frames } = await session.ask('frames', before);
+        const { frames } = await session.request(before);
         fetched = { before: frames[0] ?? null, frame };
       });
     });

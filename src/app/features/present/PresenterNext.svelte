@@ -17,7 +17,7 @@
   async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
     await Promise.resolve();
     const request = { type: 'sentences', from: at, to: at + 1 } as const;
-    const { sentences } = await session.ask('sentences', request);
+    const { sentences } = await session.request(request);
     const [first] = sentences;
     const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
     return first === undefined ? '' : audienceSentence(first, narration, session.run?.questions);

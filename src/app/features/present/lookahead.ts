@@ -40,12 +40,13 @@ export class Lookahead {
     language: Language,
   ): Promise<Foreseen | null> {
     const simulator = (this.simulator ??= this.start());
-    await sendRequest(simulator, 'done', { type: 'language', language });
-    const { run } = await sendRequest(simulator, 'opened', {
+    await sendRequest(simulator, { type: 'language', language });
+    const { run } = await sendRequest(simulator, {
       type: 'openScenario',
       scenarioId,
       at: null,
     });
+    await sendRequest(simulator, { type: 'closeRun', runId: run.runId });
     const asks = stopsTo(stopsOf(run), beat).find((stop) => stop.asks !== null)?.asks ?? null;
     if (asks === null) return null;
     const { questions } = run;

@@ -1,7 +1,7 @@
 import type { Command } from '../../../core/command';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
-import type { Request, RunInfo } from '../../../worker/protocol';
+import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { pageLanguage } from '../../ui/language.svelte';
 import { writeSaved, readSaved } from '../../ui/local-storage';
 import { presenterUrl, presentationIdOfUrl } from '../../ui/routes/window-url';
@@ -228,7 +228,7 @@ export class Presentation {
 
   private async speak(language: Language): Promise<void> {
     await pageLanguage.show(language);
-    await this.context.session.speak(language);
+    await this.context.session.changeLanguage(language);
   }
 
   /** Shows what the other window shows, after what this one is about to show. */
@@ -258,7 +258,7 @@ export class Presentation {
       return;
     }
     const { scenarioId, runId, isOwn } = run;
-    const request: Request =
+    const request: OpeningRequest =
       isOwn || scenarioId === null
         ? { type: 'openRun', runId, frame }
         : { type: 'openScenario', scenarioId, at: frame };

@@ -10,7 +10,7 @@
 
   /** What each version of Kafka changed; every row opens the same commands before and after. */
   const { session } = getRunContext();
-  const asked = untrack(() => session.ask('comparisons', { type: 'comparisons' }));
+  const asked = untrack(() => session.request({ type: 'comparisons' }));
 
   function hrefOf({ id }: ComparisonSummary): string {
     return formatContentRoute({ page: 'kips', id, at: null });

@@ -14,7 +14,7 @@
   let comparisons = $state.raw<readonly ComparisonSummary[]>([]);
   void untrack(() =>
     session.attempt(async () => {
-      ({ comparisons } = await session.ask('comparisons', { type: 'comparisons' }));
+      ({ comparisons } = await session.request({ type: 'comparisons' }));
     }),
   );
 

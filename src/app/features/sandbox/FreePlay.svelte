@@ -81,7 +81,7 @@
     aria-disabled={name === null}
     title={name === null ? `${word} (${keys})` : `${word}: ${name} (${keys})`}
     onclick={() => {
-      if (name !== null) commands.moveBack(which);
+      if (name !== null) commands.undoOrRedo(which);
     }}><span aria-hidden="true">{glyph}</span> {word}</button
   >
 {/snippet}

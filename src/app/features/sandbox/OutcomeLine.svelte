@@ -93,7 +93,7 @@
       {/await}
     {:else if did !== null}
       {#await did then outcome}
-        <b>{player.hurries ? t().doing : t().did}</b>
+        <b>{player.replayHasFramesLeft ? t().doing : t().did}</b>
         {#if outcome.error !== null}<code>{outcome.error}</code>{/if}
         <span>{didWords(outcome)}</span>
       {:catch}

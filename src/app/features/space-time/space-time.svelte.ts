@@ -54,7 +54,7 @@ export class SpaceTimePages {
     if (this.asked.has(key)) return null;
     this.asked.add(key);
     await session.attempt(async () => {
-      const { spaceTime } = await session.ask('spaceTime', { type: 'spaceTime', ...range });
+      const { spaceTime } = await session.request({ type: 'spaceTime', ...range });
       // Another run may be open by now.
       if (this.keyOf(range) !== key) return;
       this.pages.set(key, spaceTime);

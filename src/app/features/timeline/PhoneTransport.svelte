@@ -15,6 +15,6 @@
   onplay={player.toggle}
   onspeed={player.setSpeed}
   onstep={player.step}
-  onbeat={player.beat}
+  onbeat={player.lessonStep}
   onend={player.end}
 />

@@ -39,7 +39,7 @@
   onplay={player.toggle}
   onspeed={player.setSpeed}
   onstep={player.step}
-  onbeat={player.beat}
+  onbeat={player.lessonStep}
   onend={player.end}
   onopenrun={runs.openRun}
   {ahead}

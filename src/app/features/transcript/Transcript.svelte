@@ -36,7 +36,7 @@
       while (sentences.length < Math.min(wanted, session.run?.frames ?? 0)) {
         const from = sentences.length;
         const to = Math.min(wanted, from + AT_ONCE);
-        const news = await session.ask('sentences', { type: 'sentences', from, to });
+        const news = await session.request({ type: 'sentences', from, to });
         if (session.generation !== generation || news.sentences.length === 0) return;
         sentences = [...sentences, ...news.sentences];
       }

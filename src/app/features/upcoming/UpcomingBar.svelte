@@ -23,6 +23,6 @@
       held = now;
     }}
   />
-{:else if session.told.current !== null && predictions.blankAfter === null}
-  <NextLine view={session.told.current.frame.view} />
+{:else if session.throttled.current !== null && predictions.blankAfter === null}
+  <NextLine view={session.throttled.current.frame.view} />
 {/if}

@@ -21,7 +21,7 @@ export class Recording {
 
   /** What there is to film. */
   async catalogue(): Promise<Catalogue> {
-    return (await this.session.ask('catalogue', { type: 'catalogue' })).catalogue;
+    return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
   /** Opens a scenario's own run and answers what a film of it is made from. Throws with the reason when refused. */

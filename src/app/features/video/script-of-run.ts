@@ -9,15 +9,15 @@ const EVERY_FRAME = 100_000;
 export async function scriptOfRun(session: Session): Promise<VideoScript | null> {
   const { run } = session;
   if (run === null) return null;
-  const { catalogue } = await session.ask('catalogue', { type: 'catalogue' });
+  const { catalogue } = await session.request({ type: 'catalogue' });
   const known = run.scenarioId === null ? null : scenarioOf(catalogue, run.scenarioId);
   const own = { id: known?.id ?? 'run', number: '', title: run.title, summary: '' };
-  const { sentences } = await session.ask('sentences', {
+  const { sentences } = await session.request({
     type: 'sentences',
     from: 0,
     to: run.frames,
   });
-  const { overview } = await session.ask('overview', { type: 'overview', columns: EVERY_FRAME });
+  const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   return {
     scenario: known === null || run.isOwn ? own : known,
     modelTitle: run.modelTitle,

@@ -18,7 +18,7 @@
     const request = { type: 'sentences', from, to: of.index } as const;
     untrack(() => {
       void session.attempt(async () => {
-        found = { of, lines: decidingFrames((await session.ask('sentences', request)).sentences) };
+        found = { of, lines: decidingFrames((await session.request(request)).sentences) };
       });
     });
   }

@@ -165,7 +165,7 @@
       </section>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
-      <EmbedSentence {embedding} {run} moment={session.told.current ?? moment} />
+      <EmbedSentence {embedding} {run} moment={session.throttled.current ?? moment} />
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline
@@ -181,7 +181,7 @@
         {#if tools.module !== null}{@const [first] =
             tools.module.panelsFor(run)}{#if first !== undefined}<first.component
               {run}
-              moment={session.told.current ?? moment}
+              moment={session.throttled.current ?? moment}
             />{/if}{:else if tools.failed}<p role="alert">{pageTexts().thisPartOfThe}</p>{/if}
       </section>
     {/if}

@@ -71,7 +71,7 @@ export class Embedding {
   /** Opens what the address names, tells the host, and plays where that was asked for. */
   async start(): Promise<void> {
     const { session } = this.context;
-    if (pageLanguage.current !== 'en') await session.tellLanguage(pageLanguage.current);
+    if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
     if (!(await this.open(this.given.place, this.given.problems))) return;
     // Motion that nobody asked for is not for those who want little of it.
     if (this.given.autoplay && !this.reducedMotion()) this.context.player.playOn();
@@ -167,7 +167,7 @@ export class Embedding {
     if (run === null) return;
     await session.attempt(async () => {
       const request = { type: 'sentences', from: 0, to: run.frames } as const;
-      const { sentences } = await session.ask('sentences', request);
+      const { sentences } = await session.request(request);
       if (generation === session.generation) this.sentences = sentences;
     });
   }

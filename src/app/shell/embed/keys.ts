@@ -11,7 +11,7 @@ export function actInFrame({ player, session, view }: RunContext, action: KeyAct
       player.step(action.direction);
       return true;
     case 'beat':
-      player.beat(action.direction);
+      player.lessonStep(action.direction);
       return true;
     case 'end':
       player.end(action.which);

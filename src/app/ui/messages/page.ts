@@ -32,7 +32,6 @@ export const page = messages('page', {
   again: (name: string) => `Again: ${name}.`,
   nothingHappensByItself: 'Nothing happens by itself in this model: there is nothing to wait for.',
   exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
-  wasAnsweredWith: (type: string, type2: string) => `${type} was answered with ${type2}`,
   cannotBeDecoded: (text: string) => `“${text}” cannot be decoded`,
   isMoreThanModel: (value: string) => `“${value}” is more than model, scenario and frame`,
   isNotAName: (model: string) => `“${model}” is not a name`,
@@ -40,7 +39,6 @@ export const page = messages('page', {
   theStageCouldNot: 'The stage could not be loaded.',
   aMessageOfThe: 'a message of the worker could not be read',
   theWorkerCouldNot: 'the worker could not be started',
-  reloadThePage: 'Reload the page.',
   reloadThePageWhat: 'Reload the page; what was stored is still there.',
   // By its code, which every font has, and in the other language: whoever looks for it reads that one.
   otherLanguage: 'ZH',

@@ -1,4 +1,4 @@
-import type { Request, RunInfo } from '../../../worker/protocol';
+import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { page as t } from '../messages/page';
 
@@ -94,7 +94,7 @@ export function frameHash(run: RunInfo, frame: number, view: View): string {
 }
 
 /** The request that opens what a link names; null when it is wrong. */
-export function requestOf(link: Route): Request | null {
+export function requestOf(link: Route): OpeningRequest | null {
   switch (link.kind) {
     case 'none':
     case 'learn':

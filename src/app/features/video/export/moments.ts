@@ -19,7 +19,7 @@ export class Moments {
   async at(position: number): Promise<Moment> {
     const index = Math.ceil(position);
     if (!this.frames.has(index) || (index > 0 && !this.frames.has(index - 1))) {
-      const { frames } = await this.session.ask('frames', {
+      const { frames } = await this.session.request({
         type: 'frames',
         from: Math.max(0, index - 1),
         to: index + AT_ONCE,
