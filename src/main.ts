@@ -3,7 +3,7 @@ import './app/shell/app.css';
 import './app/shell/fonts.css';
 import App from './app/shell/App.svelte';
 import { pageLanguage } from './app/ui/language.svelte';
-import { page as t } from './app/ui/messages/page';
+import { common as t } from './app/ui/messages/common';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no element with the id "app"');
@@ -11,7 +11,7 @@ if (new URLSearchParams(location.search).get('embed') === '1') {
   void import('./app/shell/embed/start').then(
     ({ start }) => start(target),
     () => {
-      target.textContent = t().thisPartOfThe;
+      target.textContent = t().chunkLoadFailed;
     },
   );
 } else {

@@ -8,7 +8,7 @@ import {
   type WorkerResponse,
   type Request,
 } from './protocol';
-import { page as t } from '../app/ui/messages/page';
+import { run as t } from '../app/run/messages/run';
 
 /** The part of a Worker that the client needs; tests bring their own. */
 export interface WorkerPort {

@@ -1,7 +1,7 @@
 import type { Command, CommandType } from '../../core/command';
 import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
-import { page as t } from '../ui/messages/page';
+import { run as t } from './messages/run';
 import type { Outcome, Preview } from '../../worker/protocol';
 import type { Player } from './player.svelte';
 import type { Session } from './session.svelte';

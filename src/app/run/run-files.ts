@@ -1,7 +1,7 @@
 import { RUN_FILE_BYTES_MAX } from '../../core/limits';
 import type { RunInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
-import { panels as t } from '../ui/messages/panels';
+import { run as t } from './messages/run';
 
 /** Downloads a run as a file; null means the open run. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {

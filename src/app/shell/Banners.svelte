@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from '../ui/messages/panels';
+  import { shell as t } from './messages/shell';
   import { fieldName } from '../features/configuration/field-names';
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';

@@ -11,7 +11,7 @@
   import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import { pages as t } from '../ui/messages/pages';
+  import { shell as t } from './messages/shell';
   import { contentPages, contentTitle } from '../ui/routes/content-pages';
   import type { ContentRoute } from '../ui/routes/content-route';
   import { keepScrollPosition } from './keep-scroll-position';

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from '../ui/messages/dialogs';
+  import { shellDialogs as t } from './messages/shell-dialogs';
+  import { common } from '../ui/messages/common';
   import type { Command } from '../../core/command';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
@@ -35,7 +36,7 @@
 </script>
 
 {#if dialog?.kind === 'marks' && session.run !== null}
-  <Dialog title={t().readingTheMarks} onclose={dialogs.close}>
+  <Dialog title={common().readingTheMarks} onclose={dialogs.close}>
     <MarkList modelId={session.run.modelId} />
   </Dialog>
 {:else if dialog?.kind === 'keys'}
@@ -57,7 +58,7 @@
       />{/snippet}{#snippet failed()}
       <Dialog title={t().exportAVideo} onclose={dialogs.close}>
         <p role="alert">
-          {t().thisPartOfThe}
+          {common().chunkLoadFailed}
         </p>
       </Dialog>
     {/snippet}</ChunkOutlet
@@ -111,7 +112,7 @@
           runs.deleteRun(runId);
         }}>{t().delete}</button
       >
-      <button type="button" onclick={dialogs.close}>{t().cancel}</button>
+      <button type="button" onclick={dialogs.close}>{common().cancel}</button>
     </p>
   </Dialog>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from '../ui/messages/dialogs';
+  import { shellDialogs as t } from './messages/shell-dialogs';
+  import { common } from '../ui/messages/common';
   import { contentPages } from '../ui/routes/content-pages';
   import Dialog from '../ui/Dialog.svelte';
   import MarkList from '../features/stage/MarkList.svelte';
@@ -70,7 +71,7 @@
     {t().stepThroughAComparison}
   </p>
   {#if modelId !== null}
-    <h3>{t().readingTheMarks}</h3>
+    <h3>{common().readingTheMarks}</h3>
     <MarkList {modelId} />
   {/if}
 </Dialog>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
+  import { shell as t } from './messages/shell';
   import { foreign } from '../../i18n/format';
   import { getRunContext } from '../run/context';
 

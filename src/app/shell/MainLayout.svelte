@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
+  import { shell as t } from './messages/shell';
+  import { common } from '../ui/messages/common';
   import { milliseconds } from '../../i18n/words';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
@@ -122,7 +123,7 @@
     <ActionBar {onboarding} {phone} />
   </section>
   <aside aria-label={t().whyAndMore}>
-    {#if tools.failed}<p role="alert">{t().thisPartOfThe}</p>
+    {#if tools.failed}<p role="alert">{common().chunkLoadFailed}</p>
     {:else if tools.module !== null && session.throttled.current !== null && run !== null}
       <tools.module.SidePanel {layout} {exercise} {run} moment={session.throttled.current} />
     {/if}

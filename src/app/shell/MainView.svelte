@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
+  import { shell as t } from './messages/shell';
   import type { Moment } from '../run/moment';
   import Stage from '../features/stage/Stage.svelte';
   import type { RunInfo } from '../../worker/protocol';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { prediction } from '../features/lesson/messages/prediction';
-  import { side as t } from './messages/side';
+  import { shell as t } from './messages/shell';
+  import { lesson as lessonTexts } from '../features/lesson/messages/lesson';
   import { foreign } from '../../i18n/format';
   import PhoneTransport from '../features/timeline/PhoneTransport.svelte';
   import { getRunContext } from '../run/context';
@@ -44,7 +44,7 @@
   {/if}
   {#if predictions.blankAfter !== null}
     <button type="button" class="primary" onclick={goToPrediction}>
-      {prediction().predictBeforeYouGo} <span aria-hidden="true">↓</span>
+      {lessonTexts().predictBeforeYouGo} <span aria-hidden="true">↓</span>
     </button>
   {/if}
 </section>

@@ -5,7 +5,7 @@
   import type { PanelProps } from '../run/panel-props';
   import { keepFocus } from '../ui/keep-focus';
   import type { Layout } from './layout.svelte';
-  import { side as t } from './messages/side';
+  import { shell as t } from './messages/shell';
   import { panelsFor } from './panels';
 
   interface Props extends PanelProps {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from '../ui/messages/page';
+  import { shell as t } from './messages/shell';
   import { getUiContext } from '../ui/context';
 
   /** Shows the toast. The next click outside it dismisses it. */

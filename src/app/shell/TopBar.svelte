@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { page as t } from '../ui/messages/page';
+  import { shell as t } from './messages/shell';
   import type { InvariantInfo } from '../../worker/protocol';
   import LanguageButton from './LanguageButton.svelte';
   import { getRunContext } from '../run/context';

@@ -2,8 +2,7 @@ import type { RunContext } from '../run/context';
 import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
-import { page } from '../ui/messages/page';
-import { panels as t } from '../ui/messages/panels';
+import { shell as t } from './messages/shell';
 
 /** Switches to the other language. The run, the frame and whatever is open stay as they are. */
 export async function switchLanguage({ session, notify }: RunContext): Promise<void> {
@@ -11,7 +10,7 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   try {
     await pageLanguage.show(next);
   } catch {
-    notify(page().languageNotLoaded);
+    notify(t().languageNotLoaded);
     return;
   }
   pageLanguage.keep();

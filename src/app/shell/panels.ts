@@ -8,7 +8,7 @@ import NotesPanel from '../features/notes/NotesPanel.svelte';
 import NextPanel from '../features/upcoming/NextPanel.svelte';
 import WhyTab from '../features/why/WhyTab.svelte';
 import type { PanelProps } from '../run/panel-props';
-import { side as t } from './messages/side';
+import { shell as t } from './messages/shell';
 
 interface Panel<Id extends string = string> {
   readonly id: Id;
@@ -21,13 +21,13 @@ interface Panel<Id extends string = string> {
 
 /** The tabs of the side panel, in order. An embed shows the first one. */
 const PANELS = [
-  { id: 'why', title: () => t().Why, component: WhyTab },
-  { id: 'next', title: () => t().Next, component: NextPanel },
-  { id: 'events', title: () => t().Events, component: EventsPanel },
-  { id: 'metrics', title: () => t().Metrics, component: MetricsPanel },
-  { id: 'client', title: () => t().Client, component: ClientPanel },
-  { id: 'config', title: () => t().Config, component: ConfigTab },
-  { id: 'notes', title: () => t().Notes, component: NotesPanel },
+  { id: 'why', title: () => t().whyTab, component: WhyTab },
+  { id: 'next', title: () => t().nextTab, component: NextPanel },
+  { id: 'events', title: () => t().eventsTab, component: EventsPanel },
+  { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
+  { id: 'client', title: () => t().clientTab, component: ClientPanel },
+  { id: 'config', title: () => t().configTab, component: ConfigTab },
+  { id: 'notes', title: () => t().notesTab, component: NotesPanel },
 ] as const satisfies readonly Panel[];
 
 export type PanelId = (typeof PANELS)[number]['id'];

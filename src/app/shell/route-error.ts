@@ -1,6 +1,6 @@
 import type { Failure, RunInfo } from '../../worker/protocol';
 import type { Route } from '../ui/routes/route';
-import { panels as t } from '../ui/messages/panels';
+import { shell as t } from './messages/shell';
 
 /** The part of an address that a field of a request was taken from. */
 const PART_OF_FIELD: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 <script lang="ts" generics="Module">
   import type { Snippet } from 'svelte';
   import type { Chunk } from './chunk.svelte';
-  import { page as t } from './messages/page';
+  import { common as t } from './messages/common';
 
   interface Props {
     readonly chunk: Chunk<Module>;
@@ -21,5 +21,5 @@
 {:else if chunk.failed && failed !== undefined}
   {@render failed()}
 {:else if chunk.failed}
-  <p role="alert">{t().thisPartOfThe}</p>
+  <p role="alert">{t().chunkLoadFailed}</p>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pages as t } from '../../ui/messages/pages';
+  import { compare as t } from './messages/compare';
   import type { ComparedFact, ComparisonSummary } from '../../../worker/protocol';
 
   /** What both runs show, row by row; rows that differ are marked. At the end, how each of them ends. */

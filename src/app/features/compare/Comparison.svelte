@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { pages as t } from '../../ui/messages/pages';
+  import { compare as t } from './messages/compare';
   import { untrack } from 'svelte';
   import type { ContentRoute } from '../../ui/routes/content-route';
   import { actionOf } from '../../ui/keys';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pages as t } from '../../ui/messages/pages';
+  import { compare as t } from './messages/compare';
   import { milliseconds } from '../../../i18n/words';
   /** Steps and scrubs both runs together, along their common virtual time. */
   const {

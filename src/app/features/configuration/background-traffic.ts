@@ -1,5 +1,5 @@
 import type { Session } from '../../run/session.svelte';
-import { panels as t } from '../../ui/messages/panels';
+import { configuration as t } from './messages/configuration';
 import { modelOf } from '../../../models';
 import type { ClusterConfig } from '../../../core/config';
 

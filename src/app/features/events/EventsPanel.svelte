@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { panels as t } from '../../ui/messages/panels';
+  import { events as t } from './messages/events';
+  import { common } from '../../ui/messages/common';
   import { untrack } from 'svelte';
   import { milliseconds } from '../../../i18n/words';
   import type { FrameSentence } from '../../../worker/protocol';
@@ -78,7 +79,7 @@
         </li>
       {/each}
     </ol>
-    {#if blankAfter !== null}<p class="quiet">{t().restOnceYouPredict}</p>{/if}
+    {#if blankAfter !== null}<p class="quiet">{common().restOnceYouPredict}</p>{/if}
   {/if}
 </div>
 

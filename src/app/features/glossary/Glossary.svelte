@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from '../../ui/messages/page';
+  import { common as t } from '../../ui/messages/common';
   import { pageLanguage } from '../../ui/language.svelte';
   import { glossaryParts } from './glossary';
   import { glossaryText } from './glossary-text';
@@ -22,7 +22,7 @@
     </dl>
   {/each}
 {:catch}
-  <p role="alert">{t().thisPartOfThe}</p>
+  <p role="alert">{t().chunkLoadFailed}</p>
 {/await}
 
 <style>

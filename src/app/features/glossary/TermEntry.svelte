@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { terms as t } from './messages/terms';
+  import { glossary as t } from './messages/glossary';
   import type { Term } from './glossary';
   import InlineText from '../reference/InlineText.svelte';
 

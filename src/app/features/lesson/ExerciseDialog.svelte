@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from '../../ui/messages/dialogs';
+  import { lesson as t } from './messages/lesson';
+  import { common } from '../../ui/messages/common';
   import type { ExerciseSummary } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
 
@@ -40,7 +41,7 @@
   </details>
   <p class="buttons">
     <button type="button" class="primary" onclick={onbegin}>{t().openItsScenario}</button>
-    <button type="button" onclick={onclose}>{t().close}</button>
+    <button type="button" onclick={onclose}>{common().close}</button>
   </p>
 </Dialog>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { misconceptions } from '../../../lessons/misconceptions';
-  import { prediction as t } from './messages/prediction';
+  import { lesson as t } from './messages/lesson';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
   import { tick } from 'svelte';

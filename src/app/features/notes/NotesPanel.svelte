@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { panels as t } from '../../ui/messages/panels';
+  import { notes as t } from './messages/notes';
+  import { common } from '../../ui/messages/common';
   import { foreign } from '../../../i18n/format';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../glossary/Terms.svelte';
@@ -41,7 +42,7 @@
         </li>
       {/each}
     </ol>
-    {#if blankAfter !== null}<p>{t().restOnceYouPredict}</p>{/if}
+    {#if blankAfter !== null}<p>{common().restOnceYouPredict}</p>{/if}
   {/if}
   {#if run.sources.length > 0}
     <Sources sources={run.sources} />

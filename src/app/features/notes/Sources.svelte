@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { panels as t } from '../../ui/messages/panels';
+  import { notes as t } from './messages/notes';
   import type { Source } from '../../../worker/protocol';
   import { sourceLink } from './layout/source-link';
 

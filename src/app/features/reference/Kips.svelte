@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { pages as t } from '../../ui/messages/pages';
+  import { reference as t } from './messages/reference';
   import { untrack } from 'svelte';
   import type { ComparisonSummary } from '../../../worker/protocol';
   import { formatContentRoute } from '../../ui/routes/content-route';

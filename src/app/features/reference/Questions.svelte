@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import { pages as t } from '../../ui/messages/pages';
+  import { reference as t } from './messages/reference';
   import { untrack } from 'svelte';
   import type { Verdict } from '../../../lessons/faq-entry';
   import { questionGroups } from '../../../lessons/faq';

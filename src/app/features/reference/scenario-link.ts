@@ -3,7 +3,7 @@ import type { Catalogue, ComparisonSummary, ScenarioSummary } from '../../../wor
 import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
 import { scenarioOf } from '../../run/scenario-of';
-import { pages as t } from '../../ui/messages/pages';
+import { reference as t } from './messages/reference';
 
 /** A link with its words. */
 export interface PlaceLink {

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from '../../ui/messages/dialogs';
+  import { sandbox as t } from './messages/sandbox';
+  import { common } from '../../ui/messages/common';
   import type { Command, CommandType } from '../../../core/command';
   import { commandFrom, fieldsOf } from './command-form';
   import { groupsOf } from './command-groups';
@@ -156,7 +157,7 @@
           onclick={() => {
             if (opened === null) pick(null);
             else onclose();
-          }}>{opened === null ? t().otherCommand : t().cancel}</button
+          }}>{opened === null ? t().otherCommand : common().cancel}</button
         >
       </div>
     </form>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dialogs as t } from '../../ui/messages/dialogs';
+  import { sandbox as t } from './messages/sandbox';
   import { milliseconds } from '../../../i18n/words';
   import type { Preview } from '../../../worker/protocol';
 

@@ -3,7 +3,7 @@ import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import { capitalized, nodeNamed } from '../../../i18n/words';
 import { brokerOf, type ClusterView, type LogWindow, type MessageView } from '../../../core/view';
 import type { FieldValues } from '../../../models/common/command-definition';
-import { panels as t } from '../../ui/messages/panels';
+import { sandbox as t } from './messages/sandbox';
 
 /** One thing that can be done with what is selected. */
 export interface MenuItem {

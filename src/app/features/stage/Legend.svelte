@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { dialogs as t } from '../../ui/messages/dialogs';
+  import { legend as t } from './messages/legend';
+  import { common } from '../../ui/messages/common';
   import Terms from '../glossary/Terms.svelte';
   import { modelOf } from '../../../models';
 
@@ -26,7 +27,7 @@
 </script>
 
 <div class="legend">
-  <ul aria-label={t().readingTheMarks}>
+  <ul aria-label={common().readingTheMarks}>
     {#each marks as [kind, words] (kind)}
       <li><i class={kind} aria-hidden="true"></i><span><Terms text={words} /></span></li>
     {/each}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { page as t } from '../../ui/messages/page';
+  import { common as t } from '../../ui/messages/common';
   import type { Selection } from '../../../core/model';
   import type { Moment } from '../../run/moment';
   import { frameSummary } from './layout/summary';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { paragraph, series } from '../../../i18n/words';
-  import { timelineParts as t } from './messages/timeline-parts';
+  import { timeline as t } from './messages/timeline';
   import type { Layout } from './layout/layout';
   import type { ViolationMark } from './layout/marks';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timelineParts as t } from './messages/timeline-parts';
+  import { timeline as t } from './messages/timeline';
   import type { RunInfo } from '../../../worker/protocol';
   import { branchPoints, branchLines } from './layout/branches';
   import type { Layout } from './layout/layout';

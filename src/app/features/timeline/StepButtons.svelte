@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timelineParts as t } from './messages/timeline-parts';
+  import { timeline as t } from './messages/timeline';
   import type { StepInfo } from '../../../worker/protocol';
 
   /** The rail of a phone: the beats before and after by name, and where one is. */

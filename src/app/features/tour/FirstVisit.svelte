@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { firstVisit as t } from './messages/first-visit';
+  import { tour as t } from './messages/tour';
   import Legend from '../stage/Legend.svelte';
 
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { nextLine as t } from './messages/next-line';
+  import { nextPanel as t } from './messages/next-panel';
   import type { ClusterView, LogWindow } from '../../../core/view';
   import { soonest } from './layout/next';
   import { durationText } from '../timeline/layout/folds';
@@ -11,7 +11,7 @@
 
 {#if next !== null}
   <p title={next.sentence}>
-    {t().next(next.inMs === 0 ? t().now : t().in(durationText(next.inMs ?? 0)), next.sentence)}
+    {t().next(next.inMs === 0 ? t().now : t().dueIn(durationText(next.inMs ?? 0)), next.sentence)}
   </p>
 {/if}
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { panels as t } from '../../ui/messages/panels';
+  import { nextPanel as t } from './messages/next-panel';
+  import { common } from '../../ui/messages/common';
   import { milliseconds } from '../../../i18n/words';
   import { upcoming, type Upcoming } from './layout/next';
   import { durationText } from '../timeline/layout/folds';
@@ -59,7 +60,7 @@
       {t().hasNoTimersAnd(run.modelTitle)}
     </p>
   {:else if predicting}
-    <p class="note">{t().restOnceYouPredict}</p>
+    <p class="note">{common().restOnceYouPredict}</p>
   {:else}
     <h3>{t().due}</h3>
     {#if told.length === 0}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
-  import { page as pageTexts } from '../../ui/messages/page';
+  import { shell as shellTexts } from '../messages/shell';
+  import { common } from '../../ui/messages/common';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns } from '../../features/stage/layout/columns';
@@ -140,7 +141,7 @@
   {/if}
   {#if run === null}
     <p class="loading" role="status">
-      {embedding.problems.length > 0 ? t().nothingToShow : pageTexts().openingTheCluster}
+      {embedding.problems.length > 0 ? t().nothingToShow : shellTexts().openingTheCluster}
     </p>
   {:else}
     {#if embedding.has('stage')}
@@ -148,7 +149,7 @@
         class="stage"
         class:phone
         style:height={phone ? `${flowHeight}px` : null}
-        aria-label={pageTexts().stage}
+        aria-label={shellTexts().stage}
         data-testid="stage"
         {@attach observeSize(resized)}
       >
@@ -182,7 +183,7 @@
             tools.module.panelsFor(run)}{#if first !== undefined}<first.component
               {run}
               moment={session.throttled.current ?? moment}
-            />{/if}{:else if tools.failed}<p role="alert">{pageTexts().thisPartOfThe}</p>{/if}
+            />{/if}{:else if tools.failed}<p role="alert">{common().chunkLoadFailed}</p>{/if}
       </section>
     {/if}
   {/if}

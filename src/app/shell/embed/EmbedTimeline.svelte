@@ -1,6 +1,6 @@
 <script lang="ts">
   import { embed as embedTexts } from '../../features/embed/messages/embed';
-  import { page as t } from '../../ui/messages/page';
+  import { shell as t } from '../messages/shell';
   import { milliseconds } from '../../../i18n/words';
   import type { Overview, RunInfo } from '../../../worker/protocol';
   import PhoneTransport from '../../features/timeline/PhoneTransport.svelte';

@@ -1,6 +1,5 @@
 import type { ContentRoute } from './content-route';
-import { list as t } from '../../features/library/messages/list';
-import { rules } from '../../features/reference/messages/rules';
+import { routes as t } from '../messages/routes';
 
 /** The pages beside the runs, in the order of their menu. */
 export const contentPages = () =>
@@ -16,6 +15,6 @@ export const contentPages = () =>
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
   // The rules page is reached from Why, not from the menu.
-  if (name === 'rules') return rules().title;
+  if (name === 'rules') return t().rules;
   return contentPages().find(({ page }) => page === name)?.title ?? '';
 }

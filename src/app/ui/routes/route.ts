@@ -1,6 +1,6 @@
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
-import { page as t } from '../messages/page';
+import { routes as t } from '../messages/routes';
 
 /** How a run is drawn. */
 export type View = 'stage' | 'space-time';

@@ -28,10 +28,4 @@ export const list = messages('list', {
   delete2: 'Delete',
   giveACommandIt: 'Give a command: it starts a run of your own.',
   openARunFile: 'Open a run file',
-  whatEachKipChanged: 'What each KIP changed',
-  questions: 'Questions',
-  checkedAgainst: 'Checked against',
-  playlists: 'Playlists',
-  glossary: 'Glossary',
-  transcript: 'Transcript',
 });

@@ -29,10 +29,4 @@ export const list: Translation<typeof english> = {
   delete2: '删除',
   giveACommandIt: '下一条命令，就会开始你自己的运行。',
   openARunFile: '打开运行文件',
-  whatEachKipChanged: '每个 KIP 改变了什么',
-  questions: '问答',
-  checkedAgainst: '核对依据',
-  playlists: '播放列表',
-  glossary: '词汇表',
-  transcript: '文字稿',
 };

@@ -2,6 +2,5 @@ import { messages } from '../../../../i18n/messages';
 
 /** The rules page. */
 export const rules = messages('rules', {
-  title: 'Rules',
   source: 'Source:',
 });

@@ -3,6 +3,5 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of rules.ts. */
 export const rules: Translation<typeof english> = {
-  title: '规则',
   source: '来源：',
 };

@@ -50,4 +50,11 @@ export const legend = messages('legend', {
   refusedItTurnsBack: 'refused: it turns back with an error',
   promiseAcknowledged: 'promise: acknowledged',
   acknowledgedAndLost: 'acknowledged and lost',
+  belowItsOwnHw: 'below its own HW',
+  aboveIt: 'above it',
+  inTheIsr: 'in the ISR',
+  timeSinceCaughtUp: 'time since caught up',
+  belowTheHighWatermark: 'below the high watermark',
+  fetchAgeAgainstIts: 'fetch age against its limit',
+  allMarks: 'all marks',
 });

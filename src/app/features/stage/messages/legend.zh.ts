@@ -46,4 +46,11 @@ export const legend: Translation<typeof english> = {
   refusedItTurnsBack: '被拒绝：带着错误折返',
   promiseAcknowledged: '承诺：已确认',
   acknowledgedAndLost: '已确认却丢失',
+  belowItsOwnHw: '低于自己的 HW',
+  aboveIt: '高于它',
+  inTheIsr: '在 ISR 中',
+  timeSinceCaughtUp: '距上次追上的时间',
+  belowTheHighWatermark: '低于高水位',
+  fetchAgeAgainstIts: '拉取间隔与其上限',
+  allMarks: '全部图例',
 };

@@ -1,4 +1,4 @@
-import { intervals as t } from '../messages/intervals';
+import { timeline as t } from '../messages/timeline';
 import type { Overview } from '../../../../worker/protocol';
 import { CROWN, freeParts, type BandRow, type Box } from './bands';
 import { durationText } from './folds';

@@ -40,4 +40,25 @@ export const timeline = messages('timeline', {
   beat5: '· beat',
   inTheIsr: 'in the ISR',
   beats2: 'Beats',
+  of: (value: Value, count: Value) => `${value} of ${count}`,
+  beat: 'beat ',
+  previousBeat: (label: Value) => `Previous beat: ${label}`,
+  nextBeat: (label: Value) => `Next beat: ${label}`,
+  open: (title: Value) => `Open “${title}”`,
+  openWhichPartsFrom: (title: Value, partsAt: Value) =>
+    `Open “${title}”, which parts from this run after frame ${partsAt}`,
+  asThisScenarioShows: (id: Value) => `${id} (as this scenario shows)`,
+  frameBroken: (frame: Value, namesOf: Value, value: Value) =>
+    `Frame ${frame}: broken: ${namesOf}. ${value}`,
+  break: 'break',
+  breaks: 'breaks',
+  here: (namesOf: Value, value: Value) => `${namesOf} ${value} here`,
+  branchesOfThisRun: 'Branches of this run',
+  partsAfterFrame: (partsAt: Value) => `, parts after frame ${partsAt}`,
+  paused: 'paused',
+  pausedFor: (length: string) => `paused ${length}`,
+  believesItLeads: 'believes it leads',
+  believes: 'ex-leader',
+  fromFrame: (broker: number, what: string, frame: number) =>
+    `Broker ${broker}, from frame ${frame}: ${what}`,
 });

@@ -23,4 +23,12 @@ export const tour = messages('tour', {
   next: 'Next',
   time: 'Time',
   why: 'Why',
+  howToStart: 'How to start',
+  playFromTheStart: 'Play from the start',
+  beatsFrames: (beats: Value, frames: Value) => `${beats} beats, ${frames} frames`,
+  oneFrameBackOr: 'one frame back or on',
+  space: 'Space',
+  playOnFromHere: 'play on from here',
+  allKeysAndMarks: 'all keys and marks',
+  tourOfThePage: 'Tour of the page',
 });

@@ -23,4 +23,12 @@ export const tour: Translation<typeof english> = {
   next: '下一步',
   time: '时间',
   why: '原因',
+  howToStart: '如何开始',
+  playFromTheStart: '从头播放',
+  beatsFrames: (beats, frames) => `${beats} 个节拍，${frames} 帧`,
+  oneFrameBackOr: '后退或前进一帧',
+  space: '空格',
+  playOnFromHere: '从这里继续播放',
+  allKeysAndMarks: '全部快捷键和图例',
+  tourOfThePage: '页面导览',
 };

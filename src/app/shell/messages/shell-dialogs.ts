@@ -1,25 +1,8 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Dialogs: commands by name, exercises, keys, deletion, previews. */
-export const dialogs = messages('dialogs', {
-  giveACommand: 'Give a command',
+/** The keyboard help and the dialogs that belong to no feature. */
+export const shellDialogs = messages('shell-dialogs', {
   between: ' to ',
-  command: (commandName: Value) => `Command: ${commandName}`,
-  name: 'Name',
-  noCommandHasIn: (filter: Value) => `No command has “${filter}” in its name.`,
-  optional: ' (optional)',
-  theModelCouldNot: 'The model could not be asked.',
-  giveTheCommand: 'Give the command',
-  otherCommand: 'Other command',
-  embed: 'Embed this scenario',
-  cancel: 'Cancel',
-  close: 'Close',
-  exercise: (number: Value, title: Value) => `Exercise ${number}: ${title}`,
-  solvedARunOf: (frame: Value) => `✓ Solved: a run of yours shows it at frame ${frame}.`,
-  showIt: 'Show it',
-  aHint: 'A hint',
-  referenceAnswer: 'Reference answer',
-  openItsScenario: 'Open its scenario',
   oneFrameBackOr: 'one frame back or on',
   previousOrNextBeat: 'previous or next beat',
   firstOrLastFrame: 'first or last frame',
@@ -55,33 +38,15 @@ export const dialogs = messages('dialogs', {
   home: 'Home',
   end: 'End',
   stepThroughAComparison: 'step through a comparison there).',
-  readingTheMarks: 'Reading the marks',
-  theListOfMarks: 'The list of marks could not be loaded. Check the network and try again.',
   itContinuesThisRun: 'It continues this run.',
   itStartsABranch: 'It starts a branch. This run stays as it is.',
-  comesAfterFrame: (frame: number) =>
-    `The command comes after frame ${frame}: from here to there all happens at once.`,
   deleteThisRun: 'Delete this run?',
   stepsItCannotBe: (title: Value, steps: Value) =>
     `“${title}”, ${steps} steps. It cannot be brought back; save it as a file first if you may want it.`,
   itIsOpenThe: 'It is open: the page goes back to where it came from.',
   saveAsAFile: 'Save as a file',
   delete: 'Delete',
-  belowItsOwnHw: 'below its own HW',
-  aboveIt: 'above it',
-  inTheIsr: 'in the ISR',
-  notInTheIsr: 'not in the ISR',
-  timeSinceCaughtUp: 'time since caught up',
-  belowTheHighWatermark: 'below the high watermark',
-  fetchAgeAgainstIts: 'fetch age against its limit',
-  allMarks: 'all marks',
-  whatTheModelWould: 'What the model would say',
-  andMoreTheLast: (rest: Value) => `… and ${rest} more, the last:`,
-  nothingChangesAtOnce: 'Nothing changes at once.',
   tourOfThePage: 'Tour of the page',
-  ifNothingElseIsDone: (milliseconds: Value, sentence: Value) =>
-    `If nothing else is done, after ${milliseconds}: ${sentence}`,
   videoMakeAFilm: 'video: make a film of the run',
   exportAVideo: 'Export a video',
-  thisPartOfThe: 'This part of the page could not be loaded. Check the network and try again.',
 });

@@ -1,8 +1,13 @@
-import type { prediction as english } from './prediction';
 import type { Translation } from '../../../../i18n/messages';
+import type { lesson as english } from './lesson';
 
-/** Chinese of prediction.ts. */
-export const prediction: Translation<typeof english> = {
+export const lesson: Translation<typeof english> = {
+  exercise: (number, title) => `练习 ${number}：${title}`,
+  solvedARunOf: (frame) => `✓ 已解出：你的一次运行在第 ${frame} 帧展示了它。`,
+  showIt: '打开它',
+  aHint: '提示',
+  referenceAnswer: '参考答案',
+  openItsScenario: '打开对应的场景',
   predictBeforeYouGo: '先预测，再继续',
   right: '答对了。',
   notSo: '不对。',

@@ -1,7 +1,13 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** Predictions: a question before what comes. */
-export const prediction = messages('prediction', {
+/** Predictions and exercises. */
+export const lesson = messages('lesson', {
+  exercise: (number: Value, title: Value) => `Exercise ${number}: ${title}`,
+  solvedARunOf: (frame: Value) => `✓ Solved: a run of yours shows it at frame ${frame}.`,
+  showIt: 'Show it',
+  aHint: 'A hint',
+  referenceAnswer: 'Reference answer',
+  openItsScenario: 'Open its scenario',
   predictBeforeYouGo: 'Predict before you go on',
   right: 'Right.',
   notSo: 'Not so.',

@@ -1,7 +1,7 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** Entries of the glossary beside a text. */
-export const terms = messages('terms', {
+/** Glossary terms in running text. */
+export const glossary = messages('glossary', {
   glossary: (title: Value) => `Glossary: ${title}`,
   glossary2: 'Glossary',
   close: 'Close',

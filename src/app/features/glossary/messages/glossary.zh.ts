@@ -1,8 +1,7 @@
-import type { terms as english } from './terms';
 import type { Translation } from '../../../../i18n/messages';
+import type { glossary as english } from './glossary';
 
-/** Chinese of terms.ts. */
-export const terms: Translation<typeof english> = {
+export const glossary: Translation<typeof english> = {
   glossary: (title) => `词汇表：${title}`,
   glossary2: '词汇表',
   close: '关闭',

@@ -1,0 +1,43 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The command dialog, its preview and the menu of a selection. */
+export const sandbox = messages('sandbox', {
+  controller: 'Controller',
+  deliverNow: 'deliver now',
+  delayS: 'delay 1 s',
+  delay: 'delay…',
+  hold: 'hold',
+  drop: 'drop',
+  electThePreferredLeader: 'elect the preferred leader',
+  uncleanElection: 'unclean election',
+  alterConfig: 'alter config…',
+  pause: 'pause',
+  crash: 'crash',
+  resume: 'resume',
+  start: 'start',
+  promote: 'promote',
+  rejoin: 'rejoin',
+  removeFromIsr: 'remove from ISR',
+  crashLoseTheTail: 'crash, lose the tail…',
+  shutDown: 'shut down',
+  loseItsLog: 'lose its log',
+  loseItsCleanFile: 'lose its clean file',
+  produceToIt: 'produce to it…',
+  cut: (endName: string, endName2: string) => `cut ${endName} → ${endName2}`,
+  heal: (endName: string, endName2: string) => `heal ${endName} → ${endName2}`,
+  giveACommand: 'Give a command',
+  command: (commandName: Value) => `Command: ${commandName}`,
+  name: 'Name',
+  noCommandHasIn: (filter: Value) => `No command has “${filter}” in its name.`,
+  optional: ' (optional)',
+  theModelCouldNot: 'The model could not be asked.',
+  giveTheCommand: 'Give the command',
+  otherCommand: 'Other command',
+  comesAfterFrame: (frame: number) =>
+    `The command comes after frame ${frame}: from here to there all happens at once.`,
+  whatTheModelWould: 'What the model would say',
+  andMoreTheLast: (rest: Value) => `… and ${rest} more, the last:`,
+  nothingChangesAtOnce: 'Nothing changes at once.',
+  ifNothingElseIsDone: (milliseconds: Value, sentence: Value) =>
+    `If nothing else is done, after ${milliseconds}: ${sentence}`,
+});

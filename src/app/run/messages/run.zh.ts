@@ -1,0 +1,20 @@
+import type { Translation } from '../../../i18n/messages';
+import type { run as english } from './run';
+
+export const run: Translation<typeof english> = {
+  aBranchStartsAfter: (frame) => `从第 ${frame} 帧之后开出了一个分支。原来的运行保留着。`,
+  takenBack: (name) => `已撤销：${name}。`,
+  again: (name) => `已重做：${name}。`,
+  nothingHappensByItself: '这个模型里没有什么会自行发生：没有可等待的事情。',
+  exerciseIsSolvedBy: (news) => `这次运行解出了练习 ${news}。`,
+  aMessageOfThe: '后台线程的一条消息无法读取',
+  theWorkerCouldNot: '后台线程无法启动',
+  reloadThePage: '请重新加载页面。',
+  reloadThePageWhat: '请重新加载页面；已保存的内容仍然在。',
+  momentIsOver: '你的上一条命令已让时钟走过了那个时刻。',
+  noRunIsOpen: '没有打开的运行。',
+  nothingIsOnIts: (title) => `${title} 中没有在途的东西：它的每次调用都立即完成。`,
+  nothingButRoutineHappens: '一分钟之内只有例行事件。',
+  hasBytesAtMost: (name, size, max) => `${name} 有 ${size} 字节，最多读取 ${max} 字节。`,
+  nothingWasChanged: '什么都没有改变。',
+};
