@@ -980,9 +980,9 @@ export const kafkaRules = {
     },
     'The simulation': {
       '0.4': {
-        name: 'Time, network and metadata delivery',
+        name: 'Commands, time and message delivery',
         statement:
-          'The simulation handles one command, message or timer at a time on a virtual clock, and the network can delay or drop any message. Each broker receives the metadata log in order, with its own delay. It applies broker changes first, then the partition, then the topic’s configuration.',
+          'The simulation handles one command, message or timer at a time on a virtual clock, and rejects commands that cannot apply. The network can delay or drop any message. Each broker receives the metadata log in order, and applies broker changes first, then the partition, then the topic’s configuration.',
         sources: ['BrokerMetadataPublisher.onMetadataUpdate', 'KIP-631'],
       },
     },

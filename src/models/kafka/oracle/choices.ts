@@ -3,20 +3,20 @@ import type { Nudge } from './nudge';
 import { linesOf, type CommandLine, type Recording } from './recording';
 
 /**
- * A moment at which the recording does not say what the scheduler did: each option is one way it can have been. The
- * first is to do nothing.
+ * A point at which the recording does not show how events were scheduled. Each option is one possibility, and the
+ * first changes nothing.
  */
 export interface ChoicePoint {
   readonly t: number;
   readonly options: readonly (readonly Nudge[])[];
 }
 
-/** How long before a stop what was on its way can matter. */
+/** How long before a process stops its messages in flight can matter. */
 const UNDER_WAY_MS = 400;
 
 const STOPS = ['crash', 'pause', 'shutdown'];
 
-/** The open questions of a run, in time order. */
+/** The scheduling choices that a recording leaves open, in time order. */
 export function choicesOf(recording: Recording): readonly ChoicePoint[] {
   const stops = linesOf(recording, 'cmd').filter(
     (line) => STOPS.includes(line.do) && line.node !== recording.head.controller,
@@ -34,7 +34,7 @@ export function choicesOf(recording: Recording): readonly ChoicePoint[] {
   ].toSorted((one, other) => one.t - other.t);
 }
 
-/** How long before a stop the last long poll had ended: up to its whole length. */
+/** How long before a process stopped its last long poll ended: at most the length of the poll. */
 function longPoll(recording: Recording, { t, do: what }: CommandLine): ChoicePoint {
   if (what === 'shutdown') return { t, options: [[]] };
   const leader = leaderAt(recording, t);
@@ -45,7 +45,7 @@ function longPoll(recording: Recording, { t, do: what }: CommandLine): ChoicePoi
   return { t, options: [[], [endAt(t - 4)], [endAt(t - 150)], [endAt(t - 300)], [endAt(t - 450)]] };
 }
 
-/** When each broker applied the metadata of a change: one of them may have been later (README, "may take"). */
+/** When each broker applied the metadata of a change. One of them may have been late. */
 function metadata(recording: Recording, t: number): ChoicePoint {
   const late = (node: number, delayMs: number): readonly Nudge[] => [
     {
@@ -68,8 +68,8 @@ function metadata(recording: Recording, t: number): ChoicePoint {
 }
 
 /**
- * Whether an answer, or a follower's next fetch, was on its way when a process stopped (README, "may take"): the
- * fetch traffic of one or all followers waited from one of the last requests on.
+ * Whether a response, or a follower's next fetch, was in flight when a process stopped. The options delay the fetch
+ * traffic of one or all followers, starting with one of the last requests.
  */
 function underWay(recording: Recording, stop: CommandLine): ChoicePoint {
   const { brokers } = recording.head;
@@ -99,7 +99,7 @@ function underWay(recording: Recording, stop: CommandLine): ChoicePoint {
   return { t: stop.t, options: [[], ...options] };
 }
 
-/** Until when nothing leaves a stopped process: its resumption, or for a crashed one its end. */
+/** Until when a stopped process sends nothing: until it resumes or, after a crash, until its end. */
 function endOfSilence(recording: Recording, stop: CommandLine): { t: number; lost: boolean } {
   if (stop.do !== 'pause') return { t: stop.t, lost: true };
   const next = linesOf(recording, 'cmd').find(
@@ -122,7 +122,7 @@ function hold(link: Link, from: number, to: number): readonly Nudge[] {
   ];
 }
 
-/** What the process had not yet given to the network when it stopped: it leaves later, or never. */
+/** Messages that the process had not yet sent when it stopped. They leave later, or never. */
 function keep(link: Link, from: number, end: { t: number; lost: boolean }): readonly Nudge[] {
   const last: Nudge[] = end.lost
     ? [

@@ -2,13 +2,13 @@ import type { Command } from '../../../core/command';
 import type { Ms, NodeId } from '../../../core/ids';
 import type { CommandLine, RunHead } from './recording';
 
-/** How long a start took in the recording: scheduling, which a replay may take over. */
+/** How long a start took in the recording. This is scheduling, which a replay may take as input. */
 export interface StartTimes {
   readonly registerMs?: Ms;
   readonly unfenceMs?: Ms;
 }
 
-/** A recorded command in the model's words. Throws for one that is not known. */
+/** Converts a recorded command to a model command. Throws for an unknown command. */
 export function commandOf(head: RunHead, line: CommandLine, start: StartTimes): Command {
   const broker = line.node ?? 0;
   const node: NodeId = broker === head.controller ? 'controller' : broker;

@@ -7,7 +7,7 @@ import { brokersOf, partitionsOf, resultOf, type Seen } from './observe';
 import { linesOf, type NodeState, type Recording, type ResultLine } from './recording';
 import { usesZooKeeper } from './settings';
 
-/** Our run of a recording's commands. */
+/** The model's run of a recording's commands. */
 export interface Outcome {
   readonly driver: Driver;
   /** When the last recorded line was written. */
@@ -15,23 +15,23 @@ export interface Outcome {
   readonly created: Registration;
   /** The step that each recorded request became. */
   readonly results: ReadonlyMap<string, number>;
-  /** The replicas at the recorded moments of rest. */
+  /** The replicas at the times when the recorded cluster was idle. */
   readonly states: readonly { readonly t: number; readonly nodes: Record<string, NodeState> }[];
 }
 
-/** Where our run first parts from the recording. */
+/** The first difference between the model's run and the recording. */
 export interface RunDifference {
-  /** ms since the topic was created, in the recording where it has such a line, else in ours. */
+  /** Milliseconds since the topic was created: the recorded time if there is one, otherwise the model's. */
   readonly t: number;
   readonly field: string;
   readonly expected: unknown;
   readonly got: unknown;
-  /** Frame of ours that shows the difference, and what happened there. */
+  /** The model's frame that shows the difference, and what happened in it. */
   readonly frame: number | null;
   readonly cause: string;
 }
 
-/** The earliest difference in anything that is compared (README), or null. */
+/** The earliest difference in anything that is compared (see docs/fidelity.md), or null. */
 export function compareOutcome(recording: Recording, outcome: Outcome): RunDifference | null {
   const kraft = !usesZooKeeper(recording.head);
   const found = [
@@ -50,7 +50,7 @@ export function compareOutcome(recording: Recording, outcome: Outcome): RunDiffe
   );
 }
 
-/** Whether each partition change of ours lies in the band around the recorded one. */
+/** Checks that each of the model's partition changes is within the tolerance of the recorded one. */
 function compareTimes(recording: Recording, outcome: Outcome): RunDifference | null {
   const ours = partitionsOf(outcome.driver.events, outcome.created);
   for (const [index, { t }] of linesOf(recording, 'partition').entries()) {
@@ -72,7 +72,7 @@ function compareTimes(recording: Recording, outcome: Outcome): RunDifference | n
   return null;
 }
 
-/** FN-2: whether each broker that we fenced had been silent for as long as the rule says. */
+/** FN-2: checks that each broker that the model fenced had been silent for long enough. */
 function compareSessions(recording: Recording, outcome: Outcome): RunDifference | null {
   const { least, most } = sessionBand(recording.head.sessionTimeoutMs);
   for (const { t, event, frame } of outcome.driver.events) {
@@ -92,7 +92,7 @@ function compareSequence(
   got: readonly Seen<object>[],
   outcome: Outcome,
 ): RunDifference | null {
-  // What happens after the recording ended is not in it.
+  // The recording says nothing about the time after its end.
   const within = got.filter(
     ({ t }, index) => index < expected.length || t <= outcome.recordedUntil,
   );
@@ -148,7 +148,7 @@ const COMPARED = [
   'endOffset',
 ];
 
-/** Our replies by request. */
+/** The model's responses by request. */
 function answersOf({
   driver,
 }: Outcome): ReadonlyMap<number, { t: number; frame: number; fields: object }> {
@@ -160,7 +160,7 @@ function answersOf({
   return answers;
 }
 
-/** Whether each reply of ours lies in the band around the recorded one. acks=0 has none. */
+/** Checks that each of the model's responses is within the tolerance of the recorded one. acks=0 has no response. */
 function compareResultTimes(recording: Recording, outcome: Outcome): RunDifference | null {
   const { early, late } = resultBand(recording);
   const answers = answersOf(outcome);

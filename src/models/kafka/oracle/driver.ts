@@ -6,7 +6,7 @@ import { takeStep } from '../../../core/step';
 import { kafka } from '../model';
 import type { KafkaState } from '../state';
 
-/** An event of our run and when it happened, in ms since the topic was created. */
+/** An event of the model's run, with its time in ms since the topic was created. */
 export interface TimedEvent {
   readonly t: Ms;
   readonly event: SimulationEvent;
@@ -14,7 +14,7 @@ export interface TimedEvent {
   readonly frame: number;
 }
 
-/** Drives the model by commands at given times and keeps what happened. */
+/** Runs commands on the model at given times and keeps the events. */
 export class Driver {
   readonly events: TimedEvent[] = [];
   #state: KafkaState;
@@ -35,12 +35,12 @@ export class Driver {
     return this.#state.nowMs - this.config.startMs;
   }
 
-  /** Lets everything happen up to `t`; nothing when that is past. */
+  /** Advances the clock to `t`, unless that is in the past. */
   runTo(t: Ms): void {
     if (t > this.t) this.#take({ type: 'advanceClock', ms: t - this.t });
   }
 
-  /** Gives a command now. Answers its step, the name of the request it sent. */
+  /** Runs a command now. Returns its step, which also identifies the request that it sent. */
   give(command: Command): number {
     return this.#take(command);
   }

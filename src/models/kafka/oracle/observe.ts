@@ -5,7 +5,7 @@ import type { KafkaState } from '../state';
 import type { TimedEvent } from './driver';
 import type { BrokerLine, NodeState, PartitionLine } from './recording';
 
-/** Something of our run in the recording's words, with the frame that shows it. */
+/** An observation of the model's run in the recording's format, with the frame that shows it. */
 export interface Seen<T> {
   readonly t: number;
   readonly frame: number;
@@ -26,7 +26,7 @@ function partitionLine(after: Registration): Omit<PartitionLine, 't' | 'kind'> {
   };
 }
 
-/** Our sequence of partition states, the creation first. */
+/** The model's sequence of partition states, starting with the creation. */
 export function partitionsOf(
   events: readonly TimedEvent[],
   created: Registration,
@@ -38,7 +38,7 @@ export function partitionsOf(
   return [first, ...later];
 }
 
-/** Our sequence of broker states after the topic was created. */
+/** The model's sequence of broker states after the topic was created. */
 export function brokersOf(
   events: readonly TimedEvent[],
 ): readonly Seen<Omit<BrokerLine, 't' | 'kind'>>[] {
@@ -53,7 +53,7 @@ export function brokersOf(
   });
 }
 
-/** A reply as it is recorded: only fields that the recording has for this kind of request. */
+/** A response in the recording's format, with only the fields that are recorded for this kind of request. */
 export function resultOf(event: SimulationEvent): { request: number; fields: object } | null {
   switch (event.type) {
     case 'ProduceAcknowledged':
@@ -89,7 +89,7 @@ function clientFields(event: Extract<SimulationEvent, { type: 'ClientAnswered' }
   };
 }
 
-/** A replica as it is recorded when nothing is going on. */
+/** An idle replica in the recording's format. */
 export function nodeStateOf(state: KafkaState, brokerId: number): NodeState {
   const broker = state.brokers.find((candidate) => candidate.brokerId === brokerId);
   if (broker === undefined) throw new Error(`there is no broker ${brokerId}`);

@@ -67,7 +67,7 @@ export interface BrokerLine {
   readonly shuttingDown: boolean;
 }
 
-/** The reply to a command with an id. */
+/** The response to a command with an id. */
 export interface ResultLine {
   readonly t: Ms;
   readonly kind: 'result';
@@ -76,7 +76,7 @@ export interface ResultLine {
   readonly [field: string]: unknown;
 }
 
-/** What one replica held when nothing was going on. */
+/** The state of one replica while the cluster was idle. */
 export interface NodeState {
   readonly state: 'up' | 'down' | 'paused';
   readonly leo: Offset;
@@ -86,7 +86,7 @@ export interface NodeState {
   readonly hwCheckpoint?: Offset;
 }
 
-/** All replicas at rest. */
+/** All replicas while the cluster was idle. */
 interface StateLine {
   readonly t: Ms;
   readonly kind: 'state';
@@ -121,13 +121,13 @@ export type RecordedLine =
   | { readonly t: Ms; readonly kind: 'exited'; readonly node: BrokerId }
   | { readonly t: Ms; readonly kind: 'config' | 'describe' | 'note' };
 
-/** One recorded run: its settings and what was given and seen, in time order. */
+/** One recorded run: its settings, and its commands and observations in time order. */
 export interface Recording {
   readonly head: RunHead;
   readonly lines: readonly RecordedLine[];
 }
 
-/** Reads a run. Throws an Error that names the line when the text is not one. */
+/** Parses a run. Throws an error that names the line if the text is malformed. */
 export function parseRecording(text: string): Recording {
   const [first, ...rest] = text
     .split('\n')

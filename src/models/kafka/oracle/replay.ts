@@ -8,7 +8,7 @@ import type { Nudge } from './nudge';
 import { controllerStarts, scheduleOf } from './schedule';
 import { configOf } from './settings';
 
-/** After the last recorded line: what was about to be answered is. */
+/** How long to continue after the last recorded line, so that imminent responses arrive. */
 const TAIL_MS = 2_000;
 
 /** Runs the recorded commands at their times, with the given schedule. */
@@ -50,12 +50,12 @@ export function runRecording(recording: Recording, nudges: readonly Nudge[]): Ou
   return { driver, recordedUntil, created, results, states };
 }
 
-/** Schedules that are tried for one run before it counts as different. */
+/** How many schedules are tried before a run counts as different. */
 const TRIES_MAX = 400;
 
 /**
- * Replays one run. Null: equal in everything that is compared. Where the recording leaves open what the scheduler
- * did, the other ways are tried too, the latest open question before the difference first.
+ * Replays one run and returns the first difference, or null. Where the recording leaves the scheduling open, the
+ * alternatives are tried too, starting with the last choice before the difference.
  */
 export function replayRun(recording: Recording): RunDifference | null {
   const { nudges } = scheduleOf(recording);
@@ -82,6 +82,6 @@ export function replayRun(recording: Recording): RunDifference | null {
       break;
     }
   }
-  // What is told is the plain replay's difference: the tries only postponed it.
+  // Report the difference of the plain replay, because the alternatives only postponed it.
   return difference === null ? null : first;
 }

@@ -6,19 +6,19 @@ import { usesZooKeeper } from './settings';
 import type { Nudge } from './nudge';
 import { linesOf, type BrokerLine, type CommandLine, type Recording } from './recording';
 
-/** What a replay takes over from a recording: when things happened that no rule decides (README, "may take"). */
+/** What a replay takes from a recording: the timing of things that no rule decides (see docs/fidelity.md). */
 export interface Schedule {
   readonly starts: ReadonlyMap<CommandLine, StartTimes>;
   readonly nudges: readonly Nudge[];
 }
 
-/** Followers that return within this time may have fetched in any order (README). */
+/** Followers that return within this time of each other may have fetched in any order. */
 const TOGETHER_MS = 1_200;
-/** How much later than in the recording the leader's check may come, so that its numbers hold. */
+/** How much later than recorded the leader's ISR check may run, so that it finds the same followers. */
 const SHRINK_LATE_MS = 600;
 const POLL_MS = 10;
 
-/** One way over a link, and the time of a commit, in the replay. */
+/** The one-way delay of a link and the duration of a metadata commit in a replay. */
 const LINK_MS = 1;
 const COMMIT_MS = 20;
 
@@ -73,12 +73,12 @@ function registrationsBefore(brokers: readonly BrokerLine[], { t, node }: Comman
   return brokers.filter((line) => line.t <= t && line.node === node).at(-1)?.registration ?? 0;
 }
 
-/** A controller process needs some seconds until it is active, where the recording does not tell when. */
+/** How long a controller takes to become active, if the recording does not show it. */
 const CONTROLLER_START_MS = 3_000;
 
 /**
- * When each started controller became active: so long before the next fencing as a session and half a check take
- * (UF-4, FN-2), or after the usual time.
+ * When each restarted controller became active: one session timeout and half a check interval before the next fencing
+ * (UF-4, FN-2), or else after the usual time.
  */
 export function controllerStarts(
   recording: Recording,
@@ -113,12 +113,12 @@ function fencings(recording: Recording): readonly Nudge[] {
       (command) => command.t <= t && command.node === node && STOPS.includes(command.do),
     );
     if (stopped === undefined || stopped.do === 'shutdown') return [];
-    // A new controller gives everybody a full session again (UF-4).
+    // A new controller gives every broker a full session (UF-4).
     const renewed = controllerStarts(recording).findLast((start) => start.active <= t);
     const silent = Math.min(stopped.t - 1, t - sessionTimeoutMs - 2);
     const contact = renewed === undefined || renewed.active < silent ? silent : renewed.active;
     const expires = contact + sessionTimeoutMs;
-    // However late the recording is: no check comes more than an eighth of a session after that (FN-2).
+    // However late the recorded time is, the check runs at most an eighth of a session after that (FN-2).
     const latest = contact + sessionBand(sessionTimeoutMs).most;
     const check = timer(
       expires - 1,
@@ -136,7 +136,7 @@ function fencings(recording: Recording): readonly Nudge[] {
   });
 }
 
-/** RG-10: a registration came after the old session had run out and before the session check: the check was later. */
+/** RG-10: a broker registered after its old session expired but before the session check, so the check was later. */
 function lateChecks(recording: Recording): readonly Nudge[] {
   const { sessionTimeoutMs } = recording.head;
   const brokers = linesOf(recording, 'broker');
@@ -156,7 +156,7 @@ function timer(t: number, node: number | 'controller', name: string, ms: number)
   return { t, command: () => ({ type: 'setTimer', node, timer: name, ms: Math.max(0, ms) }) };
 }
 
-/** When the leader's ISR check found somebody out of sync. */
+/** When the leader's ISR check found a follower out of sync. */
 function shrinks(recording: Recording): readonly Nudge[] {
   const partitions = linesOf(recording, 'partition');
   const brokers = linesOf(recording, 'broker');
@@ -188,7 +188,7 @@ function shrinks(recording: Recording): readonly Nudge[] {
   });
 }
 
-/** Whether the leader's check would take out these followers now: nothing is in flight, and each is out of sync. */
+/** Whether the leader's ISR check would remove these followers now: no change is pending, and each is out of sync. */
 function dueForRemoval(
   { state }: Driver,
   { leader, gone, isr }: { leader: number; gone: readonly number[]; isr: number },
@@ -207,7 +207,7 @@ function dueForRemoval(
   });
 }
 
-/** Asks every few ms, until the command is wanted. */
+/** Polls every few ms until the command applies. */
 function poll(from: number, to: number, command: Nudge['command']): readonly Nudge[] {
   const nudges: Nudge[] = [];
   for (let t = from; t < to; t += POLL_MS) nudges.push({ t, command });

@@ -4,7 +4,7 @@ import { generationOf } from '../versions';
 import type { Recording, RunHead } from './recording';
 import { zooKeeperSessionMs } from './zookeeper';
 
-/** Kafka's clocks are large (specs/kafka.md 0.4). */
+/** Kafka resets some timestamps to 0 and relies on that being long ago, so the clock must start much later. */
 const START_MS = 1_000_000_000;
 
 /** Whether a run was recorded on a cluster of the ZooKeeper era. */

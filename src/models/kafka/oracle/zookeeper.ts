@@ -6,8 +6,8 @@ import type { Nudge } from './nudge';
 const SESSION_LEAST_MS = 800;
 
 /**
- * ZooKeeper's sessions are not part of the model: a session of the replay is a little shorter than the shortest
- * silence after which a broker was removed, and the check comes when the schedule says.
+ * The model has no ZooKeeper sessions. A replay uses a session timeout just below the shortest silence after which a
+ * broker was removed, and the schedule decides when the check runs.
  */
 export function zooKeeperSessionMs(recording: Recording): number {
   const commands = linesOf(recording, 'cmd');
@@ -23,7 +23,7 @@ export function zooKeeperSessionMs(recording: Recording): number {
 /** Longer than any run: the check does not come by itself. */
 const NEVER_MS = 1_000_000_000;
 
-/** How long each start took until the broker was registered; it is let in at once. */
+/** How long each start took until the broker was registered. It is unfenced at once. */
 export function zooKeeperStarts(recording: Recording): ReadonlyMap<CommandLine, StartTimes> {
   const times = new Map<CommandLine, StartTimes>();
   const live = linesOf(recording, 'live');
@@ -37,7 +37,10 @@ export function zooKeeperStarts(recording: Recording): ReadonlyMap<CommandLine, 
   return times;
 }
 
-/** When the controller learned that a broker's session was over: its removal from the partition, else from the list. */
+/**
+ * When the controller learned that a broker's session had expired: when it removed the broker from the partition, or
+ * else from the list of brokers.
+ */
 export function zooKeeperChecks(recording: Recording): readonly Nudge[] {
   const check = (t: number, ms: number): Nudge => ({
     t,

@@ -19,12 +19,12 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { AlterSlot } from '../state';
 
-/** Until a request about which the controller had a complaint as a whole is sent again (AP-1). */
+/** The delay before resending a request that the controller rejected as a whole (AP-1). */
 const TOP_LEVEL_RETRY_MS = 50;
 
 /**
- * AP-1: the leader asks the controller for another ISR. Until that is settled the proposal is pending and no other is
- * made (ST-4). Where an older request still occupies the slot it fails at once (LR-7).
+ * AP-1: the leader proposes a new ISR. It makes no other proposal while this one is pending (ST-4). If an older
+ * request is still unanswered, the proposal fails at once (LR-7).
  */
 export function submitProposal(
   sim: Sim,
@@ -63,7 +63,7 @@ export function submitProposal(
     },
     wish.why,
   );
-  // Only where a change counts before it is confirmed (no maximal ISR) can this move anything.
+  // This can advance the high watermark only if changes apply before they are confirmed (no maximal ISR).
   if (!sim.behaviour.maximalIsr && tryAdvanceHighWatermark(sim, leaderId)) wakeAll(sim, leaderId);
 }
 
@@ -83,7 +83,7 @@ function sendRequest(sim: Sim, leaderId: BrokerId, id: number, isr: readonly Bro
   transmit(sim, leaderId, { proposalId: id, isr: members, leaderEpoch, partitionEpoch });
 }
 
-/** The message's own id tells its answer from those to earlier transmissions. */
+/** The message id distinguishes this request's response from responses to earlier attempts. */
 function transmit(
   sim: Sim,
   leaderId: BrokerId,
@@ -106,20 +106,20 @@ function transmit(
   });
 }
 
-/** Sends the unanswered request again (AP-1: the channel retries until some controller answers). */
+/** Resends the unanswered request (AP-1: the channel retries until a controller responds). */
 export function retryAlterPartition(sim: Sim, leaderId: BrokerId): void {
   const { alter } = sim.broker(leaderId);
   if (alter !== null) transmit(sim, leaderId, alter);
 }
 
-/** The request did not reach a controller: again in a moment. */
+/** Schedules a retry of a request that did not reach a controller. */
 export function alterPartitionLost(sim: Sim, leaderId: BrokerId): void {
   const { alter } = sim.broker(leaderId);
   if (alter === null) return;
   sim.updateBroker(leaderId, { alter: { ...alter, retryMs: sim.nowMs + TOP_LEVEL_RETRY_MS } });
 }
 
-/** LR-1 to LR-6: the leader on the controller's answer. */
+/** LR-1 to LR-6: the leader handles the controller's response. */
 export function handleAlterPartitionResponse(
   sim: Sim,
   leaderId: BrokerId,
@@ -156,7 +156,7 @@ function fails(
     rule: string;
   },
 ): void {
-  // An answer that comes after the metadata is no failure (LR-1).
+  // A response that arrives after the metadata is not a failure (LR-1).
   if (action !== 'ignores') sim.mark(leader, 'failedIsrUpdates');
   sim.emit({ type: 'AlterPartitionFailed', leader, error, action }, because(rule));
 }

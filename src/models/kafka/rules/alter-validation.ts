@@ -37,7 +37,7 @@ function row(
   return because(rule, ...compared);
 }
 
-/** AP-2 rows 1 to 13: the first that fails, or null. */
+/** AP-2: returns the first check that fails, or null. */
 export function validateAlterPartition(
   state: KafkaState,
   content: AlterPartitionContent,
@@ -69,7 +69,7 @@ function refusal(error: ErrorCode, why: Why): Refusal {
   return { topLevel: false, error, why };
 }
 
-/** Rows 4 to 8. */
+/** AP-2.4 to AP-2.8. */
 function checkEpochs(
   { broker, leaderEpoch, partitionEpoch }: AlterPartitionContent,
   partition: Registration,
@@ -101,7 +101,7 @@ function checkEpochs(
   return older.holds ? null : refusal('INVALID_UPDATE_VERSION', row(8, older));
 }
 
-/** Rows 9 and 10. */
+/** AP-2.9 and AP-2.10. */
 function checkMembers(
   { isr }: AlterPartitionContent,
   { replicas, leader }: Registration,
@@ -113,7 +113,7 @@ function checkMembers(
   return leader !== null && ids.includes(leader) ? null : refusal('INVALID_REQUEST', row(10));
 }
 
-/** Row 13: every member must be registered, unfenced, not stopping, and of the same start. */
+/** AP-2.13: every member must be registered with the same broker epoch, unfenced and not shutting down. */
 function checkEligible(state: KafkaState, { isr }: AlterPartitionContent): Refusal | null {
   const { eligibilityCheck, brokerEpochCheck } = state.settings.behaviour;
   for (const { brokerId, brokerEpoch } of isr) {
@@ -136,7 +136,7 @@ function checkEligible(state: KafkaState, { isr }: AlterPartitionContent): Refus
   return null;
 }
 
-/** The controller on a leader's AlterPartition: refused, or written as one record (AP-2). The answer waits for it. */
+/** AP-2: the controller rejects an AlterPartition request or writes one record. The response waits for the commit. */
 export function serveAlterPartition(sim: Sim, content: AlterPartitionContent): void {
   const { proposalId, requestId, broker } = content;
   const refused = validateAlterPartition(sim.state, content);

@@ -16,7 +16,7 @@ import { registrationOf } from '../metadata-image';
 import { type BrokerState, type Fetcher } from '../state';
 import { truncateReplica } from './truncation';
 
-/** BF-1 to BF-5: a broker on metadata that names another leader, or none. Log and high watermark stay as they are. */
+/** BF-1 to BF-5: a broker applies metadata that names another leader, or none. */
 export function becomeFollower(sim: Sim, brokerId: BrokerId, registration: Registration): void {
   const before = sim.broker(brokerId);
   const { leader, leaderEpoch, partitionEpoch } = registration;
@@ -50,7 +50,7 @@ export function becomeFollower(sim: Sim, brokerId: BrokerId, registration: Regis
   if (sim.broker(brokerId).fetcher !== null) cutWithoutEpochs(sim, brokerId);
 }
 
-/** BF-2: nobody to fetch from, or this broker is stopping and not needed any more. */
+/** BF-2: there is no leader, or this broker is shutting down and has left the ISR. */
 function stopsFetching({ brokerId, lifecycle }: BrokerState, registration: Registration): boolean {
   if (registration.leader === null) return true;
   return lifecycle === 'pendingShutdown' && !registration.isr.includes(brokerId);
@@ -60,7 +60,7 @@ function startFetcher(sim: Sim, before: BrokerState, registration: Registration)
   const { leader, leaderEpoch } = registration;
   if (leader === null) return null;
   if (registrationOf(sim.broker(before.brokerId).image, leader) === undefined) return null;
-  // One request at a time to one broker: an older one must be answered first.
+  // Only one request to a broker is in flight at a time, so an older one must complete first.
   const busy = before.fetcher?.inFlight?.to === leader ? before.fetcher.inFlight : null;
   return {
     leader,
@@ -74,7 +74,10 @@ function startFetcher(sim: Sim, before: BrokerState, registration: Registration)
   };
 }
 
-/** BF-4: without an epoch history the only safe end is the own high watermark. Before KIP-101 it always was. */
+/**
+ * BF-4: without leader epochs, only the log below the high watermark is safe to keep. Before KIP-101, that was always
+ * the case.
+ */
 function cutWithoutEpochs(sim: Sim, brokerId: BrokerId): void {
   const { disk, replica } = sim.broker(brokerId);
   if (disk.epochs.length > 0 && !sim.behaviour.truncateByHighWatermark) return;

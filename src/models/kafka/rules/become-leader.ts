@@ -19,7 +19,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, type BrokerState, type Leading, type Remote } from '../state';
 
-/** BL-1 to BL-4: a broker on metadata that names it as leader. The log is not cut and the high watermark is kept. */
+/** BL-1 to BL-4: a broker applies metadata that names it as the leader. */
 export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registration): void {
   const { replica, leading } = sim.broker(brokerId);
   if (registration.partitionEpoch < replica.partitionEpoch) {
@@ -36,7 +36,7 @@ export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registr
   wakeParkedFetches(sim, brokerId);
 }
 
-/** BL-2: a new leader epoch begins at the end of the log; what is known of the followers begins anew. */
+/** BL-2: starts a new leader epoch at the log end offset and resets the leader's view of its followers. */
 function startEpoch(sim: Sim, brokerId: BrokerId, registration: Registration): void {
   const broker = sim.broker(brokerId);
   const { disk, replica } = broker;
@@ -98,12 +98,12 @@ function startRemote(
     lastFetchLeaderLogEndOffset: broker.disk.log.endOffset,
     lastFetchMs: lastCaughtUpMs,
     lastCaughtUpMs,
-    // Nobody else led in between: what was known in the former epoch is known in this one.
+    // No other broker led in between, so what the leader knew in the previous epoch still holds.
     leaderEpoch: known.leaderEpoch === broker.replica.leaderEpoch ? leaderEpoch : known.leaderEpoch,
   };
 }
 
-/** BL-1 in the same epoch: the registered ISR counts, and a proposal in flight is dropped (LR-7). */
+/** BL-1 within an epoch: adopts the registered ISR and discards a pending proposal (LR-7). */
 function learnRegistration(
   sim: Sim,
   brokerId: BrokerId,

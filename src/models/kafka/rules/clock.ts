@@ -1,6 +1,6 @@
 // Rules in this file, stated in docs/rules.md:
 // - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { EndPoint, Ms, NodeId } from '../../../core/ids';
 import { because } from '../../../core/why';
@@ -17,7 +17,7 @@ type Next =
   | { readonly kind: 'message'; readonly dueMs: Ms; readonly message: Message }
   | { readonly kind: 'timer'; readonly dueMs: Ms; readonly node: NodeId; readonly name: TimerName };
 
-/** Whether the process at this end is paused: what reaches it waits. */
+/** Whether the process at this endpoint is paused, in which case its messages wait. */
 export function isPaused(state: KafkaState, node: EndPoint): boolean {
   if (node === 'client') return false;
   if (node === 'controller') return state.controller.process === 'paused';
@@ -30,7 +30,7 @@ function isDown(state: KafkaState, node: EndPoint): boolean {
   return !isAlive(brokerState(state, node));
 }
 
-/** The next thing that happens, not after `untilMs`; messages before timers of the same moment, in order of sending. */
+/** The next message or timer that is due by `untilMs`. At the same time, messages come first, in the order sent. */
 function nextOf(state: KafkaState, untilMs: Ms): Next | null {
   let message: Message | null = null;
   let dueMs = untilMs + 1;
@@ -54,7 +54,7 @@ function nextOf(state: KafkaState, untilMs: Ms): Next | null {
   return message === null ? null : { kind: 'message', dueMs, message };
 }
 
-/** Lets the next thing happen if its time has come by `toMs`; false when nothing is due until then. */
+/** Handles the next message or timer that is due by `toMs`. Returns false if there is none. */
 export function happenNext(sim: Sim, toMs: Ms): boolean {
   const next = nextOf(sim.state, toMs);
   if (next === null) return false;
@@ -65,8 +65,8 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
 }
 
 /**
- * Lets everything happen whose time has come by `toMs`, in its order, and sets the clock there. At `toMs` itself at
- * most `stopAfter` things happen; the others stay due.
+ * Handles everything that is due by `toMs`, in order, and sets the clock to that time. At `toMs` itself, at most
+ * `stopAfter` messages and timers are handled; the rest stay due.
  */
 export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
   const fromMs = sim.nowMs;
@@ -76,7 +76,7 @@ export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
   sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because(RULES.clock));
 }
 
-/** A message reaches its receiver, or finds it down. */
+/** Delivers a message, or fails it if its receiver is down. */
 export function arrive(sim: Sim, message: Message): void {
   if (isDown(sim.state, message.to)) {
     rejectConnection(sim, message);

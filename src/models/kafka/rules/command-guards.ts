@@ -1,5 +1,5 @@
 // Rules in this file, stated in docs/rules.md:
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';

@@ -31,7 +31,7 @@ const NOTHING: Answer = {
   endOffset: null,
 };
 
-/** A broker on a consumer's or a tool's question: what it answers depends on what this broker knows, not on the truth. */
+/** A broker serves a consumer or a tool. The response depends on the broker's own state, which can be stale. */
 export function serveClient(sim: Sim, brokerId: BrokerId, content: ClientRequestContent): void {
   const { request, api } = content;
   const { answer, why } = answerOf(sim.broker(brokerId), content);
@@ -64,7 +64,7 @@ function refused(error: NonNullable<Answer['error']>, why: Why): { answer: Answe
   return { answer: { ...NOTHING, error }, why };
 }
 
-/** FF-2 rows 8 to 12 for a consumer: any replica answers, up to its own high watermark. */
+/** FF-2 for a consumer: any replica responds, up to its own high watermark. */
 function fetch(broker: BrokerState, content: ClientRequestContent): { answer: Answer; why: Why } {
   const { disk, replica } = broker;
   const { offset, max, lastFetchedEpoch } = content;
@@ -110,7 +110,7 @@ function latest(broker: BrokerState): { answer: Answer; why: Why } {
   return { answer, why: because(RULES.consumer, known) };
 }
 
-/** FF-3: an epoch that is not known is no error, but has no end. */
+/** FF-3: an unknown epoch is not an error, but has no end offset. */
 function epochEnd(
   broker: BrokerState,
   content: ClientRequestContent,

@@ -17,7 +17,7 @@ import type { Sim } from '../sim';
 import { isActive, type BrokerRegistration, type MetadataImage } from '../metadata-image';
 import { effectiveMinIsr, isAlive } from '../state';
 
-/** Appends a record to the metadata log: the image moves on, and brokers are sent it once it is committed. */
+/** Appends a record to the metadata log and updates the image. Brokers receive the record once it is committed. */
 export function commit(
   sim: Sim,
   change: Partial<Omit<MetadataImage, 'offset'>>,
@@ -33,12 +33,12 @@ export function commit(
   });
 }
 
-/** Sends the newest metadata to every broker that has asked: one message each at a time (0.4). */
+/** Sends the newest metadata to every broker that fetches it, with at most one message in flight for each (0.4). */
 export function publish(sim: Sim): void {
   for (const { brokerId } of sim.state.brokers) publishTo(sim, brokerId);
 }
 
-/** The same for one broker; nothing where it has all there is, or a message is on its way. */
+/** Sends the newest metadata to one broker, unless it is up to date or a message is in flight. */
 export function publishTo(sim: Sim, brokerId: BrokerId): void {
   const { controller, messages } = sim.state;
   const broker = sim.broker(brokerId);
@@ -60,7 +60,7 @@ export function registeredPartition(sim: Sim): Registration {
   return partition;
 }
 
-/** What the controller's rules compare with, for this partition. */
+/** The inputs that the controller needs for any change to the partition. */
 export function changeContext(
   sim: Sim,
 ): Pick<
@@ -83,7 +83,7 @@ export function heedsUncleanSetting(sim: Sim): boolean {
   return sim.state.controller.uncleanLeaderElection && sim.behaviour.uncleanElectionSetting;
 }
 
-/** Builds a partition change, writes it and tells it. Returns the registration after it; null: nothing changed. */
+/** Builds and writes a partition change. Returns the new registration, or null if nothing changed. */
 export function changePartition(
   sim: Sim,
   wish: Partial<ChangeRequest>,
@@ -96,7 +96,7 @@ export function changePartition(
   return change.after;
 }
 
-/** Writes a registration of the partition as one record and tells it. */
+/** Writes a partition registration as one record and emits its event. */
 export function writePartition(
   sim: Sim,
   after: Registration,
@@ -114,7 +114,7 @@ export function writePartition(
   sim.emit({ type: 'PartitionChanged', cause, broker, before, after, election }, why);
 }
 
-/** Section 4: what ControllerStats counts of a record. A first registration is no election. */
+/** Updates the ControllerStats meters for a record. Creating the partition does not count as an election. */
 function countElection(sim: Sim, before: Registration | null, after: Registration): void {
   if (before === null) return;
   const { meters } = sim.state.controller;
@@ -131,7 +131,7 @@ function countElection(sim: Sim, before: Registration | null, after: Registratio
   });
 }
 
-/** Writes a broker's registration as one record and tells it. */
+/** Writes a broker registration as one record and emits its event. */
 export function writeBroker(
   sim: Sim,
   registration: BrokerRegistration,
@@ -155,7 +155,7 @@ export function writeBroker(
   );
 }
 
-/** FN-3: takes a broker out of the ISR with the election that this asks for; the broker itself cannot be chosen. */
+/** FN-3: removes a broker from the ISR and, if needed, elects another broker as the leader. */
 export function removeFromIsr(
   sim: Sim,
   brokerId: BrokerId,

@@ -1,12 +1,12 @@
 // Rules in this file, stated in docs/rules.md:
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { EndPoint, Ms } from '../../../core/ids';
 import { olderRules } from '../defaults';
 import type { Content } from '../protocol';
 import type { KafkaState } from '../state';
 
-/** A number from 0 to 1 (exclusive) that only these two numbers decide. */
+/** A pseudo-random number from 0 to 1 (exclusive) that depends only on the arguments. */
 function chance(seed: number, id: number): number {
   let mixed = (Math.imul(seed ^ 0x9e3779b9, 0x85ebca6b) ^ Math.imul(id + 1, 0xc2b2ae35)) >>> 0;
   mixed = Math.imul(mixed ^ (mixed >>> 15), 0x2c1b3c6d) >>> 0;
@@ -15,8 +15,8 @@ function chance(seed: number, id: number): number {
 }
 
 /**
- * How long a message takes: the link's time, or for metadata the receiving broker's own; plus the jitter that the
- * seed gives to this message. Kafka leaves all of it to machine and network (specs/kafka.md appendix C.4).
+ * How long a message takes: the link's delay, or the receiving broker's metadata delay, plus seeded jitter. In Kafka,
+ * all of this depends on the machines and the network.
  */
 export function delayOf(
   state: KafkaState,
@@ -31,8 +31,8 @@ export function delayOf(
 }
 
 /**
- * The least time that a message takes, in ms. Under older rules a follower may be sent back again and again: on links
- * without delay the clock would then never get on.
+ * The minimum delay of a message, in ms. Under older rules a follower can be made to refetch indefinitely, and without
+ * a delay the clock would never advance.
  */
 export function leastDelayOf({ settings }: KafkaState, content: Content): Ms {
   if (content.kind !== 'FetchReply' || olderRules(settings.behaviour) === 0) return 0;

@@ -1,5 +1,5 @@
 // Rules in this file, stated in docs/rules.md:
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import { handleAlterPartitionResponse } from './alter-partition';
 import { serveAlterPartition } from './alter-validation';
@@ -19,7 +19,7 @@ import { handleRegistrationResponse, serveRegistration, serveUnregister } from '
 import { serveFetch } from './serve-fetch';
 import type { Sim } from '../sim';
 
-/** Hands a message to the rule that its receiver has for it. */
+/** Passes a message to its receiver's handler. */
 export function deliver(sim: Sim, message: Message): void {
   const { to, content } = message;
   if (to === 'client') deliverToClient(sim, content);

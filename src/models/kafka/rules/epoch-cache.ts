@@ -11,8 +11,8 @@ import type { EpochEntry } from '../state';
 type Cache = readonly EpochEntry[];
 
 /**
- * TR-1: epoch `epoch` starts at `startOffset`. Nothing changes when it is the newest already; else entries that it
- * contradicts go first, so an epoch without records is replaced by the next one.
+ * TR-1: records that `epoch` starts at `startOffset`, unless it is already the latest epoch. Conflicting entries are
+ * removed first, so an epoch without records is replaced by the next one.
  */
 export function assignEpoch(cache: Cache, { epoch, startOffset }: EpochEntry): Cache {
   const newest = cache.at(-1);
@@ -21,7 +21,7 @@ export function assignEpoch(cache: Cache, { epoch, startOffset }: EpochEntry): C
   return [...kept, { epoch, startOffset }];
 }
 
-/** The cache after a log took over `batches`. */
+/** The cache after `batches` were appended to the log. */
 export function assignEpochsOf(cache: Cache, batches: readonly Batch[]): Cache {
   return batches.reduce(
     (known, { leaderEpoch, baseOffset }) =>
@@ -30,7 +30,7 @@ export function assignEpochsOf(cache: Cache, batches: readonly Batch[]): Cache {
   );
 }
 
-/** TR-5: entries that start at or above `offset` are dropped, also when no record is. */
+/** TR-5: drops the entries that start at or after `offset`, even if no record is removed. */
 export function truncateEpochs(cache: Cache, offset: Offset): Cache {
   return cache.some(({ startOffset }) => startOffset >= offset)
     ? cache.filter(({ startOffset }) => startOffset < offset)
@@ -38,9 +38,8 @@ export function truncateEpochs(cache: Cache, offset: Offset): Cache {
 }
 
 /**
- * TR-2: where `epoch` ended, in a log that ends at `logEndOffset`: the largest known epoch at or below it, and the
- * start of the next (exclusive end). Null: undefined, for no epoch (-1), one above all that are known, or an empty
- * cache.
+ * TR-2: returns the largest known epoch at or below `epoch`, with its exclusive end offset. Returns null for no epoch
+ * (-1), an epoch above all known ones, or an empty cache.
  */
 export function endOffsetFor(
   cache: Cache,

@@ -22,23 +22,23 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, type KafkaState } from '../state';
 
-/** A fetch as it would be answered now. */
+/** The response that a fetch would get now. */
 export interface FetchRead {
   readonly reply: FetchResponse;
-  /** FF-8: whether it is answered at once, not parked. */
+  /** FF-8: whether the response is sent at once instead of parking the fetch. */
   readonly urgent: boolean;
   readonly why: Why;
 }
 
 const NOTHING: readonly Batch[] = [];
 
-/** A refusal: no records and no high watermark (FF-15). */
+/** An error response, with no records and no high watermark (FF-15). */
 export function failed(error: ErrorCode, why: Why): FetchRead {
   const reply = { error, highWatermark: -1, batches: NOTHING, diverging: null };
   return { reply, urgent: true, why };
 }
 
-/** FF-2 rows 3 and 4: a request of another leader epoch is refused, whether this broker leads or not. */
+/** FF-2.3 and FF-2.4: rejects a request with another leader epoch, whether or not this broker is the leader. */
 export function epochRejection(
   requested: number | null,
   local: number,
@@ -95,7 +95,7 @@ export function readForFollower(
   };
 }
 
-/** FF-2 rows 8 to 10: whether the follower's history parts from the leader's (TR-3). */
+/** FF-2.10 and TR-3: checks whether the follower's log diverges from the leader's. */
 function divergenceOf(
   state: KafkaState,
   disk: { log: Log; epochs: Parameters<typeof endOffsetFor>[0] },
@@ -147,7 +147,7 @@ function diverges(diverging: NonNullable<FetchResponse['diverging']>, why: Why):
   return { reply, urgent: true, why };
 }
 
-/** Batches from `offset` on: one always, more while they fit the budget. */
+/** The batches from `offset` on: always the first, and more while they fit the size limit. */
 function readBatches(log: Log, offset: number, maxBytes: number): readonly Batch[] {
   if (offset >= log.endOffset) return NOTHING;
   const batches: Batch[] = [];
@@ -160,7 +160,7 @@ function readBatches(log: Log, offset: number, maxBytes: number): readonly Batch
   return batches;
 }
 
-/** Sends the answer to a follower's fetch; one that carries something to act on is a frame. */
+/** Sends the response to a follower's fetch. Only a response that the follower must act on gets a frame. */
 export function respondToFetch(
   sim: Sim,
   brokerId: BrokerId,

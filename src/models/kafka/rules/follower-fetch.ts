@@ -22,11 +22,11 @@ import type { FetchResponse, FetchRequest } from '../protocol';
 import type { Disk, Fetcher } from '../state';
 import { truncateReplica, truncationPoint } from './truncation';
 
-/** FF-1: the follower asks for what comes after its log. */
+/** FF-1: the follower fetches from its log end offset. */
 export function sendFetch(sim: Sim, brokerId: BrokerId): void {
   const { fetcher, disk, brokerEpoch } = sim.broker(brokerId);
   if (fetcher === null) return;
-  // The number that the message will have.
+  // The id that the message will get.
   const id = sim.state.nextMessageId;
   const request: FetchRequest = {
     id,
@@ -42,13 +42,13 @@ export function sendFetch(sim: Sim, brokerId: BrokerId): void {
   sim.routine(brokerId, 'fetchSent', RULES.fetch);
 }
 
-/** When a fetch that is not answered is given up, or null. */
+/** When the fetch in flight times out, or null. */
 export function fetchTimeoutMs(fetcher: Fetcher | null, timeoutMs: Ms): Ms | null {
   const inFlight = fetcher?.inFlight ?? null;
   return inFlight === null ? null : inFlight.sentMs + timeoutMs;
 }
 
-/** FF-13, last row: no answer, or no connection: the follower backs off. */
+/** FF-13: the follower backs off after a timeout or a lost connection. */
 export function fetchLost(sim: Sim, brokerId: BrokerId): void {
   sim.updateFetcher(brokerId, { inFlight: null });
   backOff(sim, brokerId, 'CONNECTION_LOST', because(RULES.fetchBackoff));
@@ -58,7 +58,7 @@ function fetchAgain(sim: Sim, brokerId: BrokerId, afterMs: Ms): void {
   sim.updateFetcher(brokerId, { dueMs: sim.nowMs + afterMs });
 }
 
-/** `sender` is who refused, where that need not be the leader that is followed. */
+/** `sender` is the broker that rejected the fetch, if that may not be the current leader. */
 function backOff(
   sim: Sim,
   brokerId: BrokerId,
@@ -79,7 +79,7 @@ function backOff(
   sim.emit({ type: 'FetchFailed', broker: brokerId, leader, error, retryMs }, why);
 }
 
-/** FF-10 to FF-13: the follower on an answer. Without the guard its sender may be a former leader. */
+/** FF-10 to FF-13: the follower handles a fetch response. Without `staleFetchGuard`, it may be from a former leader. */
 export function handleFetchResponse(
   sim: Sim,
   brokerId: BrokerId,
@@ -124,7 +124,7 @@ function handleError(
     sim.send(brokerId, fetcher.leader, { kind: 'ListOffsets', request });
     return;
   }
-  // An answer to an older term says nothing about this one (FF-13).
+  // A response for an older leader epoch says nothing about the current one (FF-13).
   if (error === 'FENCED_LEADER_EPOCH' && request.leaderEpoch === fetcher.leaderEpoch) {
     sim.updateFetcher(brokerId, { failed: true, dueMs: null, lag: null });
     sim.emit(
@@ -136,7 +136,7 @@ function handleError(
   backOff(sim, brokerId, error, why, sender);
 }
 
-/** FF-11: cut where the histories part; the next fetch comes at once, or after a back-off that is still carried. */
+/** FF-11: truncates where the logs diverge, then fetches again at once or after the carried-over back-off. */
 function handleDivergence(
   sim: Sim,
   brokerId: BrokerId,
@@ -155,7 +155,7 @@ function handleDivergence(
   truncateReplica(sim, brokerId, { ...point, cause, leader: sender });
 }
 
-/** FF-12 and FF-13: append, then take over the high watermark of the reply, and ask for more. */
+/** FF-12 and FF-13: appends the records, adopts the response's high watermark and fetches again. */
 function handleRecords(
   sim: Sim,
   brokerId: BrokerId,
@@ -209,7 +209,7 @@ function handleRecords(
   );
 }
 
-/** FF-12: the disk with these batches at the end of its log, which is `log` then. */
+/** FF-12: the disk after appending `batches`. `log` already contains them. */
 function appended(disk: Disk, log: Log, batches: readonly Batch[]): Disk {
   return {
     ...disk,
@@ -219,14 +219,14 @@ function appended(disk: Disk, log: Log, batches: readonly Batch[]): Disk {
   };
 }
 
-/** Before KIP-279 a follower asked for its epoch's end once a term. */
+/** Before KIP-279, a follower asked for the end of its last epoch only once per leader epoch. */
 function onceOnly(sim: Sim): Partial<Fetcher> {
   return sim.behaviour.epochInReply ? {} : { sendsEpoch: false };
 }
 
 /**
- * FF-12: batches up to the first that is newer than the epoch of the fetch. Before KIP-320 a fetch has no epoch, and
- * what was skipped would be fetched again without end.
+ * FF-12: the batches before the first one that is newer than the fetch's epoch. Before KIP-320 a fetch has no epoch,
+ * so skipped batches would be refetched forever.
  */
 function acceptable(sim: Sim, batches: readonly Batch[], request: FetchRequest): readonly Batch[] {
   if (!sim.behaviour.staleFetchGuard || !sim.behaviour.fetchEpochCheck) return batches;
@@ -234,7 +234,7 @@ function acceptable(sim: Sim, batches: readonly Batch[], request: FetchRequest):
   return newer < 0 ? batches : batches.slice(0, newer);
 }
 
-/** A leader on a replica's question for its log end (FF-9: a replica gets the LEO). */
+/** The leader serves a follower's ListOffsets request, for which the latest offset is the log end offset. */
 export function serveReplicaListOffsets(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
   const { replica, leading, disk } = sim.broker(brokerId);
   const refusal = epochRejection(request.leaderEpoch, replica.leaderEpoch);
@@ -243,7 +243,7 @@ export function serveReplicaListOffsets(sim: Sim, brokerId: BrokerId, request: F
   sim.send(brokerId, request.follower, { kind: 'ListOffsetsReply', request, error, endOffset });
 }
 
-/** FF-13, OFFSET_OUT_OF_RANGE: a log longer than the leader's is cut to the leader's end. */
+/** FF-13 after OFFSET_OUT_OF_RANGE: a follower with a longer log truncates to the leader's log end offset. */
 export function handleReplicaListOffsetsResponse(
   sim: Sim,
   brokerId: BrokerId,

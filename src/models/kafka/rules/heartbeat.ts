@@ -33,12 +33,12 @@ import type { Sim } from '../sim';
 import { isActive, registrationOf, type BrokerRegistration } from '../metadata-image';
 import { type Session } from '../state';
 
-/** FN-1: a broker tells that it lives, what metadata it has, and what it wants. */
+/** FN-1: a broker sends a heartbeat. */
 export function sendHeartbeat(sim: Sim, brokerId: BrokerId): void {
   const { brokerEpoch, image, lifecycle, heartbeatSentMs, shutdownAsks } = sim.broker(brokerId);
   const { brokerHeartbeatIntervalMs, brokerSessionTimeoutMs } = sim.state.settings;
   sim.updateTimers(brokerId, { heartbeatMs: sim.nowMs + brokerHeartbeatIntervalMs });
-  // One at a time; a lost one is given up after half a session (BLM).
+  // One heartbeat is in flight at a time. BrokerLifecycleManager gives up on it after half a session timeout.
   if (heartbeatSentMs !== null && sim.nowMs - heartbeatSentMs < brokerSessionTimeoutMs / 2) return;
   const wantShutdown = lifecycle === 'pendingShutdown';
   sim.updateBroker(brokerId, {
@@ -56,7 +56,7 @@ export function sendHeartbeat(sim: Sim, brokerId: BrokerId): void {
   sim.routine(brokerId, 'heartbeat', RULES.heartbeat);
 }
 
-/** The controller on a heartbeat: keeps the session, and fences, unfences or lets the broker stop (2.12, 2.13). */
+/** The controller handles a heartbeat: it renews the session, and may fence, unfence or release the broker. */
 export function serveHeartbeat(sim: Sim, content: HeartbeatContent): void {
   const { broker, brokerEpoch } = content;
   const registration = registrationOf(sim.state.controller.image, broker);
@@ -85,7 +85,7 @@ function reply(
   sim.routine('controller', 'heartbeatAnswered', RULES.heartbeat);
 }
 
-/** Changes what the controller remembers of a broker's session, or starts to. */
+/** Creates or updates a broker's session on the controller. */
 export function touch(
   sim: Sim,
   brokerId: BrokerId,
@@ -106,7 +106,7 @@ export function touch(
   sim.updateController({ sessions: [...others, session] });
 }
 
-/** UF-1: a fenced broker that has read its registration is let in, and leaderless partitions are elected for. */
+/** UF-1: unfences a broker that has read its own registration, and holds an election if there is no leader. */
 function maybeUnfence(
   sim: Sim,
   { wantFence, metadataOffset }: HeartbeatContent,
@@ -124,7 +124,7 @@ function maybeUnfence(
   changePartition(sim, {}, { cause: 'unfenced', broker: brokerId, why: because(RULES.election) });
 }
 
-/** CS-1 to CS-5: whether a broker that wants to stop may. */
+/** CS-1 to CS-5: takes the next step of a controlled shutdown and returns whether the broker may stop. */
 function mayStop(sim: Sim, registration: BrokerRegistration): boolean {
   const { brokerId, fenced, shuttingDown } = registration;
   if (fenced) return true;

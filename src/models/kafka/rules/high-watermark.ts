@@ -19,22 +19,22 @@ import {
   type Remote,
 } from '../state';
 
-/** What the high watermark is compared with, and where it would stand. */
+/** The inputs and the result of a high watermark check. */
 export interface HighWatermarkFinding {
-  /** HW-1: whether the ISR is large enough for it to move at all. */
+  /** HW-1: whether the ISR is large enough for the high watermark to advance. */
   readonly gate: Comparison;
-  /** HW-2: the lowest end of those that count. */
+  /** HW-2: the lowest log end offset among the included replicas. */
   readonly target: number;
-  /** Who counts, with the end that the leader knows. */
+  /** The included replicas, with their log end offsets as the leader knows them. */
   readonly counted: readonly { readonly brokerId: BrokerId; readonly logEndOffset: number }[];
 }
 
-/** RS.isCaughtUp: at the leader's end, or there not longer ago than the lag time (inclusive). */
+/** ReplicaState.isCaughtUp: the follower is at the leader's log end offset, or was within `lagMs` (inclusive). */
 export function isCaughtUp(remote: Remote, leaderEnd: number, nowMs: Ms, lagMs: Ms): boolean {
   return remote.logEndOffset === leaderEnd || nowMs - remote.lastCaughtUpMs <= lagMs;
 }
 
-/** The minimum that this leader goes by: its own setting, at most the number of replicas. */
+/** The leader's effective min.insync.replicas: its own setting, capped at the number of replicas. */
 export function minIsrOf(broker: BrokerState): number {
   return effectiveMinIsr(broker.minInsyncReplicas, (broker.leading?.remotes.length ?? 0) + 1);
 }
@@ -64,10 +64,7 @@ export function highWatermarkFinding(
   return { gate, target, counted };
 }
 
-/**
- * HW-1 and HW-2: moves a leader's high watermark up when all that count have passed it. Returns whether it moved; it
- * never goes down here.
- */
+/** HW-1 and HW-2: advances a leader's high watermark if possible, and returns whether it moved. */
 export function tryAdvanceHighWatermark(sim: Sim, leaderId: BrokerId): boolean {
   const leader = sim.broker(leaderId);
   const { leading, replica } = leader;

@@ -21,7 +21,7 @@ const SEQUENCE_LIMIT = 2 ** 31;
 
 type Producers = readonly ProducerEntry[];
 
-/** What the check of an idempotent batch says: go on, it is stored already, or an error. */
+/** The result of checking an idempotent batch: append it, treat it as a duplicate, or reject it. */
 export type ProducerVerdict =
   | { readonly kind: 'append' }
   | {
@@ -83,7 +83,7 @@ function outOfOrder(why: Why, expected: number, actual: number): ProducerVerdict
   return { kind: 'error', error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', sequence, why };
 }
 
-/** What is remembered after a batch was stored, by a leader or a follower. */
+/** The producer state after a leader or follower has stored a batch. */
 export function rememberBatch(producers: Producers, batch: Batch): Producers {
   const { producer, values, baseOffset, nextOffset } = batch;
   if (producer === null) return producers;
@@ -104,7 +104,7 @@ export function rememberBatch(producers: Producers, batch: Batch): Producers {
   return producers.map((other) => (other === known ? entry : other));
 }
 
-/** ID-8: what a log says, after a truncation or at a start. */
+/** ID-8: rebuilds the producer state from a log, after a truncation or restart. */
 export function producersOf(log: Log): Producers {
   return batchesAbove(log, 0).reduce<Producers>(rememberBatch, []);
 }

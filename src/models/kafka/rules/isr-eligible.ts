@@ -6,15 +6,12 @@ import { about, compareKnown, condition, type Comparison } from '../../../core/w
 import { registrationOf, type BrokerRegistration } from '../metadata-image';
 import type { BrokerState, KafkaState, Remote } from '../state';
 
-/**
- * EX-1: whether the leader may let this follower in, by the metadata that the leader has: known, not fenced, not
- * stopping, and it has fetched with its current broker epoch.
- */
+/** EX-1: whether the follower is eligible for the ISR according to the leader's metadata. */
 export function isIsrEligible(state: KafkaState, leader: BrokerState, remote: Remote): boolean {
   return eligibility(state, leader, remote).every(({ holds }) => holds);
 }
 
-/** KIP-841: a member may be neither fenced nor stopping; one that is not registered counts as both. */
+/** KIP-841: an ISR member must be neither fenced nor shutting down. An unregistered broker counts as both. */
 export function standing(
   subject: string,
   known: BrokerRegistration | undefined,

@@ -32,7 +32,7 @@ export function inSyncComparisons(
   ];
 }
 
-/** EX-3: on a follower's fetch, asks for it to be let in when it is eligible, in sync and nothing is in flight. */
+/** EX-3: on a follower's fetch, proposes adding it to the ISR if it qualifies and no change is pending. */
 export function maybeExpandIsr(sim: Sim, leaderId: BrokerId, follower: BrokerId): void {
   const leader = sim.broker(leaderId);
   const { leading } = leader;

@@ -20,7 +20,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { BrokerState, KafkaState, Leading, Remote } from '../state';
 
-/** SH-2: the two numbers that decide whether a follower is out of sync; it is when both comparisons hold. */
+/** SH-2: a follower is out of sync if both of these comparisons hold. */
 export function outOfSyncComparisons(
   state: KafkaState,
   leader: BrokerState,
@@ -53,7 +53,7 @@ function outOfSync(state: KafkaState, leader: BrokerState, leading: Leading): re
   );
 }
 
-/** SH-1: the periodic check. A leader asks for all followers that are out of sync to be taken out at once (SH-3). */
+/** SH-1 and SH-3: the periodic ISR check, which proposes removing all out-of-sync followers at once. */
 export function checkIsr(sim: Sim, brokerId: BrokerId): void {
   const leader = sim.broker(brokerId);
   const period = Math.max(1, Math.floor(sim.state.config.replicaLagTimeMaxMs / 2));

@@ -10,10 +10,10 @@ import { shutDownCleanly } from './process';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 
-/** After the first answer of not yet, a stopping broker asks again so soon (CS-9). */
+/** The delay between the response to a broker's first shutdown heartbeat and its second one (CS-9). */
 const FIRST_RETRY_MS = 50;
 
-/** A broker on the controller's answer to its heartbeat (BLM). */
+/** A broker handles the response to its heartbeat (BrokerLifecycleManager). */
 export function handleHeartbeatResponse(
   sim: Sim,
   brokerId: BrokerId,
@@ -35,7 +35,7 @@ export function handleHeartbeatResponse(
     sim.updateBroker(brokerId, { lifecycle: 'running' });
 }
 
-/** The operator asks a broker to stop in order: it asks the controller at once (CS-9). */
+/** Starts a controlled shutdown. The broker sends a heartbeat at once (CS-9). */
 export function beginShutdown(sim: Sim, brokerId: BrokerId): void {
   sim.updateBroker(brokerId, {
     lifecycle: 'pendingShutdown',
@@ -49,7 +49,7 @@ export function beginShutdown(sim: Sim, brokerId: BrokerId): void {
   );
 }
 
-/** RG-6: a started broker that has its registration in its metadata asks to be unfenced when it is ready. */
+/** RG-6: a started broker asks to be unfenced once it is ready and its metadata contains its registration. */
 export function maybeAskUnfence(sim: Sim, brokerId: BrokerId): void {
   const { lifecycle, image, brokerEpoch, timers } = sim.broker(brokerId);
   if (lifecycle !== 'starting' || brokerEpoch < 0 || timers.unfenceMs !== null) return;

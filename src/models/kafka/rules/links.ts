@@ -1,5 +1,5 @@
 // Rules in this file, stated in docs/rules.md:
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandOf } from '../../../core/command';
 import type { EndPoint, Ms } from '../../../core/ids';
@@ -11,12 +11,12 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 
-/** The state of one direction of a link; undefined: simply open. */
+/** The state of one direction of a link, or undefined if it has no fault. */
 export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkView | undefined {
   return state.links.find((link) => link.from === from && link.to === to);
 }
 
-/** Holds, cuts, slows or opens one direction of a link. A cut loses what is on its way there. */
+/** Holds, disconnects, slows or restores one direction of a link. Disconnecting drops the messages in flight. */
 export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   const { from, to, state } = command;
   const known = linkOf(sim.state, from, to);
@@ -35,7 +35,7 @@ export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   );
 }
 
-/** Loses one message on its way. Its sender notices nothing but the silence. */
+/** Drops one message in flight. Its sender gets no error. */
 export function dropMessage(sim: Sim, message: Message): void {
   const { id, from, to, content } = message;
   sim.removeMessage(id);
@@ -53,7 +53,7 @@ export function dropMessage(sim: Sim, message: Message): void {
   );
 }
 
-/** Gives one message another time of arrival, `ms` from now; null holds it. */
+/** Reschedules one message to arrive `ms` from now. Null holds it indefinitely. */
 export function delayMessage(sim: Sim, message: Message, ms: Ms | null): void {
   const { id, from, to, content } = message;
   const dueMs = ms === null ? null : sim.nowMs + ms;
@@ -68,7 +68,7 @@ export function delayMessage(sim: Sim, message: Message, ms: Ms | null): void {
   );
 }
 
-/** Tells that a message arrives now because somebody said so; the arrival itself comes next. */
+/** Emits the event for a command that delivers a message now. The arrival itself is the next event. */
 export function reportDelivery(sim: Sim, { id, from, to, content }: Message): void {
   const { kind } = content;
   const dueMs = sim.nowMs;
@@ -78,7 +78,7 @@ export function reportDelivery(sim: Sim, { id, from, to, content }: Message): vo
   );
 }
 
-/** A message that reaches a process that is down: refused. */
+/** Fails a message whose receiver is down. */
 export function rejectConnection(sim: Sim, message: Message): void {
   sim.removeMessage(message.id);
   messageLost(sim, message);

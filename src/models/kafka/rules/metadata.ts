@@ -2,7 +2,7 @@
 // - FN-4 Brokers do not fence themselves (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)
 // - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';
@@ -15,8 +15,8 @@ import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
 
 /**
- * A broker applies metadata (0.4): first what it knows of the brokers, then the change of the partition, last the
- * topic's settings. Of several records at once it sees the last state only.
+ * 0.4: a broker applies metadata: first the brokers, then the partition, then the topic's configuration. If several
+ * records arrive together, it sees only the final state.
  */
 export function applyMetadata(sim: Sim, brokerId: BrokerId, image: MetadataImage): void {
   const { image: before, minInsyncReplicas } = sim.broker(brokerId);

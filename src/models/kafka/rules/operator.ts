@@ -21,7 +21,7 @@ import {
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 
-/** OP-5, OP-6: the controller on a changed setting of the topic. A value that is set already writes nothing. */
+/** OP-5 and OP-6: the controller changes a topic setting. Setting the current value again writes nothing. */
 export function serveAlterConfig(sim: Sim, { name, value }: CommandOf<'alterConfig'>): void {
   const { controller } = sim.state;
   if (name === 'unclean.leader.election.enable') {
@@ -47,7 +47,7 @@ export function serveAlterConfig(sim: Sim, { name, value }: CommandOf<'alterConf
   publish(sim);
 }
 
-/** ELR-6: a changed minimum forgets ELR and last known leader, in the same batch. */
+/** ELR-6: a change of min.insync.replicas clears the ELR and the last known leader, in the same batch. */
 function clearElr(sim: Sim): void {
   const before = registeredPartition(sim);
   if (!sim.behaviour.eligibleLeaderReplicas) return;
@@ -63,7 +63,7 @@ function clearElr(sim: Sim): void {
   });
 }
 
-/** OP-1, OP-2: the controller on an election command. */
+/** OP-1 and OP-2: the controller handles an ElectLeaders request. */
 export function serveElectLeaders(
   sim: Sim,
   { request, election }: { request: StepNumber; election: 'preferred' | 'unclean' },

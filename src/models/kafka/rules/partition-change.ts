@@ -24,14 +24,14 @@ import { sameSet, sorted } from '../state';
 /** Which candidates an election may take (EL-3). */
 type ElectionKind = 'online' | 'unclean' | 'preferred';
 
-/** What a partition change starts from, beside the registration. */
+/** The inputs of a partition change, other than the current registration. */
 export interface ChangeRequest {
-  /** The ISR there would be without an election; absent: as registered. */
+  /** The new ISR before any election. Defaults to the registered ISR. */
   readonly targetIsr?: readonly BrokerId[];
   readonly election: ElectionKind;
-  /** EL-2: who could lead at all. */
+  /** EL-2: whether a broker can be the leader at all. */
   readonly isAcceptable: (broker: BrokerId) => boolean;
-  /** Brokers that just came back from an unclean stop (RG-4). */
+  /** A broker that is registering after an unclean shutdown (RG-4). */
   readonly uncleanShutdown?: BrokerId;
   /** The effective min.insync.replicas at the controller. */
   readonly minIsr: number;
@@ -40,11 +40,11 @@ export interface ChangeRequest {
   readonly lastKnownLeaderAlive: boolean;
   /** Set by an AlterPartition: the leader has recovered. */
   readonly recovered?: boolean;
-  /** Before KAFKA-15021: a smaller ISR begins a new leader epoch, with the same leader too. */
+  /** Before KAFKA-15021, shrinking the ISR started a new leader epoch even if the leader stayed. */
   readonly bumpsEpoch?: boolean;
 }
 
-/** The registration after the change, and how its leader was found; null where nothing changes. */
+/** The registration after the change, and how its leader was elected, if the leader changed. */
 export interface PartitionChange {
   readonly after: Registration;
   readonly election: PartitionChanged['election'];
@@ -56,9 +56,9 @@ interface Elected {
 }
 
 /**
- * EL-1: the one way in which a registration changes. The target ELR first (ELR-1), then the election (EL-3), then the
- * sets, the last known leader (ELR-4) and the recovery state. CT-2: the partition epoch grows by one, the leader
- * epoch only when the leader field is written.
+ * EL-1: builds every change to a partition registration, and returns null if nothing changes. It computes the target
+ * ELR (ELR-1), the election (EL-3), the final ISR and ELR, the last known leader (ELR-4), the recovery state and the
+ * epochs (CT-2), in that order.
  */
 export function buildPartitionChange(
   before: Registration,
@@ -73,7 +73,7 @@ export function buildPartitionChange(
     isr = [leader];
     elr = unclean ? [] : elr.filter((member) => member !== leader);
   }
-  // EL-7: without ELR the last member stays although it is gone.
+  // EL-7: without ELR, the last member stays in the ISR although it is unavailable.
   if (isr.length === 0 && !wish.elrEnabled) ({ isr } = before);
   const shrinks = before.isr.some((member) => !isr.includes(member));
   const newEpoch = changesLeader || (wish.bumpsEpoch === true && shrinks);
@@ -91,7 +91,7 @@ export function buildPartitionChange(
   return { after, election: changesLeader ? (leader === null ? 'nobody' : how) : null };
 }
 
-/** ELR-1: who left the ISR stays eligible while it is too small, unless its stop was unclean. */
+/** ELR-1: while the ISR is too small, replicas that left it stay eligible, unless they shut down uncleanly. */
 function targetElr(
   before: Registration,
   isr: readonly BrokerId[],
@@ -136,7 +136,7 @@ function elect(
   return { leader: null, how: null };
 }
 
-/** ELR-4: remembered when the last leader goes, forgotten when there is one again. */
+/** ELR-4: set when the partition loses its leader, and cleared when it gets a new one. */
 function lastKnown(
   before: Registration,
   { leader, changesLeader }: { leader: BrokerId | null; changesLeader: boolean },

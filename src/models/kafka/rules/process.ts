@@ -43,7 +43,7 @@ export const NO_IMAGE: MetadataImage = {
   minInsyncReplicas: 1,
 };
 
-/** What a replica believes after a start: the high watermark from its checkpoint (TR-7), nothing else. */
+/** A replica's state after a start: only the checkpointed high watermark survives (TR-7). */
 export function freshReplica({ checkpointedHighWatermark, log }: Disk): ReplicaState {
   const highWatermark = Math.min(checkpointedHighWatermark ?? 0, log.endOffset);
   return { highWatermark, leader: null, leaderEpoch: -1, partitionEpoch: 0 };
@@ -64,13 +64,13 @@ function down(broker: BrokerState, process: 'crashed' | 'stopped'): Partial<Brok
   };
 }
 
-/** A message that its receiver will never take: what its sender notices of it. */
+/** Lets the sender of an undeliverable message notice the failure. */
 export function messageLost(sim: Sim, { content, from }: Message): void {
   switch (content.kind) {
     case 'Fetch':
     case 'ListOffsets': {
       const { follower, id } = content.request;
-      // One to a former leader does not concern the fetch from the present one.
+      // A request to a former leader does not affect the fetch from the current one.
       if (sim.broker(follower).fetcher?.inFlight?.id === id) fetchLost(sim, follower);
       return;
     }
@@ -92,7 +92,7 @@ export function messageLost(sim: Sim, { content, from }: Message): void {
   }
 }
 
-/** Everybody who waits for this process notices that it is gone; what was on its way to it is lost. */
+/** Fails all requests that wait for this process, and drops the messages on their way to it. */
 function closeConnections(sim: Sim, node: NodeId): void {
   const arriving = sim.state.messages.filter(({ to }) => to === node);
   sim.update({ messages: sim.state.messages.filter(({ to }) => to !== node) });
@@ -101,7 +101,7 @@ function closeConnections(sim: Sim, node: NodeId): void {
   for (const { brokerId, fetcher } of sim.state.brokers) {
     if (fetcher?.inFlight?.to !== node) continue;
     const { id } = fetcher.inFlight;
-    // A reply that has left already still arrives (FF-8).
+    // A response that was already sent still arrives (FF-8).
     const underWay = sim.state.messages.some(
       ({ content }) =>
         (content.kind === 'FetchReply' || content.kind === 'ListOffsetsReply') &&
@@ -159,7 +159,7 @@ export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
   closeConnections(sim, brokerId);
 }
 
-/** What a broker's process has counted when it starts. */
+/** A broker's meters when it starts. */
 export const NO_BROKER_METERS: BrokerMeters = {
   isrShrinks: 0,
   isrExpands: 0,
@@ -168,17 +168,17 @@ export const NO_BROKER_METERS: BrokerMeters = {
   expiredFollowerFetches: 0,
 };
 
-/** What the controller's process has counted when it starts. */
+/** The controller's meters when it starts. */
 export const NO_CONTROLLER_METERS: ControllerMeters = { uncleanElections: 0, elrElections: 0 };
 
-/** Freezes a process: its timers stand and what arrives waits. */
+/** Pauses a process. Its timers do not fire, and incoming messages wait. */
 export function pause(sim: Sim, node: NodeId): void {
   if (node === 'controller') sim.updateController({ process: 'paused' });
   else sim.updateBroker(node, { process: 'paused' });
   sim.emit({ type: 'NodeChanged', node, change: 'paused', lostFrom: null }, because(RULES.clock));
 }
 
-/** Continues it: what is overdue happens now, in its order. A broker's heartbeat goes out at once (UF-3). */
+/** Resumes a process. Overdue work runs now, in order, and a broker sends a heartbeat at once (UF-3). */
 export function resume(sim: Sim, node: NodeId): void {
   if (node === 'controller') sim.updateController({ process: 'running' });
   else sim.updateBroker(node, { process: 'running' });
@@ -250,7 +250,7 @@ function startController(sim: Sim): void {
   });
 }
 
-/** Deletes a stopped broker's folder of the partition: the next start makes an empty log without complaint (RG-8). */
+/** Deletes a stopped broker's partition directory. The next start silently creates an empty log (RG-8). */
 export function loseLog(sim: Sim, brokerId: BrokerId): void {
   const { disk } = sim.broker(brokerId);
   const { endOffset } = disk.log;

@@ -27,11 +27,11 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 
 const ACKS: Readonly<Record<string, Acks>> = { all: 'all', '-1': 'all', '1': '1', '0': '0' };
-/** Stored size of a batch and of a record in it, near enough for a fetch's budget. */
+/** The stored size of a batch and of each record, accurate enough for the fetch size limit. */
 const BATCH_BYTES = 61;
 const RECORD_BYTES = 10;
 
-/** The mode that a spelling stands for, or null: INVALID_REQUIRED_ACKS. */
+/** Parses an acks value. Null means INVALID_REQUIRED_ACKS. */
 export function parseAcks(spelling: string): Acks | null {
   return Object.hasOwn(ACKS, spelling) ? (ACKS[spelling] ?? null) : null;
 }
@@ -40,7 +40,7 @@ function sizeOf(values: readonly RecordValue[]): number {
   return values.reduce((size, value) => size + RECORD_BYTES + (value?.length ?? 0), BATCH_BYTES);
 }
 
-/** PR-2: the broker's checks in their order; the first that fails answers and nothing is written. Then the append. */
+/** PR-2: runs the broker's checks in order, then appends. The first failed check rejects the request. */
 export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceContent): void {
   const { image, leading } = sim.broker(brokerId);
   const replicas = image.partition?.replicas;
@@ -154,7 +154,7 @@ function rejected(
   );
 }
 
-/** PR-3 and PR-4: the batch goes to the end of the leader's log; then the high watermark, the waiting and the answer. */
+/** PR-3 and PR-4: appends the batch, checks the high watermark, wakes waiting requests and responds. */
 function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Acks, why: Why): void {
   const { disk, replica } = sim.broker(brokerId);
   const { values, producer, request } = content;
@@ -179,13 +179,13 @@ function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Ack
   wakeParkedFetches(sim, brokerId);
 }
 
-/** Where the records of a request stand; `nextOffset` is exclusive. */
+/** The offsets of a request's records. `nextOffset` is exclusive. */
 interface Stored extends Pick<ProduceResponseContent, 'duplicate' | 'original' | 'why'> {
   readonly baseOffset: number;
   readonly nextOffset: number;
 }
 
-/** PR-5 to PR-7: acks=0 hears nothing, acks=1 is answered now, acks=all waits for the high watermark. */
+/** PR-5 to PR-7: acks=0 gets no response, acks=1 gets one now, and acks=all waits for the high watermark. */
 function answer(
   sim: Sim,
   brokerId: BrokerId,
@@ -255,7 +255,7 @@ function wait(
   completeProduces(sim, brokerId);
 }
 
-/** The producer hears the broker's answer. */
+/** The producer receives the broker's response. */
 export function receiveProduceResponse(sim: Sim, reply: ProduceResponseContent): void {
   const { request, broker, acks, values, error, baseOffset, nextOffset, duplicate, why } = reply;
   if (error === null) {

@@ -15,7 +15,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { maximalIsr, type ParkedFetch, type Waiter } from '../state';
 
-/** PR-8: answers every waiting produce whose batch the high watermark covers. */
+/** PR-8: completes every waiting produce request whose batch is below the high watermark. */
 export function completeProduces(sim: Sim, leaderId: BrokerId): void {
   const leader = sim.broker(leaderId);
   const { leading, replica } = leader;
@@ -61,7 +61,7 @@ function reply(
   });
 }
 
-/** PR-8: the time of waiting produces is over. The record stays where it is. */
+/** PR-8: fails the waiting produce requests that have timed out. Their records stay in the log. */
 export function expireProduces(sim: Sim, leaderId: BrokerId): void {
   const { leading, replica } = sim.broker(leaderId);
   if (leading === null) return;
@@ -85,7 +85,7 @@ export function expireProduces(sim: Sim, leaderId: BrokerId): void {
   }
 }
 
-/** PR-10 and BF-3: everything that waited at a leader ends when it learns that it does not lead any more. */
+/** PR-10 and BF-3: fails all requests that wait at a broker that is no longer the leader. */
 export function failPurgatory(
   sim: Sim,
   brokerId: BrokerId,
@@ -100,7 +100,7 @@ export function failPurgatory(
   }
 }
 
-/** FF-8: answers parked fetches that have something to tell now. */
+/** FF-8: completes the parked fetches that now have something to return. */
 export function wakeParkedFetches(sim: Sim, leaderId: BrokerId): void {
   const { leading } = sim.broker(leaderId);
   if (leading === null || leading.parked.length === 0) return;
@@ -112,7 +112,7 @@ export function wakeParkedFetches(sim: Sim, leaderId: BrokerId): void {
   }
 }
 
-/** FF-8: the long poll is over: the answer is what there is, mostly nothing but the high watermark. */
+/** FF-8: completes the parked fetches whose wait has expired. Most return only the high watermark. */
 export function expireParkedFetches(sim: Sim, leaderId: BrokerId): void {
   const { leading } = sim.broker(leaderId);
   for (const parked of leading?.parked ?? []) {

@@ -31,7 +31,7 @@ export function sendRegistration(sim: Sim, brokerId: BrokerId): void {
   sim.routine(brokerId, 'registrationSent', RULES.start);
 }
 
-/** RG-2 to RG-5: the controller on a registration. The former session must be over; an unclean stop costs ISR and ELR. */
+/** RG-2 to RG-5: the controller handles a broker registration. */
 export function serveRegistration(sim: Sim, content: RegistrationContent): void {
   const { broker, incarnation, previousBrokerEpoch } = content;
   const { image, sessions } = sim.state.controller;
@@ -79,7 +79,7 @@ export function serveRegistration(sim: Sim, content: RegistrationContent): void 
   accept(sim, broker, incarnation, brokerEpoch);
 }
 
-/** The answer once the registration is committed. RG-7: the same incarnation again gets the epoch that it has. */
+/** Responds once the registration is committed. RG-7: an incarnation that registers again keeps its broker epoch. */
 function accept(sim: Sim, broker: BrokerId, incarnation: number, brokerEpoch: number): void {
   touch(sim, broker, brokerEpoch, { contactMs: sim.nowMs, metadataOffset: 0 });
   const reply = { kind: 'BrokerRegistrationReply', incarnation, error: null, brokerEpoch } as const;
@@ -104,7 +104,7 @@ function leaveIsr(sim: Sim, broker: BrokerId, storedEpoch: number, previousEpoch
   });
 }
 
-/** A started process on the controller's answer. */
+/** A started broker handles the response to its registration. */
 export function handleRegistrationResponse(
   sim: Sim,
   brokerId: BrokerId,
@@ -126,7 +126,7 @@ export function handleRegistrationResponse(
   publishTo(sim, brokerId);
 }
 
-/** RG-9: the operator takes a broker's registration away. */
+/** RG-9: the controller unregisters a broker. */
 export function serveUnregister(sim: Sim, broker: BrokerId): void {
   const { image, sessions } = sim.state.controller;
   const stored = registrationOf(image, broker);

@@ -1,5 +1,5 @@
 // Rules in this file, stated in docs/rules.md:
-// - 0.4 Time, network and metadata delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandOf } from '../../../core/command';
 import type { RunValues } from '../events';
@@ -13,14 +13,14 @@ import { sameSet, type KafkaState } from '../state';
 import { timersOf, type TimerName } from './timers';
 import { partitionView } from '../view';
 
-/** Whether a run is asked to end at a moment that is over. */
+/** Whether the command asks to run until a time in the past. */
 export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
   return until.kind === 'time' && until.atMs < sim.nowMs;
 }
 
 /**
- * Lets the clock run until something is so, or until the limit is over. A change ends the run with the very event
- * that made it; what else is due at that moment comes with the next command.
+ * Advances the clock until a condition holds or the limit is reached. It stops at the event that satisfied the
+ * condition; anything else due at that time is left for the next command.
  */
 export function runUntil(sim: Sim, { until, limitMs }: CommandOf<'runUntil'>): void {
   const fromMs = sim.nowMs;
@@ -68,8 +68,8 @@ function passTo(sim: Sim, toMs: Ms): Ms {
 }
 
 /**
- * Runs to the last event before a stretch in which nothing but routine happens, and answers how long that stretch is
- * at least; null when the limit is over first.
+ * Runs to the last event before an interval with only background traffic, and returns the minimum length of that
+ * interval. Returns null if the limit is reached first.
  */
 function settle(sim: Sim, lastMs: Ms): Ms | null {
   for (;;) {
@@ -84,14 +84,14 @@ function settle(sim: Sim, lastMs: Ms): Ms | null {
   }
 }
 
-/** Whether nothing but routine happens by `untilMs`; tried on a copy. */
+/** Whether only background traffic happens until `untilMs`, tested on a copy of the state. */
 function staysQuiet(sim: Sim, untilMs: Ms): boolean {
   const copy = sim.scratch();
   while (copy.facts === 0 && happenNext(copy, untilMs));
   return copy.facts === 0;
 }
 
-/** Timers that come again and again: one round of each is waited for. All others are waited for until they fire. */
+/** Periodic timers. One period of each is waited for; all other timers are waited for until they fire. */
 const PERIODIC: ReadonlySet<TimerName> = new Set([
   'heartbeat',
   'isrCheck',
@@ -101,8 +101,8 @@ const PERIODIC: ReadonlySet<TimerName> = new Set([
 ]);
 
 /**
- * How far one must look to call a state settled: until everything that is due once has come, and from there as long
- * as the slowest check takes to find something: the ISR (a limit and half a limit), the session (and an eighth).
+ * How far ahead to look before calling a state settled: until all one-off work is done, plus the time that the slowest
+ * check needs to find something. That is 1.5 lag limits for the ISR, and 1.125 timeouts for a session.
  */
 function lookAheadMs(state: KafkaState): Ms {
   const { nowMs, config, settings, controller, messages } = state;

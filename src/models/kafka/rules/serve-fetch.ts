@@ -18,7 +18,10 @@ import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import { type Remote } from '../state';
 
-/** The leader on a follower's fetch: read, then its book on the follower, then the ISR and the high watermark (0.4). */
+/**
+ * The leader serves a follower's fetch: it reads, updates its view of the follower, then checks the ISR and the high
+ * watermark (FF-7).
+ */
 export function serveFetch(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
   const read = readForFollower(sim.state, brokerId, request);
   if (read.reply.error === null && read.reply.diverging === null) {
@@ -35,7 +38,7 @@ export function serveFetch(sim: Sim, brokerId: BrokerId, request: FetchRequest):
   respondToFetch(sim, brokerId, request, read);
 }
 
-/** FF-4: the leader's metadata knows a later start of this follower, one that lives: it is not fenced. */
+/** FF-4: checks whether the leader's metadata has a newer, unfenced incarnation of this follower. */
 function staleBrokerEpoch(sim: Sim, brokerId: BrokerId, request: FetchRequest): Why | null {
   if (!sim.behaviour.brokerEpochCheck) return null;
   const known = registrationOf(sim.broker(brokerId).image, request.follower);
@@ -53,7 +56,7 @@ function staleBrokerEpoch(sim: Sim, brokerId: BrokerId, request: FetchRequest): 
 function park(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
   const { leading } = sim.broker(brokerId);
   const deadlineMs = sim.nowMs + sim.state.settings.replicaFetchWaitMaxMs;
-  // One fetch of a follower at a time: an older one has lost its asker.
+  // A follower has one fetch at a time, so it has abandoned any older one.
   const others = (leading?.parked ?? []).filter(
     (parked) => parked.request.follower !== request.follower,
   );
@@ -61,7 +64,7 @@ function park(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
   sim.routine(brokerId, 'fetchParked', RULES.longPoll);
 }
 
-/** FF-6 and FF-7: what the leader learns from a fetch, and what follows from it. */
+/** FF-6 and FF-7: updates the leader's view of a follower, then checks the ISR and the high watermark. */
 function updateFollower(sim: Sim, leaderId: BrokerId, request: FetchRequest): void {
   const { leading, disk } = sim.broker(leaderId);
   const before = leading?.remotes.find((remote) => remote.brokerId === request.follower);
@@ -91,7 +94,7 @@ function updateFollower(sim: Sim, leaderId: BrokerId, request: FetchRequest): vo
   }
 }
 
-/** FF-6: the follower's new entry in the leader's book, by both branches of being caught up. */
+/** FF-6: the leader's new view of a follower, including when it was last caught up. */
 function caughtUp(
   before: Remote,
   request: FetchRequest,
@@ -119,7 +122,7 @@ function caughtUp(
     brokerEpoch,
     leaderEpoch,
   };
-  // Before a follower's first fetch there is no earlier end to reach.
+  // Before a follower's first fetch, there is no earlier log end offset to compare with.
   const isDecided = atEnd.holds || before.lastFetchLeaderLogEndOffset < 0;
   return { remote, compared: isDecided ? [atEnd] : [atEnd, atEarlier] };
 }

@@ -65,7 +65,10 @@ function visitBroker(
   visit(brokerId, 'checkpoint', timers.checkpointMs);
 }
 
-/** Calls `visit` for every timer of every process; null: not running. `frozen` also those of paused processes. */
+/**
+ * Calls `visit` for every timer of every process, with null for one that is not running. `frozen` includes paused
+ * processes.
+ */
 export function visitTimers(
   state: KafkaState,
   visit: (node: NodeId, name: TimerName, dueMs: Ms | null) => void,
@@ -96,7 +99,7 @@ export function timersOf(state: KafkaState): readonly Timer[] {
   return timers;
 }
 
-/** What a timer does when its time has come. */
+/** Runs a timer's action. */
 export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): void {
   if (node === 'controller') {
     if (name === 'sessionCheck') checkSessions(sim);

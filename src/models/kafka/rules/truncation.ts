@@ -16,13 +16,13 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { BrokerState } from '../state';
 
-/** Where a follower cuts its log, and the numbers that decided it. */
+/** The offset to which a follower truncates, and the comparisons that decided it. */
 export interface TruncationPoint {
   readonly offset: Offset;
   readonly why: Why;
 }
 
-/** TR-4: where a follower cuts for the leader's answer that the histories part at (epoch, end). */
+/** TR-4: the truncation point for a diverging epoch that the leader reported. */
 export function truncationPoint(broker: BrokerState, diverging: EpochEnd): TruncationPoint {
   const { log, epochs } = broker.disk;
   const end = log.endOffset;
@@ -33,7 +33,7 @@ export function truncationPoint(broker: BrokerState, diverging: EpochEnd): Trunc
     offset: Math.min(offset, end),
     why: because(RULES.truncate, ...compared),
   });
-  // Before KIP-279 the answer was an offset only: the follower cut there, whatever its own epochs say.
+  // Before KIP-279 the response had only an offset, and the follower truncated to it regardless of its own epochs.
   if (diverging.epoch === null) return point(diverging.endOffset);
   const own = endOffsetFor(epochs, diverging.epoch, end);
   if (own === null) return point(diverging.endOffset);
@@ -45,15 +45,15 @@ export function truncationPoint(broker: BrokerState, diverging: EpochEnd): Trunc
   return point(own.endOffset);
 }
 
-/** The lowest batch boundary at or below `offset`: batches are cut whole. */
+/** The nearest batch boundary at or below `offset`, because batches are removed whole. */
 function boundaryAt(log: Log, offset: Offset): Offset {
   if (offset >= log.endOffset) return log.endOffset;
   return at(log.batches, batchIndexAbove(log, offset))?.baseOffset ?? log.endOffset;
 }
 
 /**
- * TR-5: cuts a replica's log to `offset`: records and epochs from there on go, the producers are read again, and the
- * high watermark is at most `offset`. Tells it when records went.
+ * TR-5: truncates a replica's log, leader epoch cache, producer state and high watermark to `offset`. Emits an event
+ * only if records were removed.
  */
 export function truncateReplica(
   sim: Sim,

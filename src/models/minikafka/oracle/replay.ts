@@ -7,14 +7,14 @@ import { replicaOf, type MiniKafkaState } from '../state';
 import { firstUnequal, type Difference } from '../../common/difference';
 import { commandOf, configOf, type TraceHead, type TraceLine } from './trace';
 
-/** Where a replay first parts from its trace; `line` counts from 1 as an editor does. */
+/** The first difference between a replay and its trace. `line` counts from 1. */
 export interface TraceDifference extends Difference {
   readonly line: number;
 }
 
 /**
- * Replays one recorded trace and compares outcome, completions in order and the whole state after every line.
- * Answers the first difference, or null. Throws SyntaxError or Error when the text is not a trace.
+ * Replays one trace, comparing the outcome, the completed requests and the whole state after every line. Returns the
+ * first difference, or null. Throws if the text is not a trace.
  */
 export function replayTrace(text: string): TraceDifference | null {
   const [head, ...lines] = text
@@ -50,7 +50,7 @@ export function replayTrace(text: string): TraceDifference | null {
   return null;
 }
 
-/** Outcome of command `n` and the earlier appends that ended with it, in the recording's words. */
+/** The outcome of command `n` and the earlier appends that ended with it, in the recording's format. */
 function outcomes(
   n: number,
   events: readonly SimulationEvent[],

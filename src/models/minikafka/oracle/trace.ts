@@ -46,7 +46,7 @@ export interface TraceLine {
   readonly state: { readonly logs: Readonly<Record<string, unknown>> };
 }
 
-/** The recorded configuration in the model's words. */
+/** Converts the recorded configuration to the model's. */
 export function configOf(head: TraceHead): ClusterConfig {
   const { brokers, minInsync, lagMaxOffsets, lagTimeMs, fetchMaxBytes, startMs } = head.config;
   return {
@@ -59,7 +59,7 @@ export function configOf(head: TraceHead): ClusterConfig {
   };
 }
 
-/** The recorded command in the model's words; null for the opening. Throws for an unknown operation. */
+/** Converts a recorded command to a model command, or null for `open`. Throws for an unknown operation. */
 export function commandOf(cmd: TraceCommand): Command | null {
   switch (cmd.op) {
     case 'open':

@@ -27,7 +27,7 @@ const ACKS: Readonly<Record<string, Acks>> = {
   none: '0',
 };
 
-/** The mode that a spelling stands for, or null for an unknown one. MiniKafka: AckMode.parse. */
+/** Parses an acks value, returning null for an unknown one. */
 export function parseAcks(spelling: string): Acks | null {
   return Object.hasOwn(ACKS, spelling) ? (ACKS[spelling] ?? null) : null;
 }
@@ -38,10 +38,9 @@ type Refusal = Pick<ProduceRejected, 'error'> & {
 };
 
 /**
- * Leader, on a produce request. Checks in the order of specs/minikafka.md section 2; the first failing step ends
- * the call and nothing has changed: empty batch, acks, leader epoch (in both directions), producer, ISR size for
- * acks=all. Then the append, the high watermark and the answer. Never refreshes the ISR.
- * MiniKafka: PartitionReplicaSet.append.
+ * Handles a produce request. It checks, in order, for an empty batch, acks, the leader epoch, the producer, and the
+ * ISR size for acks=all; a failed check changes nothing. It then appends, checks the high watermark and responds. It
+ * never refreshes the ISR.
  */
 export function produce(turn: StepContext<MiniKafkaState>, command: CommandOf<'produce'>): void {
   const acks = parseAcks(command.acks);
@@ -116,7 +115,7 @@ function reject(
   });
 }
 
-/** Tells the producer success, now. */
+/** Acknowledges the request at once. */
 function acknowledge(
   turn: StepContext<MiniKafkaState>,
   request: ProduceRequest,

@@ -23,11 +23,9 @@ import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState, type Replica } from '../state';
 
 /**
- * One replication round. Followers in ascending id order, in the ISR or not; each is cut to the high watermark
- * when it is longer than the leader, copies whole batches within its byte budget, and has its fetch time renewed
- * even when nothing was copied. Then one ISR refresh. An error ends the round where it is: earlier followers keep
- * what they got, later ones are not visited, and there is no refresh.
- * MiniKafka: fetch_followers_once (specs/minikafka.md section 6). `only` is the recorded runs' restriction.
+ * One replication round. Every follower, in the ISR or not, fetches in ascending id order, and then the ISR is
+ * refreshed. An error ends the round: earlier followers keep what they copied, later ones are skipped, and there is no
+ * refresh. `only` restricts the round to some followers, as some recordings do.
  */
 export function fetchFollowers(
   turn: StepContext<MiniKafkaState>,
@@ -90,7 +88,7 @@ function fetch(
   return false;
 }
 
-/** What the fetch compared: is there something to copy, and, once a second batch was weighed, does it fit. */
+/** What the fetch compared: whether there is anything to copy, and whether a further batch fits. */
 function whatWasCompared(
   { leader, replicas, config }: MiniKafkaState,
   fetchOffset: Offset,
@@ -110,7 +108,7 @@ function replicaIn(state: MiniKafkaState, brokerId: BrokerId): Replica {
   return replica;
 }
 
-/** Cuts a follower that is longer than the leader to the high watermark; answers the refusal, if there is one. */
+/** Truncates a follower that is longer than the leader to the high watermark. Returns the rejection, if any. */
 function cutIfLonger(
   turn: StepContext<MiniKafkaState>,
   broker: BrokerId,
@@ -166,7 +164,7 @@ function cutIfLonger(
   };
 }
 
-/** Reason of a cut that is refused because `offset` lies inside a batch. */
+/** Why a truncation is rejected when `offset` is inside a batch. */
 export function boundaryReason(log: Log, offset: Offset): ReturnType<typeof because> {
   const inside = at(log.batches, batchIndexAbove(log, offset));
   const boundary = compare(

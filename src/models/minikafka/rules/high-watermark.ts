@@ -7,7 +7,7 @@ import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { settleWaiters } from './waiters';
 
-/** Lowest log end offset in the ISR: what the high watermark would be without its memory. */
+/** The lowest log end offset in the ISR, which can be below the high watermark. */
 export function lowestIsrEnd(state: MiniKafkaState): number {
   let lowest = Infinity;
   for (const broker of state.isr) lowest = Math.min(lowest, logEndOffset(state, broker));
@@ -15,9 +15,8 @@ export function lowestIsrEnd(state: MiniKafkaState): number {
 }
 
 /**
- * Leader. Raises the high watermark to the lowest log end of the ISR, never lowers it, then settles the waiters.
- * Runs after an append, a refresh and a removal; not after promotion, rejoin or a failed round.
- * MiniKafka: PartitionReplicaSet._advance_high_watermark (specs/minikafka.md section 5).
+ * MK-5: advances the high watermark, then checks the waiting requests. It runs after an append, a refresh and a
+ * removal, but not after a promotion, a rejoin or a failed round.
  */
 export function advanceHighWatermark(turn: StepContext<MiniKafkaState>): void {
   const { highWatermark, isr } = turn.state;

@@ -16,10 +16,8 @@ import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState } from '../state';
 
 /**
- * Makes an ISR member the leader: cuts it to the high watermark when it is longer, raises the epoch, resets the
- * ISR to it alone and fails every waiter with FENCED_LEADER_EPOCH, oldest first. Followers are not cut, fetch
- * times stay, the high watermark is not recomputed. The current leader may be promoted. `persist: false` is the
- * call on the running partition that saves nothing. MiniKafka: promote (specs/minikafka.md section 7.1).
+ * Makes an ISR member the leader, which may be the current leader. Followers are not truncated, fetch times stay, and
+ * the high watermark is not recomputed. With `persist: false`, the change is not saved.
  */
 export function promote(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
   const { broker } = command;
@@ -94,9 +92,8 @@ function takeOver(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote
 }
 
 /**
- * Prepares a former leader to follow: cuts it to the high watermark when it is longer, renews its fetch time and
- * takes it out of the ISR. Recomputes nothing and settles nobody. Any follower is accepted.
- * MiniKafka: rejoin (specs/minikafka.md section 7.3).
+ * MK-7.3: prepares a former leader, or any other follower, to follow. It neither recomputes the high watermark nor
+ * checks waiting requests.
  */
 export function rejoin(
   turn: StepContext<MiniKafkaState>,
@@ -147,7 +144,7 @@ export function rejoin(
   }
 }
 
-/** Refuses a command that names the leader (VALUE_ERROR) or an unknown broker (KEY_ERROR). */
+/** Rejects a command that names the leader (VALUE_ERROR) or an unknown broker (KEY_ERROR). */
 export function rejectBroker(
   turn: StepContext<MiniKafkaState>,
   command: { readonly type: 'rejoin' | 'removeFromIsr'; readonly broker: number },

@@ -16,7 +16,7 @@ import type { MiniKafkaState, ProducerState, ProduceRequest } from '../state';
 
 type CommandOf<Type extends Command['type']> = Extract<Command, { type: Type }>;
 
-/** The stored answer of an identical batch. */
+/** The stored result of an identical batch. */
 interface Stored {
   readonly baseOffset: number;
   readonly nextOffset: number;
@@ -29,7 +29,7 @@ interface Refusal {
   readonly why: Why;
 }
 
-/** Whether the check found a stored answer rather than a refusal. */
+/** Whether the check found a stored result rather than an error. */
 export function isStored(result: object): result is Stored {
   return 'baseOffset' in result;
 }
@@ -40,10 +40,8 @@ function producerOf(state: MiniKafkaState, producerId: number): ProducerState | 
 }
 
 /**
- * Leader. Idempotent producer check before the append: an epoch below the fence is refused, the exact repeat of
- * the latest batch gets its stored answer (whatever acks says, without any ISR check), any other batch must
- * continue the sequence. Ids below 0 are never checked; content is never compared.
- * MiniKafka: ProducerStateManager.validate (specs/minikafka.md section 8).
+ * Checks an idempotent batch before the append (MK-8.1, MK-2.4, MK-8.4). Producer ids below 0 are not checked, and the
+ * content of a batch is never compared.
  */
 export function checkProducer(
   state: MiniKafkaState,
@@ -103,7 +101,7 @@ export function recordBatch(
   });
 }
 
-/** Producers as the log alone tells them: the last batch of each id wins, announced epochs are forgotten. */
+/** Rebuilds the producer state from a log. The last batch of each id wins, and registered epochs are forgotten. */
 export function producersFromLog(log: Log): readonly ProducerState[] {
   return slice(log.batches).reduce<readonly ProducerState[]>(recordBatch, []);
 }
@@ -134,7 +132,7 @@ function withProducer(
   );
 }
 
-/** Announces a producer epoch to the partition; an older one than the fence is refused. Nothing is written. */
+/** MK-8.5: registers a producer epoch with the partition, rejecting an epoch older than the highest one known. */
 export function registerProducer(
   turn: StepContext<MiniKafkaState>,
   command: CommandOf<'registerProducer'>,

@@ -9,9 +9,8 @@ import { RULES } from '../rule-catalogue';
 import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
 
 /**
- * An ordinary consumer's read. Uses the log of the saved leader (the same broker unless a promotion was not
- * saved) and stops at the high watermark; between it and the log end the answer is empty, outside the log an
- * error. MiniKafka: BrokerCluster.fetch (specs/minikafka.md section 5, "Reads").
+ * MK-5.1: a consumer's read. The saved leader differs from the current one only after an unsaved promotion. A read
+ * between the high watermark and the log end offset is empty.
  */
 export function read(turn: StepContext<MiniKafkaState>, command: CommandOf<'read'>): void {
   const { saved, highWatermark } = turn.state;

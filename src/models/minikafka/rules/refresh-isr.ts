@@ -23,7 +23,7 @@ export function isrPredicates(state: MiniKafkaState, follower: Replica): readonl
   ];
 }
 
-/** Whether the follower meets all three predicates now. Same numbers as isrPredicates, without the words. */
+/** Whether the follower meets all three predicates now. Equivalent to `isrPredicates`, without building comparisons. */
 function qualifies(state: MiniKafkaState, follower: Replica, leaderEnd: number): boolean {
   const { config, nowMs, highWatermark } = state;
   const end = follower.log.endOffset;
@@ -34,11 +34,7 @@ function qualifies(state: MiniKafkaState, follower: Replica, leaderEnd: number):
   );
 }
 
-/**
- * Leader. Recomputes the ISR as one set: the leader, and every follower that is near (signed lag within the
- * cap), timely (fetch age within the limit) and covering (LEO at least the high watermark before this refresh).
- * Earlier membership plays no part. Then the high watermark. MiniKafka: refresh_isr (section 4.1).
- */
+/** MK-4.1: recomputes the ISR, using the high watermark from before the refresh, then checks the high watermark. */
 export function refreshIsr(
   turn: StepContext<MiniKafkaState>,
   cause: Extract<IsrCause, 'refresh' | 'fetch'>,

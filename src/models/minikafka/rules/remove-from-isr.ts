@@ -10,9 +10,9 @@ import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';
 
 /**
- * Takes a follower out of the ISR until the next refresh, then recomputes the high watermark (also when it was
- * out already). The high watermark moves before waiters are settled, so a record can become readable in the step
- * that tells its producer it failed. MiniKafka: remove_from_isr (specs/minikafka.md section 4.2).
+ * MK-4.2: removes a follower from the ISR and checks the high watermark, even if the follower was already out. The
+ * high watermark moves before waiting requests are checked, so a record can become readable in the step in which its
+ * request fails.
  */
 export function removeFromIsr(
   turn: StepContext<MiniKafkaState>,

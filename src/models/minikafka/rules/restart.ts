@@ -9,9 +9,8 @@ import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 
 /**
- * Opens the cluster: leader and epoch as saved, ISR = the leader and every replica whose log end equals the
- * leader's, high watermark = lowest log end of all replicas (it can fall), every fetch time = now, producers
- * rebuilt from the leader's log. MiniKafka: BrokerCluster.open (specs/minikafka.md 1.1, 7.5).
+ * MK-1.1: opens the cluster. It also sets every fetch time to now and rebuilds the producer state from the leader's
+ * log.
  */
 export function openCluster(turn: StepContext<MiniKafkaState>, first: boolean): void {
   const { state } = turn;
@@ -40,8 +39,8 @@ export function openCluster(turn: StepContext<MiniKafkaState>, first: boolean): 
 }
 
 /**
- * Stops the cluster and opens it again on the same disks with the same clock. Pending requests are abandoned:
- * nobody ever answers them. A crash keeps the logs too, because closing a file writes its buffer (7.5).
+ * MK-7.5: stops the cluster and opens it again with the same disks and clock. A crash keeps the logs too, because
+ * closing a file flushes its buffer.
  */
 export function restartCluster(
   turn: StepContext<MiniKafkaState>,

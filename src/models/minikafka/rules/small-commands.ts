@@ -12,7 +12,7 @@ import { boundaryReason } from './fetch-round';
 import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';
 
-/** Moves the clock forward; nothing else happens. MiniKafka: ManualClock.advance_ms (1.5). */
+/** MK-1.5: advances the clock. */
 export function advanceClock(
   turn: StepContext<MiniKafkaState>,
   command: Extract<Command, { type: 'advanceClock' }>,
@@ -34,7 +34,7 @@ export function advanceClock(
   turn.emit({ type: 'ClockAdvanced', fromMs: nowMs, toMs: nowMs + command.ms, why });
 }
 
-/** Cuts one replica's log by hand, bypassing replication. MiniKafka: PartitionLog.truncate_to (7.6). */
+/** MK-7.6: truncates one replica's log by hand, bypassing replication. */
 export function truncateReplica(
   turn: StepContext<MiniKafkaState>,
   command: Extract<Command, { type: 'truncateReplica' }>,
@@ -62,7 +62,7 @@ export function truncateReplica(
   turn.emit({ type: 'LogTruncated', broker, from, to, cause: 'byHand', removed, why });
 }
 
-/** Answers a command for processes, links or a controller, of which MiniKafka has none. */
+/** Handles a command for processes, links or a controller, none of which MiniKafka has. */
 export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: Command): void {
   turn.emit({
     type: 'CommandNotApplicable',
@@ -72,7 +72,7 @@ export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: Comma
   });
 }
 
-/** What MiniKafka has instead of what a command is for. */
+/** What MiniKafka offers in place of each such command. */
 const INSTEAD: Readonly<
   Partial<Record<CommandType, keyof ReturnType<typeof miniKafkaRejections>>>
 > = {

@@ -28,9 +28,8 @@ export function captureComparisons(
 }
 
 /**
- * Leader. Settles pending acks=all requests, oldest first: an ISR below the minimum fails the request (tested
- * first, even when every copy exists), every captured broker at the target answers it, else it stays. Only log
- * ends are compared; the high watermark plays no part. MiniKafka: _resolve_ack_waiters (section 3).
+ * MK-3.2 and MK-3.3: checks the waiting acks=all requests, oldest first. A request fails below the minimum ISR even if
+ * every copy exists.
  */
 export function settleWaiters(turn: StepContext<MiniKafkaState>): void {
   for (const waiter of turn.state.waiters) settle(turn, waiter);

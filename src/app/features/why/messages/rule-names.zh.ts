@@ -158,7 +158,7 @@ export const ruleNames: Record<RuleId, string> = {
   'OP-4': '定期 unclean 选举',
   'OP-5': '修改 min.insync.replicas',
   'OP-6': '启用 unclean 选举',
-  '0.4': '时间、网络与元数据传递',
+  '0.4': '命令、时间与消息传递',
   'MK-1.1': '打开集群',
   'MK-1.5': '手动时钟',
   'MK-7.5': '关闭集群',
