@@ -1,5 +1,5 @@
 import { violations } from './axe';
-import { allScenarios } from './scenario-files';
+import { scenariosOfPart } from './scenario-files';
 import { expect, FULL, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
 import {
@@ -43,8 +43,7 @@ for (const [size, details] of SIZES) {
       const { page } = simulator;
       await page.setViewportSize(size);
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      // Every eighth of the list: both models, two to five brokers.
-      const scenarios = (await allScenarios()).filter((_, at) => at % 8 === 0);
+      const scenarios = await scenariosOfPart(1);
       expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
       const problems = await presentationProblems(simulator, scenarios, {
         minFontPx: MIN_FONT_PX,

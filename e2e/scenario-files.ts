@@ -6,7 +6,7 @@ import type { Scenario } from '../src/lessons/scenario';
 const MODELS = fileURLToPath(new URL('../src/models/', import.meta.url));
 
 /** Every scenario as it is in its file, in catalogue order; the page has them from its worker. */
-export async function allScenarios(): Promise<readonly Scenario[]> {
+async function allScenarios(): Promise<readonly Scenario[]> {
   const files = readdirSync(MODELS, { recursive: true, encoding: 'utf8' })
     .filter((file) => /scenarios[\\/][\w-]+\.ts$/.test(file))
     .sort((one, other) => (basename(one) < basename(other) ? -1 : 1));
@@ -16,4 +16,15 @@ export async function allScenarios(): Promise<readonly Scenario[]> {
     ),
   );
   return modules.map(({ scenario }) => scenario);
+}
+
+/** The scenarios are dealt into parts, one test each, so that a long pass keeps both workers busy. */
+export const PARTS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
+
+/** Every eighth scenario. Each part has scenarios of both models. */
+export async function scenariosOfPart(part: number): Promise<readonly Scenario[]> {
+  const scenarios = (await allScenarios()).filter((_, index) => index % PARTS.length === part - 1);
+  if (scenarios.length < 10)
+    throw new Error(`Part ${part} has only ${scenarios.length} scenarios.`);
+  return scenarios;
 }

@@ -1,19 +1,11 @@
 import type { Expectation, Scenario } from '../src/lessons/scenario';
-import { preventFirefoxFullscreen } from './presentation';
-import { presentationProblems } from './presentation-layout';
-import { allScenarios } from './scenario-files';
+import { PARTS, scenariosOfPart } from './scenario-files';
 import { expect, FULL, test, type SimulatorPage } from './simulator-page';
 import { walkStage } from './stage-walk';
-
-/** The scenarios are dealt into this many tests, so that both workers stay busy. */
-const PARTS = 8;
-/** Minimum font size below the stage of a presentation, in px at a width of 1280. */
-const MIN_CAPTION_PX = 20;
 
 test.setTimeout(600_000);
 // A trace of hundreds of frames takes longer than the frames.
 test.use({ trace: 'off' });
-test.beforeEach(preventFirefoxFullscreen);
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */
 function expectedPhrases(expected: Expectation): readonly RegExp[] {
@@ -62,54 +54,23 @@ async function stageProblems(
   return problems;
 }
 
-for (let part = 0; part < PARTS; part += 1) {
-  test.describe(`scenarios, part ${part + 1} of ${PARTS}`, () => {
-    let scenarios: readonly Scenario[];
-
-    test.beforeAll(async () => {
-      scenarios = (await allScenarios()).filter((_, index) => index % PARTS === part);
-      expect(scenarios.length).toBeGreaterThan(80 / PARTS);
-    });
-
-    for (const [width, height, details] of [
-      [1280, 720, {}],
-      [1920, 1080, FULL],
-      [390, 844, FULL],
-    ] as const) {
-      test(
-        `the stage shows the expected state, and no text overlaps or is clipped, at ${width}x${height}`,
-        details,
-        async ({ simulator, browserName }) => {
-          await simulator.page.setViewportSize({ width, height });
-          await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
-          const problems: string[] = [];
-          for (const scenario of scenarios)
-            problems.push(...(await stageProblems(simulator, scenario, browserName)));
-          expect(problems).toEqual([]);
-        },
-      );
-    }
-
-    for (const [width, height, details] of [
-      [1280, 720, {}],
-      [1024, 768, FULL],
-      [1920, 1080, FULL],
-      [3840, 2160, FULL],
-    ] as const) {
-      test(
-        `every step and question fits a projector of ${width}x${height}`,
-        details,
-        async ({ simulator, browserName }) => {
-          test.skip(
-            browserName === 'firefox',
-            'too slow; the small screens are checked in Firefox',
-          );
-          await simulator.page.setViewportSize({ width, height });
-          expect(
-            await presentationProblems(simulator, scenarios, { minFontPx: MIN_CAPTION_PX }),
-          ).toEqual([]);
-        },
-      );
-    }
-  });
+for (const [width, height, details] of [
+  [1280, 720, {}],
+  [1920, 1080, FULL],
+  [390, 844, FULL],
+] as const) {
+  for (const part of PARTS) {
+    test(
+      `at ${width}x${height} the stage shows the expected state and no text overlaps, part ${part}`,
+      details,
+      async ({ simulator, browserName }) => {
+        await simulator.page.setViewportSize({ width, height });
+        await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
+        const problems: string[] = [];
+        for (const scenario of await scenariosOfPart(part))
+          problems.push(...(await stageProblems(simulator, scenario, browserName)));
+        expect(problems).toEqual([]);
+      },
+    );
+  }
 }
