@@ -28,7 +28,7 @@
         }}
       />
     {:else}
-      <tools.module.FreePlay {run} {phone} />
+      <tools.module.SandboxBar {run} {phone} />
     {/if}
   {/if}
 </div>

@@ -51,18 +51,19 @@
         }}
   />
 {:else if dialog?.kind === 'export' && session.run !== null}
-  {@const { run } = session}<ChunkOutlet chunk={videoExport}
-    >{#snippet children({ default: ExportDialog })}<ExportDialog
-        {run}
-        onclose={dialogs.close}
-      />{/snippet}{#snippet failed()}
+  {@const { run } = session}
+  <ChunkOutlet chunk={videoExport}>
+    {#snippet children({ default: ExportDialog })}
+      <ExportDialog {run} onclose={dialogs.close} />
+    {/snippet}
+    {#snippet failed()}
       <Dialog title={t().exportAVideo} onclose={dialogs.close}>
         <p role="alert">
           {common().chunkLoadFailed}
         </p>
       </Dialog>
-    {/snippet}</ChunkOutlet
-  >
+    {/snippet}
+  </ChunkOutlet>
 {:else if dialog?.kind === 'embed' && session.run !== null}
   <EmbedDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}

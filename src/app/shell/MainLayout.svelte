@@ -70,13 +70,16 @@
 </script>
 
 {#snippet ahead()}
-  {#if tools.module !== null}<tools.module.UpcomingBar width={footWidth} />{/if}
+  {#if tools.module !== null}
+    <tools.module.UpcomingBar width={footWidth} />
+  {/if}
 {/snippet}
 
 <main class:without-list={!layout.listShown}>
   {#if catalogue !== null}
     <nav class:sheet={layout.sheetShown} aria-label={t().scenarios}>
-      {#if tools.module !== null}<tools.module.ScenarioList
+      {#if tools.module !== null}
+        <tools.module.ScenarioList
           {catalogue}
           {run}
           index={session.index}
@@ -95,7 +98,8 @@
             if (layout.sheetShown) layout.sheetShown = false;
             else layout.listShown = false;
           }}
-        />{/if}
+        />
+      {/if}
     </nav>
   {/if}
   <section class="middle" aria-label={t().stage}>
@@ -123,7 +127,8 @@
     <ActionBar {onboarding} {phone} />
   </section>
   <aside aria-label={t().whyAndMore}>
-    {#if tools.failed}<p role="alert">{common().chunkLoadFailed}</p>
+    {#if tools.failed}
+      <p role="alert">{common().chunkLoadFailed}</p>
     {:else if tools.module !== null && session.throttled.current !== null && run !== null}
       <tools.module.SidePanel {layout} {exercise} {run} moment={session.throttled.current} />
     {/if}

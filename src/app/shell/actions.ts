@@ -13,7 +13,7 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
     notify(t().languageNotLoaded);
     return;
   }
-  pageLanguage.keep();
+  pageLanguage.save();
   await session.changeLanguage(next);
 }
 

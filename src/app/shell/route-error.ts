@@ -2,7 +2,7 @@ import type { Failure, RunInfo } from '../../worker/protocol';
 import type { Route } from '../ui/routes/route';
 import { shell as t } from './messages/shell';
 
-/** The part of an address that a field of a request was taken from. */
+/** The part of the URL that each field of a request comes from. */
 const PART_OF_FIELD: Readonly<Record<string, string>> = {
   at: 'frame',
   frame: 'frame',
@@ -11,36 +11,36 @@ const PART_OF_FIELD: Readonly<Record<string, string>> = {
 };
 
 /**
- * What to say of an address whose part is wrong, was `refused` by the worker, or names another model than its
- * scenario’s; null: nothing. `run` is what is open now.
+ * The error for a URL that is malformed, was rejected by the worker, or names the wrong model for its scenario.
+ * Null if there is none. `run` is what is open instead.
  */
 export function routeFailure(
-  link: Route,
+  route: Route,
   run: RunInfo | null,
-  refused: Failure | null,
+  rejected: Failure | null,
 ): Failure | null {
-  if (run === null || link.kind === 'none' || link.kind === 'learn') return null;
+  if (run === null || route.kind === 'none' || route.kind === 'learn') return null;
   const advice = t().isOpenInstead(run.title);
-  if (link.kind === 'wrong') {
-    return { kind: 'input', field: t().address(link.field), reason: `${link.reason}.`, advice };
+  if (route.kind === 'wrong') {
+    return { kind: 'input', field: t().address(route.field), reason: `${route.reason}.`, advice };
   }
-  const part = PART_OF_FIELD[refused?.field ?? ''];
-  if (refused !== null && part !== undefined) {
+  const part = PART_OF_FIELD[rejected?.field ?? ''];
+  if (rejected !== null && part !== undefined) {
     return {
-      ...refused,
+      ...rejected,
       field: t().address(part),
-      advice: refused.field === 'at' ? t().theStartIsOpen : advice,
+      advice: rejected.field === 'at' ? t().theStartIsOpen : advice,
     };
   }
   if (
-    link.kind === 'scenario' &&
-    run.scenarioId === link.scenarioId &&
-    run.modelId !== link.modelId
+    route.kind === 'scenario' &&
+    run.scenarioId === route.scenarioId &&
+    run.modelId !== route.modelId
   ) {
     return {
       kind: 'input',
       field: t().addressModel,
-      reason: t().isNotAModel(link.modelId),
+      reason: t().isNotAModel(route.modelId),
       advice: t().itIsShownWith(run.modelTitle),
     };
   }

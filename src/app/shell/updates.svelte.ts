@@ -1,76 +1,73 @@
-/** Least time between two looks for a newer version, in ms. */
-const LOOK_MS = 3 * 3_600_000;
+/** The least time between two update checks, in ms. */
+const CHECK_INTERVAL_MS = 3 * 3_600_000;
 
-/**
- * The page in this browser's keeping: it opens without a network after the first visit. A newer version waits until
- * it is asked for.
- */
+/** Registers the service worker for offline use. A newer version offerUpdate until the user accepts it. */
 export class Updates {
-  /** `ready`: a newer version waits. `elsewhere`: another tab has begun to use it, this one still runs the old. */
+  /** `ready`: a newer version is waiting. `elsewhere`: another tab activated it, and this tab runs the old one. */
   offer = $state<'none' | 'ready' | 'elsewhere'>('none');
   private waiting: ServiceWorker | null = null;
-  private asked = false;
-  private readonly mayLook: () => boolean;
+  private accepted = false;
+  private readonly mayCheck: () => boolean;
 
-  /** `mayLook`: whether now is a moment to look for a newer version; it is not in front of a room. */
-  constructor(mayLook: () => boolean) {
-    this.mayLook = mayLook;
+  /** `mayCheck` is false during a presentation. */
+  constructor(mayCheck: () => boolean) {
+    this.mayCheck = mayCheck;
   }
 
-  /** Registers the service worker. Where the browser has none, refuses, or is offline, the page works all the same. */
+  /** The page still works if the browser has no service workers, denies them, or is offline. */
   async start(): Promise<void> {
     const { serviceWorker } = navigator as Partial<Pick<Navigator, 'serviceWorker'>>;
     if (serviceWorker === undefined) return;
-    let isKept = serviceWorker.controller !== null;
+    let isControlled = serviceWorker.controller !== null;
     serviceWorker.addEventListener('controllerchange', () => {
-      // The first visit is taken over too, and has nothing to change.
-      if (this.asked) location.reload();
-      else if (isKept) this.offer = 'elsewhere';
-      isKept = true;
+      // The controller also changes on a first visit, which needs no reload.
+      if (this.accepted) location.reload();
+      else if (isControlled) this.offer = 'elsewhere';
+      isControlled = true;
     });
     try {
       const registration = await serviceWorker.register('./sw.js', { scope: './' });
-      if (isKept && registration.waiting !== null) this.waits(registration.waiting);
+      if (isControlled && registration.waiting !== null) this.offerUpdate(registration.waiting);
       const follow = (): void => {
         const { installing, active } = registration;
-        // On a first visit nothing older is there to be replaced.
+        // On a first visit there is no older version to replace.
         if (active === null) return;
         installing?.addEventListener('statechange', () => {
-          if (installing.state === 'installed') this.waits(installing);
+          if (installing.state === 'installed') this.offerUpdate(installing);
         });
       };
-      // A reload looks for a newer version by itself, and may have begun before this line.
+      // The browser checks for an update on reload, and may already be installing one.
       follow();
       registration.addEventListener('updatefound', follow);
-      this.lookNowAndThen(registration);
+      this.checkPeriodically(registration);
     } catch {
-      // A private window may refuse; nothing depends on it.
+      // A private window may deny the registration.
     }
   }
 
-  /** Changes to the newer version; the run is stored and comes back. */
+  /** Activates the newer version. The run is stored, so it reopens after the reload. */
   readonly useNow = (): void => {
-    this.asked = true;
+    this.accepted = true;
     if (this.offer === 'elsewhere' || this.waiting === null) location.reload();
     else this.waiting.postMessage('use-now');
   };
 
-  /** A page that stays open for days looks too: when one comes back to it, and while one stays. */
-  private lookNowAndThen(registration: ServiceWorkerRegistration): void {
+  /** Checks for updates in a page that stays open for days, whenever it is visible. */
+  private checkPeriodically(registration: ServiceWorkerRegistration): void {
     let lastMs = Date.now();
-    const look = (): void => {
-      if (document.visibilityState !== 'visible' || !this.mayLook()) return;
-      if (Date.now() - lastMs < LOOK_MS) return;
+    const check = (): void => {
+      if (document.visibilityState !== 'visible' || !this.mayCheck()) return;
+      if (Date.now() - lastMs < CHECK_INTERVAL_MS) return;
       lastMs = Date.now();
       registration.update().catch(() => {
-        // Without a network there is nothing newer to be had.
+        // The next check tries again.
       });
     };
-    document.addEventListener('visibilitychange', look);
-    setInterval(look, LOOK_MS / 6);
+    document.addEventListener('visibilitychange', check);
+    setInterval(check, CHECK_INTERVAL_MS / 6);
   }
 
-  private waits(worker: ServiceWorker): void {
+  private offerUpdate(worker: ServiceWorker): void {
     this.waiting = worker;
     this.offer = 'ready';
   }

@@ -5,10 +5,7 @@ import { writeSaved, readSaved } from './local-storage';
 
 const KEY = 'isrscope.language';
 
-/**
- * The language to begin with: `?lang=` of the address (the part before `#`), else the one that was chosen here
- * before, else the first of the browser's that there is, else English. Unknown ones are passed over.
- */
+/** The first supported language of: the `lang` parameter, the saved choice, the browser's languages, English. */
 function languageToStart(
   search: string,
   stored: string | null,
@@ -23,7 +20,7 @@ function languageOf(tag: string | null): Language | null {
   return primary === 'en' || primary === 'zh' ? primary : null;
 }
 
-/** The page's language. What is drawn reads it through the messages (texts/messages.ts) and follows. */
+/** The page's language. The messages read it (i18n/messages.ts), so every text follows a change. */
 class PageLanguage {
   private chosen = $state.raw<Chosen>(ENGLISH);
 
@@ -40,7 +37,7 @@ class PageLanguage {
     return languageTag();
   }
 
-  /** Loads and shows the language to begin with; English where another cannot be fetched. */
+  /** Loads the initial language, and falls back to English if that fails. */
   async start(): Promise<void> {
     const language = languageToStart(location.search, readSaved(KEY), navigator.languages);
     await this.show(language).catch(() => undefined);
@@ -51,8 +48,8 @@ class PageLanguage {
     this.chosen = await loadLanguage(language);
   }
 
-  /** Keeps the choice in this browser. */
-  keep(): void {
+  /** Saves the choice in this browser. */
+  save(): void {
     writeSaved(KEY, this.current);
   }
 }

@@ -2,10 +2,10 @@
   import { embedDialog as t } from './messages/embed-dialog';
   import type { RunInfo } from '../../../worker/protocol';
   import Dialog from '../../ui/Dialog.svelte';
-  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, USUAL_PARTS, VIEWS } from './url';
+  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, DEFAULT_PARTS, VIEWS } from './url';
   import type { Part } from './url';
   import EmbedHtml from './EmbedHtml.svelte';
-  import { frameHtml, SIZES, sizeOf, usualHeight } from './snippet';
+  import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
   import { getRunContext } from '../../run/context';
   import type { View } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
@@ -16,7 +16,7 @@
 
   const STARTS = ['frame', 'beat', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGES] as const;
-  let parts = $state<readonly Part[]>(USUAL_PARTS);
+  let parts = $state<readonly Part[]>(DEFAULT_PARTS);
   let start = $state<(typeof STARTS)[number]>('frame');
   let theme = $state<Theme>('system');
   let language = $state<(typeof TONGUES)[number]>('');
@@ -29,7 +29,7 @@
   let origin = $state('');
 
   const { index } = $derived(session);
-  const height = $derived(wantedHeight ?? String(usualHeight(parts)));
+  const height = $derived(wantedHeight ?? String(defaultHeight(parts)));
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
   const isHeight = $derived(sizeOf(height, 'height') !== null);
   const isOrigin = $derived(origin === '' || originOf(origin) !== null);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { frameHtml, sizeOf, usualHeight } from './snippet';
+import { frameHtml, sizeOf, defaultHeight } from './snippet';
 
 test('the HTML of a frame names title and size, and escapes what stands in attributes', () => {
   const html = frameHtml({
@@ -26,6 +26,6 @@ test('sizes are whole numbers within what a frame may have', () => {
 });
 
 test('more parts are higher, and none is lower than a frame may be', () => {
-  expect(usualHeight(['sentence'])).toBe(240);
-  expect(usualHeight(['stage', 'timeline'])).toBeGreaterThan(usualHeight(['stage']));
+  expect(defaultHeight(['sentence'])).toBe(240);
+  expect(defaultHeight(['stage', 'timeline'])).toBeGreaterThan(defaultHeight(['stage']));
 });

@@ -14,7 +14,7 @@ const HEIGHTS: Readonly<Record<Part, number>> = {
 const FOOT = 34;
 
 /** A height in px at which the parts need not be scrolled where the frame is wide. */
-export function usualHeight(parts: readonly Part[]): number {
+export function defaultHeight(parts: readonly Part[]): number {
   const needed = parts.reduce((sum, part) => sum + HEIGHTS[part], FOOT);
   return Math.max(SIZES.height.min, Math.ceil(needed / 20) * 20);
 }

@@ -5,7 +5,7 @@ import {
   originOf,
   PARTS,
   parseEmbedUrl,
-  USUAL_PARTS,
+  DEFAULT_PARTS,
   type EmbedChoice,
 } from './url';
 
@@ -20,7 +20,7 @@ describe('an address', () => {
   test('with nothing but a scenario shows the usual parts, still, and talks to nobody', () => {
     expect(parseEmbedUrl('?embed=1', HASH)).toEqual({
       place: { modelId: 'kafka', scenarioId: 'slow-follower', at: null },
-      parts: USUAL_PARTS,
+      parts: DEFAULT_PARTS,
       theme: 'system',
       language: null,
       view: 'stage',

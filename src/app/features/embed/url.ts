@@ -9,7 +9,7 @@ export const PARTS = ['stage', 'sentence', 'timeline', 'panel'] as const;
 export type Part = (typeof PARTS)[number];
 
 /** The parts that are shown when none are chosen. */
-export const USUAL_PARTS: readonly Part[] = ['stage', 'sentence', 'timeline'];
+export const DEFAULT_PARTS: readonly Part[] = ['stage', 'sentence', 'timeline'];
 
 export const THEMES = ['system', 'light', 'dark'] as const;
 export const LANGUAGES = ['en', 'zh'] as const;
@@ -71,7 +71,7 @@ export function parseEmbedUrl(search: string, hash: string): EmbedUrl {
 /** The address of an embedded scenario, relative to the page: from `?` on. What is as usual is left out. */
 export function formatEmbedUrl(choice: EmbedChoice): string {
   const { place, parts, theme, language, view, autoplay, origin, stores } = choice;
-  const usual = parts.join() === USUAL_PARTS.join();
+  const usual = parts.join() === DEFAULT_PARTS.join();
   const given: Readonly<Record<string, string | null>> = {
     embed: '1',
     parts: usual ? null : parts.join(),
@@ -143,7 +143,7 @@ class Reading {
 
   parts(): readonly Part[] {
     const given = this.given.get('parts');
-    if (given === null) return USUAL_PARTS;
+    if (given === null) return DEFAULT_PARTS;
     const names = given.split(',');
     for (const name of names) {
       if (PARTS.every((part) => part !== name)) {
@@ -151,7 +151,7 @@ class Reading {
       }
     }
     const found = PARTS.filter((part) => names.includes(part));
-    return found.length === 0 ? USUAL_PARTS : found;
+    return found.length === 0 ? DEFAULT_PARTS : found;
   }
 
   /** As the page reads it: `zh-CN` is `zh`. */

@@ -5,7 +5,7 @@
   import { PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
   import { moved, noted, without } from './edit';
-  import { stepName, itemProblem, playlistProblem, scenarioName } from './words';
+  import { stepName, itemProblem, playlistProblem, scenarioName } from './labels';
   import type { PlaylistPosition } from '../present/window-messages';
 
   /** The items of a playlist in their order; with `onchange` they can be changed. */

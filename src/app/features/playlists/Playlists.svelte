@@ -3,7 +3,7 @@
   import { PLAYLIST_BYTES_MAX } from './limits';
   import { isLinkCode } from './link-code';
   import { savedPlaylist, playlistStore, type SavedPlaylist } from './store.svelte';
-  import { problemText } from './words';
+  import { problemText } from './labels';
   import { saveFile } from '../../run/run-files';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';

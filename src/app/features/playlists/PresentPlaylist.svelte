@@ -2,7 +2,7 @@
   import { playlist as t } from './messages/playlist';
   import type { Playlist } from './playlist';
   import type { Catalogue } from '../../../worker/protocol';
-  import { playlistProblem } from './words';
+  import { playlistProblem } from './labels';
   import type { PlaylistPosition } from '../present/window-messages';
 
   /** Shows a playlist to a room, from its first item on. */

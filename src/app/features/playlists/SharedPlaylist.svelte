@@ -2,7 +2,7 @@
   import { playlist as t } from './messages/playlist';
   import type { Catalogue } from '../../../worker/protocol';
   import { sharedPlaylist, playlistStore } from './store.svelte';
-  import { problemText } from './words';
+  import { problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
   import type { PlaylistPosition } from '../present/window-messages';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { QuestionInfo } from '../../../worker/protocol';
-  import { sizeOfChoices, sizeOfText } from './layout/words';
+  import { sizeOfChoices, sizeOfText } from './layout/text-size';
   import { letterOf } from './stops';
   import BreakableName from '../../ui/BreakableName.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import { sizeOfText } from './layout/words';
+  import { sizeOfText } from './layout/text-size';
   import type { PresentAction } from './keys';
-  import { fillScreen, keepAwake, openPresenter, toggleScreen } from './screen';
+  import { enterFullscreen, keepAwake, openPresenter, toggleFullscreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
   import { answerLine, letterOf } from './stops';
   import { Presentation } from './presentation.svelte';
@@ -25,7 +25,7 @@
   const { session, view } = context;
   const { theme, toast } = ui;
   // svelte-ignore state_referenced_locally
-  const talk = new Presentation(context, ui, 'room', mode.takePlaylist());
+  const presentation = new Presentation(context, ui, 'room', mode.takePlaylist());
 
   const IDLE_MS = 3_000;
   let awake = $state(true);
@@ -35,10 +35,10 @@
   /** The presenter's window could not be opened: the next try shows the notes here. */
   let refused = false;
 
-  const { course } = talk;
-  const notes = $derived(talk.notes ? talk.spoken : null);
-  const words = $derived(notes ?? talk.sentence);
-  const answered = $derived(notes === null ? course.answered : null);
+  const { navigation } = presentation;
+  const notes = $derived(presentation.notes ? presentation.spoken : null);
+  const words = $derived(notes ?? presentation.sentence);
+  const answered = $derived(notes === null ? navigation.answered : null);
   const size = $derived(
     sizeOfText(words.length, answered === null ? { height: 124 } : { height: 108, width: 1120 }),
   );
@@ -55,13 +55,13 @@
   }
 
   onMount(() => {
-    const letScreenGo = fillScreen();
+    const letScreenGo = enterFullscreen();
     const letSleep = keepAwake();
     wake();
-    talk.begin();
+    presentation.begin();
     return () => {
       clearTimeout(idleTimer);
-      talk.end();
+      presentation.end();
       letScreenGo();
       letSleep();
       small.end();
@@ -70,22 +70,22 @@
 
   function openWindow(): void {
     const hash = session.run === null ? '' : frameHash(session.run, session.index, view.current);
-    if (!refused && openPresenter(talk.link.room ?? '', hash)) return;
-    if (refused) talk.notes = !talk.notes;
+    if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
+    if (refused) presentation.notes = !presentation.notes;
     else toast.show(t().theBrowserOpenedNo);
     refused = true;
   }
 
   function performKeyAction(action: PresentAction): void {
     if (action.do === 'window') openWindow();
-    else if (action.do === 'full') void toggleScreen();
-    else if (!talk.act(action)) onescape();
+    else if (action.do === 'full') void toggleFullscreen();
+    else if (!presentation.act(action)) onescape();
   }
 </script>
 
 <svelte:window onpointermove={wake} onpointerdown={wake} />
 <PresentationKeys
-  {talk}
+  {presentation}
   onact={performKeyAction}
   onlaser={(held: boolean) => {
     pointing = held;
@@ -99,7 +99,12 @@
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
-    <PresentationStage {talk} {pointing} phone={small.current} onpoint={talk.point} />
+    <PresentationStage
+      {presentation}
+      {pointing}
+      phone={small.current}
+      onpoint={presentation.point}
+    />
     <AudienceControls {awake} onact={performKeyAction} onleave={mode.stop} />
   </div>
   <!-- A question in a small room may scroll, and has nothing else that takes the focus. -->
@@ -111,8 +116,8 @@
     aria-label={small.current ? t().sentenceAndBeats : undefined}
     tabindex={small.current ? 0 : undefined}
   >
-    {#if course.question !== null}
-      <AudienceQuestion question={course.question} />
+    {#if navigation.question !== null}
+      <AudienceQuestion question={navigation.question} />
     {:else}
       <section class="words">
         <Narration
@@ -124,21 +129,21 @@
           isQuiet={notes !== null}
         />
         <ProgressBar
-          beats={course.beats}
-          at={course.at}
-          askedFor={course.askedFor}
+          beats={navigation.beats}
+          at={navigation.at}
+          askedFor={navigation.askedFor}
           most={small.current ? 1 : 9}
-          onjump={talk.jump}
+          onjump={presentation.jump}
         />
       </section>
     {/if}
   </div>
-  {#if talk.black}
+  {#if presentation.black}
     <button
       type="button"
       class="black"
       aria-label={t().blackScreenShowThe}
-      onclick={() => talk.act({ do: 'black' })}
+      onclick={() => presentation.act({ do: 'black' })}
     ></button>
   {/if}
 </main>

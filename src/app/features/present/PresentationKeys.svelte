@@ -3,16 +3,16 @@
   import type { Presentation } from './presentation.svelte';
   import { getUiContext } from '../../ui/context';
 
-  /** The keys of both windows of a talk, and its end when the window goes. */
+  /** The keys of both windows of a presentation, and its end when the window goes. */
   const {
-    talk,
+    presentation,
     keeps = [],
     onact,
     onlaser,
     ontab = () => undefined,
   }: {
-    talk: Presentation;
-    /** Keys of the page that mean nothing in this window, besides those that mean nothing in a talk. */
+    presentation: Presentation;
+    /** Keys of the page that mean nothing in this window, besides those that mean nothing in a presentation. */
     keeps?: readonly string[];
     onact: (action: PresentAction) => void;
     /** The laser's key is held, or let go. */
@@ -22,7 +22,7 @@
   const { dialogs, toast } = getUiContext();
 
   /**
-   * They open dialogs or a page to read, let the desk appear, or run the clock, which leaves the course of the talk:
+   * They open dialogs or a page to read, let the desk appear, or run the clock, which leaves the course of the presentation:
    * nothing comes before a room unasked. Faults are the presenter's window's.
    */
   const NEVER = ['/', 'v', 'c', 'w', 'r', 'e', 'u'];
@@ -52,8 +52,8 @@
   function keyup(event: KeyboardEvent): void {
     if (event.key.toLowerCase() !== 'l') return;
     onlaser(false);
-    talk.point(null);
+    presentation.point(null);
   }
 </script>
 
-<svelte:window onkeydowncapture={keydown} onkeyup={keyup} onpagehide={talk.link.end} />
+<svelte:window onkeydowncapture={keydown} onkeyup={keyup} onpagehide={presentation.link.end} />

@@ -8,14 +8,14 @@
   import { observeSize } from '../../ui/observe-size';
   import { getRunContext } from '../../run/context';
 
-  /** The stage of a talk: the whole of it or one broker, with the laser's dot. */
+  /** The stage of a presentation: the whole of it or one broker, with the laser's dot. */
   const {
-    talk,
+    presentation,
     pointing,
     phone = false,
     onpoint,
   }: {
-    talk: Presentation;
+    presentation: Presentation;
     /** Whether the pointer's place is shown: a key or button is held. */
     pointing: boolean;
     /** The stage of a phone, for a small room. */
@@ -40,7 +40,7 @@
       phone,
       brokers: moment?.frame.view.brokers.map(({ brokerId }) => brokerId) ?? [],
       hasController: moment?.frame.view.capabilities.controller ?? false,
-      broker: talk.zoom,
+      broker: presentation.zoom,
     }),
   );
   /** A press that was held points; it does not select what it ends on. */
@@ -87,7 +87,7 @@
     if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
   }}
 >
-  <div class="part" class:scrolls={phone && talk.zoom === null}>
+  <div class="part" class:scrolls={phone && presentation.zoom === null}>
     {#if moment !== null}
       <div
         class="picture"
@@ -100,17 +100,17 @@
           {scale}
           {phone}
           selection={session.selection}
-          onselect={talk.select}
+          onselect={presentation.select}
         />
       </div>
     {/if}
   </div>
-  {#if talk.laser !== null}
+  {#if presentation.laser !== null}
     <div
       class="laser"
       data-testid="laser"
-      style:left={`${talk.laser.x * 100}%`}
-      style:top={`${talk.laser.y * 100}%`}
+      style:left={`${presentation.laser.x * 100}%`}
+      style:top={`${presentation.laser.y * 100}%`}
     ></div>
   {/if}
 </div>

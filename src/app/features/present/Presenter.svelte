@@ -7,11 +7,11 @@
   import type { PresentAction } from './keys';
   import { Lookahead } from './lookahead';
   import { plannedTimes } from './agenda';
-  import { keepAwake, toggleScreen } from './screen';
+  import { keepAwake, toggleFullscreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
   import type { Stop } from './stops';
   import { Presentation } from './presentation.svelte';
-  import PresenterDrive from './PresenterDrive.svelte';
+  import PresenterControls from './PresenterControls.svelte';
   import PresenterFaults from './PresenterFaults.svelte';
   import PresenterList from './PresenterList.svelte';
   import PresenterNext from './PresenterNext.svelte';
@@ -33,57 +33,57 @@
   const { theme } = ui;
   const { run } = $derived(session);
   // svelte-ignore state_referenced_locally
-  const talk = new Presentation(context, ui, 'presenter', mode.takePlaylist());
-  const { course } = talk;
+  const presentation = new Presentation(context, ui, 'presenter', mode.takePlaylist());
+  const { navigation } = presentation;
   let pointing = $state(false);
   /** One column that scrolls. */
   const small = new SmallScreen();
 
-  const at = $derived(course.at);
-  const plan = $derived(plannedTimes(course.beats, talk.targetMinutes));
+  const at = $derived(navigation.at);
+  const plan = $derived(plannedTimes(navigation.beats, presentation.targetMinutes));
   const times = $derived(plan.map(clockText));
-  const until = $derived(plan[at + 1] ?? talk.targetMinutes * 60_000);
+  const until = $derived(plan[at + 1] ?? presentation.targetMinutes * 60_000);
   const questions = $derived(run?.questions ?? []);
-  const question = $derived(course.coming);
+  const question = $derived(navigation.coming);
   /** The beat that comes asks one, but is in a scenario that is not open yet. */
   const asksElsewhere = $derived(
-    course.nextBeat?.frame === null && course.beats[at + 1]?.isAsked === true,
+    navigation.nextBeat?.frame === null && navigation.beats[at + 1]?.isAsked === true,
   );
   const ahead = new Lookahead(() => connect(false));
   const foreseen = $derived.by(() => {
-    const item = asksElsewhere ? course.playlist?.items[at + 1] : undefined;
+    const item = asksElsewhere ? navigation.playlist?.items[at + 1] : undefined;
     return item === undefined ? null : ahead.questionBefore(item, pageLanguage.current);
   });
 
   onMount(() => {
     const letSleep = keepAwake();
     return () => {
-      talk.end();
+      presentation.end();
       letSleep();
       small.end();
     };
   });
 
   function nameOf(stop: Stop | null): string {
-    if (talk.branched && stop === null) return t().backToTheBeat;
+    if (presentation.branched && stop === null) return t().backToTheBeat;
     if (stop === null) {
-      const { nextBeat } = course;
+      const { nextBeat } = navigation;
       if (nextBeat === null) return t().theEnd;
       return `${asksElsewhere ? t().itsQuestion : ''}${at + 2} ${nextBeat.name}`;
     }
     if (stop.asks !== null) return t().askQuestion(questions.indexOf(stop.asks) + 1);
-    const number = course.askedFor === null ? at + 2 : course.askedFor + 1;
-    return `${course.question === null ? '' : t().reveal}${number} ${stop.beat?.name ?? t().answer}`;
+    const number = navigation.askedFor === null ? at + 2 : navigation.askedFor + 1;
+    return `${navigation.question === null ? '' : t().reveal}${number} ${stop.beat?.name ?? t().answer}`;
   }
 
   function act(action: PresentAction): void {
-    if (action.do === 'full') void toggleScreen();
-    else talk.act(action);
+    if (action.do === 'full') void toggleFullscreen();
+    else presentation.act(action);
   }
 
   function setPointing(on: boolean): void {
     pointing = on;
-    if (!on) talk.point(null);
+    if (!on) presentation.point(null);
   }
 </script>
 
@@ -95,7 +95,7 @@
 {/snippet}
 
 <!-- Leaving is the room's matter: this window is closed as any other. -->
-<PresentationKeys {talk} keeps={['p']} onact={act} onlaser={setPointing} />
+<PresentationKeys {presentation} keeps={['p']} onact={act} onlaser={setPointing} />
 
 <main
   class:small={small.current}
@@ -104,25 +104,25 @@
 >
   <header class="top">
     <div>
-      <h1 data-testid="beat-number">{t().beatOf(at + 1, course.beats.length)}</h1>
+      <h1 data-testid="beat-number">{t().beatOf(at + 1, navigation.beats.length)}</h1>
       <small>{run?.scenarioNumber ?? ''} · {run?.title ?? ''}</small>
     </div>
     <div class="rail">
       <ProgressBar
-        beats={course.beats}
+        beats={navigation.beats}
         {at}
-        askedFor={course.askedFor}
+        askedFor={navigation.askedFor}
         {times}
         most={small.current ? 3 : 9}
-        onjump={talk.jump}
+        onjump={presentation.jump}
       />
     </div>
-    <PresenterTime {talk} {until} />
+    <PresenterTime {presentation} {until} />
   </header>
   <div class="panes">
     <div class="column">
-      <PresenterNow {talk} {pointing} />
-      <div class="said" class:listed={course.playlist !== null}>
+      <PresenterNow {presentation} {pointing} />
+      <div class="said" class:listed={navigation.playlist !== null}>
         <PresenterPane label={t().notes}>
           {#snippet head()}{t().notes}{/snippet}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -133,24 +133,24 @@
             tabindex="0"
             data-testid="notes"
           >
-            {talk.spoken}
+            {presentation.spoken}
           </p>
         </PresenterPane>
-        {#if course.playlist !== null}
-          <PresenterList {course} {times} onjump={talk.jump} />
+        {#if navigation.playlist !== null}
+          <PresenterList {navigation} {times} onjump={presentation.jump} />
         {/if}
       </div>
     </div>
     <div class="column right">
-      <PresenterNext {course} />
+      <PresenterNext {navigation} />
       {#if question !== null}
         <PresenterQuestion
           {question}
           number={questions.indexOf(question) + 1}
           total={questions.length}
-          state={course.question !== null
+          state={navigation.question !== null
             ? t().theRoomIsAsked
-            : course.hasSeen(question)
+            : navigation.hasSeen(question)
               ? t().theRoomHasSeen
               : t().theRoomHasNot}
         />
@@ -171,16 +171,16 @@
     </div>
   </div>
   <footer>
-    <PresenterDrive
-      back={talk.branched ? t().backToTheBeat : t().theStopBefore}
-      next={nameOf(course.next)}
-      black={talk.black}
-      zoomed={talk.zoom !== null}
+    <PresenterControls
+      back={presentation.branched ? t().backToTheBeat : t().theStopBefore}
+      next={nameOf(navigation.next)}
+      black={presentation.black}
+      zoomed={presentation.zoom !== null}
       {pointing}
       onact={act}
       onlaser={setPointing}
     />
-    <PresenterFaults {talk} />
+    <PresenterFaults {presentation} />
   </footer>
 </main>
 

@@ -13,7 +13,7 @@
     title: string;
     /** As in grid-template-columns. */
     columns: string;
-    /** Buttons that do not drive the talk. */
+    /** Buttons that do not drive the presentation. */
     faint?: boolean;
     children: Snippet;
   } = $props();

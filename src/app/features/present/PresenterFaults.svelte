@@ -9,7 +9,7 @@
   import { getRunContext } from '../../run/context';
 
   /** Faults at one press, each with what the model says would come of it here. */
-  const { talk }: { talk: Presentation } = $props();
+  const { presentation }: { presentation: Presentation } = $props();
   const { session, commands } = getRunContext();
   const { run, moment, index } = $derived(session);
   const faults = $derived(
@@ -18,7 +18,7 @@
   const asked = $derived(
     faults.map(({ name, command }) => ({ name, command, outcome: outcomeAt(index, command) })),
   );
-  const title = $derived(t().faultsStartABranch(talk.branched ? t().backReturnsToThe : ''));
+  const title = $derived(t().faultsStartABranch(presentation.branched ? t().backReturnsToThe : ''));
   /** Keys that repeat pass many frames: the model is asked where one stays. */
   const STAY_MS = 250;
 
@@ -39,7 +39,7 @@
     <button
       type="button"
       onclick={() => {
-        talk.tryOut(command);
+        presentation.tryOut(command);
       }}
     >
       <span>{name}</span>

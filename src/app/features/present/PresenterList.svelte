@@ -3,13 +3,13 @@
   import type { PresentationNavigator } from './navigator.svelte';
   import PresenterPane from './PresenterPane.svelte';
 
-  /** The playlist of a talk, by its items. */
+  /** The playlist of a presentation, by its items. */
   const {
-    course,
+    navigation,
     times,
     onjump,
   }: {
-    course: PresentationNavigator;
+    navigation: PresentationNavigator;
     /** The planned time of each item, as text. */
     times: readonly string[];
     onjump: (item: number) => void;
@@ -21,18 +21,18 @@
 </script>
 
 <PresenterPane label={t().playlist}>
-  {#snippet head()}{course.playlist?.title ?? ''}{/snippet}
-  {#snippet aside()}<span>{t().beats2(course.beats.length)}</span>{/snippet}
+  {#snippet head()}{navigation.playlist?.title ?? ''}{/snippet}
+  {#snippet aside()}<span>{t().beats2(navigation.beats.length)}</span>{/snippet}
   <ol data-testid="playlist">
-    {#each course.beats as { key, name, begins }, at (key)}
+    {#each navigation.beats as { key, name, begins }, at (key)}
       {#if begins !== null}
         <li class="begins">{begins}</li>
       {/if}
       <li>
         <button
           type="button"
-          aria-current={at === course.at ? 'step' : undefined}
-          {@attach at === course.at ? reveal : null}
+          aria-current={at === navigation.at ? 'step' : undefined}
+          {@attach at === navigation.at ? reveal : null}
           onclick={() => {
             onjump(at);
           }}><span>{at + 1}</span> <span class="name">{name}</span> <span>{times[at]}</span></button

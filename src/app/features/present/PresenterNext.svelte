@@ -7,9 +7,9 @@
   import { getRunContext } from '../../run/context';
 
   /** The beat that comes: what will be seen, and what there is to say. */
-  const { course }: { course: PresentationNavigator } = $props();
+  const { navigation }: { navigation: PresentationNavigator } = $props();
   const { session } = getRunContext();
-  const { nextBeat } = $derived(course);
+  const { nextBeat } = $derived(navigation);
   const frame = $derived(nextBeat?.frame ?? null);
   const { run } = $derived(session);
   const sentence = $derived(frame === null || run === null ? null : sentenceAt(run, frame));
@@ -27,9 +27,9 @@
 <PresenterPane label={t().next}>
   {#snippet head()}
     <b class="to-come">{t().next2}</b>
-    {nextBeat === null ? t().nothing : `${course.at + 2} ${nextBeat.name}`}
+    {nextBeat === null ? t().nothing : `${navigation.at + 2} ${nextBeat.name}`}
   {/snippet}
-  {#snippet aside()}<span>{course.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
+  {#snippet aside()}<span>{navigation.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
   <div class="body">
     {#if nextBeat === null}
       <p>{t().thisIsTheLast}</p>

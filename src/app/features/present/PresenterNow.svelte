@@ -5,29 +5,31 @@
   import PresentationStage from './PresentationStage.svelte';
 
   /** What the room sees just now. */
-  const { talk, pointing }: { talk: Presentation; pointing: boolean } = $props();
-  const { course } = $derived(talk);
+  const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
+  const { navigation } = $derived(presentation);
   let paneWidth = $state(756);
   /** The room's smallest stage, drawn as the room has it and made smaller. */
   const ROOM_WIDTH = 1280;
   const room = $derived(
     [
-      talk.link.connected ? t().roomWindowConnected : t().noRoomWindow,
-      ...(talk.black ? [t().black] : []),
-      ...(talk.zoom === null ? [] : [t().zoomOnBroker2(talk.zoom)]),
+      presentation.link.connected ? t().roomWindowConnected : t().noRoomWindow,
+      ...(presentation.black ? [t().black] : []),
+      ...(presentation.zoom === null ? [] : [t().zoomOnBroker2(presentation.zoom)]),
     ].join(t().comma),
   );
 </script>
 
 <PresenterPane label={t().now}>
-  {#snippet head()}<b>{t().now2}</b> {course.at + 1} {course.beats[course.at]?.name ?? ''}{/snippet}
+  {#snippet head()}<b>{t().now2}</b>
+    {navigation.at + 1}
+    {navigation.beats[navigation.at]?.name ?? ''}{/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span>{/snippet}
   <div class="screen" bind:clientWidth={paneWidth}>
     <div class="room" style:transform={`scale(${paneWidth / ROOM_WIDTH})`}>
-      <PresentationStage {talk} {pointing} onpoint={talk.point} />
+      <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
     </div>
   </div>
-  <p data-testid="now-sentence">{talk.sentence}</p>
+  <p data-testid="now-sentence">{presentation.sentence}</p>
 </PresenterPane>
 
 <style>

@@ -5,10 +5,13 @@
   import type { Presentation } from './presentation.svelte';
 
   /** The time that has passed, the time there is, and how long this beat may last. */
-  const { talk, until }: { talk: Presentation; /** In ms of the talk. */ until: number } = $props();
+  const {
+    presentation,
+    until,
+  }: { presentation: Presentation; /** In ms of the presentation. */ until: number } = $props();
   let now = $state(Date.now());
   const LOOK_MS = 500;
-  const passed = $derived(now - talk.startedAt);
+  const passed = $derived(now - presentation.startedAt);
   const late = $derived(passed > until);
 
   onMount(() => {
@@ -30,15 +33,15 @@
         type="number"
         min="1"
         max="600"
-        value={talk.targetMinutes}
+        value={presentation.targetMinutes}
         aria-label={t().minutesTheTalkMay}
         onchange={(event) => {
-          talk.setTarget(Number(event.currentTarget.value));
+          presentation.setTarget(Number(event.currentTarget.value));
         }}
       />
       {t().min}</label
     >
-    <button type="button" onclick={talk.restart}>{t().startAgain}</button>
+    <button type="button" onclick={presentation.restart}>{t().startAgain}</button>
     <small
       >{late ? t().lateThisBeatWas : t().thisBeatMayLast}
       {clockText(until)}</small

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { present as t } from './messages/present';
-  import { progressBarSpace, progressBarWindow } from './layout/words';
+  import { progressBarSpace, progressBarWindow } from './layout/text-size';
   import type { AgendaStep } from './agenda';
 
   /**
-   * The beats of a talk: passed, here, to come; a diamond is a question, dashes lead into another scenario. Longer
-   * talks show a part.
+   * The beats of a presentation: passed, here, to come; a diamond is a question, dashes lead into another scenario. Longer
+   * presentations show a part.
    */
   const {
     beats,

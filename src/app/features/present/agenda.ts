@@ -5,9 +5,9 @@ import { charactersOf } from '../../../i18n/characters';
 import { scenarioOf } from '../../run/scenario-of';
 import { positionOf, type Stop } from './stops';
 
-/** One beat of a talk, as the rail and the plan of times need it. */
+/** One beat of a presentation, as the rail and the plan of times need it. */
 export interface AgendaStep {
-  /** Different for every beat of the talk. */
+  /** Different for every beat of the presentation. */
   readonly key: string;
   readonly name: string;
   /** Whether a question is asked before it. */
@@ -21,7 +21,7 @@ export interface AgendaStep {
 /** A beat is looked at as long as it takes to say so many letters, whatever is said of it. */
 const LOOK_LETTERS = 120;
 
-/** The beats of a talk about one run. */
+/** The beats of a presentation about one run. */
 export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
   return stops
     .filter(({ asks }) => asks === null)
@@ -34,7 +34,7 @@ export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
     }));
 }
 
-/** The beats of a talk that follows a playlist. What the page does not know of a scenario counts as nothing said. */
+/** The beats of a presentation that follows a playlist. What the page does not know of a scenario counts as nothing said. */
 export function agendaOfPlaylist(
   { items }: Playlist,
   catalogue: Catalogue | null,
@@ -52,7 +52,7 @@ export function agendaOfPlaylist(
   });
 }
 
-/** When each beat begins, in ms of the talk: time is given by what there is to say, and to look at. */
+/** When each beat begins, in ms of the presentation: time is given by what there is to say, and to look at. */
 export function plannedTimes(
   beats: readonly { readonly letters: number }[],
   targetMinutes: number,

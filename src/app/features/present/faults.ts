@@ -60,7 +60,7 @@ export function faultsOf(
   return wanted.filter(({ command }) => types.includes(command.type)).slice(0, MOST);
 }
 
-/** A time of the talk: minutes and seconds of so many ms, `-` before it when negative. */
+/** A time of the presentation: minutes and seconds of so many ms, `-` before it when negative. */
 export function clockText(ms: number): string {
   const seconds = Math.floor(Math.abs(ms) / 1_000);
   const two = (value: number): string => String(value).padStart(2, '0');

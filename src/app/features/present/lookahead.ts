@@ -5,14 +5,14 @@ import { sendRequest, type Simulator } from '../../run/simulator';
 import { stopsOf, stopsTo } from './stops';
 
 /** A question of a scenario: its number from 1, and how many the scenario has. */
-export interface Foreseen {
+export interface UpcomingQuestion {
   readonly question: QuestionInfo;
   readonly number: number;
   readonly total: number;
 }
 
 /**
- * Looks into scenarios that a talk comes to later, so that the speaker knows a question and its answer before the room
+ * Looks into scenarios that a presentation comes to later, so that the speaker knows a question and its answer before the room
  * is asked. It has a simulator of its own, which must store nothing; `start` is called when it is first needed.
  */
 export class Lookahead {
@@ -28,7 +28,7 @@ export class Lookahead {
    * The question that is asked on the way to the beat of an item, in a language; null: none is. Rejects with Refused
    * where the scenario cannot be opened.
    */
-  questionBefore(item: PlaylistItem, language: Language): Promise<Foreseen | null> {
+  questionBefore(item: PlaylistItem, language: Language): Promise<UpcomingQuestion | null> {
     // One scenario is open at a time.
     const found = this.turn.then(() => this.look(item, language));
     this.turn = found.catch(() => undefined);
@@ -38,7 +38,7 @@ export class Lookahead {
   private async look(
     { scenarioId, beat }: PlaylistItem,
     language: Language,
-  ): Promise<Foreseen | null> {
+  ): Promise<UpcomingQuestion | null> {
     const simulator = (this.simulator ??= this.start());
     await sendRequest(simulator, { type: 'language', language });
     const { run } = await sendRequest(simulator, {

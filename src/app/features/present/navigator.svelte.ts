@@ -26,7 +26,7 @@ export interface UpcomingStep {
   readonly text: string;
 }
 
-/** Where a talk is and where it goes: through the beats of one run, or through the items of a playlist. */
+/** Where a presentation is and where it goes: through the beats of one run, or through the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
   private following = $state.raw<PlaylistPosition | null>(null);
@@ -46,7 +46,7 @@ export class PresentationNavigator {
     asking: this.question !== null,
   }));
   private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
-  /** Where the talk stands still: in the open run, or on the way to this item of the playlist. */
+  /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
     const { run } = this.context.session;
     if (this.following === null) return stopsOf(run);
@@ -57,7 +57,7 @@ export class PresentationNavigator {
   );
   /** The stop that one press leads to; null: none in this run. */
   readonly next: Stop | null = $derived.by(() => stopFrom(this.stops, this.place, 1));
-  /** The whole talk, in its order. */
+  /** The whole presentation, in its order. */
   readonly beats: readonly AgendaStep[] = $derived.by(() =>
     this.following === null
       ? agendaOfStops(this.stops)
@@ -132,7 +132,7 @@ export class PresentationNavigator {
     return this.asked.includes(this.keyOf(question));
   }
 
-  /** Opens the item with which the talk begins; nothing to do where it follows no playlist. */
+  /** Opens the item with which the presentation begins; nothing to do where it follows no playlist. */
   begin(): void {
     if (this.following !== null) this.toItem(this.following.item, 1);
   }
@@ -158,7 +158,7 @@ export class PresentationNavigator {
     this.context.player.seek(positionOf(stop).frame);
   }
 
-  /** To a beat of the talk, or to the question before it. */
+  /** To a beat of the presentation, or to the question before it. */
   jump(at: number, to: 'beat' | 'question' = 'beat'): void {
     if (this.following !== null) this.toItem(at, to === 'beat' ? -1 : 1);
     else this.jumpInRun(at, to);

@@ -24,20 +24,20 @@ import type { UiContext } from '../../ui/context';
 const TARGET_KEY = 'isrscope.talk-minutes';
 const TARGET_MINUTES = 20;
 
-/** A talk in front of a room, as one of its windows holds it: where it is and what both windows show. */
+/** A presentation as one of its two windows holds it: its position, and the state that both windows share. */
 export class Presentation {
   black = $state(false);
   zoom = $state<number | null>(null);
-  /** Notes in this window only. */
+  /** Whether this window shows the speaker notes. The other window does not follow. */
   notes = $state(false);
   laser = $state.raw<StagePoint | null>(null);
   startedAt = $state(Date.now());
   targetMinutes = $state(Number(readSaved(TARGET_KEY)) || TARGET_MINUTES);
   private origin = $state.raw<PresentationState['origin']>(null);
   readonly link: WindowLink;
-  readonly course: PresentationNavigator;
+  readonly navigation: PresentationNavigator;
 
-  /** What the room reads. */
+  /** The sentence in the audience view. */
   readonly sentence: string = $derived.by(() => {
     const { narrative, session } = this.context;
     const beat = narrative.reachedStep;
@@ -51,11 +51,11 @@ export class Presentation {
       session.run?.questions,
     );
   });
-  /** What the speaker reads: the note of the playlist, else the narration of the beat that was reached last. */
+  /** The speaker notes: the playlist's note, or else the narration of the last step reached. */
   readonly spoken: string = $derived.by(
-    () => this.course.note || (this.context.narrative.reachedStep?.text ?? t().thisBeatHasNo),
+    () => this.navigation.note || (this.context.narrative.reachedStep?.text ?? t().thisBeatHasNo),
   );
-  /** Whether a fault is being tried: Back leads to the beat at which it was. */
+  /** Whether an injected fault is on screen. Back then returns to the step where it was injected. */
   readonly branched: boolean = $derived.by(() => this.origin !== null);
 
   constructor(
@@ -65,71 +65,71 @@ export class Presentation {
     playlist: PlaylistPosition | null = null,
   ) {
     context.session.followsWriter = false;
-    this.course = new PresentationNavigator(context, ui.toast, playlist);
+    this.navigation = new PresentationNavigator(context, ui.toast, playlist);
     this.link = new WindowLink({
       role,
       room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
-      talk: this,
+      presentation: this,
       channel: windowChannel(),
       id: newId(),
       rename: (room) => (room === null ? savePresentationId(newId()) : joined(room)),
     });
   }
 
-  /** Leaves the talk: the other window hears of it. */
+  /** Ends the presentation and notifies the other window. */
   readonly end = (): void => {
     this.context.session.followsWriter = true;
     this.link.end();
   };
 
-  /** Opens what a talk that follows a playlist begins with. */
+  /** Opens the first item if the presentation follows a playlist. */
   readonly begin = (): void => {
-    this.course.begin();
+    this.navigation.begin();
   };
 
-  /** One stop on or back. A fault that is being tried is left first. */
+  /** Moves one stop forward or back. Leaving the branch of an injected fault comes first. */
   readonly go = (direction: -1 | 1): void => {
     this.black = false;
-    const { course } = this;
-    course.inTurn(() => {
+    const { navigation } = this;
+    navigation.inTurn(() => {
       const { origin } = this;
-      const stop = course.stopFrom(direction);
+      const stop = navigation.stopFrom(direction);
       if (origin !== null && (stop === null || stop.frame <= origin.frame))
         void this.goBack(origin);
-      else course.go(direction);
+      else navigation.go(direction);
       this.link.tell();
     });
   };
 
-  /** To a beat of the talk, or to the question before it; a fault that is being tried is over. */
+  /** Jumps to a step or to the question before it, and abandons an injected fault. */
   readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
-    this.course.inTurn(() => {
-      if (this.course.playlist !== null) this.origin = null;
-      this.course.jump(at, to);
+    this.navigation.inTurn(() => {
+      if (this.navigation.playlist !== null) this.origin = null;
+      this.navigation.jump(at, to);
       this.link.tell();
     });
   };
 
-  /** Gives a command as a branch; the talk comes back to where it was. */
+  /** Runs a command in a branch, from which the presentation can return. */
   readonly tryOut = (command: Command): void => {
-    this.course.inTurn(() => {
+    this.navigation.inTurn(() => {
       void this.branchOff(command);
     });
   };
 
   private async branchOff(command: Command): Promise<void> {
-    const { course } = this;
+    const { navigation } = this;
     const { session, player } = this.context;
     player.stop();
-    await course.hold(async () => {
-      // It is tried at the beat that was asked for, also where that is still on its way.
+    await navigation.hold(async () => {
+      // The command applies at the requested step, even if that step's frames have not arrived yet.
       await session.seek(session.wanted);
       const { run } = session;
       if (run === null) return;
-      const origin = this.origin ?? { ...placeOfRun(run), ...course.place };
+      const origin = this.origin ?? { ...placeOfRun(run), ...navigation.place };
       if (!(await session.perform(command))) return;
       this.origin = origin;
-      course.asking = false;
+      navigation.asking = false;
       await session.seek(session.lastFrame);
     });
     this.link.tell();
@@ -137,12 +137,12 @@ export class Presentation {
 
   private async goBack(origin: NonNullable<PresentationState['origin']>): Promise<void> {
     this.origin = null;
-    this.course.asking = origin.asking;
+    this.navigation.asking = origin.asking;
     await this.show(origin, origin.frame);
     this.link.tell();
   }
 
-  /** What a key or button asks for; false where this window has to answer itself. */
+  /** Performs the action of a key or button. Returns false if the window must handle it. */
   act(action: PresentAction): boolean {
     switch (action.do) {
       case 'go':
@@ -169,7 +169,7 @@ export class Presentation {
     return true;
   }
 
-  /** A broker that is selected fills the stage; once more, and the whole stage is back. */
+  /** Selecting a broker zooms to it, and selecting it again zooms out. */
   readonly select = (selection: Selection): void => {
     if (selection.kind === 'broker') this.zoomTo(selection.broker);
     void this.context.session.select(selection);
@@ -181,13 +181,13 @@ export class Presentation {
     this.link.point(at);
   };
 
-  /** Starts the clock of the talk again. */
+  /** Restarts the presentation's timer. */
   readonly restart = (): void => {
     this.startedAt = Date.now();
     this.link.tell();
   };
 
-  /** Minutes that the talk may take; 1 to 600. */
+  /** Sets the planned duration, from 1 to 600 minutes. */
   readonly setTarget = (minutes: number): void => {
     if (!Number.isFinite(minutes)) return;
     this.targetMinutes = Math.min(600, Math.max(1, Math.round(minutes)));
@@ -195,15 +195,15 @@ export class Presentation {
     this.link.tell();
   };
 
-  /** What the other window has to show; null while this one changes its run. */
+  /** The state to send to the other window, or null while this window is changing its run. */
   readonly state = (): PresentationState | null => {
     const { run, wanted } = this.context.session;
-    if (run === null || this.course.isOpening) return null;
+    if (run === null || this.navigation.isOpening) return null;
     const { black, zoom, startedAt, targetMinutes, origin } = this;
     return {
       run: placeOfRun(run),
       frame: wanted,
-      ...this.course.state(),
+      ...this.navigation.state(),
       black,
       zoom,
       startedAt,
@@ -216,13 +216,13 @@ export class Presentation {
     return pageLanguage.current;
   }
 
-  /** Speaks the room's language. It opens the run anew, so it has its turn, and nothing is told meanwhile. */
+  /** Switches to the audience view's language. That reopens the run, so it is queued like a navigation. */
   readonly hearLanguage = (language: Language): void => {
     if (language === this.language) return;
-    this.course.inTurn(() => {
+    this.navigation.inTurn(() => {
       if (language === this.language) return;
-      // What could not be fetched is asked for again when the room is heard again.
-      void this.course.hold(() => this.speak(language).catch(() => undefined));
+      // A failed load is retried with the next message from the audience view.
+      void this.navigation.hold(() => this.speak(language).catch(() => undefined));
     });
   };
 
@@ -231,10 +231,10 @@ export class Presentation {
     await this.context.session.changeLanguage(language);
   }
 
-  /** Shows what the other window shows, after what this one is about to show. */
+  /** Applies the other window's state after this window's pending navigation. */
   readonly follow = async (state: PresentationState): Promise<void> => {
     await new Promise<void>((done, failed) => {
-      this.course.inTurn(() => {
+      this.navigation.inTurn(() => {
         this.take(state).then(done, failed);
       });
     });
@@ -246,7 +246,7 @@ export class Presentation {
     this.startedAt = state.startedAt;
     this.targetMinutes = state.targetMinutes;
     this.origin = state.origin;
-    this.course.follow(state);
+    this.navigation.follow(state);
     await this.show(state.run, state.frame);
   }
 
@@ -262,7 +262,7 @@ export class Presentation {
       isOwn || scenarioId === null
         ? { type: 'openRun', runId, frame }
         : { type: 'openScenario', scenarioId, at: frame };
-    await this.course.hold(() => session.open(request));
+    await this.navigation.hold(() => session.open(request));
   }
 
   private zoomTo(broker: number): void {
@@ -293,7 +293,7 @@ export class Presentation {
   }
 }
 
-/** The address of a presenter's window names its room from now on. */
+/** Writes the presentation's id into the presenter window's URL. */
 function joined(room: string): string {
   history.replaceState(history.state, '', presenterUrl(room, location.hash));
   return room;

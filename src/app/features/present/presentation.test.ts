@@ -6,10 +6,10 @@ import { Presentation } from './presentation.svelte';
 import { createRunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
 
-const talks: Presentation[] = [];
+const presentations: Presentation[] = [];
 
 afterEach(() => {
-  for (const talk of talks.splice(0)) talk.end();
+  for (const presentation of presentations.splice(0)) presentation.end();
 });
 
 /** A room of its own on a real simulation, at the beat “append”. Replies to `slow` requests take some ms. */
@@ -28,83 +28,83 @@ async function room() {
     asksQuestions: () => false,
   });
   await context.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
-  const talk = new Presentation(context, ui, 'room');
-  talks.push(talk);
+  const presentation = new Presentation(context, ui, 'room');
+  presentations.push(presentation);
   const shows = () => [
     context.session.run?.scenarioId,
     context.narrative.reachedStep?.label,
-    talk.course.question?.ask,
+    presentation.navigation.question?.ask,
   ];
-  return { context, talk, slow, refused, shows, notice };
+  return { context, presentation, slow, refused, shows, notice };
 }
 
-const settled = async (talk: Presentation) => {
-  await expect.poll(() => talk.state()).not.toBe(null);
+const settled = async (presentation: Presentation) => {
+  await expect.poll(() => presentation.state()).not.toBe(null);
   await new Promise((done) => setTimeout(done, 40));
 };
 
 test('a fault is tried at the beat that was asked for, though its frames are on their way', async () => {
-  const { context, talk, slow } = await room();
+  const { context, presentation, slow } = await room();
   for (let more = 0; more < 40; more += 1) await context.session.perform({ type: 'refreshIsr' });
   slow.add('frames');
-  talk.jump(1);
+  presentation.jump(1);
   const { wanted } = context.session;
   expect(context.session.index).not.toBe(wanted);
-  talk.tryOut({ type: 'fetchFollowers' });
-  await settled(talk);
-  expect(talk.branched).toBe(true);
-  expect(talk.state()?.origin?.frame).toBe(wanted);
+  presentation.tryOut({ type: 'fetchFollowers' });
+  await settled(presentation);
+  expect(presentation.branched).toBe(true);
+  expect(presentation.state()?.origin?.frame).toBe(wanted);
 });
 
 test('what is pressed while a fault is tried comes after it, in its order', async () => {
-  const { context, talk, slow, shows } = await room();
+  const { context, presentation, slow, shows } = await room();
   slow.add('perform');
   slow.add('openScenario');
-  talk.tryOut({ type: 'refreshIsr' });
-  talk.go(-1); // Back to the beat.
-  talk.go(1); // The question of the next.
+  presentation.tryOut({ type: 'refreshIsr' });
+  presentation.go(-1); // Back to the beat.
+  presentation.go(1); // The question of the next.
   expect(context.session.run?.isOwn).toBe(false);
-  await settled(talk);
+  await settled(presentation);
   expect(context.session.run?.isOwn).toBe(false);
-  expect(talk.branched).toBe(false);
+  expect(presentation.branched).toBe(false);
   expect(shows()).toEqual(['lesson', 'append', 'Who is in the ISR?']);
 });
 
 test('what the other window shows waits for the run that is being opened', async () => {
-  const { talk, slow, shows } = await room();
-  const before = talk.state();
+  const { presentation, slow, shows } = await room();
+  const before = presentation.state();
   if (before === null) throw new Error('no state');
   slow.add('openScenario');
   const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
-  const first = talk.follow({ ...before, run: other, frame: 0 });
-  const second = talk.follow(before);
+  const first = presentation.follow({ ...before, run: other, frame: 0 });
+  const second = presentation.follow(before);
   await first;
   await second;
-  await settled(talk);
+  await settled(presentation);
   expect(shows()[0]).toBe('lesson');
 });
 
-test('a state that cannot be followed is a failure, and the talk goes on', async () => {
-  const { talk, refused } = await room();
-  const before = talk.state();
+test('a state that cannot be followed is a failure, and the presentation goes on', async () => {
+  const { presentation, refused } = await room();
+  const before = presentation.state();
   if (before === null) throw new Error('no state');
   refused.add('openScenario');
   const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
-  await expect(talk.follow({ ...before, run: other, frame: 0 })).rejects.toThrow('is gone');
+  await expect(presentation.follow({ ...before, run: other, frame: 0 })).rejects.toThrow('is gone');
   refused.clear();
-  talk.go(1);
-  await settled(talk);
-  expect(talk.course.question?.ask).toBe('Who is in the ISR?');
+  presentation.go(1);
+  await settled(presentation);
+  expect(presentation.navigation.question?.ask).toBe('Who is in the ISR?');
 });
 
-test('where another tab keeps its place moves no window of a talk; after the talk it does again', async () => {
-  const { context, talk, notice } = await room();
+test('where another tab keeps its place moves no window of a presentation; after the presentation it does again', async () => {
+  const { context, presentation, notice } = await room();
   const { run, index } = context.session;
   if (run === null) throw new Error('no run');
   notice({ type: 'runChanged', run, frame: 0 });
-  await settled(talk);
+  await settled(presentation);
   expect(context.session.index).toBe(index);
-  for (const one of talks.splice(0)) one.end();
+  for (const one of presentations.splice(0)) one.end();
   notice({ type: 'runChanged', run, frame: 0 });
   await expect.poll(() => context.session.index).toBe(0);
 });

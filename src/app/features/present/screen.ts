@@ -17,7 +17,7 @@ export function keepAwake(): () => void {
         else held = lock;
       },
       () => {
-        // Low battery or a policy: the talk goes on, the screen may go dark.
+        // Low battery or a policy: the presentation goes on, the screen may go dark.
       },
     );
   };
@@ -31,16 +31,16 @@ export function keepAwake(): () => void {
 }
 
 /** Asks for the full screen. A browser that refuses leaves the window as it is. Answers what gives it back. */
-export function fillScreen(): () => void {
+export function enterFullscreen(): () => void {
   if (document.fullscreenElement !== null) return () => undefined;
-  void toggleScreen();
+  void toggleFullscreen();
   return () => {
-    if (document.fullscreenElement === document.documentElement) void toggleScreen();
+    if (document.fullscreenElement === document.documentElement) void toggleFullscreen();
   };
 }
 
 /** Enters or leaves the full screen; answers whether the browser did. */
-export async function toggleScreen(): Promise<boolean> {
+export async function toggleFullscreen(): Promise<boolean> {
   try {
     if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
     else await document.exitFullscreen();

@@ -2,7 +2,7 @@ import type { FrameIndex } from '../../../core/ids';
 import { present as t } from './messages/present';
 import type { StepInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
 
-/** A place at which a talk stands still: one press leads from one to the next. */
+/** A place at which a presentation stands still: one press leads from one to the next. */
 export interface Stop {
   readonly frame: FrameIndex;
   /** Null at a question, and where a question is answered by a step without a label. */
@@ -13,7 +13,7 @@ export interface Stop {
   readonly answers: QuestionInfo | null;
 }
 
-/** Where a talk is: a frame, and whether its question is shown. */
+/** Where a presentation is: a frame, and whether its question is shown. */
 export interface PresentationPosition {
   readonly frame: FrameIndex;
   readonly asking: boolean;

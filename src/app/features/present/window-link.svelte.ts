@@ -15,8 +15,8 @@ const LOOK_MS = 200;
 const ASK_MS = 1_000;
 const GONE_MS = 3_500;
 
-/** What the link needs of a talk. */
-export interface Linked {
+/** What the link needs of a presentation. */
+export interface LinkedPresentation {
   /** What this window shows; null while it may not speak (no run is open, or it follows the other just now). */
   state(): PresentationState | null;
   follow(state: PresentationState): Promise<void>;
@@ -39,18 +39,18 @@ export interface WindowChannel {
 }
 
 /**
- * Keeps two windows of one talk alike. Neither is the master: what changes in one is told to the other, and the
+ * Keeps two windows of one presentation alike. Neither is the master: what changes in one is told to the other, and the
  * newest change counts. A window that is alone works as before. Every message names its room: rooms of one browser
  * share the channel and do not hear each other.
  */
 export class WindowLink {
   /** Whether a window of the other role answers. */
   connected = $state(false);
-  /** The room of this talk; null while a presenter's window looks for one. */
+  /** The room of this presentation; null while a presenter's window looks for one. */
   room: string | null;
   private readonly id: string;
   private readonly role: WindowRole;
-  private readonly talk: Linked;
+  private readonly presentation: LinkedPresentation;
   private readonly channel: WindowChannel;
   private readonly rename: (room: string | null) => string;
   private readonly timers: ReturnType<typeof setInterval>[];
@@ -70,7 +70,7 @@ export class WindowLink {
   constructor(given: {
     role: WindowRole;
     room: string | null;
-    talk: Linked;
+    presentation: LinkedPresentation;
     channel: WindowChannel;
     id: string;
     rename: (room: string | null) => string;
@@ -78,7 +78,7 @@ export class WindowLink {
     this.role = given.role;
     this.room = given.room;
     this.rename = given.rename;
-    this.talk = given.talk;
+    this.presentation = given.presentation;
     this.channel = given.channel;
     this.id = given.id;
     this.channel.onmessage = ({ data }) => {
@@ -91,7 +91,7 @@ export class WindowLink {
 
   /** Tells what is new here, if anything is. */
   readonly tell = (): void => {
-    const state = this.talk.state();
+    const state = this.presentation.state();
     if (state === null) return;
     this.quiet = false;
     const text = JSON.stringify(state);
@@ -113,7 +113,7 @@ export class WindowLink {
     this.channel.close();
   };
 
-  /** Also what was not done by the talk itself is told: playing, another scenario, a command. */
+  /** Also what was not done by the presentation itself is told: playing, another scenario, a command. */
   private readonly look = (): void => {
     // What is half followed is no news: told back, it would undo what the other does meanwhile.
     if (!this.quiet && this.taking === 0) this.tell();
@@ -126,7 +126,7 @@ export class WindowLink {
 
   private greet(type: 'hello' | 'here' | 'bye'): void {
     const { since, revision } = this;
-    this.say({ type, since, revision, runId: this.runId(), language: this.talk.language });
+    this.say({ type, since, revision, runId: this.runId(), language: this.presentation.language });
   }
 
   private say(message: Said<WindowMessage>): void {
@@ -134,7 +134,7 @@ export class WindowLink {
     this.channel.postMessage({ ...message, from, role, room });
   }
 
-  /** Whether a message is of this talk. */
+  /** Whether a message is of this presentation. */
   private isOurs(message: WindowMessage): boolean {
     if (this.role === 'room' && message.role === 'room') {
       // A duplicated tab has the room's id too: the younger one takes another.
@@ -158,7 +158,7 @@ export class WindowLink {
         if (message.type === 'hello') this.greet('here');
         if (message.room === null) return;
         this.heardAt = Date.now();
-        if (this.role === 'presenter') this.talk.hearLanguage(message.language);
+        if (this.role === 'presenter') this.presentation.hearLanguage(message.language);
         this.revision = Math.max(this.revision, message.revision);
         if (!this.connected && this.speaksFirst(message)) this.repeat();
         this.connected = true;
@@ -166,10 +166,10 @@ export class WindowLink {
       case 'bye':
         if (message.role === this.role) return;
         this.connected = false;
-        this.talk.laser = null;
+        this.presentation.laser = null;
         return;
       case 'laser':
-        this.talk.laser = message.at;
+        this.presentation.laser = message.at;
         return;
       case 'state':
         if (message.revision < this.revision) return;
@@ -177,9 +177,9 @@ export class WindowLink {
         this.revision = message.revision;
         this.quiet = false;
         this.taking += 1;
-        void this.talk.follow(message.state).finally(() => {
+        void this.presentation.follow(message.state).finally(() => {
           // What could not be followed is not told back: it would take the other along.
-          this.told = JSON.stringify(this.talk.state());
+          this.told = JSON.stringify(this.presentation.state());
           this.taking -= 1;
         });
         return;
@@ -194,7 +194,7 @@ export class WindowLink {
   }
 
   private runId(): string | null {
-    return this.talk.state()?.run.runId ?? null;
+    return this.presentation.state()?.run.runId ?? null;
   }
 
   private repeat(): void {

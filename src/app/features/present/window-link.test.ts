@@ -38,22 +38,25 @@ function world() {
       close: () => channels.delete(channel),
     };
     channels.add(channel);
-    const talk = {
+    const presentation = {
       language: 'en' as Language,
       hearLanguage(language: Language) {
-        talk.language = language;
+        presentation.language = language;
       },
       shown: { ...START, frame, run: { ...START.run, runId } },
       laser: null,
-      state: () => talk.shown,
+      state: () => presentation.shown,
       follow(state: PresentationState) {
-        talk.shown = state;
+        presentation.shown = state;
         return Promise.resolve();
       },
     };
     const id = `${role} ${channels.size}`;
     const rename = (joined: string | null): string => joined ?? `${room ?? ''} again`;
-    return { talk, link: new WindowLink({ role, room, talk, channel, id, rename }) };
+    return {
+      presentation,
+      link: new WindowLink({ role, room, presentation, channel, id, rename }),
+    };
   };
   const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms);
   return { open, wait };
@@ -65,14 +68,14 @@ test('a window that joins shows what the room shows; then each drives the other'
   await wait(500);
   const presenter = open('presenter', 0);
   await wait(1_500);
-  expect([room.talk.shown.frame, presenter.talk.shown.frame]).toEqual([5, 5]);
-  presenter.talk.shown = { ...presenter.talk.shown, frame: 6 };
+  expect([room.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([5, 5]);
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 6 };
   presenter.link.tell();
   await wait(0);
-  expect(room.talk.shown.frame).toBe(6);
-  room.talk.shown = { ...room.talk.shown, black: true };
+  expect(room.presentation.shown.frame).toBe(6);
+  room.presentation.shown = { ...room.presentation.shown, black: true };
   await wait(300);
-  expect(presenter.talk.shown.black).toBe(true);
+  expect(presenter.presentation.shown.black).toBe(true);
 });
 
 test('what is half followed is not told back', async () => {
@@ -85,19 +88,19 @@ test('what is half followed is not told back', async () => {
   const promise = new Promise<void>((done) => {
     resolve = done;
   });
-  presenter.talk.follow = async (state) => {
-    presenter.talk.shown = { ...state, frame: 5 };
+  presenter.presentation.follow = async (state) => {
+    presenter.presentation.shown = { ...state, frame: 5 };
     await promise;
-    presenter.talk.shown = state;
+    presenter.presentation.shown = state;
   };
-  room.talk.shown = { ...room.talk.shown, frame: 8, black: true };
+  room.presentation.shown = { ...room.presentation.shown, frame: 8, black: true };
   room.link.tell();
   await wait(1_000);
-  expect(presenter.talk.shown.black).toBe(true);
-  expect(room.talk.shown.frame).toBe(8);
+  expect(presenter.presentation.shown.black).toBe(true);
+  expect(room.presentation.shown.frame).toBe(8);
   resolve();
   await wait(1_000);
-  expect([room.talk.shown.frame, presenter.talk.shown.frame]).toEqual([8, 8]);
+  expect([room.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([8, 8]);
 });
 
 test('a room that comes back takes up where the presenter is; another run begins anew', async () => {
@@ -108,15 +111,15 @@ test('a room that comes back takes up where the presenter is; another run begins
   await wait(1_500);
   room.link.end();
   expect(presenter.link.connected).toBe(false);
-  presenter.talk.shown = { ...presenter.talk.shown, frame: 8 };
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 8 };
   await wait(1_000);
   const back = open('room', 5);
   await wait(1_500);
-  expect([back.talk.shown.frame, presenter.talk.shown.frame]).toEqual([8, 8]);
+  expect([back.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([8, 8]);
   back.link.end();
   open('room', 1, { runId: 'b' });
   await wait(1_500);
-  expect(presenter.talk.shown).toMatchObject({ frame: 1, run: { runId: 'b' } });
+  expect(presenter.presentation.shown).toMatchObject({ frame: 1, run: { runId: 'b' } });
 });
 
 test('a window that falls silent counts as gone, and nothing stops', async () => {
@@ -126,9 +129,9 @@ test('a window that falls silent counts as gone, and nothing stops', async () =>
   await wait(1_500);
   expect(room.link.connected).toBe(true);
   presenter.link.end();
-  room.talk.shown = { ...room.talk.shown, frame: 6 };
+  room.presentation.shown = { ...room.presentation.shown, frame: 6 };
   await wait(5_000);
-  expect([room.link.connected, room.talk.shown.frame]).toEqual([false, 6]);
+  expect([room.link.connected, room.presentation.shown.frame]).toEqual([false, 6]);
 });
 
 test('two rooms of one browser do not follow each other, and each has a presenter of its own', async () => {
@@ -137,13 +140,13 @@ test('two rooms of one browser do not follow each other, and each has a presente
   const two = open('room', 7, { room: 'two' });
   const presenter = open('presenter', 0, { room: 'two' });
   await wait(1_500);
-  expect([one.talk.shown.frame, two.talk.shown.frame]).toEqual([5, 7]);
-  expect(presenter.talk.shown.frame).toBe(7);
+  expect([one.presentation.shown.frame, two.presentation.shown.frame]).toEqual([5, 7]);
+  expect(presenter.presentation.shown.frame).toBe(7);
   expect([one.link.connected, two.link.connected]).toEqual([false, true]);
-  presenter.talk.shown = { ...presenter.talk.shown, frame: 9 };
+  presenter.presentation.shown = { ...presenter.presentation.shown, frame: 9 };
   presenter.link.tell();
   await wait(500);
-  expect([one.talk.shown.frame, two.talk.shown.frame]).toEqual([5, 9]);
+  expect([one.presentation.shown.frame, two.presentation.shown.frame]).toEqual([5, 9]);
 });
 
 test('a window that was opened by hand joins the room that answers', async () => {
@@ -153,7 +156,7 @@ test('a window that was opened by hand joins the room that answers', async () =>
   const presenter = open('presenter', 0, { room: null });
   await wait(1_500);
   expect([presenter.link.room, presenter.link.connected]).toEqual(['one', true]);
-  expect(presenter.talk.shown.frame).toBe(5);
+  expect(presenter.presentation.shown.frame).toBe(5);
   expect(room.link.connected).toBe(true);
 });
 
@@ -164,18 +167,18 @@ test('a duplicated tab gives its room a name of its own', async () => {
   const copy = open('room', 8);
   await wait(1_500);
   expect([one.link.room, copy.link.room]).toEqual(['one', 'one again']);
-  expect([one.talk.shown.frame, copy.talk.shown.frame]).toEqual([5, 8]);
+  expect([one.presentation.shown.frame, copy.presentation.shown.frame]).toEqual([5, 8]);
 });
 
 test('a presenter’s window speaks the room’s language, also a room’s that came later', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   const presenter = open('presenter', 5);
-  room.talk.language = 'zh';
+  room.presentation.language = 'zh';
   await wait(1_500);
-  expect([room.talk.language, presenter.talk.language]).toEqual(['zh', 'zh']);
+  expect([room.presentation.language, presenter.presentation.language]).toEqual(['zh', 'zh']);
   room.link.end();
   const next = open('room', 5);
   await wait(1_500);
-  expect([next.talk.language, presenter.talk.language]).toEqual(['en', 'en']);
+  expect([next.presentation.language, presenter.presentation.language]).toEqual(['en', 'en']);
 });

@@ -15,28 +15,28 @@ export interface StagePoint {
   readonly y: number;
 }
 
-/** Where a talk stands in a playlist: `item` counts from 0. */
+/** Where a presentation stands in a playlist: `item` counts from 0. */
 export interface PlaylistPosition {
   readonly playlist: Playlist;
   readonly item: number;
 }
 
-/** What both windows of a talk show alike. */
+/** What both windows of a presentation show alike. */
 export interface PresentationState {
   readonly run: RunReference;
   readonly frame: FrameIndex;
   readonly asking: boolean;
-  /** The playlist that the talk follows; null: the run alone. */
+  /** The playlist that the presentation follows; null: the run alone. */
   readonly following: PlaylistPosition | null;
   readonly black: boolean;
   /** Broker that the stage is zoomed to; null: the whole stage. */
   readonly zoom: number | null;
   /** Questions that the room has seen, by run and step. */
   readonly asked: readonly string[];
-  /** When the talk began, in ms of this computer's clock, and how long it may take. */
+  /** When the presentation began, in ms of this computer's clock, and how long it may take. */
   readonly startedAt: number;
   readonly targetMinutes: number;
-  /** Where a fault was tried: the talk goes on there. Null: nowhere. */
+  /** Where a fault was tried: the presentation goes on there. Null: nowhere. */
   readonly origin: (RunReference & { readonly frame: FrameIndex; readonly asking: boolean }) | null;
 }
 
@@ -51,7 +51,7 @@ interface Speaker {
   readonly room: string | null;
 }
 
-/** Hello asks for a here. `since`: when the window joined the talk, in ms of this computer's clock. */
+/** Hello asks for a here. `since`: when the window joined the presentation, in ms of this computer's clock. */
 export interface WindowGreeting extends Speaker {
   readonly type: 'hello' | 'here' | 'bye';
   readonly since: number;

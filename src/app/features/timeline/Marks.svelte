@@ -1,18 +1,18 @@
 <script lang="ts">
   import { timeline as t } from './messages/timeline';
-  import { glyphOf, loudnessOf, type Loudness } from './layout/glyphs';
+  import { glyphOf, emphasisOf, type Emphasis } from './layout/glyphs';
   import type { PlacedMark } from './layout/marks';
   import { placedPath } from './layout/placed-path';
 
   const { marks, y }: { marks: readonly PlacedMark[]; y: number } = $props();
 
   /** A glyph is 12 px wide; the loudest still stays off its neighbour. */
-  const SIZE: Readonly<Record<Loudness, number>> = { loud: 1.25, heard: 1, quiet: 0.72 };
+  const SIZE: Readonly<Record<Emphasis, number>> = { loud: 1.25, heard: 1, quiet: 0.72 };
 </script>
 
 {#each marks as { frame, mark, x }, place (place)}
   {@const glyph = glyphOf(mark)}
-  {@const loudness = loudnessOf(mark)}
+  {@const loudness = emphasisOf(mark)}
   <path
     class="{glyph.paint} {glyph.tone}"
     class:hushed={loudness === 'quiet'}

@@ -20,7 +20,7 @@
   import OffsetValues from './OffsetValues.svelte';
   import Transport from './Transport.svelte';
   import type { TimelineProps } from './timeline-props';
-  import UnderPointer from './UnderPointer.svelte';
+  import HoverLabel from './HoverLabel.svelte';
   import RunSelect from './RunSelect.svelte';
   import FoldStrokes from './FoldStrokes.svelte';
   import Branches from './Branches.svelte';
@@ -111,7 +111,7 @@
     <p class="label">{label}</p>
     {#if ahead !== undefined && hovered === null}<div class="ahead">{@render ahead()}</div>{/if}
     {#if !phone}
-      <UnderPointer marks={overview.marks} {hovered} {until} beat={hoveredBeat} />
+      <HoverLabel marks={overview.marks} {hovered} {until} beat={hoveredBeat} />
     {/if}
     {#if relatives > 0}
       <RunSelect {run} {layout} {scale} {until} {phone} {onopenrun} />
@@ -127,13 +127,13 @@
       {#snippet over()}
         {#if overview.gaps.length > folds.length}
           <FoldStrokes
-              gaps={overview.gaps}
-              {folds}
-              {layout}
-              {scale}
-              {until}
-              playhead={restingPlayhead}
-            />
+            gaps={overview.gaps}
+            {folds}
+            {layout}
+            {scale}
+            {until}
+            playhead={restingPlayhead}
+          />
         {/if}
       {/snippet}
     </Bands>

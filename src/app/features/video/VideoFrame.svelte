@@ -3,11 +3,11 @@
   import { number } from '../../../i18n/format';
   import { reachedStep } from '../../../engine/reached-step';
   import type { RunInfo } from '../../../worker/protocol';
-  import type { Shown } from './layout/frames';
+  import type { VideoFrameState } from './layout/frames';
   import type { VideoScript } from './layout/script';
   import type { Moment } from '../../run/moment';
   import { stageArea } from './layout/stage-area';
-  import { sizeOfText } from '../present/layout/words';
+  import { sizeOfText } from '../present/layout/text-size';
   import { durationText } from '../timeline/layout/folds';
   import Stage from '../stage/Stage.svelte';
   import { agendaOfStops } from '../present/agenda';
@@ -25,7 +25,7 @@
     readonly run: RunInfo | null;
     /** Null before the run is open. */
     readonly moment: Moment | null;
-    readonly shown: Shown;
+    readonly shown: VideoFrameState;
     readonly scenario: VideoScript['scenario'] | null;
     /** Size of the whole picture in px. */
     readonly width: number;

@@ -1,12 +1,12 @@
 import type { FrameIndex } from '../../../core/ids';
 import { why as t } from '../why/messages/why';
 import type { QuestionInfo } from '../../../worker/protocol';
-import type { Words } from './layout/script';
+import type { Caption } from './layout/script';
 import { answerLine } from '../present/stops';
 
 /** The line above a film's words at a frame: that the picture has yet to reach them, the answer, or empty. */
 export function captionHeadingOf(
-  words: Words,
+  words: Caption,
   frame: FrameIndex,
   questions: readonly QuestionInfo[],
 ): string {

@@ -1,6 +1,6 @@
 import { tick } from 'svelte';
 import type { Catalogue } from '../../../worker/protocol';
-import type { Shown } from './layout/frames';
+import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { scriptOfRun } from './script-of-run';
 import type { Session } from '../../run/session.svelte';
@@ -10,11 +10,11 @@ const STAGE_MS = 20_000;
 const STEP_MS = 10;
 
 /**
- * The page as a recorder drives it: what is shown follows from the run and the {@link Shown} it was given last, and
+ * The page as a recorder drives it: what is shown follows from the run and the {@link VideoFrameState} it was given last, and
  * from no clock.
  */
 export class Recording {
-  shown = $state.raw<Shown>({ position: 0, words: { kind: 'title' }, foldMs: null });
+  shown = $state.raw<VideoFrameState>({ position: 0, words: { kind: 'title' }, foldMs: null });
   script = $state.raw<VideoScript | null>(null);
 
   constructor(private readonly session: Session) {}
@@ -36,7 +36,7 @@ export class Recording {
   }
 
   /** Shows one picture; answers once it stands in the document. Throws when its frame cannot be had. */
-  async show(shown: Shown): Promise<void> {
+  async show(shown: VideoFrameState): Promise<void> {
     const { session } = this;
     await session.seek(shown.position);
     if (session.position !== shown.position)

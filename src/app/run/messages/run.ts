@@ -10,7 +10,6 @@ export const run = messages('run', {
   exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
   aMessageOfThe: 'a message of the worker could not be read',
   theWorkerCouldNot: 'the worker could not be started',
-  reloadThePage: 'Reload the page.',
   reloadThePageWhat: 'Reload the page; what was stored is still there.',
   momentIsOver: 'Your last command has let the clock run past that moment.',
   noRunIsOpen: 'No run is open.',

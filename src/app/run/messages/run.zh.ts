@@ -9,7 +9,6 @@ export const run: Translation<typeof english> = {
   exerciseIsSolvedBy: (news) => `这次运行解出了练习 ${news}。`,
   aMessageOfThe: '后台线程的一条消息无法读取',
   theWorkerCouldNot: '后台线程无法启动',
-  reloadThePage: '请重新加载页面。',
   reloadThePageWhat: '请重新加载页面；已保存的内容仍然在。',
   momentIsOver: '你的上一条命令已让时钟走过了那个时刻。',
   noRunIsOpen: '没有打开的运行。',

@@ -17,19 +17,19 @@
   import EmbedSentence from './EmbedSentence.svelte';
   import EmbedTimeline from './EmbedTimeline.svelte';
   import { hostOf } from '../../features/embed/host';
-  import { actInFrame } from './keys';
+  import { performEmbedKeyAction } from './keys';
   import { observeSize } from '../../ui/observe-size';
   import { setRunContext } from '../../run/context';
   import { setUiContext } from '../../ui/context';
   import { LessonProgress } from '../../features/library/progress.svelte';
   import { firstFrameSettled, tools } from '../chunks';
 
-  /** The root of a page inside another one: the chosen parts of one scenario. */
+  /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
   const { given }: { given: EmbedUrl } = $props();
 
   const reduced = matchMedia('(prefers-reduced-motion: reduce)');
   const coarse = new MediaQuery('pointer: coarse');
-  // A frame has one address for as long as it is open.
+  // The parameters of an embed never change.
   const embedding = untrack(() => {
     const reducedMotion = (): boolean => reduced.matches;
     const host = hostOf(given.origin);
@@ -42,16 +42,16 @@
   const { run, moment } = $derived(session);
   void embedding.start();
 
-  /** Px beside which the panel may stand, those of the panel, and those that the desk's stage and timeline need. */
+  /** The least widths, in px, for a panel beside the stage and for the desktop forms of stage and timeline. */
   const PANEL_BESIDE = 1024;
-  const DESK_STAGE = 688;
-  const DESK_TIMELINE = 700;
+  const DESKTOP_STAGE = 688;
+  const DESKTOP_TIMELINE = 700;
   const SPACE_TIME = 476;
   let width = $state(0);
   let stageWidth = $state(0);
   let stageHeight = $state(0);
   const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
-  const phone = $derived(stageWidth < DESK_STAGE);
+  const phone = $derived(stageWidth < DESKTOP_STAGE);
   const inSpaceTime = $derived(view.current === 'space-time');
   const flowHeight = $derived(
     inSpaceTime ? SPACE_TIME : phoneStageHeight(run?.config.brokers.length ?? 3),
@@ -63,12 +63,11 @@
   );
   const failure = $derived(session.failure?.reason ?? null);
 
-  // What must leave the page's own state: theme, language and title of the document, what was seen, what the host hears.
   $effect(() => {
     document.documentElement.dataset['theme'] = theme.current;
     document.documentElement.lang = pageLanguage.tag;
   });
-  // By itself: a language that is set again, even to what it is, styles the whole page anew.
+  // A separate effect, because setting `lang` restyles the whole document even if its value is unchanged.
   $effect(() => {
     document.title = run === null ? 'isrscope' : `${run.title} · isrscope`;
   });
@@ -78,7 +77,7 @@
     untrack(() => {
       if (!isHere) return;
       if (given.stores) progress.saw(run, index);
-      embedding.tellPlace();
+      embedding.reportPosition();
     });
   });
 
@@ -99,11 +98,11 @@
 
   function keydown(event: KeyboardEvent): void {
     const action = actionOf(pressOf(event));
-    if (action === null || !actInFrame(context, action)) return;
+    if (action === null || !performEmbedKeyAction(context, action)) return;
     event.preventDefault();
   }
 
-  /** What one reads besides the scenario is on the page itself; a frame stays what it is. */
+  /** Opens links to content pages in a new tab, so that the embed keeps showing its scenario. */
   function clicked(event: MouseEvent): void {
     const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null;
     if (link === null || event.defaultPrevented) return;
@@ -173,17 +172,20 @@
         {run}
         overview={session.overview}
         {width}
-        phone={width < DESK_TIMELINE || (coarse.current && width < PANEL_BESIDE)}
+        phone={width < DESKTOP_TIMELINE || (coarse.current && width < PANEL_BESIDE)}
       />
     {/if}
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
-        {#if tools.module !== null}{@const [first] =
-            tools.module.panelsFor(run)}{#if first !== undefined}<first.component
-              {run}
-              moment={session.throttled.current ?? moment}
-            />{/if}{:else if tools.failed}<p role="alert">{common().chunkLoadFailed}</p>{/if}
+        {#if tools.module !== null}
+          {@const [first] = tools.module.panelsFor(run)}
+          {#if first !== undefined}
+            <first.component {run} moment={session.throttled.current ?? moment} />
+          {/if}
+        {:else if tools.failed}
+          <p role="alert">{common().chunkLoadFailed}</p>
+        {/if}
       </section>
     {/if}
   {/if}

@@ -15,7 +15,7 @@ import type { Host } from '../../features/embed/host';
 import { createRunContext, type RunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
 
-/** What came of opening a place: whether a run was opened, and what is wrong with the place. */
+/** Whether a run was opened, and what is wrong with the requested position. */
 interface Opening {
   readonly opened: boolean;
   readonly problems: readonly Problem[];
@@ -23,23 +23,23 @@ interface Opening {
 
 const NOTHING: Opening = { opened: false, problems: [] };
 
-/** A scenario inside another page: what its address asks for, and what is said to and by the page around it. */
+/** An embedded scenario: it opens what its URL names and exchanges messages with the host page. */
 export class Embedding {
   readonly ui = createUiContext();
   readonly context: RunContext;
   readonly given: EmbedUrl;
-  /** What is wrong with the address; what is right of it is shown. */
+  /** The errors in the URL. Its valid parts are shown anyway. */
   problems = $state.raw<readonly Problem[]>([]);
-  /** Whether a scenario is open of which the host knows: it is told where the playhead is, and may move it. */
+  /** Whether the host has received `ready`. From then on it receives the playhead and may move it. */
   opened = $state(false);
-  /** All sentences of the run, so that room is kept for the longest. */
+  /** All sentences of the run, so that space can be reserved for the longest. */
   sentences = $state.raw<readonly FrameSentence[]>([]);
   private readonly host: Host;
   private readonly reducedMotion: () => boolean;
-  /** Raised with every address: an earlier one that still waits is given up. */
+  /** Increases with every URL, so that a slow earlier one cannot override a later one. */
   private generation = 0;
-  private toldFrame: number | null = null;
-  private toldBeat: StepInfo | null = null;
+  private reportedFrame: number | null = null;
+  private reportedStep: StepInfo | null = null;
 
   constructor(
     world: { simulator: Simulator; host: Host; reducedMotion: () => boolean },
@@ -49,7 +49,7 @@ export class Embedding {
     this.given = given;
     this.host = host;
     this.reducedMotion = reducedMotion;
-    // Questions are asked in the panel: without it nobody could answer.
+    // Questions can only be answered in the panel.
     this.context = createRunContext({
       simulator,
       ui: this.ui,
@@ -59,33 +59,31 @@ export class Embedding {
     this.ui.theme.current = given.theme;
     this.context.view.current = given.view;
     host.listen((data) => {
-      this.heard(data);
+      this.receive(data);
     });
   }
 
-  /** Whether a part is shown. */
   has(part: Part): boolean {
     return this.given.parts.includes(part);
   }
 
-  /** Opens what the address names, tells the host, and plays where that was asked for. */
+  /** Opens what the URL names, notifies the host, and starts autoplay. */
   async start(): Promise<void> {
     const { session } = this.context;
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
     if (!(await this.open(this.given.place, this.given.problems))) return;
-    // Motion that nobody asked for is not for those who want little of it.
+    // Autoplay respects the preference for reduced motion.
     if (this.given.autoplay && !this.reducedMotion()) this.context.player.playOn();
     await this.loadSentences();
   }
 
   /**
-   * The host put another address into the frame, of which only the part from `#` on is new. Where that names nothing
-   * that can be opened, what was open stays, and the host may go on moving it. `search` is the part before it, of
-   * which the view still counts.
+   * Follows a change of the iframe's hash. If the new hash cannot be opened, the previous scenario stays and the
+   * host can still control it. Of the parameters in `search`, only `view` still applies.
    */
   async follow(search: string, hash: string): Promise<void> {
     this.context.player.stop();
-    // Frame and beat of the part before it are those of the first scenario.
+    // The `frame` and `beat` parameters belong to the first scenario.
     const view = new URLSearchParams(search).get('view');
     const kept = view === null ? '' : `?${new URLSearchParams({ view }).toString()}`;
     const read = parseEmbedUrl(kept, hash);
@@ -94,37 +92,37 @@ export class Embedding {
     await this.loadSentences();
   }
 
-  /** Tells the host where the playhead is now, if that is new. */
-  tellPlace(): void {
+  /** Sends the playhead's position to the host if it has changed. */
+  reportPosition(): void {
     const { session, narrative } = this.context;
     const beat = narrative.reachedStep;
     const { moment } = session;
     if (!this.opened || moment === null) return;
     const { index, sentence, view } = moment.frame;
-    if (index !== this.toldFrame) {
-      this.toldFrame = index;
+    if (index !== this.reportedFrame) {
+      this.reportedFrame = index;
       this.host.tell({ type: 'frame', frame: index, timeMs: view.nowMs, sentence });
     }
-    if (beat === this.toldBeat) return;
-    this.toldBeat = beat;
+    if (beat === this.reportedStep) return;
+    this.reportedStep = beat;
     if (beat === null) return;
     const { label, name, frame, text } = beat;
     this.host.tell({ type: 'beat', label, name, frame, text });
   }
 
-  /** Opens a place and tells the host what came of it, `ready` first. False when what was open stays. */
+  /** Opens a position and reports the result to the host. Returns false if the previous scenario stays open. */
   private async open(place: EmbedPosition | null, problems: readonly Problem[]): Promise<boolean> {
     const generation = (this.generation += 1);
-    // Until the host knows what is open it hears of no frame, and moves none.
+    // Until the host receives `ready`, it neither receives nor sets the playhead.
     this.opened = false;
     const result = place === null ? NOTHING : await this.openPlace(place, generation);
     if (generation !== this.generation) return false;
     this.problems = [...problems, ...result.problems];
-    for (const { field } of this.problems) this.refuse({ field, reason: urlReason(field) });
+    for (const { field } of this.problems) this.reject({ field, reason: urlReason(field) });
     const { run } = this.context.session;
     if (run === null) return false;
     if (result.opened) {
-      this.toldFrame = this.toldBeat = null;
+      this.reportedFrame = this.reportedStep = null;
       this.host.tell({
         type: 'ready',
         model: run.modelId,
@@ -135,11 +133,11 @@ export class Embedding {
       });
     }
     this.opened = true;
-    this.tellPlace();
+    this.reportPosition();
     return result.opened;
   }
 
-  /** Answers what of the place cannot be shown; the scenario is then open at its start, if there is one. */
+  /** Opens a position. If only the frame or step is invalid, the scenario opens at its start. */
   private async openPlace(place: EmbedPosition, generation: number): Promise<Opening> {
     const { session } = this.context;
     const { scenarioId, modelId, at } = place;
@@ -172,14 +170,14 @@ export class Embedding {
     });
   }
 
-  private heard(data: unknown): void {
+  private receive(data: unknown): void {
     const message = readHostMessage(data);
     if (message === null) return;
     const { player } = this.context;
-    if ('problem' in message) this.refuse(message.problem);
-    else if (!this.opened) this.refuse({ field: 'type', reason: NOT_READY });
+    if ('problem' in message) this.reject(message.problem);
+    else if (!this.opened) this.reject({ field: 'type', reason: NOT_READY });
     else if (message.type === 'seek') this.seek(message.to);
-    // Also before it plays: from the last frame it first goes to the start.
+    // Pause must also cancel a play that is still seeking from the last frame to the first.
     else if (message.type === 'pause') player.stop();
     else if (!player.playing) player.toggle();
   }
@@ -188,20 +186,20 @@ export class Embedding {
     const { run, lastFrame } = this.context.session;
     if (typeof to === 'number') {
       if (to <= lastFrame) this.context.player.seek(to);
-      else this.refuse({ field: 'frame', reason: noSuchFrame(to, lastFrame) });
+      else this.reject({ field: 'frame', reason: noSuchFrame(to, lastFrame) });
       return;
     }
     const beat = run?.beats.find(({ label }) => label === to);
     if (beat !== undefined) this.context.player.seek(beat.frame);
-    else this.refuse({ field: 'beat', reason: noSuchStep(to, run?.scenarioId ?? '') });
+    else this.reject({ field: 'beat', reason: noSuchStep(to, run?.scenarioId ?? '') });
   }
 
-  private refuse(problem: Problem): void {
+  private reject(problem: Problem): void {
     this.host.tell({ type: 'error', ...problem });
   }
 }
 
-/** The address of the page itself for a hash, in the language that was asked for; null: in the reader’s. */
+/** The URL of the full application for a hash. A null `language` leaves the choice to the reader. */
 export function ownUrl(hash: string, language: Language | null): string {
   return `${location.pathname}${language === null ? '' : `?lang=${language}`}${hash}`;
 }

@@ -35,7 +35,7 @@ function embedded(search = '', hash = LESSON) {
   /** What the page's effect does: it runs whenever one of the tasks that wait is done. */
   async function look(): Promise<void> {
     for (let more = 0; more < 60; more += 1) {
-      embedding.tellPlace();
+      embedding.reportPosition();
       await Promise.resolve();
     }
   }
@@ -55,7 +55,7 @@ function embedded(search = '', hash = LESSON) {
 async function toldFrame({ embedding, heard }: ReturnType<typeof embedded>, frame: number) {
   await expect
     .poll(() => {
-      embedding.tellPlace();
+      embedding.reportPosition();
       return heard.findLast(({ type }) => type === 'frame');
     })
     .toMatchObject({ frame });

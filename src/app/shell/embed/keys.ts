@@ -1,11 +1,11 @@
 import type { KeyAction } from '../../ui/keys';
 import type { RunContext } from '../../run/context';
 
-/**
- * Does what a key asks for where that belongs to an embedded page: moving, playing, the view, why, and letting go of
- * what is selected. False for all else, which is the page's own.
- */
-export function actInFrame({ player, session, view }: RunContext, action: KeyAction): boolean {
+/** Performs a keyboard shortcut if an embed supports it, and returns whether it does. */
+export function performEmbedKeyAction(
+  { player, session, view }: RunContext,
+  action: KeyAction,
+): boolean {
   switch (action.do) {
     case 'step':
       player.step(action.direction);

@@ -4,10 +4,10 @@ import { pageLanguage } from '../../ui/language.svelte';
 import { parseEmbedUrl } from '../../features/embed/url';
 import Embed from './Embed.svelte';
 
-/** Shows the scenario that the address names inside another page; stores nothing unless the address says so. */
+/** Mounts the embed. It stores nothing unless its URL allows that. */
 export async function start(target: HTMLElement): Promise<void> {
   const { search, hash } = location;
-  // Before anything is read: not even the language that was chosen on the page itself counts here.
+  // This comes first, because even the language saved by the full application must not apply.
   if (!parseEmbedUrl(search, hash).stores) disableStorage();
   await pageLanguage.start();
   mount(Embed, { target, props: { given: parseEmbedUrl(search, hash) } });

@@ -1,6 +1,6 @@
 /**
- * A page beside the runs, and a part of it: a comparison (with the instant it stands at), a question, a heading, a
- * term, a playlist by its id or as the code of a link.
+ * A content page and a part of it: a comparison (at an instant), a question, a heading, a term, or a playlist by
+ * its id or link code.
  */
 export interface ContentRoute {
   readonly page:
@@ -9,7 +9,7 @@ export interface ContentRoute {
   readonly at: number | null;
 }
 
-/** Whether the first part of an address names such a page. */
+/** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
   return /^(kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(name);
 }

@@ -6,9 +6,9 @@ import { routes as t } from '../messages/routes';
 export type View = 'stage' | 'space-time';
 
 /**
- * What an address names: `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, `#/run/ID/5` a run that
- * is stored in this browser. The last part may be a beat's label, or be left out. `#/kips`, `#/questions`,
- * `#/fidelity` and `#/playlists` are pages of their own, with a part of them after it.
+ * What a URL hash names. `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, and `#/run/ID/5` is a
+ * run stored in this browser. The last part is optional, and for a scenario it may be a step's label. `#/kips`
+ * and the like are content pages.
  */
 export type Route =
   | { readonly kind: 'none' }
@@ -29,7 +29,7 @@ function placeOf(text: string): number | string {
   return FRAME.test(text) ? Number(text) : text;
 }
 
-/** Reads the hash of an address (with or without `#`). Never throws: a wrong one says which part is wrong. */
+/** Parses a hash, with or without `#`. It never throws: an invalid hash yields the part that is wrong. */
 export function parseRoute(hash: string): Route {
   const text = hash.replace(/^#?\/?/, '');
   if (text === '') return { kind: 'none' };
@@ -49,7 +49,7 @@ export function parseRoute(hash: string): Route {
   }
   if (isContentPage(model)) {
     const number = FRAME.test(place ?? '') ? Number(place) : null;
-    // Whether there is such a part is known to the page.
+    // The content page checks whether the id exists.
     return { kind: 'learn', place: { page: model, id: name || null, at: number } };
   }
   if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().isNotAName(model) };
@@ -75,14 +75,14 @@ export function formatRoute(place: {
 
 const SPACE_TIME = '?view=space-time';
 
-/** An address in two parts: the place in a run, and how it is shown. */
+/** Splits a hash into the position in a run and the view. */
 export function splitView(hash: string): { readonly place: string; readonly view: View } {
   return hash.endsWith(SPACE_TIME)
     ? { place: hash.slice(0, -SPACE_TIME.length), view: 'space-time' }
     : { place: hash, view: 'stage' };
 }
 
-/** The address of a place, shown in a view. */
+/** The inverse of {@link splitView}. */
 export function withView(place: string, view: View): string {
   return view === 'stage' ? place : `${place}${SPACE_TIME}`;
 }
@@ -93,7 +93,7 @@ export function frameHash(run: RunInfo, frame: number, view: View): string {
   return withView(formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame }), view);
 }
 
-/** The request that opens what a link names; null when it is wrong. */
+/** The request that opens a route, or null if the route is invalid. */
 export function requestOf(link: Route): OpeningRequest | null {
   switch (link.kind) {
     case 'none':

@@ -1,24 +1,24 @@
-const ROOM = /^[\w-]{1,40}$/;
+const PRESENTATION_ID = /^[\w-]{1,40}$/;
 
-/** Whether this window is a talk's second one: its address says `?presenter` or `?presenter=ROOM`. */
+/** Whether this is the presenter window, whose URL has `?presenter` or `?presenter=ID`. */
 export function isPresenterWindow(): boolean {
   return new URLSearchParams(location.search).has('presenter');
 }
 
-/** Whether the page is filmed: its address says `?film`, and a recorder moves the playhead. */
+/** Whether the page is being recorded: its URL has `?film`, and a recorder moves the playhead. */
 export function isRecorded(): boolean {
   return new URLSearchParams(location.search).has('film');
 }
 
-/** The room that a presenter's address names; null: it joins the first room that it hears. */
+/** The presentation that a presenter URL names. With null, the window joins the first one that it finds. */
 export function presentationIdOfUrl(search: string): string | null {
-  const room = new URLSearchParams(search).get('presenter') ?? '';
-  return ROOM.test(room) ? room : null;
+  const id = new URLSearchParams(search).get('presenter') ?? '';
+  return PRESENTATION_ID.test(id) ? id : null;
 }
 
-/** The presenter's address of a room, from `?` on; `hash` with `#`. A language that this address names is kept. */
-export function presenterUrl(room: string, hash: string): string {
+/** The presenter window's URL, from `?` on. It keeps this window's `lang` parameter. `hash` includes `#`. */
+export function presenterUrl(id: string, hash: string): string {
   const language = new URLSearchParams(location.search).get('lang');
   const lang = language === null ? '' : `&lang=${encodeURIComponent(language)}`;
-  return `?presenter=${room}${lang}${hash}`;
+  return `?presenter=${id}${lang}${hash}`;
 }

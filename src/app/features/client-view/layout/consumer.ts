@@ -5,7 +5,7 @@ import type { BrokerView, ClusterView } from '../../../../core/view';
 import { client as t } from '../messages/client';
 
 /** A consumer's request: where it reads, and the leader epoch it has from metadata; null: it sends none. */
-export interface ConsumerAsks {
+export interface ConsumerRequest {
   readonly offset: Offset;
   readonly leaderEpoch: LeaderEpoch | null;
 }
@@ -32,7 +32,7 @@ export interface ConsumerLine {
 /** What each broker would answer the consumer's Fetch and ListOffsets at this view. */
 export function consumerLines(
   view: ClusterView<LogEnd>,
-  asks: ConsumerAsks,
+  asks: ConsumerRequest,
 ): readonly ConsumerLine[] {
   return view.brokers.map((broker) => ({
     broker: broker.brokerId,
@@ -49,7 +49,7 @@ function isDown({ state }: BrokerView<LogEnd>): boolean {
 }
 
 /** What comes before the request itself: is there anybody, and does it agree on the epoch (FF-2 rows 1 to 4, FF-3)? */
-function refusal(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerResponse | null {
+function refusal(broker: BrokerView<LogEnd>, asks: ConsumerRequest): ConsumerResponse | null {
   const { state, internals, brokerId } = broker;
   if (isDown(broker) || internals === null) {
     return { kind: 'none', reason: t().noConnection };
@@ -67,7 +67,7 @@ function refusal(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerRespon
 }
 
 /** FF-2: any replica answers a consumer of version 11 or newer, up to its own high watermark. */
-function fetchAnswer(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerResponse {
+function fetchAnswer(broker: BrokerView<LogEnd>, asks: ConsumerRequest): ConsumerResponse {
   const refused = refusal(broker, asks);
   if (refused !== null) return refused;
   if (asks.offset > broker.log.endOffset || asks.offset < 0) {
@@ -78,7 +78,7 @@ function fetchAnswer(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerRe
 }
 
 /** FF-3 and FF-9: the leader alone knows the latest offset, once its high watermark has reached its epoch's start. */
-function latestAnswer(broker: BrokerView<LogEnd>, asks: ConsumerAsks): ConsumerResponse {
+function latestAnswer(broker: BrokerView<LogEnd>, asks: ConsumerRequest): ConsumerResponse {
   const refused = refusal(broker, asks);
   if (refused !== null) return refused;
   if (broker.internals?.role !== 'leader')

@@ -18,12 +18,12 @@ export interface Description {
 }
 
 /** What asking a broker comes to: its answer, or why there is none. */
-export type Described =
+export type DescribeResult =
   | { readonly kind: 'answered'; readonly description: Description }
   | { readonly kind: 'silent'; readonly reason: string };
 
 /** Asks a broker for the topic. Throws nothing: a broker that cannot answer is told with its reason. */
-export function describeTopic(view: ClusterView<LogEnd>, brokerId: BrokerId): Described {
+export function describeTopic(view: ClusterView<LogEnd>, brokerId: BrokerId): DescribeResult {
   const broker = brokerOf(view, brokerId);
   if (broker === undefined || broker.internals === null) return silent(t().isNoKafkaBroker);
   if (broker.state === 'crashed' || broker.state === 'stopped') {
@@ -51,7 +51,7 @@ export function describeTopic(view: ClusterView<LogEnd>, brokerId: BrokerId): De
   };
 }
 
-function silent(reason: string): Described {
+function silent(reason: string): DescribeResult {
   return { kind: 'silent', reason };
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { kafkaLayout } from '../../stage/layout/kafka/layout';
 import { brokerZoom, presentationScale, zoomTo } from './audience-view';
-import { progressBarSpace, progressBarWindow, sizeOfText } from './words';
+import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 
 test('the type is 1.6 times that of the desk and grows with the projector', () => {
   expect(presentationScale({ width: 1280, height: 480 })).toBe(1.6);

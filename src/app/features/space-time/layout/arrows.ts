@@ -178,7 +178,7 @@ export function legsOf({ way, knee }: ArrowMark): readonly (readonly [Point, Poi
 }
 
 /** The part of a way that the playhead has passed. */
-export function passed(
+export function travelledPart(
   [from, to]: readonly [Point, Point],
   layout: SpaceTimeLayout,
   playhead: number,

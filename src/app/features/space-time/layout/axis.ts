@@ -3,19 +3,19 @@ import { LONG_WAIT_MS } from '../../../../engine/overview';
 import type { SpaceTime } from '../../../../engine/space-time';
 import { secondsText, textWidth } from '../../stage/layout/text';
 import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
-import { wordBox, type Placer, type Word } from './words';
+import { labelBox, type LabelPlacer, type Label } from './labels';
 
 /** The axis of time: a tick a frame, times, and double strokes where steps hide a long wait. */
 export interface AxisMark {
   readonly line: string;
   readonly ticks: string;
-  readonly times: readonly Word[];
+  readonly times: readonly Label[];
   readonly waits: readonly {
     readonly key: FrameIndex;
     readonly strokes: string;
     readonly ms: number;
   }[];
-  readonly lengths: readonly Word[];
+  readonly lengths: readonly Label[];
 }
 
 /** Virtual ms as seconds with all their digits. */
@@ -24,7 +24,7 @@ export function timeText(ms: number): string {
 }
 
 /** The axis of a page. */
-export function axisMark(data: SpaceTime, layout: SpaceTimeLayout, placer: Placer): AxisMark {
+export function axisMark(data: SpaceTime, layout: SpaceTimeLayout, placer: LabelPlacer): AxisMark {
   const { scale: k, start, end, axis } = layout;
   const at = (along: number, across: number): string => {
     const { x, y } = pointOf(layout, along, across);
@@ -47,7 +47,9 @@ export function axisMark(data: SpaceTime, layout: SpaceTimeLayout, placer: Place
       .join(''),
     times: times(data, layout, placer, layout.turned ? lengths : []),
     waits,
-    lengths: lengths.flatMap((word) => (layout.turned || placer.take(wordBox(word)) ? [word] : [])),
+    lengths: lengths.flatMap((word) =>
+      layout.turned || placer.take(labelBox(word)) ? [word] : [],
+    ),
   };
 }
 
@@ -62,7 +64,7 @@ function longWaits({ before, rows }: SpaceTime): readonly { frame: FrameIndex; m
 function lengthWord(
   layout: SpaceTimeLayout,
   { frame, ms }: { frame: FrameIndex; ms: number },
-): Word {
+): Label {
   const { scale: k, axis, turned, start, end } = layout;
   const text = ms < 100_000 ? `+${secondsText(Math.round(ms / 10) * 10)}` : `+${secondsText(ms)}`;
   const size = 11 * k;
@@ -86,11 +88,11 @@ function lengthWord(
 function times(
   { rows }: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
-  taken: readonly Word[],
-): readonly Word[] {
+  placer: LabelPlacer,
+  taken: readonly Label[],
+): readonly Label[] {
   const { scale: k, axis, turned, page } = layout;
-  for (const word of taken) placer.block(wordBox(word));
+  for (const word of taken) placer.block(labelBox(word));
   let last: number | null = null;
   return rows.flatMap(({ frame, nowMs }) => {
     if (nowMs === last) return [];

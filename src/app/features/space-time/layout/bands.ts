@@ -4,7 +4,7 @@ import type { Box, Point } from '../../stage/layout/numbers';
 import { secondsText, textWidth } from '../../stage/layout/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
-import { slid, type Placer, type Word } from './words';
+import { withShifts, type LabelPlacer, type Label } from './labels';
 import { spaceTime as t } from '../messages/space-time';
 
 /** How a node is, for its line. */
@@ -42,7 +42,7 @@ interface Gap {
 export interface LineMarks {
   readonly bands: readonly Band[];
   readonly gaps: readonly Gap[];
-  readonly words: readonly Word[];
+  readonly words: readonly Label[];
 }
 
 const THICK = 6;
@@ -63,12 +63,12 @@ export function brokerState(row: SpaceTimeRow, broker: BrokerId, column: number)
 export function lineMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
   until: number,
 ): LineMarks {
   const bands: Band[] = [];
   const gaps: Gap[] = [];
-  const words: Word[] = [];
+  const words: Label[] = [];
   const nodes: readonly (BrokerId | 'controller')[] = [
     ...data.brokers,
     ...(data.hasController ? ['controller' as const] : []),
@@ -133,7 +133,7 @@ function bandName(
   const size = 11 * k;
   const width = textWidth(text, { size, bold: true });
   const first = { x: from + 24 * k, y: across + 4 * k, anchor: 'start' } as const;
-  for (const { x, y } of slid([first], to - first.x - width)) {
+  for (const { x, y } of withShifts([first], to - first.x - width)) {
     const box = { x: x - 3 * k, y: across - 5 * k, width: width + 3 * k, height: 10 * k };
     if (x + width <= to && placer.crossings(box) === 0 && placer.take(box))
       return { x, y, text, size, box };
@@ -165,7 +165,7 @@ function gapOf(
 
 interface World {
   readonly layout: SpaceTimeLayout;
-  readonly placer: Placer;
+  readonly placer: LabelPlacer;
 }
 
 /** “paused 3.954 s”, where both ends are on the page; else without a length. */
@@ -173,7 +173,7 @@ function gapWord(
   node: BrokerId | 'controller',
   { value, from, to, begins, ends, row }: Segment<LineState>,
   { data, layout, placer }: World & { readonly data: SpaceTime },
-): Word | null {
+): Label | null {
   const { scale: k, turned } = layout;
   const across = lineOf(layout, node)?.across ?? 0;
   const endMs = data.rows.find(({ frame }) => frame === ends)?.nowMs;
@@ -189,7 +189,7 @@ function gapWord(
       ? [{ x: middle.x, y: first.y + 10, anchor: 'middle' }]
       : [
           { x: middle.x, y: middle.y + 4 * k, anchor: 'middle' },
-          ...slid([{ x: first.x, y: first.y + 4 * k, anchor: 'start' }], to - from - 100 * k),
+          ...withShifts([{ x: first.x, y: first.y + 4 * k, anchor: 'start' }], to - from - 100 * k),
         ],
     size: 11 * k,
     tone: 'ink',
@@ -201,7 +201,7 @@ function epochWords(
   node: BrokerId | 'controller',
   segments: readonly Segment<LineState>[],
   { layout, placer, isNamed }: World & { readonly isNamed: (from: number) => boolean },
-): readonly Word[] {
+): readonly Label[] {
   const { scale: k, turned } = layout;
   const across = lineOf(layout, node)?.across ?? 0;
   let last: string | null = null;
@@ -219,7 +219,7 @@ function epochWords(
       texts: turned ? [short] : to - from < 66 * k ? [short] : [t().epoch(epoch), short],
       places: turned
         ? [{ x: x + 9, y: y + 12, anchor: 'start' }]
-        : slid(
+        : withShifts(
             [
               { x: x + 6 * k, y: y - (isThick ? 10 : 7) * k, anchor: 'start' },
               { x: x + 6 * k, y: y + (isThick ? 18 : 15) * k, anchor: 'start' },

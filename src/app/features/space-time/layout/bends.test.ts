@@ -3,7 +3,7 @@ import type { Point } from '../../stage/layout/numbers';
 import { legsOf } from './arrows';
 import { sceneOf } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
-import type { Stroke } from './words';
+import type { Stroke } from './labels';
 
 function parts([from, to]: Stroke, [one, other]: Stroke): boolean {
   const side = ({ x, y }: Point): number =>

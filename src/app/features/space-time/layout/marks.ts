@@ -3,7 +3,7 @@ import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
 import type { Box, Point } from '../../stage/layout/numbers';
 import { textWidth } from '../../stage/layout/text';
 import { alongOf, boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
-import { wordBox, type Placer, type Word } from './words';
+import { labelBox, type LabelPlacer, type Label } from './labels';
 import { spaceTime as t } from '../messages/space-time';
 
 /** A flag where the leader's high watermark starts or moves. */
@@ -39,7 +39,7 @@ export interface RecordMark {
   /** Whether it registers another leader or ISR. */
   readonly isPartition: boolean;
   readonly label: string;
-  readonly words: readonly Word[];
+  readonly words: readonly Label[];
 }
 
 /** Where two logs begin to hold different records. */
@@ -57,7 +57,7 @@ const SIZE = 11;
 export function flagMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
 ): readonly FlagMark[] {
   const k = layout.scale;
   return flagRows(data).map(({ row, broker }): FlagMark => {
@@ -102,7 +102,7 @@ function flagRows(
 export function chipMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
 ): readonly ChipMark[] {
   return data.rows.flatMap((row) =>
     row.facts.flatMap((fact): ChipMark[] => {
@@ -162,7 +162,7 @@ function chipBox(chip: {
 export function recordMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
 ): readonly RecordMark[] {
   const k = layout.scale;
   const across = lineOf(layout, 'controller')?.across ?? 0;
@@ -196,8 +196,8 @@ const ZERO = { from: 0, to: 0 };
 /** What a record says, in lines under it: all of them, or its first. */
 function saysWords(
   { row, says }: { row: SpaceTimeRow; says: readonly string[] },
-  { layout, placer, across }: { layout: SpaceTimeLayout; placer: Placer; across: number },
-): readonly Word[] {
+  { layout, placer, across }: { layout: SpaceTimeLayout; placer: LabelPlacer; across: number },
+): readonly Label[] {
   const k = layout.scale;
   const along = alongOf(layout, row.frame);
   const sides = layout.turned
@@ -211,7 +211,7 @@ function saysWords(
   const wish = { size: SIZE * k, bold: false, mono: false };
   for (const lines of [says, says.slice(0, 2), says.slice(0, 1)]) {
     for (const { x, anchor } of sides) {
-      const words = lines.map((text, line): Word => ({
+      const words = lines.map((text, line): Label => ({
         key: `record ${row.frame} ${line}`,
         text,
         x,
@@ -220,8 +220,8 @@ function saysWords(
         ...wish,
         tone: 'ink2',
       }));
-      if (!words.every((word) => placer.isFree(wordBox(word)))) continue;
-      for (const word of words) placer.block(wordBox(word));
+      if (!words.every((word) => placer.isFree(labelBox(word)))) continue;
+      for (const word of words) placer.block(labelBox(word));
       return words;
     }
   }
@@ -232,7 +232,7 @@ function saysWords(
 export function divergenceMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
 ): readonly DivergenceMark[] {
   const k = layout.scale;
   const said = new Set<string>();

@@ -3,7 +3,7 @@ import type { SpaceTime } from '../../../../engine/space-time';
 import { clamp, type Box } from '../../stage/layout/numbers';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
-import { slid, type Placer, type Stroke, type Word } from './words';
+import { withShifts, type LabelPlacer, type Stroke, type Label } from './labels';
 
 /** The committed ISR along time: members lie inside of it, others outside. */
 export interface OutlineMark {
@@ -19,7 +19,7 @@ interface IsrSet {
   /** The frame it begins with; null: before the page. */
   readonly begins: FrameIndex | null;
   readonly ends: FrameIndex | null;
-  readonly word: Word | null;
+  readonly word: Label | null;
 }
 
 interface Strip {
@@ -32,7 +32,7 @@ interface Strip {
 export function outlineMark(
   data: SpaceTime,
   layout: SpaceTimeLayout,
-  placer: Placer,
+  placer: LabelPlacer,
   until: number,
 ): OutlineMark {
   const segments = segmentsOf(data, layout, ({ isr }) => isr, until);
@@ -107,8 +107,8 @@ function edges(
 /** “ISR {1,2,3}” at the start of a stretch, in the first area, and where that is taken in the last. */
 function setWord(
   { value, from, to }: Segment<readonly BrokerId[]>,
-  world: { strips: readonly Strip[]; layout: SpaceTimeLayout; placer: Placer },
-): Word | null {
+  world: { strips: readonly Strip[]; layout: SpaceTimeLayout; placer: LabelPlacer },
+): Label | null {
   const { layout, placer } = world;
   const { scale: k, turned } = layout;
   const areas = groups(value, world.strips);
@@ -125,7 +125,7 @@ function setWord(
     texts: turned ? [set] : to - from > 70 * k ? [`ISR ${set}`, set] : [set],
     places: turned
       ? [{ x: first.from + 4, y: under + 13, anchor: 'start' }]
-      : slid(
+      : withShifts(
           [
             { x: under + 6 * k, y: first.from + top, anchor: 'start' },
             { x: under + 6 * k, y: last.to - 5 * k, anchor: 'start' },

@@ -6,7 +6,7 @@ import { legsOf } from './arrows';
 import { alongOf, lineOf } from './layout';
 import { sceneOf, type Scene } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
-import { crosses, wordBox, type Stroke, type Word } from './words';
+import { crosses, labelBox, type Stroke, type Label } from './labels';
 
 const SCENARIOS = ['slow-follower', 'leader-crash', 'a-late-answer', 'cut-to-high-watermark'];
 
@@ -19,7 +19,7 @@ function overlap(one: Box, other: Box): boolean {
   );
 }
 
-function wordsOf({ words, axis }: Scene): readonly Word[] {
+function wordsOf({ words, axis }: Scene): readonly Label[] {
   return [...words, ...axis.times, ...axis.lengths];
 }
 
@@ -37,9 +37,9 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
         ...scene.divergences.map(({ box }) => box),
       ];
       words.forEach((word, index) => {
-        const box = wordBox(word);
+        const box = labelBox(word);
         const where = `“${word.text}” on the page from ${data.from}`;
-        const other = words.slice(index + 1).find((next) => overlap(box, wordBox(next)));
+        const other = words.slice(index + 1).find((next) => overlap(box, labelBox(next)));
         expect(other?.text, where).toBeUndefined();
         expect(
           marks.find((mark) => overlap(box, mark)),
@@ -93,7 +93,7 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
           ]),
         ),
       ];
-      return words.map((word) => strokes.some((stroke) => crosses(stroke, wordBox(word))));
+      return words.map((word) => strokes.some((stroke) => crosses(stroke, labelBox(word))));
     });
     expect(crossed.filter(Boolean).length / crossed.length).toBeLessThan(0.05);
   });

@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
-import { arrowWords } from './arrow-words';
+import { arrowLabels } from './arrow-labels';
 import { arrowMarks, legsOf, type ArrowMark } from './arrows';
 import { axisMark, type AxisMark } from './axis';
 import { lineMarks, type LineMarks } from './bands';
@@ -20,7 +20,7 @@ import { outlineMark, type OutlineMark } from './outline';
 import { produceMarks, type ProduceMark } from './produce-requests';
 import { grow } from '../../stage/layout/numbers';
 import { knownUntil } from './segments';
-import { Placer, type Stroke, type Word } from './words';
+import { LabelPlacer, type Stroke, type Label } from './labels';
 
 /** Everything on a page that does not depend on the playhead. */
 export interface Scene {
@@ -33,7 +33,7 @@ export interface Scene {
   readonly divergences: readonly DivergenceMark[];
   readonly arrows: readonly ArrowMark[];
   readonly promises: readonly ProduceMark[];
-  readonly words: readonly Word[];
+  readonly words: readonly Label[];
   /** Along: where the known part ends. */
   readonly until: number;
 }
@@ -52,7 +52,7 @@ export function sceneOf(
   const until =
     blankAfter === null || blankAfter >= whole.to - 1 ? layout.end : alongOf(layout, blankAfter);
   const { width, height, start, end, turned } = layout;
-  const placer = new Placer(
+  const placer = new LabelPlacer(
     turned
       ? {
           x: layout.axis.line + 4,
@@ -62,7 +62,11 @@ export function sceneOf(
         }
       : { x: start, y: 0, width: width - start, height },
   );
-  const axis = axisMark(data, layout, turned ? new Placer({ x: 0, y: 0, width, height }) : placer);
+  const axis = axisMark(
+    data,
+    layout,
+    turned ? new LabelPlacer({ x: 0, y: 0, width, height }) : placer,
+  );
   const arrows = withBends(arrowMarks(data, layout, until), layout);
   const chips = chipMarks(data, layout, placer);
   const flags = flagMarks(data, layout, placer);
@@ -89,7 +93,7 @@ export function sceneOf(
     ...outline.sets.flatMap(({ word }) => (word === null ? [] : [word])),
     ...lines.words,
     ...records.flatMap((record) => record.words),
-    ...arrowWords(arrows, layout, placer),
+    ...arrowLabels(arrows, layout, placer),
   ];
   return {
     axis,

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { legsOf, passed, type ArrowMark, type ArrowState } from '../layout/arrows';
+  import { legsOf, travelledPart, type ArrowMark, type ArrowState } from '../layout/arrows';
   import type { SpaceTimeLayout } from '../layout/layout';
   import type { Point } from '../../stage/layout/numbers';
 
@@ -27,11 +27,13 @@
   const legs = $derived(legsOf(mark));
   const way = $derived(legs.map(line).join(''));
   const done = $derived(
-    state === 'underWay' ? legs.map((leg) => line(passed(leg, layout, playhead))).join('') : null,
+    state === 'underWay'
+      ? legs.map((leg) => line(travelledPart(leg, layout, playhead))).join('')
+      : null,
   );
   const waited = $derived(
     state === 'underWay' && mark.wait !== null && along(mark.wait.line[0]) <= playhead
-      ? passed(mark.wait.line, layout, playhead)
+      ? travelledPart(mark.wait.line, layout, playhead)
       : null,
   );
   const tip = $derived(mark.wait === null ? mark.way[1] : mark.wait.last);

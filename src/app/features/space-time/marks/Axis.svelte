@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { AxisMark } from '../layout/axis';
   import type { Point } from '../../stage/layout/numbers';
-  import Words from './Words.svelte';
+  import Labels from './Labels.svelte';
 
   interface Props {
     readonly axis: AxisMark;
@@ -28,5 +28,5 @@
 {#each axis.waits as { key, strokes } (key)}
   <path d={strokes} stroke="var(--ink2)" stroke-width={1.3 * k} />
 {/each}
-<Words words={times} halo="none" />
-<Words words={axis.lengths} halo="none" />
+<Labels words={times} halo="none" />
+<Labels words={axis.lengths} halo="none" />

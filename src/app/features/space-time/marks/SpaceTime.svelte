@@ -11,12 +11,12 @@
   import type { SpaceTime } from '../../../../worker/protocol';
   import ArrowLine from './ArrowLine.svelte';
   import Axis from './Axis.svelte';
-  import Ground from './Ground.svelte';
+  import Background from './Background.svelte';
   import Heads from './Heads.svelte';
   import Marks from './Marks.svelte';
   import Pick from './Pick.svelte';
   import ProduceRequests from './ProduceRequests.svelte';
-  import Words from './Words.svelte';
+  import Labels from './Labels.svelte';
 
   interface Props {
     readonly data: SpaceTime;
@@ -74,7 +74,7 @@
   <clipPath id="{patterns}-plot"
     ><rect x={plot.x} y={plot.y} width={plot.width} height={plot.height} /></clipPath
   >
-  <g clip-path="url(#{patterns}-plot)"><Ground {scene} {layout} /></g>
+  <g clip-path="url(#{patterns}-plot)"><Background {scene} {layout} /></g>
   {#if isHere && blankAfter === null}
     <rect
       x={later.x}
@@ -165,7 +165,7 @@
       onpick(what, frame);
     }}
   />
-  <Words words={scene.words} />
+  <Labels words={scene.words} />
   <Heads
     {heads}
     scale={k}

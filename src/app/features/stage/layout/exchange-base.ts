@@ -14,7 +14,7 @@ export interface Exchange {
   readonly request: readonly string[];
   /** `now`: it travels in this frame; `before`: it did; `none`: no arrow. */
   readonly sent: 'now' | 'before' | 'none';
-  readonly answer: Answer | null;
+  readonly answer: ExchangeResponse | null;
   /** The answer travels back to whoever asked. */
   readonly answered: boolean;
   /** Stopped at the broker's edge: nothing was done. */
@@ -24,14 +24,14 @@ export interface Exchange {
 }
 
 /** What whoever asked hears. */
-export interface Answer {
+export interface ExchangeResponse {
   readonly tone: 'ok' | 'bad' | 'neutral';
   readonly error: string | null;
   readonly words: readonly string[];
 }
 
 /** An exchange that is stopped at the broker's edge. */
-export function refused(
+export function rejected(
   frame: FrameData,
   given: Pick<Exchange, 'who' | 'broker' | 'request'> & {
     readonly error: string;
@@ -39,7 +39,7 @@ export function refused(
   },
 ): Exchange {
   const { error, words, ...rest } = given;
-  const answer: Answer = { tone: 'bad', error, words };
+  const answer: ExchangeResponse = { tone: 'bad', error, words };
   return { ...base(frame), ...rest, sent: 'now', answered: true, blocked: true, answer };
 }
 

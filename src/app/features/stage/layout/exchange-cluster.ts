@@ -1,5 +1,5 @@
 import type { FrameData } from '../../../../worker/protocol';
-import { base, leaderOf, refused, values, type Exchange } from './exchange-base';
+import { base, leaderOf, rejected, values, type Exchange } from './exchange-base';
 import { stage as t } from '../messages/stage';
 
 type Event = FrameData['event'];
@@ -28,7 +28,7 @@ function answered(event: Of<'ClientAnswered'>, frame: FrameData): Exchange {
   const { broker, error } = event;
   const request = requestWords()[event.api];
   if (error !== null) {
-    return refused(frame, { who: 'consumer', broker, request, error, words: [] });
+    return rejected(frame, { who: 'consumer', broker, request, error, words: [] });
   }
   const words = answerOf(event);
   return {
@@ -71,7 +71,7 @@ function operated(event: Of<'ElectionAnswered'>, frame: FrameData): Exchange {
   const request = [t().elect, event.election];
   const broker = leaderOf(frame);
   if (event.error !== null) {
-    return refused(frame, { who: 'operator', broker, request, error: event.error, words: [] });
+    return rejected(frame, { who: 'operator', broker, request, error: event.error, words: [] });
   }
   const answer = { tone: 'ok', error: null, words: [t().done] } as const;
   return { ...base(frame), who: 'operator', broker, request, answer };

@@ -4,11 +4,11 @@ import {
   epochWord,
   leaderOf,
   produceRequestOf,
-  refused,
+  rejected,
   values,
   waitsWord,
   wordsOf,
-  type Answer,
+  type ExchangeResponse,
   type Exchange,
 } from './exchange-base';
 import { clusterExchange } from './exchange-cluster';
@@ -30,7 +30,7 @@ export function exchangeOf(frame: FrameData): Exchange {
     case 'ProduceAbandoned':
       return waited(event, frame);
     case 'ProduceRejected':
-      return refused(frame, {
+      return rejected(frame, {
         who: 'producer',
         broker: event.broker,
         request: [values(event.values), `acks=${event.acks}`, ...epochWord(event)],
@@ -128,7 +128,7 @@ function waited(
 function reading(event: Of<'RecordsRead' | 'ReadRejected'>, frame: FrameData): Exchange {
   if (event.type === 'ReadRejected') {
     const { start, end, requested } = event.range;
-    return refused(frame, {
+    return rejected(frame, {
       who: 'consumer',
       broker: event.broker,
       request: [t().read, t().from(requested)],
@@ -163,7 +163,7 @@ function identity(
   const who = [`id ${event.producerId}`, t().epoch(event.producerEpoch)];
   switch (event.type) {
     case 'ProducerOpened': {
-      const answer: Answer = { tone: 'ok', error: null, words: [`✓ ${who.join(' ')}`] };
+      const answer: ExchangeResponse = { tone: 'ok', error: null, words: [`✓ ${who.join(' ')}`] };
       return { ...made, request: [t().open, quoted(event.name)], answer };
     }
     case 'ProducerEpochRegistered':
@@ -173,7 +173,7 @@ function identity(
         answer: { tone: 'ok', error: null, words: [t().registered] },
       };
     case 'ProducerRejected':
-      return refused(frame, {
+      return rejected(frame, {
         who: 'producer',
         broker: made.broker,
         request: [t().register, ...who],
@@ -201,7 +201,7 @@ function operated(
   const name = event.type === 'PromotionRejected' ? [t().promote] : wordsOf(event.command);
   const known = frame.view.brokers.some(({ brokerId }) => brokerId === event.broker);
   const target = event.broker === null ? [] : [t().broker2(event.broker)];
-  return refused(frame, {
+  return rejected(frame, {
     who: 'operator',
     broker: known && event.broker !== null ? event.broker : leaderOf(frame),
     request: [...name, ...target],

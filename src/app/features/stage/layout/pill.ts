@@ -22,7 +22,7 @@ export interface PillMark {
   readonly title: string | null;
 }
 
-export interface PillWish {
+export interface PillOptions {
   readonly lines: readonly string[];
   readonly tone: Tone;
   /** The point that `anchor` names, and the middle of the first line's box. */
@@ -40,7 +40,7 @@ export interface PillWish {
 /** Type in a box: a little smaller where lanes are low, never under 11 px. */
 export function pillFont(
   layout: StageLayout,
-  wish: Pick<PillWish, 'mono' | 'bold' | 'small'>,
+  wish: Pick<PillOptions, 'mono' | 'bold' | 'small'>,
 ): Font {
   const size = (layout.compact || wish.small === true ? 11 : 12) * layout.scale;
   return { size, mono: wish.mono ?? false, bold: wish.bold ?? false };
@@ -56,7 +56,7 @@ function lineStep(layout: StageLayout): number {
   return 14.5 * layout.scale;
 }
 
-export function pill(wish: PillWish, layout: StageLayout): PillMark {
+export function pill(wish: PillOptions, layout: StageLayout): PillMark {
   const { lines, tone, anchor = 'start', dashed = false, round = false, title = null } = wish;
   const font = pillFont(layout, wish);
   const text = Math.max(0, ...lines.map((line) => textWidth(line, font)));

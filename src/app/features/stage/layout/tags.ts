@@ -5,7 +5,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { LaneLayout, StageLayout } from './layout';
 import { rightOf } from './numbers';
-import { pill, type PillMark, type PillWish } from './pill';
+import { pill, type PillMark, type PillOptions } from './pill';
 import { stage as t } from '../messages/stage';
 
 /** The labels on the upper edge of a lane, from left to right. */
@@ -18,7 +18,7 @@ export interface TagRow {
   readonly right: number;
 }
 
-type Tag = Pick<PillWish, 'lines' | 'tone' | 'mono' | 'bold' | 'dashed'>;
+type Tag = Pick<PillOptions, 'lines' | 'tone' | 'mono' | 'bold' | 'dashed'>;
 
 /** What a closed cluster does not keep. */
 const FORGOTTEN = { tone: 'neutral', dashed: true } as const;

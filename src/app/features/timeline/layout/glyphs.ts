@@ -187,10 +187,10 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
 };
 
 /** How much a mark stands out among its neighbours. */
-export type Loudness = 'loud' | 'heard' | 'quiet';
+export type Emphasis = 'loud' | 'heard' | 'quiet';
 
 /** Kinds by what they tell, the most first, and how loud they are drawn: who leads, then the ISR and what goes wrong. */
-const ORDER: readonly (readonly [Loudness, readonly Mark[]])[] = [
+const ORDER: readonly (readonly [Emphasis, readonly Mark[]])[] = [
   ['loud', ['leaderless', 'elected']],
   ['heard', ['isrShrank', 'isrGrew', 'truncated']],
   ['heard', ['refused', 'unknown', 'fetchFailed', 'rejected']],
@@ -219,11 +219,11 @@ export function glyphOf(mark: Mark): Glyph {
 }
 
 /** Rank of a kind when there is no room for all: 0 is the most telling. */
-export function telling(mark: Mark): number {
+export function priorityOf(mark: Mark): number {
   return RANKS.get(mark)?.rank ?? ORDER.length;
 }
 
 /** How loud a kind is drawn; breaks of invariants have squares of their own, louder than all. */
-export function loudnessOf(mark: Mark): Loudness {
+export function emphasisOf(mark: Mark): Emphasis {
   return RANKS.get(mark)?.loudness ?? 'quiet';
 }

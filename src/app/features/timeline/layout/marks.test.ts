@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { InvariantInfo, Mark } from '../../../../worker/protocol';
-import { GLYPHS, loudnessOf, telling } from './glyphs';
+import { GLYPHS, emphasisOf, priorityOf } from './glyphs';
 import { violationMarks, MARK_SPACING, placeMarks } from './marks';
 import { frameScale } from './scale';
 import { chapterOverview } from './testing/chapter';
@@ -42,22 +42,22 @@ describe('placeMarks', () => {
   });
 });
 
-describe('loudnessOf', () => {
+describe('emphasisOf', () => {
   it('is loudest for elections, heard for the ISR and what goes wrong, quiet for the rest', () => {
-    expect((['elected', 'leaderless'] as const).map(loudnessOf)).toEqual(['loud', 'loud']);
-    expect((['isrShrank', 'isrGrew', 'refused'] as const).map(loudnessOf)).toEqual([
+    expect((['elected', 'leaderless'] as const).map(emphasisOf)).toEqual(['loud', 'loud']);
+    expect((['isrShrank', 'isrGrew', 'refused'] as const).map(emphasisOf)).toEqual([
       'heard',
       'heard',
       'heard',
     ]);
     const rest = ['clock', 'fetch', 'highWatermark', 'acknowledged', 'routine', 'learned'] as const;
-    expect(new Set(rest.map(loudnessOf))).toEqual(new Set(['quiet']));
+    expect(new Set(rest.map(emphasisOf))).toEqual(new Set(['quiet']));
   });
 
   it('never hides a louder mark behind a quieter one', () => {
     const order = ['loud', 'heard', 'quiet'];
-    const marks = (Object.keys(GLYPHS) as Mark[]).toSorted((a, b) => telling(a) - telling(b));
-    const places = marks.map((mark) => order.indexOf(loudnessOf(mark)));
+    const marks = (Object.keys(GLYPHS) as Mark[]).toSorted((a, b) => priorityOf(a) - priorityOf(b));
+    const places = marks.map((mark) => order.indexOf(emphasisOf(mark)));
     expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 });

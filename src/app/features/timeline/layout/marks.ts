@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../../../core/ids';
 import type { InvariantInfo, Overview } from '../../../../worker/protocol';
-import { telling } from './glyphs';
+import { priorityOf } from './glyphs';
 import type { FrameScale } from './scale';
 
 /** Least distance of two marks. */
@@ -69,7 +69,9 @@ export function placeMarks(
     x: scale.center(mark.frame) - (squares.has(mark.frame) ? aside : 0),
   }));
   return placed
-    .toSorted((one, other) => telling(one.mark) - telling(other.mark) || one.frame - other.frame)
+    .toSorted(
+      (one, other) => priorityOf(one.mark) - priorityOf(other.mark) || one.frame - other.frame,
+    )
     .filter(({ x }) => taken.tryAdd(x))
     .sort((one, other) => one.frame - other.frame);
 }

@@ -3,14 +3,14 @@
   import { onMount } from 'svelte';
   import type { RunInfo } from '../../../../worker/protocol';
   import type { VideoScript } from '../layout/script';
-  import { choicesOf, keepChoices, storedChoices, type ExportChoices } from './export-choices';
+  import { choicesOf, saveChoices, savedChoices, type ExportChoices } from './export-choices';
   import Dialog from '../../../ui/Dialog.svelte';
   import { scriptOfRun } from '../script-of-run';
   import ExportForm from './ExportForm.svelte';
   import ExportProgress from './ExportProgress.svelte';
   import ExportResult from './ExportResult.svelte';
   import { Exporter } from './exporter.svelte';
-  import type { Asked, ExportPlan } from './plan';
+  import type { RequestedRange, ExportPlan } from './plan';
   import { supportOf } from './support';
   import { getRunContext } from '../../../run/context';
 
@@ -31,10 +31,10 @@
   }
 
   const isDark = getComputedStyle(document.documentElement).colorScheme === 'dark';
-  let choices = $state.raw(choicesOf(storedChoices(), isDark ? 'dark' : 'light'));
+  let choices = $state.raw(choicesOf(savedChoices(), isDark ? 'dark' : 'light'));
 
   // svelte-ignore state_referenced_locally
-  let frames = $state.raw<Asked>({
+  let frames = $state.raw<RequestedRange>({
     part: choices.format === 'gif' && narrative.step !== null ? 'beat' : 'all',
     from: String(narrative.step?.firstFrame ?? 0),
     to: String(narrative.step?.frame ?? run.frames - 1),
@@ -45,7 +45,7 @@
 
   function choose(next: ExportChoices): void {
     choices = next;
-    keepChoices(next);
+    saveChoices(next);
   }
 
   function start(script: VideoScript, plan: ExportPlan, name: string): void {
@@ -83,7 +83,7 @@
         again={tried}
         beat={narrative.step}
         onchange={choose}
-        onask={(next: Asked) => {
+        onask={(next: RequestedRange) => {
           frames = next;
         }}
         onexport={(plan: ExportPlan, name: string) => {

@@ -10,7 +10,7 @@
     planOf,
     rangeOf,
     widthOf,
-    type Asked,
+    type RequestedRange,
     type ExportPlan,
   } from './plan';
   import type { Support } from './support';
@@ -20,13 +20,13 @@
     readonly script: VideoScript;
     readonly support: Support;
     readonly choices: ExportChoices;
-    readonly asked: Asked;
+    readonly asked: RequestedRange;
     /** Whether one comes back to the form: its button takes the focus. */
     readonly again: boolean;
     /** The beat at which one stands; null: at none. */
     readonly beat: StepInfo | null;
     readonly onchange: (choices: ExportChoices) => void;
-    readonly onask: (asked: Asked) => void;
+    readonly onask: (asked: RequestedRange) => void;
     /** `name` of the file, without an ending. */
     readonly onexport: (plan: ExportPlan, name: string) => void;
   }

@@ -38,7 +38,7 @@ export function withFormat(choices: ExportChoices, format: VideoFormat): ExportC
   };
 }
 
-/** What was chosen last, from the text that {@link keepChoices} stored; what is missing or wrong is as usual. */
+/** What was chosen last, from the text that {@link saveChoices} stored; what is missing or wrong is as usual. */
 export function choicesOf(text: string | null, theme: 'light' | 'dark'): ExportChoices {
   const given = fieldsOf(text);
   const { format, height, fps, pace } = given;
@@ -70,11 +70,11 @@ function oneOf<Item>(items: readonly Item[], value: unknown): Item {
 }
 
 /** What was stored, or null. */
-export function storedChoices(): string | null {
+export function savedChoices(): string | null {
   return readSaved(KEY);
 }
 
 /** Keeps the choices for the next video. */
-export function keepChoices(choices: ExportChoices): void {
+export function saveChoices(choices: ExportChoices): void {
   writeSaved(KEY, JSON.stringify(choices));
 }

@@ -9,7 +9,7 @@ import { bitrateOf } from '../layout/size';
 import { stageColumns } from '../../stage/layout/columns';
 import type { ExportChoices } from './export-choices';
 import type { Session } from '../../../run/session.svelte';
-import { Drawing, laidOut } from './drawing.svelte';
+import { FrameRenderer, layoutSize } from './frame-renderer.svelte';
 import { Moments } from './moments';
 import { widthOf } from './plan';
 
@@ -96,11 +96,11 @@ export class Exporter {
     const brokers = run.config.brokers;
     const moments = new Moments(
       this.session,
-      stageColumns({ ...stageArea(laidOut(size)), brokers }),
+      stageColumns({ ...stageArea(layoutSize(size)), brokers }),
     );
     this.phase = { kind: 'working', done: 0, total: totalOf(pictures), secondsLeft: null };
     const encoder = new Encoder(options);
-    const drawing = new Drawing({ run, scenario: script.scenario, ...size, theme });
+    const drawing = new FrameRenderer({ run, scenario: script.scenario, ...size, theme });
     signal.addEventListener('abort', encoder.end, { once: true });
     try {
       await encoder.begin();
@@ -114,7 +114,7 @@ export class Exporter {
 
   private async encode(parts: {
     readonly pictures: readonly VideoStill[];
-    readonly drawing: Drawing;
+    readonly drawing: FrameRenderer;
     readonly moments: Moments;
     readonly encoder: Encoder;
     readonly signal: AbortSignal;

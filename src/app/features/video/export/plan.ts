@@ -23,14 +23,14 @@ export interface FrameRange {
 }
 
 /** Which frames a person asks for: `from` and `to` as they were typed, for `frames`. */
-export interface Asked {
+export interface RequestedRange {
   readonly part: 'all' | 'beat' | 'frames';
   readonly from: string;
   readonly to: string;
 }
 
 /** The frames that are asked for; NaN for what is no number of a frame. */
-export function rangeOf(asked: Asked, beat: StepInfo | null, last: number): FrameRange {
+export function rangeOf(asked: RequestedRange, beat: StepInfo | null, last: number): FrameRange {
   if (asked.part === 'beat' && beat !== null) return { from: beat.firstFrame, to: beat.frame };
   if (asked.part !== 'frames') return { from: 0, to: last };
   return { from: numberOf(asked.from), to: numberOf(asked.to) };

@@ -1,7 +1,7 @@
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Ms } from '../../../../core/ids';
 import { questionText } from './pacing';
-import type { VideoScript, Shot, Words } from './script';
+import type { VideoScript, Shot, Caption } from './script';
 
 /** A text and when it stands: `fromMs` inclusive, `toMs` exclusive, in ms of the film. */
 export interface Cue {
@@ -37,7 +37,7 @@ function stretches(shots: readonly Shot[], textOf: (shot: Shot) => string | null
   return cues;
 }
 
-function captionOf(script: VideoScript, words: Words): string | null {
+function captionOf(script: VideoScript, words: Caption): string | null {
   switch (words.kind) {
     case 'silent':
       return null;

@@ -1,17 +1,17 @@
 import type { FrameIndex, Ms } from '../../../../core/ids';
-import type { VideoScript, Shot, Words } from './script';
+import type { VideoScript, Shot, Caption } from './script';
 
 /** What a picture of the film shows; equal values are equal pictures. */
-export interface Shown {
+export interface VideoFrameState {
   /** Position of the playhead: frames, with the fraction of the motion. */
   readonly position: number;
-  readonly words: Words;
+  readonly words: Caption;
   readonly foldMs: Ms | null;
 }
 
 /** One picture and for how many video frames in a row it stands. */
 export interface VideoStill {
-  readonly shown: Shown;
+  readonly shown: VideoFrameState;
   readonly count: number;
 }
 
@@ -42,7 +42,10 @@ export function lastFrameOf(shots: readonly Shot[]): FrameIndex {
  * The picture that stands for a film: its title over a frame that tells something, its first answer or the middle, or
  * where it is cut before that, its last.
  */
-export function posterOf({ questions, beats, frames }: VideoScript, shots: readonly Shot[]): Shown {
+export function posterOf(
+  { questions, beats, frames }: VideoScript,
+  shots: readonly Shot[],
+): VideoFrameState {
   const middle = beats[Math.floor(beats.length / 2)]?.frame ?? frames.length - 1;
   const position = questions[0]?.answeredAt ?? middle;
   return {
@@ -58,7 +61,7 @@ export function posterOf({ questions, beats, frames }: VideoScript, shots: reado
  */
 export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoStill[] {
   const total = Math.max(1, Math.round((videoMs(shots) * fps) / 1_000));
-  const pictures: { shown: Shown; count: number }[] = [];
+  const pictures: { shown: VideoFrameState; count: number }[] = [];
   let key = '';
   let at = 0;
   let start = 0;
@@ -81,7 +84,7 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
 }
 
 /** What a shot shows so many ms after its beginning. */
-function shownIn({ ms, frame, moves, words, foldMs }: Shot, sinceMs: Ms): Shown {
+function shownIn({ ms, frame, moves, words, foldMs }: Shot, sinceMs: Ms): VideoFrameState {
   // Never quite the frame before: at its place the neighbour's motion would be drawn.
   const progress = moves ? Math.max(0.001, Math.min(1, sinceMs / ms)) : 1;
   const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;

@@ -2,7 +2,7 @@ import { firstIndex } from '../../../../core/first-index';
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
-import { letterOf, type VideoScript, type Shot, type Words } from './script';
+import { letterOf, type VideoScript, type Shot, type Caption } from './script';
 
 /** Durations in ms of the film at pace 1. */
 const TITLE_MS = 3_000;
@@ -109,7 +109,7 @@ function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] 
     const row = script.frames[frame];
     if (row === undefined) continue;
     const isClock = row.kind === 'ClockAdvanced';
-    const words: Words = isClock
+    const words: Caption = isClock
       ? { kind: 'silent' }
       : { kind: 'told', text: row.sentence, at: frame, letter: null };
     const moves = movesTo(script, frame, words);
@@ -123,8 +123,8 @@ function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] 
 function beatShots(script: VideoScript, { from, to, beat, answers }: Part): readonly Cut[] {
   const text = beat?.text ?? script.frames[to]?.sentence ?? '';
   const letter = answers === null ? null : letterOf(answers.right);
-  const told: Words = { kind: 'told', text, at: to, letter };
-  const words: Words = answers === null ? told : { kind: 'silent' };
+  const told: Caption = { kind: 'told', text, at: to, letter };
+  const words: Caption = answers === null ? told : { kind: 'silent' };
   const shots: Cut[] = [];
   for (let frame = from; frame <= to; frame += 1) shots.push(...movesTo(script, frame, words));
   const left = Math.max(REST_MS, readingMs(text) - sumOf(shots, told));
@@ -132,7 +132,7 @@ function beatShots(script: VideoScript, { from, to, beat, answers }: Part): read
 }
 
 /** How a frame is reached: the fold of the time before it, a breath before a fault, the move, a rest. */
-function movesTo(script: VideoScript, frame: FrameIndex, words: Words): readonly Cut[] {
+function movesTo(script: VideoScript, frame: FrameIndex, words: Caption): readonly Cut[] {
   if (frame === 0) return [];
   const { gaps, faults } = script;
   const at = firstIndex(0, gaps.length, (place) => (gaps[place]?.frame ?? 0) >= frame);
@@ -150,7 +150,7 @@ function movesTo(script: VideoScript, frame: FrameIndex, words: Words): readonly
 }
 
 /** The time for which these words stand in the shots. */
-function sumOf(shots: readonly Cut[], words: Words): Ms {
+function sumOf(shots: readonly Cut[], words: Caption): Ms {
   return shots.filter((shot) => shot.words === words).reduce((sum, { ms }) => sum + ms, 0);
 }
 

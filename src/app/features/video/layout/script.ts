@@ -23,7 +23,7 @@ export interface VideoScript {
 }
 
 /** What stands below the stage. */
-export type Words =
+export type Caption =
   | { readonly kind: 'title' }
   /** Nothing but the line of the frame: what moves is the answer. */
   | { readonly kind: 'silent' }
@@ -44,7 +44,7 @@ export interface Shot {
   readonly frame: FrameIndex;
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
-  readonly words: Words;
+  readonly words: Caption;
   /** Virtual ms that are skipped here, with a mark; null: none. */
   readonly foldMs: Ms | null;
   /** Name of the beat to whose part of the film it belongs. */

@@ -3,14 +3,14 @@ import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import type { LaneLayout } from '../layout';
 import { rightOf } from '../numbers';
-import { pill, type PillMark, type PillWish } from '../pill';
+import { pill, type PillMark, type PillOptions } from '../pill';
 import type { TagRow } from '../tags';
 import type { KafkaLayout } from './layout';
 import { brokerWord, metadataBehind, setText } from './registered';
 import { processStates } from '../../../../../models/common/messages/process-state';
 import { kafkaStage as t } from '../../messages/kafka-stage';
 
-type Tag = Pick<PillWish, 'lines' | 'tone' | 'mono' | 'bold' | 'dashed'>;
+type Tag = Pick<PillOptions, 'lines' | 'tone' | 'mono' | 'bold' | 'dashed'>;
 
 /** The labels on the upper edges of the lanes: the committed ISR with what was proposed, and states. */
 export function kafkaTags({ frame }: Moment, layout: KafkaLayout): readonly TagRow[] {

@@ -181,7 +181,7 @@ export function linkStates({ links }: View): readonly LinkState[] {
 }
 
 /** Whether a link was as it is now in an earlier view, in each of its directions. */
-export function stoodIn({ links }: View, { link, both }: LinkState): boolean {
+export function wasUnchangedIn({ links }: View, { link, both }: LinkState): boolean {
   const has = (one: LinkView): boolean => links.some((other) => isLike(one, other));
   return has(link) && (!both || has(turned(link)));
 }

@@ -1,7 +1,7 @@
 import type { BrokerId, EndPoint } from '../../../../../../core/ids';
 import type { Moment } from '../../../../../run/moment';
 import { isBackgroundTraffic } from '../message-words';
-import { linkStates, stoodIn, trafficOf, type LinkState, type Traffic } from '../traffic';
+import { linkStates, wasUnchangedIn, trafficOf, type LinkState, type Traffic } from '../traffic';
 
 /** What comes first where room is short: the link that this frame set, what it ended, what it sent or held. */
 const RANK = { set: 0, ended: 1, sent: 2, routine: 3, link: 4, older: 5 };
@@ -44,7 +44,7 @@ export function entriesOf(moment: Moment, phone: boolean): readonly Entry[] {
   const links = linkStates(view).map((state): Entry => {
     // Of the ends of a link, the leader counts as asked.
     const route = routeOf(state.link, state.link.from === view.partition.leader, phone);
-    const rank = stoodIn(before, state) ? RANK.link : RANK.set;
+    const rank = wasUnchangedIn(before, state) ? RANK.link : RANK.set;
     return { kind: 'link', key: state.key, route, rank, state };
   });
   const wasDue = new Map(before.messages.map(({ id, dueMs }) => [id, dueMs]));

@@ -5,7 +5,7 @@ import { textWidth } from '../../stage/layout/text';
 type Tone = 'ink' | 'ink2' | 'accent' | 'ok' | 'bad';
 
 /** Words in their place; y is the baseline. */
-export interface Word {
+export interface Label {
   readonly key: string;
   readonly text: string;
   readonly x: number;
@@ -18,10 +18,10 @@ export interface Word {
 }
 
 /** A place where words may stand. */
-export type Place = Pick<Word, 'x' | 'y' | 'anchor'>;
+export type Place = Pick<Label, 'x' | 'y' | 'anchor'>;
 
 /** What is to be written, the longest first, and where it may stand, the best place first. */
-export interface Wish {
+export interface LabelRequest {
   readonly key: string;
   readonly texts: readonly string[];
   readonly places: readonly Place[];
@@ -32,7 +32,7 @@ export interface Wish {
 }
 
 /** The box around words. */
-export function wordBox(word: Omit<Word, 'key' | 'tone'>): Box {
+export function labelBox(word: Omit<Label, 'key' | 'tone'>): Box {
   const { text, x, y, anchor, size, bold, mono } = word;
   const width = textWidth(text, { size, bold, mono });
   const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2;
@@ -74,7 +74,7 @@ export function crosses([a, b]: Stroke, box: Box): boolean {
 }
 
 /** Finds places for words and marks so that none covers another; what has no room is left out. */
-export class Placer {
+export class LabelPlacer {
   private readonly taken: Box[] = [];
   private readonly strokes: Stroke[] = [];
   private readonly bounds: Box;
@@ -117,23 +117,23 @@ export class Placer {
   }
 
   /** The first text at the first free place with the fewest lines through it; null where none is free. */
-  write(wish: Wish): Word | null {
+  write(wish: LabelRequest): Label | null {
     const word = this.clearest(wish);
     if (word === null) return null;
-    const { x, width, ...rows } = wordBox(word);
+    const { x, width, ...rows } = labelBox(word);
     // Words beside one another stay apart.
     this.block({ ...rows, x: x - 0.3 * word.size, width: width + 0.6 * word.size });
     return word;
   }
 
-  private clearest(wish: Wish): Word | null {
+  private clearest(wish: LabelRequest): Label | null {
     const { key, size, tone = 'ink2', bold = false, mono = false } = wish;
-    let best: Word | null = null;
+    let best: Label | null = null;
     let fewest = Infinity;
     for (const text of wish.texts) {
       for (const place of wish.places) {
         const word = { key, tone, text, ...place, size, bold, mono };
-        const box = wordBox(word);
+        const box = labelBox(word);
         const count = this.isFree(box) ? this.crossings(box) : Infinity;
         if (count === 0) return word;
         if (count < fewest) [best, fewest] = [word, count];
@@ -144,7 +144,7 @@ export class Placer {
 }
 
 /** The places, and after them the same further right in steps, by at most `room` px. */
-export function slid(places: readonly Place[], room: number): readonly Place[] {
+export function withShifts(places: readonly Place[], room: number): readonly Place[] {
   const step = 12;
   const steps = clamp(Math.floor(room / step), { min: 0, max: 12 });
   return Array.from({ length: steps + 1 }, (_, index) =>

@@ -1,10 +1,10 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Word } from '../layout/words';
+  import type { Label } from '../layout/labels';
 
   interface Props {
-    readonly words: readonly Word[];
+    readonly words: readonly Label[];
     /** Colour around the letters, so that no line runs through them. */
     readonly halo?: string;
   }

@@ -1,13 +1,13 @@
 import { flushSync, mount, unmount } from 'svelte';
 import type { RunInfo } from '../../../../worker/protocol';
-import type { Shown } from '../layout/frames';
+import type { VideoFrameState } from '../layout/frames';
 import type { VideoScript } from '../layout/script';
 import type { Moment } from '../../../run/moment';
 import VideoFrame from '../VideoFrame.svelte';
 import { stylesheetText } from './stylesheet';
 
 /** What a drawing is made for. */
-export interface DrawingOptions {
+export interface RenderOptions {
   readonly run: RunInfo;
   readonly scenario: VideoScript['scenario'];
   /** Size of a picture in px. */
@@ -25,7 +25,13 @@ const STAGE_MS = 15_000;
 const SMALLEST_WIDTH = 960;
 
 /** Size in px for which a picture of some size is laid out: it has the same form. */
-export function laidOut({ width, height }: { readonly width: number; readonly height: number }): {
+export function layoutSize({
+  width,
+  height,
+}: {
+  readonly width: number;
+  readonly height: number;
+}): {
   readonly width: number;
   readonly height: number;
 } {
@@ -37,17 +43,21 @@ export function laidOut({ width, height }: { readonly width: number; readonly he
  * Draws pictures of a film: the component that is filmed stands in the document unseen, and what it shows is painted
  * by the browser on a canvas, from the page's own styles. Nothing is drawn a second way.
  */
-export class Drawing {
+export class FrameRenderer {
   private readonly host = document.createElement('div');
   private readonly canvas: OffscreenCanvas;
   private readonly context: OffscreenCanvasRenderingContext2D;
   private readonly component: Record<string, unknown>;
   private moment = $state.raw<Moment | null>(null);
-  private shown = $state.raw<Shown>({ position: 0, words: { kind: 'title' }, foldMs: null });
+  private shown = $state.raw<VideoFrameState>({
+    position: 0,
+    words: { kind: 'title' },
+    foldMs: null,
+  });
   private head = '';
 
   /** Throws when the browser gives no canvas. */
-  constructor(private readonly options: DrawingOptions) {
+  constructor(private readonly options: RenderOptions) {
     const { width, height, theme } = options;
     this.canvas = new OffscreenCanvas(width, height);
     const context = this.canvas.getContext('2d', { alpha: false });
@@ -57,12 +67,12 @@ export class Drawing {
     this.host.dataset['theme'] = theme;
     document.body.append(this.host);
     const moment = (): Moment | null => this.moment;
-    const shown = (): Shown => this.shown;
+    const shown = (): VideoFrameState => this.shown;
     this.component = mount(VideoFrame, {
       target: this.host,
       props: {
         ...options,
-        ...laidOut(options),
+        ...layoutSize(options),
         get moment() {
           return moment();
         },
@@ -74,7 +84,7 @@ export class Drawing {
   }
 
   /** The picture of a moment; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
-  async picture(moment: Moment, shown: Shown): Promise<ImageBitmap> {
+  async picture(moment: Moment, shown: VideoFrameState): Promise<ImageBitmap> {
     const { width, height } = this.options;
     this.moment = moment;
     this.shown = shown;
@@ -107,7 +117,7 @@ export class Drawing {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
     const { width, height, theme } = this.options;
-    const box = laidOut(this.options);
+    const box = layoutSize(this.options);
     const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
     return `data:image/svg+xml,${encodeURIComponent(
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ` +

@@ -2,14 +2,14 @@ import { summaryKey } from '../../../../core/message-summary';
 import { messageWords } from '../../stage/layout/kafka/message-words';
 import type { ArrowMark } from './arrows';
 import type { SpaceTimeLayout } from './layout';
-import type { Place, Placer, Word } from './words';
+import type { Place, LabelPlacer, Label } from './labels';
 
 /** Words beside the arrows; those that were lost or changed something come first. */
-export function arrowWords(
+export function arrowLabels(
   arrows: readonly ArrowMark[],
   layout: SpaceTimeLayout,
-  placer: Placer,
-): readonly Word[] {
+  placer: LabelPlacer,
+): readonly Label[] {
   const said = new Set<string>();
   const size = 11 * layout.scale;
   return arrows

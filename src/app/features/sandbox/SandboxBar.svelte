@@ -1,7 +1,7 @@
 <script lang="ts">
   import { play as t } from './messages/play';
   import type { Command } from '../../../core/command';
-  import { commandName, modelOf } from '../../../models';
+  import { commandName, modelOf } from '../../../models/index';
   import type { RunInfo } from '../../../worker/protocol';
   import { quickCommands } from './command-groups';
   import { keepFocus } from '../../ui/keep-focus';
