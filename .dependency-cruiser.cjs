@@ -1,126 +1,113 @@
 // Who may import whom. A folder may always import itself; tests may cross folders.
 const TEST = '[.](test|spec)[.]ts$|/testing/';
 const npm = (name) => `(^|/)node_modules/(@types/)?${name}/`;
-const SVELTE = [npm('svelte'), '[.]css$'];
-
-// path: who; may: what it may import; types: what it may import with `import type` only.
-// Texts know nothing; whoever writes for people may take them.
-const TEXTS = '^src/texts/';
-const TABLE = [
-  // Chinese of a scenario knows the labels of its beats.
-  { name: 'texts', path: '^src/texts/', may: [], types: ['^src/content/'] },
-  { name: 'kernel', path: '^src/kernel/', may: [TEXTS] },
-  {
-    name: 'models',
-    path: '^src/models/([^/]+)/',
-    self: '^src/models/$1/',
-    may: ['^src/kernel/', TEXTS],
-  },
-  {
-    name: 'models-registry',
-    path: '^src/models/[^/]+[.]ts$',
-    may: ['^src/(kernel|models|timeline)/'],
-  },
-  { name: 'drivers', path: '^src/drivers/', may: ['^src/kernel/'] },
-  { name: 'timeline', path: '^src/timeline/', may: ['^src/kernel/', TEXTS] },
-  { name: 'content', path: '^src/content/', may: ['^src/kernel/', TEXTS, npm('valibot')] },
-  {
-    name: 'worker',
-    path: '^src/worker/',
-    except: '^src/worker/(client|protocol|protocol-data)[.]ts$',
-    may: [
-      '^src/(kernel|models|drivers|timeline|content|texts)/',
-      npm('idb-keyval'),
-      npm('valibot'),
-    ],
-  },
-  {
-    // These two are loaded by the page: no model and no storage may come with them.
-    name: 'worker-client',
-    path: '^src/worker/(client|protocol|protocol-data)[.]ts$',
-    self: '^src/worker/(client|protocol|protocol-data)[.]ts$',
-    may: [TEXTS],
-    types: ['^src/(kernel|timeline|content)/'],
-  },
-  {
-    name: 'bench',
-    path: '^src/bench/',
-    may: ['^src/(kernel|models|timeline|worker)/'],
-    node: true,
-  },
-  { name: 'oracle', path: '^src/oracle/', may: ['^src/(kernel|models|timeline)/'], node: true },
-  {
-    name: 'app-geometry',
-    path: '^src/app/geometry/',
-    may: ['^src/(kernel|timeline|texts)/', npm('d3(-(scale|shape|interpolate|array))?')],
-    types: ['^src/(worker|video)/protocol(-data)?[.]ts$'],
-  },
-  {
-    name: 'app-marks',
-    path: '^src/app/(marks|stage|spacetime)/',
-    may: ['^src/app/(geometry|marks|stage|spacetime)/', TEXTS, ...SVELTE],
-    types: ['^src/kernel/', '^src/worker/protocol(-data)?[.]ts$'],
-  },
-  {
-    name: 'app-state',
-    path: '^src/app/state/',
-    may: [
-      '^src/(kernel|timeline|content|texts)/',
-      '^src/worker/(client|protocol|protocol-data)[.]ts$',
-      ...SVELTE,
-    ],
-    types: ['^src/app/geometry/moment[.]ts$', '^src/video/protocol[.]ts$'],
-  },
-  {
-    name: 'app-panels',
-    path: '^src/app/(panels|pages|timeline|embed)/|^src/app/[^/]+$',
-    // virtual: a text of docs/ that vite/fidelity.ts reads when the page is built.
-    // video: the encoder's client; its worker comes by address.
-    may: [
-      '^src/(app|content|timeline|texts|kernel/text)/',
-      '^src/video/client[.]ts$',
-      '^virtual:',
-      ...SVELTE,
-    ],
-    types: ['^src/kernel/(?!text/)', '^src/(worker|video)/protocol(-data)?[.]ts$'],
-  },
-  { name: 'offline', path: '^src/offline/', may: [] },
-  { name: 'video', path: '^src/video/', may: [npm('mediabunny'), npm('gifenc')] },
-  { name: 'main', path: '^src/main[.]ts$', may: ['^src/app/', TEXTS, ...SVELTE] },
-];
-
+const src = (...folders) => `^src/(${folders.join('|')})/`;
 const any = (patterns) => patterns.join('|');
 
+const SVELTE = [npm('svelte'), '[.]css$'];
+const D3 = npm('d3[a-z-]*');
+const MODEL_TABLE = '^src/models/index[.]ts$';
+const PROTOCOL = '^src/worker/protocol[a-z-]*[.]ts$';
+const MESSAGES = '/messages/[^/]+$';
+/** What runs a model. Only the worker and the command line may load it. */
+const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide|create)[.]ts$))';
+/** What the page may know of the models: their table, and what describes commands and words events. */
+const MODEL_FRONT = [
+  MODEL_TABLE,
+  '^src/models/(common/|rule-references[.]ts$|[^/]+/(commands|messages|narration)/)',
+];
+const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
+const PAGE = [...BASE, src('engine', 'lessons'), ...MODEL_FRONT, ...SVELTE];
+
+// path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
+// may: what it may import; types: what it may import with `import type` only; node: Node's modules too.
+const TABLE = [
+  { name: 'core', path: src('core'), may: [] },
+  { name: 'i18n', path: src('i18n'), may: [], types: [src('core')] },
+  { name: 'input', path: src('input'), may: BASE },
+  { name: 'engine', path: src('engine'), may: [src('core', 'i18n')] },
+  {
+    name: 'model',
+    path: '^src/models/([^/]+)/',
+    except: '^src/models/[^/]+/scenarios/',
+    self: '^src/models/$1/',
+    may: [...BASE, src('engine', 'models/common'), MODEL_TABLE],
+  },
+  {
+    name: 'scenarios',
+    path: '^src/models/([^/]+)/scenarios/',
+    self: '^src/models/$1/',
+    may: [src('core', 'i18n', 'lessons')],
+  },
+  { name: 'model-table', path: '^src/models/[^/]+$', may: [src('core', 'engine', 'models')] },
+  { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
+  {
+    name: 'worker',
+    path: src('worker'),
+    may: [
+      ...BASE,
+      src('engine', 'lessons', 'models/common'),
+      '^src/models/(index|load)[.]ts$',
+      npm('idb-keyval'),
+    ],
+  },
+  { name: 'cli', path: src('cli'), may: [...BASE, src('engine', 'models')], node: true },
+  { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'worker')] },
+  { name: 'offline', path: src('offline'), may: [] },
+  { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
+  { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui')], types: [PROTOCOL] },
+  {
+    name: 'feature',
+    path: src('app/features'),
+    except: '^src/app/features/([^/]+/layout|video/encoder)/',
+    // virtual: data that a plugin in vite/ makes when the page is built.
+    may: [...PAGE, src('app/ui', 'app/run'), '^virtual:'],
+    types: [PROTOCOL],
+  },
+  {
+    // Pure functions from data to what is drawn: no Svelte and no state.
+    name: 'layout',
+    path: '^src/app/features/[^/]+/layout/',
+    may: [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3],
+    types: [PROTOCOL, '^src/app/run/moment[.]ts$', '/encoder/protocol[.]ts$'],
+  },
+  {
+    name: 'video-encoder',
+    path: src('app/features/video/encoder'),
+    may: [npm('mediabunny'), npm('gifenc')],
+  },
+  { name: 'shell', path: src('app/shell'), may: [...PAGE, src('app')], types: [PROTOCOL] },
+  { name: 'main', path: '^src/main[.]ts$', may: [src('app', 'i18n'), ...SVELTE] },
+];
+
 const folderRules = TABLE.flatMap(({ name, path, except, self, may, types = [], node }) => {
-  const from = {
-    path,
-    pathNot: any([TEST, ...(except ? [except] : [])]),
-  };
-  const core = node ? { dependencyTypesNot: ['core'] } : {};
+  const from = { path, pathNot: any([TEST, ...(except ? [except] : [])]) };
+  const allowed = { pathNot: any([self ?? path, ...may, ...types]) };
+  const typesOnly = { path: any(types), dependencyTypesNot: ['type-only'] };
   return [
     {
       name: `${name}-imports`,
       severity: 'error',
       from,
-      to: { pathNot: any([self ?? path, ...may, ...types]), ...core },
+      to: node ? { ...allowed, dependencyTypesNot: ['core'] } : allowed,
     },
     ...(types.length === 0
       ? []
-      : [
-          {
-            name: `${name}-types-only`,
-            severity: 'error',
-            from,
-            to: { path: any(types), dependencyTypesNot: ['type-only'] },
-          },
-        ]),
+      : [{ name: `${name}-types-only`, severity: 'error', from, to: typesOnly }]),
   ];
 });
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
+    {
+      name: 'no-cycles',
+      comment:
+        'A cycle through `import type` is gone after compiling. Types derived from tables need some.',
+      severity: 'error',
+      from: {},
+      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+    },
     {
       name: 'resolvable',
       severity: 'error',
@@ -129,33 +116,34 @@ module.exports = {
       to: { couldNotResolve: true, pathNot: '^virtual:|[?]' },
     },
     {
-      name: 'app-never-imports-models',
-      comment: 'The page learns of models only through the worker. Tests included.',
+      name: 'rules-stay-in-the-worker',
+      comment: 'What the page loads of a model must not bring its rules along.',
       severity: 'error',
-      from: { path: '^src/app/' },
-      to: { path: '^src/models/' },
+      from: {
+        path: any([
+          ...MODEL_FRONT,
+          src('lessons'),
+          '^src/models/[^/]+/(definition|commands|config-|defaults|metrics)',
+        ]),
+        pathNot: TEST,
+      },
+      to: { path: MODEL_RULES },
     },
     {
-      name: 'no-node-built-ins',
+      name: 'oracles-stay-out-of-the-page',
       severity: 'error',
-      from: { path: '^src/', pathNot: any([TEST, '^src/oracle/']) },
-      to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'only-tests-import-oracle',
-      severity: 'error',
-      from: { path: '^src/', pathNot: any([TEST, '^src/oracle/']) },
-      to: { path: '^src/oracle/' },
+      from: { path: '^src/', pathNot: any([TEST, src('cli'), '/oracle/']) },
+      to: { path: '^src/models/[^/]+/oracle/' },
     },
     {
       name: 'nothing-imports-tests',
       severity: 'error',
-      from: { path: '^src/', pathNot: TEST },
+      from: { path: '^src/', pathNot: any([TEST, '^src/cli/walks[.]ts$']) },
       to: { path: TEST },
     },
     {
       name: 'known-folders-only',
-      comment: 'A new folder under src needs a line in the table above.',
+      comment: 'A new folder under src needs a row in the table above.',
       severity: 'error',
       from: { path: '^src/', pathNot: any([TEST, ...TABLE.map(({ path }) => path)]) },
       to: {},

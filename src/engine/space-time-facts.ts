@@ -1,7 +1,7 @@
-import type { PartitionChanged } from '../models/kafka/controller-events';
 import type { BrokerId, LeaderEpoch, Offset } from '../core/ids';
 import type { RecordValue } from '../core/log';
 import type { Frame } from './track';
+import type { EventOf } from '../core/event';
 
 /** Something that has a mark of its own in space-time. Offsets are exclusive ends, but a record's own. */
 export type SpaceTimeFact =
@@ -94,7 +94,7 @@ function metadataWords(event: Frame['event']): readonly string[] | null {
   }
 }
 
-function partitionWords({ before, after }: PartitionChanged): readonly string[] {
+function partitionWords({ before, after }: EventOf<'PartitionChanged'>): readonly string[] {
   const says: string[] = [];
   if (before?.leader !== after.leader || before.leaderEpoch !== after.leaderEpoch) {
     says.push(after.leader === null ? 'no leader' : `leader ${after.leader}`);

@@ -6,11 +6,3 @@ export async function loadLanguage(language: Language): Promise<Chosen> {
   const { zh } = await import('./zh');
   return { language, tables: zh, lessons: null };
 }
-
-/** Loads a language together with its lesson texts, for the worker. */
-export async function loadLanguageAndLessons(language: Language): Promise<Chosen> {
-  const known = await loadLanguage(language);
-  if (language === 'en') return known;
-  const { lessons } = await import('./zh-lessons');
-  return { ...known, lessons };
-}

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
 import { zh } from './zh';
 
-const sources = import.meta.glob<string>(
-  [
-    '../models/**/*.ts',
-    '!../**/*.test.ts',
-    '!../**/comparison-text.ts',
-    '!../**/{messages,narration,scenarios,oracle}/**',
-  ],
-  { eager: true, query: '?raw', import: 'default' },
-);
+const files = import.meta.glob<string>('../models/**/*.ts', {
+  eager: true,
+  query: '?raw',
+  import: 'default',
+});
+
+/** The code that names operands, facts and metrics. */
+const sources = Object.entries(files)
+  .filter(
+    ([path]) => !/\.test\.ts$|comparison-text|\/(messages|narration|scenarios|oracle)\//.test(path),
+  )
+  .map(([, source]) => source);
 
 /** What is the same in Chinese. */
 const SAME =
@@ -18,7 +21,7 @@ const SAME =
 /** Texts that stand in the sources where `before` does; what a template puts in is a number, or whose it is. */
 function namesAfter(before: string): readonly string[] {
   const pattern = new RegExp(`${before}\\s*(['\`])(.+?)\\1`, 'g');
-  return Object.values(sources).flatMap((source) =>
+  return sources.flatMap((source) =>
     [...source.matchAll(pattern)].map(([, , name = '']) =>
       name.replace(/\$\{.*?\}/g, '#').replace(/ of #$/, ' of leader #'),
     ),

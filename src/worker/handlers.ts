@@ -1,7 +1,7 @@
 import type { Command } from '../core/command';
 import type { FrameIndex, Ms } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
-import { loadLanguageAndLessons } from '../i18n/load';
+import { loadLanguageAndLessons } from '../lessons/load-language';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
 import type { NewRunOptions } from './create-run';

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { scenarios } from '../lessons/catalogue';
 import { gradeQuestions } from '../lessons/grading';
 import { openTrack } from '../models/load';
-import { loadLanguageAndLessons } from '../i18n/load';
+import { loadLanguageAndLessons } from '../lessons/load-language';
 import { choose, ENGLISH } from '../i18n/messages';
 import { lessonOf } from './lesson';
 import type { QuestionInfo } from './protocol';

@@ -11,7 +11,7 @@ import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
 import { KAFKA_METRICS } from './metrics/metrics';
-import { clusterSentenceOf } from './narration/events';
+import { sentenceOf } from './narration/events';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
 import { view } from './view';
@@ -40,7 +40,7 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   },
   view,
   assertWellFormed,
-  sentenceOf: clusterSentenceOf,
+  sentenceOf: sentenceOf,
   explain,
   markOf,
   causeOf,

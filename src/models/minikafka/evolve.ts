@@ -1,9 +1,9 @@
-import type { KafkaEvent } from '../kafka/events';
-import type { ClusterOpened, SimulationEvent } from '../../core/event';
+import type { ClusterOpened, EventType, SharedEvent, SimulationEvent } from '../../core/event';
 import type { BrokerId } from '../../core/ids';
 import { appendBatch, newestEpoch, truncateTo } from '../../core/log';
 import { announceEpoch, producersFromLog, recordBatch } from './rules/producers';
 import { leaderReplica, type MiniKafkaState, type Replica } from './state';
+import type { MiniKafkaEvent } from './events';
 
 /** The single writer: the state after `event`. Decides nothing and checks nothing. */
 export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafkaState {
@@ -84,8 +84,8 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
     case 'CommandNotApplicable':
       return state;
     default:
-      // What only a cluster of processes emits.
-      event satisfies KafkaEvent;
+      // Only another model's events are left.
+      event.type satisfies Exclude<EventType, (SharedEvent | MiniKafkaEvent)['type']>;
       return state;
   }
 }

@@ -1,5 +1,4 @@
 import { clusterSentence as t } from '../messages/cluster-sentence';
-import { sentence } from '../../minikafka/messages/sentence';
 import type { BrokerRegistrationChanged, RegistrationRefused } from '../controller-events';
 import type {
   BecameFollower,
@@ -25,7 +24,6 @@ import {
   clusterRejectedSentence,
   clusterWaitingSentence,
 } from './produce';
-import { rejectedCommandSentence } from './rejected-commands';
 import { partitionChangedSentence } from './partition';
 import {
   clusterTruncatedSentence,
@@ -36,11 +34,11 @@ import {
   storedSentence,
 } from './replication';
 import { runEndedSentence } from './run-ended';
-import { sentenceOf } from '../../minikafka/narration/events';
 import { braces, capitalized, milliseconds, nodeNamed } from '../../../i18n/words';
+import { commonSentenceOf } from '../../common/narration/events';
 
-/** What an event says in a cluster of processes (Kafka): its own events, and those that mean more there. */
-export function clusterSentenceOf(
+/** What an event says, in one sentence. */
+export function sentenceOf(
   event: SimulationEvent,
   before: ClusterView,
   after: ClusterView,
@@ -104,23 +102,9 @@ export function clusterSentenceOf(
       return highWatermarkSentence(event, before, after);
     case 'LogTruncated':
       return clusterTruncatedSentence(event, before);
-    case 'ClockAdvanced':
-      return clockSentence(event);
-    case 'CommandRejected':
-      return rejectedCommandSentence(event);
     default:
-      return sentenceOf(event, before, after);
+      return commonSentenceOf(event, before);
   }
-}
-
-/** Much may have happened while the time passed. */
-function clockSentence({
-  fromMs,
-  toMs,
-}: Extract<SimulationEvent, { type: 'ClockAdvanced' }>): string {
-  return toMs === fromMs
-    ? sentence().clockStays(milliseconds(toMs))
-    : sentence().clockMoves(milliseconds(fromMs), milliseconds(toMs));
 }
 
 /** Whose high watermark moved, and the set that has reached it (with a change that is only asked for, if that counts). */

@@ -13,7 +13,7 @@ import {
   failedSentence,
   pendingRequest,
   rejectedSentence,
-} from '../../minikafka/narration/produce';
+} from '../../common/narration/produce';
 import { offsetsNamed, quoted } from '../../../i18n/words';
 
 /** A cluster of processes waits for the high watermark, whoever is in the ISR by then. */

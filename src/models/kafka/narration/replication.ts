@@ -9,7 +9,7 @@ import type { FollowerFetched, LogTruncated } from '../../../core/event';
 import type { BrokerId } from '../../../core/ids';
 import { recordsBetween } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
-import { removedValues } from '../../common/removed-values';
+import { removedValues } from '../../common/narration/events';
 import { milliseconds, offsetsNamed, quoted } from '../../../i18n/words';
 
 /** What a leader answers to a follower's fetch. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunCondition } from '../commands/time';
-import { clusterSentenceOf as sentenceOf } from '../narration/events';
+import { sentenceOf } from '../narration/events';
 import { milliseconds } from '../../../i18n/words';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';

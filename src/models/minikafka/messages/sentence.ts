@@ -26,8 +26,6 @@ export const sentence = messages('sentence', {
     `Broker ${broker} cannot lead: the high watermark ${highWatermark} lies inside one of its batches.`,
   rejoins: (broker: Value, epoch: Value) =>
     `Broker ${broker} rejoins as a follower in epoch ${epoch}; its fetch time is renewed.`,
-  clockStays: (at: Value) => `The clock stays at ${at}.`,
-  clockMoves: (from: Value, to: Value) => `The clock moves from ${from} to ${to}.`,
   clockOnlyMoves: (from: Value, to: Value) =>
     `The clock moves from ${from} to ${to}; nothing else happens.`,
   readsNothing: (offset: Value, end: Value) =>
@@ -42,10 +40,6 @@ export const sentence = messages('sentence', {
     `Producer ${name} gets id ${producer} and producer epoch ${epoch}, saved at once.`,
   epochRefused: (producer: Value, epoch: Value) =>
     `Producer ${producer} cannot announce producer epoch ${epoch}: a newer one is known.`,
-  notApplicable: (command: Value, reason: Value) =>
-    `The command “${command}” does not apply: ${reason}.`,
-  notInCluster: (broker: Value) => `Broker ${broker} is not in this cluster.`,
-  clockNotBack: 'The clock cannot move back.',
   leaderCannotRejoin: (broker: Value) => `Broker ${broker} leads and cannot rejoin as a follower.`,
   leaderCannotLeave: (broker: Value) => `Broker ${broker} leads and cannot leave the ISR.`,
   cannotRejoinInside: (broker: Value, highWatermark: Value) =>
@@ -54,19 +48,10 @@ export const sentence = messages('sentence', {
     `Broker ${broker} cannot be cut there: the offset lies inside one of its batches.`,
   cannotCutOutside: (broker: Value, to: Value, start: Value, end: Value) =>
     `Broker ${broker} cannot be cut to ${to}: its log runs from ${start} to ${end}.`,
-  opens: (leader: Value, epoch: Value, replicas: number) => {
-    const all = replicas === 2 ? 'both' : `all ${replicas}`;
-    return `Broker ${leader} leads in epoch ${epoch}; ${
-      replicas === 1
-        ? 'its replica is empty and alone in the ISR'
-        : `${all} replicas are empty and in the ISR`
-    }.`;
-  },
   mark: (from: number, to: number) =>
     to === from
       ? `the high watermark stays at ${to}`
       : `the high watermark ${to < from ? 'falls' : 'rises'} from ${from} to ${to}`,
-  removed: (values: Value, count: number) => `${values} ${count === 1 ? 'is' : 'are'} removed`,
   elected: (leader: Value, epoch: Value, how: { stays: boolean; saved: boolean }) => {
     const leads = how.stays ? 'stays leader and starts' : 'becomes leader in';
     return `Broker ${leader} ${leads} epoch ${epoch}${how.saved ? '' : ', unsaved: a restart forgets it'}.`;

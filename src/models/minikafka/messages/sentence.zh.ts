@@ -24,8 +24,6 @@ export const sentence: Translation<typeof english> = {
     `broker ${broker} 不能成为 leader：高水位 ${highWatermark} 落在它的一个批次内部。`,
   rejoins: (broker, epoch) =>
     `broker ${broker} 在 epoch ${epoch} 中作为 follower 重新加入；它的拉取时间被更新。`,
-  clockStays: (at) => `时钟停在 ${at}。`,
-  clockMoves: (from, to) => `时钟从 ${from} 走到 ${to}。`,
   clockOnlyMoves: (from, to) => `时钟从 ${from} 走到 ${to}；此外什么都没有发生。`,
   readsNothing: (offset, end) =>
     `消费者从偏移量 ${offset} 读取，什么也没有得到：读取到 ${end} 为止。`,
@@ -39,9 +37,6 @@ export const sentence: Translation<typeof english> = {
     `生产者 ${name} 得到 id ${producer} 和 producer epoch ${epoch}，并立即保存。`,
   epochRefused: (producer, epoch) =>
     `生产者 ${producer} 不能宣告 producer epoch ${epoch}：已知有更新的。`,
-  notApplicable: (command, reason) => `命令“${command}”不适用：${reason}。`,
-  notInCluster: (broker) => `broker ${broker} 不在这个集群中。`,
-  clockNotBack: '时钟不能倒退。',
   leaderCannotRejoin: (broker) => `broker ${broker} 是 leader，不能作为 follower 重新加入。`,
   leaderCannotLeave: (broker) => `broker ${broker} 是 leader，不能离开 ISR。`,
   cannotRejoinInside: (broker, highWatermark) =>
@@ -49,15 +44,8 @@ export const sentence: Translation<typeof english> = {
   cannotCutInside: (broker) => `broker ${broker} 不能在那里截断：这个偏移量落在它的一个批次内部。`,
   cannotCutOutside: (broker, to, start, end) =>
     `broker ${broker} 不能截断到 ${to}：它的日志从 ${start} 到 ${end}。`,
-  opens: (leader, epoch, replicas) =>
-    `broker ${leader} 在 epoch ${epoch} 中是 leader；${
-      replicas === 1
-        ? '它的副本为空，ISR 中只有它'
-        : `${replicas === 2 ? '两' : ` ${replicas} `}个副本都为空，都在 ISR 中`
-    }。`,
   mark: (from, to) =>
     to === from ? `高水位仍为 ${to}` : `高水位从 ${from} ${to < from ? '降' : '升'}到 ${to}`,
-  removed: (values) => `${values} 被删除`,
   elected: (leader, epoch, { stays, saved }) => {
     const leads = stays ? `仍是 leader，并开始 epoch ${epoch}` : `在 epoch ${epoch} 中成为 leader`;
     return `broker ${leader} ${leads}${saved ? '' : '，但没有保存：重启后就会忘记'}。`;

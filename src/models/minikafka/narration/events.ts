@@ -1,27 +1,22 @@
 import { sentence as t } from '../messages/sentence';
-import type { KafkaEvent } from '../../kafka/events';
-import type { ClusterOpened, LogTruncated, SimulationEvent } from '../../../core/event';
+import type { ClusterOpened, EventOf, LogTruncated, SimulationEvent } from '../../../core/event';
 import { readableEnd } from '../../../core/history';
 import type { ClusterView } from '../../../core/view';
-import { commandName } from '../..';
 import { fetchedSentence, fetchRejectedSentence } from './fetch';
 import { isrChangedSentence, isrUnchangedSentence } from './isr';
 import {
-  abandonedSentence,
   acknowledgedSentence,
-  appendedSentence,
   failedSentence,
   rejectedSentence,
   waitingSentence,
-} from './produce';
+} from '../../common/narration/produce';
 import { rejectedCommandSentence } from './rejected-commands';
-import { removedValues } from '../../common/removed-values';
+import { commonSentenceOf, removedValues } from '../../common/narration/events';
 import { braces, milliseconds, quoted } from '../../../i18n/words';
 
 /**
  * What an event says, in one sentence: present tense, subject first, with the values that decided it. A second
- * short sentence says what a producer cannot know. `before` and `after` are the cluster around the event. Throws
- * TypeError for an event that only a cluster of processes has: `clusterSentenceOf` tells those.
+ * short sentence says what a producer cannot know. `before` and `after` are the cluster around the event.
  */
 export function sentenceOf(
   event: SimulationEvent,
@@ -30,11 +25,9 @@ export function sentenceOf(
 ): string {
   switch (event.type) {
     case 'ClusterOpened':
-      return event.first ? firstOpening(event) : reopening(event, before);
+      return event.first ? commonSentenceOf(event, before) : reopening(event, before);
     case 'ClusterClosed':
       return event.how === 'crash' ? t().clusterCrashes : t().clusterStops;
-    case 'RecordsAppended':
-      return appendedSentence(event);
     case 'ProduceWaiting':
       return waitingSentence(event);
     case 'ProduceAcknowledged':
@@ -43,8 +36,6 @@ export function sentenceOf(
       return rejectedSentence(event, before);
     case 'ProduceFailed':
       return failedSentence(event, before);
-    case 'ProduceAbandoned':
-      return abandonedSentence(event, before);
     case 'FollowerFetched':
       return fetchedSentence(event, after);
     case 'FetchRejected':
@@ -66,7 +57,9 @@ export function sentenceOf(
     case 'ReplicaRejoined':
       return t().rejoins(event.broker, after.partition.leaderEpoch);
     case 'ClockAdvanced':
-      return clockSentence(event);
+      return event.toMs === event.fromMs
+        ? commonSentenceOf(event, before)
+        : t().clockOnlyMoves(milliseconds(event.fromMs), milliseconds(event.toMs));
     case 'RecordsRead':
       return event.records.length === 0
         ? t().readsNothing(event.offset, readableEnd(after))
@@ -83,25 +76,9 @@ export function sentenceOf(
       return t().epochRefused(event.producerId, event.producerEpoch);
     case 'CommandRejected':
       return rejectedCommandSentence(event, before);
-    case 'CommandNotApplicable':
-      return t().notApplicable(commandName(event.command), event.reason.replace(/[.。]$/, ''));
     default:
-      event satisfies KafkaEvent;
-      throw new TypeError(`only a cluster of processes has ${event.type}`);
+      return commonSentenceOf(event, before);
   }
-}
-
-/** MiniKafka's clock does nothing but move. */
-function clockSentence({ fromMs, toMs }: EventOf<'ClockAdvanced'>): string {
-  return toMs === fromMs
-    ? t().clockStays(milliseconds(toMs))
-    : t().clockOnlyMoves(milliseconds(fromMs), milliseconds(toMs));
-}
-
-type EventOf<Type extends SimulationEvent['type']> = Extract<SimulationEvent, { type: Type }>;
-
-function firstOpening({ leader, leaderEpoch, isr }: ClusterOpened): string {
-  return t().opens(leader, leaderEpoch, isr.length);
 }
 
 function reopening(event: ClusterOpened, before: ClusterView): string {

@@ -1,16 +1,17 @@
 import { sentence as t } from '../messages/sentence';
 import type { CommandRejected } from '../../../core/event';
 import type { ClusterView } from '../../../core/view';
+import { commonSentenceOf } from '../../common/narration/events';
 
-/** Why MiniKafka refused a command for its arguments; nothing changed. */
+/** Why MiniKafka rejected a command for its arguments; nothing changed. */
 export function rejectedCommandSentence(event: CommandRejected, before: ClusterView): string {
   const { command, broker, error, range } = event;
   const id = broker ?? '?';
   switch (error) {
     case 'KEY_ERROR':
-      return t().notInCluster(id);
+      return commonSentenceOf(event, before);
     case 'VALUE_ERROR':
-      if (command === 'advanceClock') return t().clockNotBack;
+      if (command === 'advanceClock') return commonSentenceOf(event, before);
       return command === 'rejoin' ? t().leaderCannotRejoin(id) : t().leaderCannotLeave(id);
     case 'INVALID_RECORD':
       return command === 'rejoin'

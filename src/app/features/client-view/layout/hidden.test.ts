@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { FrameData } from '../../../../worker/protocol';
 import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
 import { hiddenFacts } from './hidden';
+import { modelOf } from '../../../../models';
 
 const LEVEL: KafkaSnapshot = {
   logs: { 1: 'a0', 2: 'a0', 3: 'a0' },
@@ -23,7 +24,12 @@ describe('what no tool shows', () => {
   test('is nothing where there is no controller', () => {
     const { frame } = kafkaMoment({ ...LEVEL, internals: { 2: { role: 'leader' } } });
     expect(hiddenFacts(frame)).toHaveLength(1);
-    expect(hiddenFacts({ ...frame, view: { ...frame.view, controller: null } })).toEqual([]);
+    expect(
+      hiddenFacts({
+        ...frame,
+        view: { ...frame.view, controller: null, capabilities: modelOf('minikafka').capabilities },
+      }),
+    ).toEqual([]);
   });
 
   test('a leader that was replaced, and who leads instead', () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { TrackedProduce } from '../../../../core/view';
 import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
 import { produceLines, type ProduceLine } from './produces';
+import { modelOf } from '../../../../models';
 
 const LOGS: KafkaSnapshot = { logs: { 1: 'a0 b0', 2: 'a0', 3: 'a0' }, leader: 1, isr: [1, 2] };
 
@@ -142,6 +143,10 @@ describe('where the record stands', () => {
 test('a client of MiniKafka waits without a timeout', () => {
   const { frame } = kafkaMoment(LOGS);
   const ledger = { ...frame.ledger, promises: [PROMISE] };
-  const [only] = produceLines({ ...frame, ledger, view: { ...frame.view, controller: null } });
+  const [only] = produceLines({
+    ...frame,
+    ledger,
+    view: { ...frame.view, controller: null, capabilities: modelOf('minikafka').capabilities },
+  });
   expect(only?.client).toBe('waits; MiniKafka has no timeout.');
 });

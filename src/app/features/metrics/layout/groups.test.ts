@@ -3,6 +3,7 @@ import type { ClusterView, BrokerInternals, LogWindow } from '../../../../core/v
 import type { FrameData } from '../../../../worker/protocol';
 import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
 import { changesOf, metricGroups, type MetricGroup, type MetricLine } from './groups';
+import { modelOf } from '../../../../models';
 
 const log = (endOffset: number): LogWindow => ({ from: 0, records: [], endOffset, batchEnds: [] });
 
@@ -10,6 +11,8 @@ const log = (endOffset: number): LogWindow => ({ from: 0, records: [], endOffset
 function frame(more: Partial<ClusterView<LogWindow>>): FrameData {
   const broker = (brokerId: number, end: number) => ({ brokerId, log: log(end), highWatermark: 1 });
   const view = {
+    modelId: 'minikafka',
+    capabilities: modelOf('minikafka').capabilities,
     nowMs: 5,
     settings: { minInsyncReplicas: 3 },
     brokers: [broker(1, 3), broker(2, 2)],

@@ -1,6 +1,6 @@
-import type { Chapter } from '../lessons/scenario';
-import type { LessonTexts } from './lesson-texts';
-import { exercises } from '../lessons/exercise.zh';
+import type { Chapter } from './scenario';
+import type { LessonTexts } from '../i18n/lesson-texts';
+import { exercises } from './exercise.zh';
 import { texts as capturedSet } from '../models/minikafka/scenarios/zh/captured-set';
 import { texts as minInsync } from '../models/minikafka/scenarios/zh/min-insync';
 import { texts as shrinkRecoverFence } from '../models/minikafka/scenarios/zh/shrink-recover-fence';

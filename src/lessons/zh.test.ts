@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { exercises } from '../lessons/exercise';
-import { scenarios } from '../lessons/catalogue';
-import { CHAPTERS } from '../lessons/scenario';
-import { localizeChapter, localizeExercise, localizeScenario } from '../lessons/localize';
-import { charactersOf } from './characters';
-import { loadLanguageAndLessons } from './load';
-import { choose, ENGLISH } from './messages';
-import { lessons } from './zh-lessons';
+import { exercises } from './exercise';
+import { scenarios } from './catalogue';
+import { CHAPTERS } from './scenario';
+import { localizeChapter, localizeExercise, localizeScenario } from './localize';
+import { charactersOf } from '../i18n/characters';
+import { loadLanguageAndLessons } from './load-language';
+import { choose, ENGLISH } from '../i18n/messages';
+import { lessons } from './zh';
 
 /** So many scenarios, as the list orders them, have Chinese. */
 const TOLD = 5;
