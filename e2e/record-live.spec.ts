@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { record } from './recorder';
+import { expectSuccess, record } from './recorder';
 import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
@@ -84,8 +84,9 @@ const EVERY_METHOD = `export default {
     await tour.until(dialog, 5);
     await tour.type(dialog.getByLabel('Records'), 'z', 'Records');
     check('type', await dialog.getByLabel('Records').inputValue(), 'z');
-    await tour.select(dialog.getByLabel('acks'), '0', 'acks');
-    check('select', await dialog.getByLabel('acks').inputValue(), '0');
+    const acks = dialog.getByLabel('acks');
+    await tour.select(acks, await acks.locator('[value="0"]').textContent(), 'acks');
+    check('select', await acks.inputValue(), '0');
     await tour.keepPoster();
     await tour.pause(1);
   },
@@ -94,7 +95,7 @@ const EVERY_METHOD = `export default {
 
 test('a script can use every released method of `tour`', async () => {
   const args = [...scriptOf('methods.mjs', EVERY_METHOD), '--fps', '1', '--pace', '20'];
-  expect(await record(folder, args)).toMatchObject({ code: 0 });
+  expectSuccess(await record(folder, args));
   const transcript = readFileSync(join(folder, 'methods.md'), 'utf8');
   expect(transcript).toMatch(/## Keyboard[^]*A caption\.[^]*## Pointer/);
   expect(transcript.match(/^- \w+/gm)).toEqual([
@@ -111,7 +112,7 @@ test('two recordings of a script are identical, byte for byte', FULL, async () =
   const args = scriptOf('short.mjs', SCRIPT);
   const videos: Buffer[] = [];
   while (videos.length < 2) {
-    expect(await record(folder, args)).toMatchObject({ code: 0 });
+    expectSuccess(await record(folder, args));
     videos.push(readFileSync(join(folder, 'short.webm')));
   }
   expect(videos[0]?.length).toBeGreaterThan(20_000);
@@ -186,7 +187,7 @@ test(
     const look = `await tour.pause(0.1); if (await tour.page.locator('body[data-late]').count() === 0) throw new Error('it is not here');`;
     const slow = `await tour.page.page().route('**/?late', async (route) => { await new Promise((done) => setTimeout(done, 1500)); await route.continue(); });`;
     const args = scriptOf('late.mjs', actScript(`${slow} ${late} ${look}`));
-    expect(await record(folder, args)).toMatchObject({ code: 0 });
+    expectSuccess(await record(folder, args));
   },
 );
 
@@ -199,9 +200,9 @@ test(
     const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
     const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
     const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));
-    expect(await record(folder, args)).toMatchObject({ code: 0 });
+    expectSuccess(await record(folder, args));
     const least = await record(folder, [...args, '--seconds', '0.1', '--fps', '4']);
-    expect(least).toMatchObject({ code: 0 });
+    expectSuccess(least);
   },
 );
 
@@ -224,7 +225,7 @@ test(
 
 test('a video whose chapters file is missing is removed from the gallery', FULL, async () => {
   for (const name of ['one', 'two']) {
-    expect(await record(folder, scriptOf(`${name}.mjs`, actScript('')))).toMatchObject({ code: 0 });
+    expectSuccess(await record(folder, scriptOf(`${name}.mjs`, actScript(''))));
     rmSync(join(folder, 'one.chapters.vtt'), { force: true });
   }
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('one film');
@@ -234,7 +235,7 @@ test('the scripts in e2e/videos work on the current page', FULL, async () => {
   const names = ['first-look', 'own-scenario'];
   const files = names.flatMap((name) => ['--live', `e2e/videos/${name}.mjs`]);
   // One or two video frames for each step.
-  expect(await record(folder, [...files, '--fps', '1', '--pace', '20'])).toMatchObject({ code: 0 });
+  expectSuccess(await record(folder, [...files, '--fps', '1', '--pace', '20']));
   for (const name of names) {
     const transcript = readFileSync(join(folder, `${name}.md`), 'utf8');
     expect(transcript.match(/^## /gm)).toHaveLength(5);

@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
 import { violations } from './axe';
-import { record as recordTo, type RecorderResult } from './recorder';
+import { expectSuccess, record as recordTo, type RecorderResult } from './recorder';
 import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
@@ -41,14 +41,14 @@ const SHORT = ['shrink-recover-fence', '--size', '320x180', '--seconds', '6', '-
 test('two recordings of a scenario are identical, byte for byte', FULL, async () => {
   const videos: Buffer[] = [];
   while (videos.length < 2) {
-    expect(await record(SHORT)).toMatchObject({ code: 0 });
+    expectSuccess(await record(SHORT));
     videos.push(readFileSync(join(folder, 'shrink-recover-fence.webm')));
   }
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 });
 
 test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
-  expect(await record(SHORT)).toMatchObject({ code: 0 });
+  expectSuccess(await record(SHORT));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
     'films.json',
@@ -143,7 +143,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
 test('MP4 and GIF files are valid, and the GIF stores each distinct frame once', FULL, async () => {
   for (const format of ['mp4', 'gif']) {
     const args = [...SHORT, '--format', format];
-    expect(await record(args)).toMatchObject({ code: 0 });
+    expectSuccess(await record(args));
   }
   const mp4 = readFileSync(join(folder, 'shrink-recover-fence.mp4'));
   expect(mp4.subarray(4, 8).toString()).toBe('ftyp');
@@ -210,7 +210,7 @@ test('a wrong name or option is explained', async () => {
 
 test('the stage at every step of every scenario matches its screenshot', async () => {
   test.setTimeout(600_000);
-  expect(await record(['--check'])).toMatchObject({ code: 0 });
+  expectSuccess(await record(['--check']));
 });
 
 test('a screenshot that differs is named, and the difference is written as an image', async () => {

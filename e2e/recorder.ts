@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { expect } from '@playwright/test';
 
 /** What a run of the recorder wrote and how it ended. */
 export interface RecorderResult {
@@ -28,4 +29,9 @@ export function record(
       resolve({ code, text });
     });
   });
+}
+
+/** Fails with the recorder's output unless it exited with 0. */
+export function expectSuccess({ code, text }: RecorderResult): void {
+  expect(code, text).toBe(0);
 }
