@@ -8,6 +8,7 @@ const SVELTE = [npm('svelte'), '[.]css$'];
 const D3 = npm('d3[a-z-]*');
 const MODEL_TABLE = '^src/models/index[.]ts$';
 const PROTOCOL = '^src/worker/protocol[a-z-]*[.]ts$';
+const MOTION = '^src/app/run/motion[.]ts$';
 const MESSAGES = '/messages/[^/]+$';
 /** What runs a model. Only the worker and the command line may load it. */
 const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide|create)[.]ts$))';
@@ -68,7 +69,7 @@ const TABLE = [
     // Pure functions from data to what is drawn: no Svelte and no state.
     name: 'layout',
     path: '^src/app/features/[^/]+/layout/',
-    may: [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3],
+    may: [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3, MOTION],
     types: [PROTOCOL, '^src/app/run/moment[.]ts$', '/encoder/protocol[.]ts$'],
   },
   {
