@@ -1,7 +1,7 @@
 /** Every limit of isrscope, by name. Each is checked where data enters, and the message names the field. */
 
 /** Brokers of one cluster; more do not fit the stage. */
-export const BROKERS_MAX = 5;
+export const BROKERS_MAX = 6;
 /** Largest broker id a person may configure; the stage writes ids in a small circle. */
 export const BROKER_ID_MAX = 999;
 /** Records in one produced batch. */

@@ -2,7 +2,7 @@ import type { ClusterConfig } from './config';
 import type { Command } from './command';
 import type { SimulationEvent } from './event';
 import type { History, HistoryTracker } from './history';
-import type { BrokerId, Offset, StepNumber } from './ids';
+import type { BrokerId, EndPoint, Offset, StepNumber } from './ids';
 import type { MetricIndex } from './metric';
 import type { Invariant } from './invariant';
 import type { MessageTransition } from './message-transition';
@@ -34,6 +34,9 @@ export type Selection =
   /** Something on its way, by its id. */
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'controller' }
+  /** The connection between two ends, in both directions. */
+  | { readonly kind: 'link'; readonly from: EndPoint; readonly to: EndPoint }
+  | { readonly kind: 'client'; readonly role: 'producer' | 'consumer' }
   /** A record of the metadata log, by its number. */
   | { readonly kind: 'metadata'; readonly offset: number }
   /** A follower's fetch that waits at a broker. */

@@ -42,6 +42,8 @@ export function causeOfSelection(
     case 'message':
     case 'metadata':
     case 'parkedFetch':
+    case 'link':
+    case 'client':
       return null;
     default:
       return selection satisfies never;

@@ -1,6 +1,7 @@
 import type { Command } from '../core/command';
 import type { BrokerId, LeaderEpoch, Offset } from '../core/ids';
 import type { ErrorCode } from '../core/error-codes';
+import type { Internal } from '../core/internals';
 import type { RecordValue } from '../core/log';
 import type { ClusterConfig } from '../core/model';
 import type { ProduceStatus } from '../core/view';
@@ -50,6 +51,8 @@ export interface Scenario<Label extends string = string> {
   readonly sources?: readonly Source[];
   /** The teaching runs of specs/kafka.md 5.3 that it plays, `SC-1` to `SC-21`; the coverage test counts them. */
   readonly covers?: readonly string[];
+  /** The internals that its texts mention. The stage shows them at the Basic level too. */
+  readonly internals?: readonly Internal[];
   readonly config: ClusterConfig;
   /**
    * Beat that the first visit, an exercise and an address without a place show; it has a past to go back to and a future

@@ -1,3 +1,4 @@
+import type { Internal } from '../core/internals';
 import type { CommandType } from '../core/command';
 import type { SimulationEvent } from '../core/event';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../core/ids';
@@ -131,6 +132,8 @@ export interface RunInfo {
   readonly questions: readonly QuestionInfo[];
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
+  /** The internals that the scenario is about; none for a run without a scenario. */
+  readonly internals: readonly Internal[];
   readonly invariants: readonly InvariantInfo[];
   readonly forkedFrom: {
     readonly runId: string;

@@ -39,6 +39,7 @@ export function runInfo(
     beats: lesson.beats,
     questions: lesson.questions,
     sources: lesson.sources,
+    internals: scenario?.internals ?? [],
     invariants: track.invariants.map((invariant) => {
       const broken = track.breaks.find((found) => found.invariant === invariant.id);
       if (broken === undefined) return { ...invariant, broken: null };

@@ -26,7 +26,7 @@ export function olderRules(behaviour: KafkaBehaviour): number {
 }
 
 /** Delays of the metadata to each broker: unequal, or late first fetches of a term would never occur (HW-7). */
-const METADATA_MS = [5, 9, 14, 20, 27];
+const METADATA_MS = [5, 9, 14, 20, 27, 35];
 
 /** Kafka's own defaults (section 3), with the measured delays of appendix D, rounded. */
 export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {

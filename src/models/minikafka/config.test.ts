@@ -17,7 +17,7 @@ function refused(change: Partial<ClusterConfig>): string | null {
 describe('checkConfig', () => {
   it.each<readonly [Partial<ClusterConfig>, string]>([
     [{ brokers: [] }, 'brokers: at least one broker is needed'],
-    [{ brokers: [1, 2, 3, 4, 5, 6] }, 'brokers: 6 brokers, at most 5 fit'],
+    [{ brokers: [1, 2, 3, 4, 5, 6, 7] }, 'brokers: 7 brokers, at most 6 fit'],
     [{ brokers: [1, 1] }, 'brokers[1]: 1 is listed twice'],
     [{ brokers: [-1] }, 'brokers[0]: -1 is below 0'],
     [{ minInsyncReplicas: 0 }, 'minInsyncReplicas: 0 is below 1'],

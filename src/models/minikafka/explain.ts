@@ -31,6 +31,8 @@ export function explain(state: MiniKafkaState, selection: Selection): Explanatio
     case 'controller':
     case 'metadata':
     case 'parkedFetch':
+    case 'link':
+    case 'client':
       return null;
     default:
       return selection satisfies never;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { nodeNamed } from '../../../i18n/words';
   import { why as t } from './messages/why';
   import type {
     Answer,
@@ -91,6 +92,10 @@
         return t().aMessage;
       case 'controller':
         return t().theController;
+      case 'link':
+        return t().linkBetween(nodeNamed(selected.from), nodeNamed(selected.to));
+      case 'client':
+        return selected.role === 'producer' ? t().theProducer : t().theConsumer;
       case 'metadata':
         return t().recordOfTheMetadata(selected.offset);
       case 'parkedFetch':

@@ -18,6 +18,8 @@ export function explain(state: KafkaState, selection: Selection): Explanation | 
   if (partition === null) return null;
   switch (selection.kind) {
     case 'frame':
+    case 'link':
+    case 'client':
       return null;
     case 'broker':
       return brokerWithFacts(state, partition, selection.broker);

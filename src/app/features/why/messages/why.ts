@@ -11,6 +11,9 @@ export const why = messages('why', {
   theRequestOfStep: (request: Value) => `the request of step ${request}`,
   aMessage: 'a message',
   theController: 'the controller',
+  linkBetween: (one: string, other: string) => `the link between ${one} and ${other}`,
+  theProducer: 'the producer',
+  theConsumer: 'the consumer',
   recordOfTheMetadata: (offset: Value) => `record ${offset} of the metadata log`,
   theFetchOfBroker: (follower: Value, broker: Value) =>
     `the fetch of broker ${follower} at broker ${broker}`,
