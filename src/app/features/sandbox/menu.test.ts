@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CommandType } from '../../../core/command';
-import { kafkaMoment, type KafkaSnapshot } from '../stage/layout/testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../run/testing/kafka-frames';
 import { commandFrom, fieldsOf } from './command-form';
 import { menuOf, valuesOf } from './menu';
 import { offeredCommand } from '../../../models';

@@ -27,7 +27,7 @@
   import { kafkaMiniMap } from './layout/kafka/mini-map';
   import { isrSentence, watermarkSentence } from './layout/summary';
   import Divergence from './marks/Divergence.svelte';
-  import Hatches from './marks/Hatches.svelte';
+  import Hatches from '../space-time/marks/Hatches.svelte';
   import IsrEnclosure from './marks/IsrEnclosure.svelte';
   import IsrTags from './marks/IsrTags.svelte';
   import Lane from './marks/Lane.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { kafkaMarks, miniKafkaMarks, SAMPLE } from './layout/kafka/legend';
-  import Hatches from './marks/Hatches.svelte';
+  import Hatches from '../space-time/marks/Hatches.svelte';
   import Sample from './marks/legend/Sample.svelte';
   import Terms from '../glossary/Terms.svelte';
   import { modelOf } from '../../../models';

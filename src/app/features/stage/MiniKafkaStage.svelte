@@ -20,7 +20,7 @@
   import ClockMark from './marks/ClockMark.svelte';
   import Divergence from './marks/Divergence.svelte';
   import FetchMessage from './marks/FetchMessage.svelte';
-  import Hatches from './marks/Hatches.svelte';
+  import Hatches from '../space-time/marks/Hatches.svelte';
   import HighWatermark from './marks/HighWatermark.svelte';
   import IsrEnclosure from './marks/IsrEnclosure.svelte';
   import IsrTags from './marks/IsrTags.svelte';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { FrameData } from '../../../../worker/protocol';
-import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { hiddenFacts } from './hidden';
 import { modelOf } from '../../../../models';
 

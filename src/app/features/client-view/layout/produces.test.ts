@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TrackedProduce } from '../../../../core/view';
-import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { produceLines, type ProduceLine } from './produces';
 import { modelOf } from '../../../../models';
 

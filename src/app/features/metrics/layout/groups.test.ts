@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterView, BrokerInternals, LogWindow } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
-import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { changesOf, metricGroups, type MetricGroup, type MetricLine } from './groups';
 import { modelOf } from '../../../../models';
 

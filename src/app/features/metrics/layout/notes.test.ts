@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { IsrCommitted } from '../../../../models/kafka/controller-events';
 import { because } from '../../../../core/why';
-import { kafkaMoment } from '../../stage/layout/testing/kafka-frames';
+import { kafkaMoment } from '../../../run/testing/kafka-frames';
 import { metricNotes } from './notes';
 
 /** The notes of a frame at which leader 1 begins to count with another ISR. */

@@ -1,7 +1,7 @@
 import type { BrokerId } from '../../../../core/ids';
 import { kafkaLayout } from '../../stage/layout/kafka/layout';
 import { stageLayout, stageScale } from '../../stage/layout/layout';
-import { clamp, grow, type Box } from '../../stage/layout/numbers';
+import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 
 /** Type in front of a room is so many times that of the desk, which has 1280x720 and a stage of 480. */
 const ROOM = 1.6;

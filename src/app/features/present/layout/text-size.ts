@@ -1,4 +1,4 @@
-import { clamp } from '../../stage/layout/numbers';
+import { clamp } from '../../../ui/layout/geometry';
 
 /** Sizes are in units of which 1280 make the width and 720 the height of the smallest room that is wide. */
 const WIDTH = 1200;

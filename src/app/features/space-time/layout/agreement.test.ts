@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioIds } from '../../../../worker/testing/opened';
 import type { FrameData, SpaceTime } from '../../../../worker/protocol';
-import { isShown } from '../../stage/layout/kafka/message-words';
+import { isShown } from './message-words';
 import { trafficOf } from '../../stage/layout/kafka/traffic';
 import { arrowState, isDelayedAt } from './arrows';
 import { frameSpacing, spaceTimeLayout } from './layout';

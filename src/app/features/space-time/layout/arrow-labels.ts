@@ -1,5 +1,5 @@
 import { summaryKey } from '../../../../core/message-summary';
-import { messageWords } from '../../stage/layout/kafka/message-words';
+import { messageWords } from './message-words';
 import type { ArrowMark } from './arrows';
 import type { SpaceTimeLayout } from './layout';
 import type { Place, LabelPlacer, Label } from './labels';

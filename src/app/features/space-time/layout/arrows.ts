@@ -1,8 +1,8 @@
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import type { EndPoint, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
-import { isRejection, isShown } from '../../stage/layout/kafka/message-words';
-import type { Point } from '../../stage/layout/numbers';
+import { isRejection, isShown } from './message-words';
+import type { Point } from '../../../ui/layout/geometry';
 import { alongOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { spaceTime as t } from '../messages/space-time';
 

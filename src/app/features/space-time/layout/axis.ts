@@ -1,7 +1,7 @@
 import type { FrameIndex } from '../../../../core/ids';
 import { LONG_WAIT_MS } from '../../../../engine/overview';
 import type { SpaceTime } from '../../../../engine/space-time';
-import { secondsText, textWidth } from '../../stage/layout/text';
+import { secondsText, textWidth } from '../../../ui/layout/text';
 import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
 import { labelBox, type LabelPlacer, type Label } from './labels';
 

@@ -1,7 +1,7 @@
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
-import type { Box, Point } from '../../stage/layout/numbers';
-import { secondsText, textWidth } from '../../stage/layout/text';
+import type { Box, Point } from '../../../ui/layout/geometry';
+import { secondsText, textWidth } from '../../../ui/layout/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
 import { withShifts, type LabelPlacer, type Label } from './labels';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Point } from '../../stage/layout/numbers';
+import type { Point } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';
 import { sceneOf } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';

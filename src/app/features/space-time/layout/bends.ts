@@ -1,4 +1,4 @@
-import type { Point } from '../../stage/layout/numbers';
+import type { Point } from '../../../ui/layout/geometry';
 import type { ArrowMark } from './arrows';
 import { pointOf, type SpaceTimeLayout } from './layout';
 

@@ -1,8 +1,8 @@
 import type { BrokerId, EndPoint } from '../../../../core/ids';
 import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
-import type { Box, Point } from '../../stage/layout/numbers';
+import type { Box, Point } from '../../../ui/layout/geometry';
 import { processStates } from '../../../../models/common/messages/process-state';
-import { textWidth } from '../../stage/layout/text';
+import { textWidth } from '../../../ui/layout/text';
 import { brokerState } from './bands';
 import type { SpaceTimeLayout } from './layout';
 import { spaceTime as t } from '../messages/space-time';

@@ -1,5 +1,5 @@
-import { clamp, type Box, type Point } from '../../stage/layout/numbers';
-import { textWidth } from '../../stage/layout/text';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
+import { textWidth } from '../../../ui/layout/text';
 
 /** How words look; every tone is a token of the theme. */
 type Tone = 'ink' | 'ink2' | 'accent' | 'ok' | 'bad';

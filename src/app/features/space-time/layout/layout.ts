@@ -1,5 +1,5 @@
 import type { BrokerId, EndPoint } from '../../../../core/ids';
-import type { Box, Point } from '../../stage/layout/numbers';
+import type { Box, Point } from '../../../ui/layout/geometry';
 import type { Page } from './pages';
 
 /** A node's line. `across` is its place: y on a desk, x on a phone, where time runs downwards. */

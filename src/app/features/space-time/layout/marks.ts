@@ -1,7 +1,7 @@
 import type { BrokerId, FrameIndex, LeaderEpoch, Offset } from '../../../../core/ids';
 import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
-import type { Box, Point } from '../../stage/layout/numbers';
-import { textWidth } from '../../stage/layout/text';
+import type { Box, Point } from '../../../ui/layout/geometry';
+import { textWidth } from '../../../ui/layout/text';
 import { alongOf, boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { labelBox, type LabelPlacer, type Label } from './labels';
 import { spaceTime as t } from '../messages/space-time';

@@ -1,6 +1,6 @@
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
-import { clamp, type Box } from '../../stage/layout/numbers';
+import { clamp, type Box } from '../../../ui/layout/geometry';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
 import { withShifts, type LabelPlacer, type Stroke, type Label } from './labels';

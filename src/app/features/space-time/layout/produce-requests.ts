@@ -1,7 +1,7 @@
 import type { FrameIndex, StepNumber } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
-import type { Box } from '../../stage/layout/numbers';
-import { textWidth } from '../../stage/layout/text';
+import type { Box } from '../../../ui/layout/geometry';
+import { textWidth } from '../../../ui/layout/text';
 import { alongOf, type SpaceTimeLayout } from './layout';
 import { spaceTime as t } from '../messages/space-time';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadLanguage } from '../../../../i18n/load';
 import { choose, ENGLISH } from '../../../../i18n/messages';
-import { rightOf, bottomOf, type Box } from '../../stage/layout/numbers';
+import { rightOf, bottomOf, type Box } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';
 import { alongOf, lineOf } from './layout';
 import { sceneOf, type Scene } from './scene';

@@ -18,7 +18,7 @@ import {
 } from './marks';
 import { outlineMark, type OutlineMark } from './outline';
 import { produceMarks, type ProduceMark } from './produce-requests';
-import { grow } from '../../stage/layout/numbers';
+import { grow } from '../../../ui/layout/geometry';
 import { knownUntil } from './segments';
 import { LabelPlacer, type Stroke, type Label } from './labels';
 

@@ -3,7 +3,7 @@
 <script lang="ts">
   import { legsOf, travelledPart, type ArrowMark, type ArrowState } from '../layout/arrows';
   import type { SpaceTimeLayout } from '../layout/layout';
-  import type { Point } from '../../stage/layout/numbers';
+  import type { Point } from '../../../ui/layout/geometry';
 
   interface Props {
     readonly mark: ArrowMark;

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import type { AxisMark } from '../layout/axis';
-  import type { Point } from '../../stage/layout/numbers';
+  import type { Point } from '../../../ui/layout/geometry';
   import Labels from './Labels.svelte';
 
   interface Props {

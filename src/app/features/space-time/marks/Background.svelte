@@ -3,7 +3,7 @@
 <script lang="ts">
   import { pointOf, type SpaceTimeLayout } from '../layout/layout';
   import type { Scene } from '../layout/scene';
-  import { epochLook } from '../../stage/layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
 
   interface Props {
     readonly scene: Scene;

@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { Selection } from '../../../../core/model';
   import type { HeadMark } from '../layout/heads';
-  import Crown from '../../stage/marks/Crown.svelte';
+  import Crown from './Crown.svelte';
   import Pick from './Pick.svelte';
 
   interface Props {

@@ -4,7 +4,7 @@
   import { spaceTime as t } from '../messages/space-time';
   import type { Selection } from '../../../../core/model';
   import type { Scene } from '../layout/scene';
-  import { epochLook } from '../../stage/layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
   import Pick from './Pick.svelte';
 
   interface Props {

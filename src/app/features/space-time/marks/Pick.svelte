@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { grow, type Box } from '../../stage/layout/numbers';
+  import { grow, type Box } from '../../../ui/layout/geometry';
 
   interface Props {
     /** A sentence. */

@@ -6,8 +6,8 @@
   import { headMarks } from '../layout/heads';
   import { alongOf, boxOf, pointOf, type SpaceTimeLayout } from '../layout/layout';
   import { sceneOf } from '../layout/scene';
-  import { epochLook } from '../../stage/layout/epoch';
-  import Hatches from '../../stage/marks/Hatches.svelte';
+  import { epochLook } from '../../../ui/layout/epoch-look';
+  import Hatches from './Hatches.svelte';
   import type { SpaceTime } from '../../../../worker/protocol';
   import ArrowLine from './ArrowLine.svelte';
   import Axis from './Axis.svelte';

@@ -1,4 +1,4 @@
-import { between, type Point } from './numbers';
+import { between, type Point } from '../../../ui/layout/geometry';
 
 function draw(points: readonly Point[]): string {
   return `M${points.map(({ x, y }) => `${x},${y}`).join('L')}`;

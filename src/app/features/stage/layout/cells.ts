@@ -5,9 +5,9 @@ import type { Moment } from '../../../run/moment';
 import { cellX, edgeX, type LogGrid } from './columns';
 import { shortenValue } from './shorten-value';
 import type { LaneLayout, StageLayout } from './layout';
-import { between, clamp, phase, type Box } from './numbers';
+import { between, clamp, phase, type Box } from '../../../ui/layout/geometry';
 import { pointingTo } from './outside';
-import { textWidth, type Font } from './text';
+import { textWidth, type Font } from '../../../ui/layout/text';
 import { stage as texts } from '../messages/stage';
 
 /** One record in its place. `solid`: below this replica's high watermark. */

@@ -5,9 +5,9 @@ import { exchangeOf } from './exchange';
 import type { Exchange } from './exchange-base';
 import type { ArrowMark } from './fetch';
 import type { LaneLayout, StageLayout } from './layout';
-import { bottomOf, clamp, middleOf, phase, rightOf, type Box, type Point } from './numbers';
+import { bottomOf, clamp, middleOf, phase, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { pill, pillFont, pillPadding, type PillMark } from './pill';
-import { shortenText, wrapError, wrapWords } from './text';
+import { shortenText, wrapError, wrapWords } from '../../../ui/layout/text';
 
 /** A client beside the broker it talks to: request above, answer below. */
 export interface ClientMark {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { cellX, edgeX, logGrid, stageColumns } from './columns';
-import { desktopSizeOf, momentFrom } from './testing/frames';
+import { desktopSizeOf, momentFrom } from '../../../run/testing/frames';
 
 const NINE = 'a0 b0 c0 d0 e0 f0 g0 h0 i0';
 

@@ -3,7 +3,7 @@ import type { LogWindow } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import { cellGap, stageLayout, stageScale, type StageLayout } from './layout';
-import { between, clamp, phase } from './numbers';
+import { between, clamp, phase } from '../../../ui/layout/geometry';
 
 /** Where offsets stand: the same x in every lane. `from` may lie between two offsets while the window scrolls. */
 export interface LogGrid {

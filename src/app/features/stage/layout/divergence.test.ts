@@ -5,9 +5,9 @@ import { logGrid } from './columns';
 import { divergenceMarks } from './divergence';
 import { fetchMark } from './fetch';
 import { stageLayout } from './layout';
-import { rightOf } from './numbers';
+import { rightOf } from '../../../ui/layout/geometry';
 import { tagRows } from './tags';
-import { momentFrom } from './testing/frames';
+import { momentFrom } from '../../../run/testing/frames';
 
 const refused = (broker: number): EventData => ({
   type: 'FetchRejected',

@@ -3,7 +3,7 @@ import type { Moment } from '../../../run/moment';
 import { cellX, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
 import { fetchMark } from './fetch';
-import { bottomOf, clamp, rightOf, type Box } from './numbers';
+import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { isOutside, pointingTo } from './outside';
 import { pill, type PillMark } from './pill';
 import type { TagRow } from './tags';

@@ -1,7 +1,7 @@
 import type { BrokerId } from '../../../../core/ids';
 import type { Moment } from '../../../run/moment';
 import type { StageLayout } from './layout';
-import { between, bottomOf, grow, phase, rightOf, type Box, type Point } from './numbers';
+import { between, bottomOf, grow, phase, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 
 /** The ISR as one outline, and the one it had before this frame while it fades. */
 export interface EnclosureMark {

@@ -2,7 +2,7 @@ import type { BrokerId } from '../../../../core/ids';
 import type { RecordValue } from '../../../../core/log';
 import { brokerOf, type WaiterView } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
-import { quoted } from './text';
+import { quoted } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 /** What passes between somebody outside and a broker in one frame. */

@@ -12,7 +12,7 @@ import {
   type Exchange,
 } from './exchange-base';
 import { clusterExchange } from './exchange-cluster';
-import { quoted } from './text';
+import { quoted } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 type Event = FrameData['event'];

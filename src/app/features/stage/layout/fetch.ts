@@ -1,9 +1,9 @@
 import type { RecordValue } from '../../../../core/log';
 import type { Moment } from '../../../run/moment';
 import type { LaneLayout, StageLayout } from './layout';
-import { between, bottomOf, phase, rightOf, type Point } from './numbers';
+import { between, bottomOf, phase, rightOf, type Point } from '../../../ui/layout/geometry';
 import { pill, pillFont, pillPadding, type PillMark } from './pill';
-import { shortenText } from './text';
+import { shortenText } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 /** An arrow as far as it has come; null while it has not started. */

@@ -3,9 +3,9 @@ import { brokerOf } from '../../../../core/view';
 import type { Moment } from '../../../run/moment';
 import { edgeX, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
-import { between, bottomOf, clamp, phase, type Box } from './numbers';
+import { between, bottomOf, clamp, phase, type Box } from '../../../ui/layout/geometry';
 import { isOutside, pointingTo } from './outside';
-import { textWidth } from './text';
+import { textWidth } from '../../../ui/layout/text';
 import { stage as texts } from '../messages/stage';
 
 /** The line between what is committed and what is not, with its flag and the words on both sides. */

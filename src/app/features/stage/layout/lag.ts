@@ -1,8 +1,8 @@
 import type { BrokerId } from '../../../../core/ids';
 import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '../../../../core/view';
 import type { Moment } from '../../../run/moment';
-import { between, clamp, phase } from './numbers';
-import { secondsText } from './text';
+import { between, clamp, phase } from '../../../ui/layout/geometry';
+import { secondsText } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 /** A follower's distance from its leader, in time and in offsets. */

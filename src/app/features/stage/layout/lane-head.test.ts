@@ -2,8 +2,8 @@ import { assert, constantFrom, property } from 'fast-check';
 import { expect, test } from 'vitest';
 import { lagFont, laneHead } from './lane-head';
 import { stageLayout, type StageLayout } from './layout';
-import { momentFrom } from './testing/frames';
-import { textWidth } from './text';
+import { momentFrom } from '../../../run/testing/frames';
+import { textWidth } from '../../../ui/layout/text';
 
 const logs = { 1: 'a0 b0', 2: 'a0', 3: 'a0', 4: 'a0' };
 

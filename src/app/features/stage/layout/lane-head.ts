@@ -2,8 +2,8 @@ import { brokerOf } from '../../../../core/view';
 import type { Moment } from '../../../run/moment';
 import { lagOf, type LagMark } from './lag';
 import type { LaneLayout, StageLayout } from './layout';
-import { bottomOf, type Point } from './numbers';
-import { textWidth } from './text';
+import { bottomOf, type Point } from '../../../ui/layout/geometry';
+import { textWidth } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 /** Who a lane is: number in a disc or ring, name, role, and epoch or lag. */

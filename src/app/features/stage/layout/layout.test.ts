@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { phoneStageHeight, stageLayout, type StageLayout } from './layout';
-import { bottomOf, rightOf } from './numbers';
+import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 
 const SIZES = [
   { width: 704, height: 390, scale: 1, phone: false },

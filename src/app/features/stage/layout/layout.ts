@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../../../core/ids';
-import { bottomOf, clamp, type Box } from './numbers';
+import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
 
 /** What the places on the stage depend on; nothing of the frame does, so nothing jumps between frames. */
 export interface StageSize {

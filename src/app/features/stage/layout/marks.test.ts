@@ -3,14 +3,14 @@ import { laneCells, logEnd } from './cells';
 import { clientMark } from './client';
 import { logGrid } from './columns';
 import { enclosure, enclosurePath } from './enclosure';
-import { epochLook } from './epoch';
+import { epochLook } from '../../../ui/layout/epoch-look';
 import { fetchMark } from './fetch';
 import { highWatermark } from './high-watermark';
 import { lagOf } from './lag';
 import { stageLayout } from './layout';
 import { frameSummary } from './summary';
 import { tagRows } from './tags';
-import { desktopSizeOf, momentFrom, type StageSnapshot } from './testing/frames';
+import { desktopSizeOf, momentFrom, type StageSnapshot } from '../../../run/testing/frames';
 
 const TWO: StageSnapshot = { logs: { 1: 'a0 b0', 2: 'a0' }, highWatermark: 1 };
 

@@ -3,7 +3,7 @@ import type { Offset } from '../../../../core/ids';
 import type { Moment } from '../../../run/moment';
 import { drawnEnd, type LogGrid } from './columns';
 import type { StageLayout } from './layout';
-import { rightOf, type Box } from './numbers';
+import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
 
 /** The whole log as a bar, with the part that is shown. */

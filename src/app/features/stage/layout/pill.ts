@@ -1,6 +1,6 @@
 import type { StageLayout } from './layout';
-import type { Box } from './numbers';
-import { textWidth, type Font } from './text';
+import type { Box } from '../../../ui/layout/geometry';
+import { textWidth, type Font } from '../../../ui/layout/text';
 
 /**
  * Looks of a label in a box: `accent` is filled, `outline` has accent letters too, `plain` an accent border only,

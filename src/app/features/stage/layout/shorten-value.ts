@@ -1,4 +1,4 @@
-import { shortenText, textWidth, type Font } from './text';
+import { shortenText, textWidth, type Font } from '../../../ui/layout/text';
 
 /**
  * A value as far as it fits into `room`: its beginning, or, where one of `others` begins the same, the part in which

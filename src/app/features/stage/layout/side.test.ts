@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { TrackedProduce, ProduceStatus } from '../../../../core/view';
 import { stageLayout } from './layout';
 import { produceListMark } from './side';
-import { momentFrom } from './testing/frames';
+import { momentFrom } from '../../../run/testing/frames';
 
 const room = stageLayout({
   width: 1280,

@@ -2,8 +2,8 @@ import type { BrokerId, LeaderEpoch, StepNumber } from '../../../../core/ids';
 import type { TrackedProduce, ProduceStatus } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { StageLayout } from './layout';
-import type { Box } from './numbers';
-import { shortenText, textWidth } from './text';
+import type { Box } from '../../../ui/layout/geometry';
+import { shortenText, textWidth } from '../../../ui/layout/text';
 import { stage as t } from '../messages/stage';
 
 /** The registered leader as it is kept on disk, and what it is compared with. */

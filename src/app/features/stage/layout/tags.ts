@@ -4,7 +4,7 @@ import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { LaneLayout, StageLayout } from './layout';
-import { rightOf } from './numbers';
+import { rightOf } from '../../../ui/layout/geometry';
 import { pill, type PillMark, type PillOptions } from './pill';
 import { stage as t } from '../messages/stage';
 

@@ -1,4 +1,4 @@
-import type { Box } from './numbers';
+import type { Box } from '../../../ui/layout/geometry';
 
 /** Where a mark that is too small for a finger may take room from: its neighbours lie on the other side. */
 export type TouchSpace = 'above' | 'below' | 'around';

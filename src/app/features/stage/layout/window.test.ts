@@ -6,7 +6,7 @@ import { shortenValue } from './shorten-value';
 import { kafkaLayout } from './kafka/layout';
 import { watermark } from './kafka/watermarks';
 import { miniMap } from './mini-map';
-import { kafkaMoment, type KafkaSnapshot } from './testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 
 const layout = kafkaLayout({ width: 704, height: 398, brokers: [1, 2], phone: false });
 const SIX = 'a0 b0 c0 d0 e0 f0';

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { arrowHead, polyline } from '../layout/arrow';
-  import type { Point } from '../layout/numbers';
+  import type { Point } from '../../../ui/layout/geometry';
 
   interface Props {
     readonly points: readonly Point[];

@@ -3,7 +3,7 @@
 <script lang="ts">
   import { stage as t } from '../messages/stage';
   import type { CellMark } from '../layout/cells';
-  import { epochLook } from '../layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
   import { cellSentence } from '../layout/summary';
   import Selectable from './Selectable.svelte';
 

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import type { StageLayout } from '../layout/layout';
-  import { secondsText } from '../layout/text';
+  import { secondsText } from '../../../ui/layout/text';
 
   interface Props {
     readonly fromMs: number;

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { epochLook } from '../layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
   import type { FetchMark } from '../layout/fetch';
   import type { StageLayout } from '../layout/layout';
   import Arrow from './Arrow.svelte';

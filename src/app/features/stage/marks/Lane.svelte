@@ -6,10 +6,10 @@
   import type { Selection } from '../../../../core/model';
   import { ghostsFrom, laneCells, logEnd, offsetLabels } from '../layout/cells';
   import type { LogGrid } from '../layout/columns';
-  import { epochLook } from '../layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
   import { laneHead } from '../layout/lane-head';
   import type { LaneLayout, StageLayout } from '../layout/layout';
-  import { grow } from '../layout/numbers';
+  import { grow } from '../../../ui/layout/geometry';
   import { laneSentence } from '../layout/summary';
   import { shareUnchanged } from '../../../run/structural-sharing';
   import type { Moment } from '../../../run/moment';

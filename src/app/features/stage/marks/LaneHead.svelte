@@ -4,7 +4,7 @@
   import { stage as t } from '../messages/stage';
   import { lagFont, roleFont, type LaneHeadMark } from '../layout/lane-head';
   import type { LaneLayout, StageLayout } from '../layout/layout';
-  import Crown from './Crown.svelte';
+  import Crown from '../../space-time/marks/Crown.svelte';
   import LagRing from './LagRing.svelte';
 
   interface Props {

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { stage as t } from '../messages/stage';
-  import { epochLook } from '../layout/epoch';
+  import { epochLook } from '../../../ui/layout/epoch-look';
   import type { StageLayout } from '../layout/layout';
   import type { MetadataMark } from '../layout/side';
 

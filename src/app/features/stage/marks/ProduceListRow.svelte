@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { StageLayout } from '../layout/layout';
   import type { ProduceListRowMark } from '../layout/side';
-  import { grow } from '../layout/numbers';
+  import { grow } from '../../../ui/layout/geometry';
   import Selectable from './Selectable.svelte';
 
   interface Props {

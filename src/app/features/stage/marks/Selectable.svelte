@@ -8,7 +8,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { grow, type Box } from '../layout/numbers';
+  import { grow, type Box } from '../../../ui/layout/geometry';
   import { touchArea, type TouchSpace } from '../layout/touch';
 
   interface Props {

@@ -5,7 +5,7 @@
   import { stage as t } from '../messages/stage';
   import type { StageLayout } from '../layout/layout';
   import type { MiniMapMark } from '../layout/mini-map';
-  import { grow, middleOf, rightOf } from '../layout/numbers';
+  import { grow, middleOf, rightOf } from '../../../ui/layout/geometry';
   import { firstAfterKey, firstAround } from '../layout/window-moves';
 
   /** Makes a scroll bar of the mini-map: the bar is dragged, an arrow goes on by a window. */

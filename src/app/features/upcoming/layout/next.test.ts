@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { soonest, upcoming } from './next';
-import { kafkaMoment, type KafkaSnapshot } from '../../stage/layout/testing/kafka-frames';
-import { momentFrom } from '../../stage/layout/testing/frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
+import { momentFrom } from '../../../run/testing/frames';
 
 const LOGS: KafkaSnapshot = { logs: { 1: 'a0', 2: 'a0', 3: '' }, nowMs: 100_000 };
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { MetadataRecord, Registration } from '../../../../../core/controller-view';
 import { phoneStageHeight } from '../layout';
-import { bottomOf, rightOf } from '../numbers';
-import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../testing/kafka-frames';
+import { bottomOf, rightOf } from '../../../../ui/layout/geometry';
+import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../../../../run/testing/kafka-frames';
 import { controllerMark } from './controller';
 import { kafkaLayout, type KafkaLayout } from './layout';
 import { controllerStrip } from './strip';

@@ -1,6 +1,6 @@
 import type { Moment } from '../../../../run/moment';
-import { clamp, type Box, type Point } from '../numbers';
-import { textWidth } from '../text';
+import { clamp, type Box, type Point } from '../../../../ui/layout/geometry';
+import { textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { sessionRows, type SessionRow } from './sessions';
 import { stackMark, type StackMark } from './stack';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LinkView } from '../../../../../core/view';
 import { kafkaFrames } from '../../../../../worker/testing/opened';
-import { kafkaMoment, type KafkaSnapshot } from '../testing/kafka-frames';
+import { kafkaMoment, type KafkaSnapshot } from '../../../../run/testing/kafka-frames';
 import { followerStateMark } from './follower-state';
 import { kafkaLayout } from './layout';
 import { produceRequestsMark } from './produce-requests';

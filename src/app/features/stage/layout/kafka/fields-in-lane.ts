@@ -1,6 +1,6 @@
 import { edgeX, type LogGrid } from '../columns';
 import type { LaneLayout } from '../layout';
-import { bottomOf, grow, type Box } from '../numbers';
+import { bottomOf, grow, type Box } from '../../../../ui/layout/geometry';
 import type { FocusTarget } from './focus';
 import type { KafkaLayout } from './layout';
 

@@ -1,5 +1,5 @@
 import { effectiveMinIsrOf } from '../../../../../core/view';
-import { textWidth } from '../text';
+import { textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { setText, type View } from './registered';
 import { kafkaStage as t } from '../../messages/kafka-stage';

@@ -3,7 +3,7 @@ import type { SimulationEvent } from '../../../../../core/event';
 import { because } from '../../../../../core/why';
 import { kafkaFrames } from '../../../../../worker/testing/opened';
 import { logGrid } from '../columns';
-import { kafkaDesktop, kafkaMoment } from '../testing/kafka-frames';
+import { kafkaDesktop, kafkaMoment } from '../../../../run/testing/kafka-frames';
 import { fieldsIn } from './fields-in-lane';
 import { focusOf } from './focus';
 

@@ -1,8 +1,8 @@
 import { brokerOf } from '../../../../../core/view';
 import type { Moment } from '../../../../run/moment';
 import type { LaneLayout } from '../layout';
-import { clamp, middleOf, rightOf, type Point } from '../numbers';
-import { textWidth } from '../text';
+import { clamp, middleOf, rightOf, type Point } from '../../../../ui/layout/geometry';
+import { textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { followerStateOf, leaderSide, spanText } from './registered';
 import { kafkaStage as t } from '../../messages/kafka-stage';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { kafkaFrames, openScenario } from '../../../../../worker/testing/opened';
 import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
-import { kafkaDesktop } from '../testing/kafka-frames';
+import { kafkaDesktop } from '../../../../run/testing/kafka-frames';
 import { followerStateMark } from './follower-state';
 import { kafkaHead } from './lane';
 import { describeOutcome } from './produce-request-text';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { kafkaFrames } from '../../../../../worker/testing/opened';
 import { edgeX, logGrid } from '../columns';
-import { bottomOf } from '../numbers';
-import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../testing/kafka-frames';
+import { bottomOf } from '../../../../ui/layout/geometry';
+import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../../../../run/testing/kafka-frames';
 import { followerStateMark } from './follower-state';
 import { epochNotches } from './epochs';
 import { fieldsOf } from './fields';

@@ -1,8 +1,8 @@
 import { brokerOf } from '../../../../../core/view';
 import type { Moment } from '../../../../run/moment';
 import type { LaneLayout } from '../layout';
-import { bottomOf, type Point } from '../numbers';
-import { textWidth, wrapWords } from '../text';
+import { bottomOf, type Point } from '../../../../ui/layout/geometry';
+import { textWidth, wrapWords } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { brokerWord, type BrokerWord } from './registered';
 import { kafkaStage as t } from '../../messages/kafka-stage';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { cellX, logGrid } from '../columns';
 import { phoneStageHeight } from '../layout';
-import { bottomOf, rightOf } from '../numbers';
-import { kafkaMoment } from '../testing/kafka-frames';
+import { bottomOf, rightOf } from '../../../../ui/layout/geometry';
+import { kafkaMoment } from '../../../../run/testing/kafka-frames';
 import { kafkaLayout, WATERMARK_ROW, type KafkaLayout } from './layout';
 
 const SIZES = [

@@ -1,6 +1,6 @@
 import { CLUSTER_COLUMNS } from '../../../../../engine/window';
 import { stageScale, type LaneLayout, type StageLayout, type StageSize } from '../layout';
-import { bottomOf, clamp, rightOf, type Box } from '../numbers';
+import { bottomOf, clamp, rightOf, type Box } from '../../../../ui/layout/geometry';
 
 /** Every place on the stage of a Kafka frame: lanes between the promises at the left and the controller. */
 export interface KafkaLayout extends StageLayout {

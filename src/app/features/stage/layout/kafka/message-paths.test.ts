@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { MessageSummary } from '../../../../../core/message-summary';
 import { phoneStageHeight } from '../layout';
-import { rightOf } from '../numbers';
-import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../testing/kafka-frames';
+import { rightOf } from '../../../../ui/layout/geometry';
+import { kafkaDesktop, kafkaMoment, type KafkaSnapshot } from '../../../../run/testing/kafka-frames';
 import { kafkaLayout } from './layout';
-import { messageWords } from './message-words';
+import { messageWords } from '../../../space-time/layout/message-words';
 import { linkStates, trafficOf } from './traffic';
 import { messagePathMarks } from './message-paths';
 

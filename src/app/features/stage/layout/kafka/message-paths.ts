@@ -1,8 +1,8 @@
 import type { Moment } from '../../../../run/moment';
 import { along, polyline } from '../arrow';
-import type { Box, Point } from '../numbers';
+import type { Box, Point } from '../../../../ui/layout/geometry';
 import type { KafkaLayout } from './layout';
-import { isRejection } from './message-words';
+import { isRejection } from '../../../space-time/layout/message-words';
 import { entriesOf, type Entry } from './message-paths/entries';
 import { headsApart } from './message-paths/heads';
 import { payloadOf, type MessagePayload } from './message-paths/payload';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { kafkaFrames } from '../../../../../worker/testing/opened';
 import type { FrameData } from '../../../../../worker/protocol';
 import { logGrid } from '../columns';
-import { kafkaDesktop } from '../testing/kafka-frames';
+import { kafkaDesktop } from '../../../../run/testing/kafka-frames';
 import { kafkaMiniMap } from './mini-map';
 
 function hasMap(frame: FrameData): boolean {

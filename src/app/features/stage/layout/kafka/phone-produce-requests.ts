@@ -1,8 +1,8 @@
 import { series } from '../../../../../i18n/words';
 import type { StepNumber } from '../../../../../core/ids';
 import type { FrameData } from '../../../../../worker/protocol';
-import { rightOf, type Box, type Point } from '../numbers';
-import { shortenText, textWidth } from '../text';
+import { rightOf, type Box, type Point } from '../../../../ui/layout/geometry';
+import { shortenText, textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { describeOutcome } from './produce-request-text';
 import { kafkaStage as t } from '../../messages/kafka-stage';

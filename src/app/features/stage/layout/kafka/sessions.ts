@@ -1,7 +1,7 @@
 import type { BrokerId, Ms } from '../../../../../core/ids';
 import type { RegisteredBroker } from '../../../../../core/controller-view';
-import { clamp, type Box } from '../numbers';
-import { textWidth } from '../text';
+import { clamp, type Box } from '../../../../ui/layout/geometry';
+import { textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import type { View } from './registered';
 import { kafkaStage as t } from '../../messages/kafka-stage';

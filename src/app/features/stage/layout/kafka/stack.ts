@@ -1,8 +1,8 @@
 import { series } from '../../../../../i18n/words';
 import type { BrokerId, LeaderEpoch } from '../../../../../core/ids';
 import type { MetadataRecord, Registration } from '../../../../../core/controller-view';
-import { rightOf, type Box, type Point } from '../numbers';
-import { shortenText, textWidth } from '../text';
+import { rightOf, type Box, type Point } from '../../../../ui/layout/geometry';
+import { shortenText, textWidth } from '../../../../ui/layout/text';
 import { fieldsOf, type Field } from './fields';
 import type { KafkaLayout } from './layout';
 import { metadataBehind, setText, type View } from './registered';

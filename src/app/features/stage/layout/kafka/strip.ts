@@ -1,6 +1,6 @@
 import type { Moment } from '../../../../run/moment';
-import type { Box, Point } from '../numbers';
-import { shortenText, textWidth } from '../text';
+import type { Box, Point } from '../../../../ui/layout/geometry';
+import { shortenText, textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { metadataBehind, setText } from './registered';
 import type { AppliedRound } from './stack';

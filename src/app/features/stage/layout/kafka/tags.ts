@@ -2,7 +2,7 @@ import { brokerOf, effectiveMinIsrOf } from '../../../../../core/view';
 import type { FrameData } from '../../../../../worker/protocol';
 import type { Moment } from '../../../../run/moment';
 import type { LaneLayout } from '../layout';
-import { rightOf } from '../numbers';
+import { rightOf } from '../../../../ui/layout/geometry';
 import { pill, type PillMark, type PillOptions } from '../pill';
 import type { TagRow } from '../tags';
 import type { KafkaLayout } from './layout';

@@ -2,8 +2,8 @@ import type { EndPoint, Ms } from '../../../../../core/ids';
 import { brokerOf, type LinkView, type MessageView } from '../../../../../core/view';
 import { isDelayed } from '../../../../../engine/is-delayed';
 import type { Moment } from '../../../../run/moment';
-import { between, clamp } from '../numbers';
-import { isBackgroundTraffic, isShown } from './message-words';
+import { between, clamp } from '../../../../ui/layout/geometry';
+import { isBackgroundTraffic, isShown } from '../../../space-time/layout/message-words';
 import type { View } from './registered';
 import { kafkaStage as t } from '../../messages/kafka-stage';
 

@@ -3,9 +3,9 @@ import type { Moment } from '../../../../run/moment';
 import { ghostsFrom } from '../cells';
 import { edgeX, type LogGrid } from '../columns';
 import type { LaneLayout } from '../layout';
-import { between, bottomOf, clamp, phase, type Box } from '../numbers';
+import { between, bottomOf, clamp, phase, type Box } from '../../../../ui/layout/geometry';
 import { isOutside, pointingTo } from '../outside';
-import { textWidth } from '../text';
+import { textWidth } from '../../../../ui/layout/text';
 import type { KafkaLayout } from './layout';
 import { leaderSide } from './registered';
 

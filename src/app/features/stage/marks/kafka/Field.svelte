@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Box } from '../../layout/numbers';
+  import type { Box } from '../../../../ui/layout/geometry';
 
   /** The pale red field under what a frame is about. */
   const { box, scale: k }: { box: Box; scale: number } = $props();

@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { KafkaHeadMark } from '../../layout/kafka/lane';
   import type { LaneLayout, StageLayout } from '../../layout/layout';
-  import Crown from '../Crown.svelte';
+  import Crown from '../../../space-time/marks/Crown.svelte';
 
   interface Props {
     readonly head: KafkaHeadMark;

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { epochLook } from '../../layout/epoch';
+  import { epochLook } from '../../../../ui/layout/epoch-look';
   import type { MessageText } from '../../layout/kafka/message-paths/payload';
   import type { MessagePathMark } from '../../layout/kafka/message-paths';
   import MessageSigns from './MessageSigns.svelte';

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { epochLook } from '../../layout/epoch';
+  import { epochLook } from '../../../../ui/layout/epoch-look';
   import type { EpochNotch } from '../../layout/kafka/epochs';
 
   const { notch, scale: k }: { notch: EpochNotch; scale: number } = $props();

@@ -6,7 +6,7 @@
   import { reusedKeys } from '../../../../ui/layout/reused-keys';
   import type { ProduceRow, ProduceRequestsMark } from '../../layout/kafka/produce-requests';
   import type { StageLayout } from '../../layout/layout';
-  import { grow } from '../../layout/numbers';
+  import { grow } from '../../../../ui/layout/geometry';
   import Selectable from '../Selectable.svelte';
   import { markHasFocus } from '../walk';
 

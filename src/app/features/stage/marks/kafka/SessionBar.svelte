@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Box } from '../../layout/numbers';
+  import type { Box } from '../../../../ui/layout/geometry';
 
   interface Props {
     readonly bar: Box;

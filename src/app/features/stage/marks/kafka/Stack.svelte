@@ -3,10 +3,10 @@
 <script lang="ts">
   import { kafkaStage as t } from '../../messages/kafka-stage';
   import type { Selection } from '../../../../../core/model';
-  import { epochLook } from '../../layout/epoch';
+  import { epochLook } from '../../../../ui/layout/epoch-look';
   import type { FocusTarget } from '../../layout/kafka/focus';
   import type { StackMark } from '../../layout/kafka/stack';
-  import Crown from '../Crown.svelte';
+  import Crown from '../../../space-time/marks/Crown.svelte';
   import Selectable from '../Selectable.svelte';
   import { walk } from '../walk';
   import Field from './Field.svelte';

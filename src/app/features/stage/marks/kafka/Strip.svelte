@@ -1,9 +1,9 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { epochLook } from '../../layout/epoch';
+  import { epochLook } from '../../../../ui/layout/epoch-look';
   import type { ControllerStrip } from '../../layout/kafka/strip';
-  import Crown from '../Crown.svelte';
+  import Crown from '../../../space-time/marks/Crown.svelte';
   import Selectable from '../Selectable.svelte';
   import Rounds from './Rounds.svelte';
 

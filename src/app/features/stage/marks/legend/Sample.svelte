@@ -13,7 +13,7 @@
   } from '../../layout/kafka/legend';
   import { polyline } from '../../layout/arrow';
   import Cell from '../Cell.svelte';
-  import Crown from '../Crown.svelte';
+  import Crown from '../../../space-time/marks/Crown.svelte';
   import Divergence from '../Divergence.svelte';
   import LogEnd from '../LogEnd.svelte';
   import FollowerState from '../kafka/FollowerState.svelte';

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { stage as t } from '../../messages/stage';
-  import { epochLook } from '../../layout/epoch';
+  import { epochLook } from '../../../../ui/layout/epoch-look';
   import type { MarkName } from '../../layout/kafka/legend';
 
   /** Samples of what is drawn in many places with the same strokes: outlines, rows, boxes. */

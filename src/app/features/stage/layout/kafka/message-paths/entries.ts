@@ -1,6 +1,6 @@
 import type { BrokerId, EndPoint } from '../../../../../../core/ids';
 import type { Moment } from '../../../../../run/moment';
-import { isBackgroundTraffic } from '../message-words';
+import { isBackgroundTraffic } from '../../../../space-time/layout/message-words';
 import { linkStates, wasUnchangedIn, trafficOf, type LinkState, type Traffic } from '../traffic';
 
 /** What comes first where room is short: the link that this frame set, what it ended, what it sent or held. */

@@ -1,5 +1,5 @@
 import { along, lengthOf } from '../../arrow';
-import type { Point } from '../../numbers';
+import type { Point } from '../../../../../ui/layout/geometry';
 import type { KafkaLayout } from '../layout';
 import type { Placed } from './placement';
 

@@ -1,4 +1,4 @@
-import type { Box, Point } from '../../numbers';
+import type { Box, Point } from '../../../../../ui/layout/geometry';
 import type { KafkaLayout } from '../layout';
 import type { Placed } from './placement';
 import { ROW, UNDER_WORDS } from './rows';

@@ -1,6 +1,6 @@
 import type { MessageView } from '../../../../../../core/view';
-import type { Box, Point } from '../../numbers';
-import { shortenText, textWidth, wrapWords } from '../../text';
+import type { Box, Point } from '../../../../../ui/layout/geometry';
+import { shortenText, textWidth, wrapWords } from '../../../../../ui/layout/text';
 import type { Placed } from './placement';
 import { wordsOf } from './labels';
 

@@ -1,7 +1,7 @@
 import type { EndPoint } from '../../../../../../core/ids';
 import type { LaneLayout } from '../../layout';
-import type { Point } from '../../numbers';
-import { textWidth } from '../../text';
+import type { Point } from '../../../../../ui/layout/geometry';
+import { textWidth } from '../../../../../ui/layout/text';
 import type { KafkaLayout } from '../layout';
 import { isNews, type Entry } from './entries';
 import { sideOf, type Row, type Side } from './rows';

@@ -1,5 +1,5 @@
 import type { TrackedProduce } from '../../../../../../core/view';
-import { bottomOf, clamp, rightOf, type Point } from '../../numbers';
+import { bottomOf, clamp, rightOf, type Point } from '../../../../../ui/layout/geometry';
 import type { KafkaLayout } from '../layout';
 import type { ProduceRow } from '../produce-requests';
 import type { Entry } from './entries';

@@ -1,5 +1,5 @@
 import type { LaneLayout } from '../../layout';
-import { middleOf } from '../../numbers';
+import { middleOf } from '../../../../../ui/layout/geometry';
 import type { KafkaLayout } from '../layout';
 import { byRank, isNews, type Entry } from './entries';
 

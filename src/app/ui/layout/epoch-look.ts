@@ -1,4 +1,4 @@
-import type { LeaderEpoch } from '../../../../core/ids';
+import type { LeaderEpoch } from '../../../core/ids';
 
 /** Number of epoch hues in theme.css. */
 const HUES = 6;

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Point } from '../layout/numbers';
+  import type { Point } from '../../../ui/layout/geometry';
 
   interface Props {
     /** Left end of the crown's foot. */

@@ -1,4 +1,4 @@
-import { isWide } from '../../../ui/layout/wide-characters';
+import { isWide } from './wide-characters';
 
 /**
  * Widths of text without a DOM, so that layout is a pure function. They are those of DejaVu Sans, the widest of

@@ -1,14 +1,14 @@
-import type { ControllerView } from '../../../../../core/controller-view';
+import type { ControllerView } from '../../../core/controller-view';
 import type {
   BrokerInternals,
   LinkView,
   MessageView,
   PartitionView,
-} from '../../../../../core/view';
-import { NO_METERS } from '../../../../../core/testing/cluster';
-import type { FrameData } from '../../../../../worker/protocol';
-import type { Moment } from '../../../../run/moment';
-import { kafkaLayout, type KafkaLayout } from '../kafka/layout';
+} from '../../../core/view';
+import { NO_METERS } from '../../../core/testing/cluster';
+import type { FrameData } from '../../../worker/protocol';
+import type { Moment } from '../moment';
+import { kafkaLayout, type KafkaLayout } from '../../features/stage/layout/kafka/layout';
 import { momentFrom, type StageSnapshot } from './frames';
 
 type Broker = FrameData['view']['brokers'][number];

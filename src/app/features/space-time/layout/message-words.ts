@@ -1,7 +1,7 @@
-import type { MessageView } from '../../../../../core/view';
-import { shortLabelText } from '../../../../../models/kafka/narration/message-label';
-import { messageLabels } from '../../../../../models/kafka/messages/message-label';
-import { kafkaStage as t } from '../../messages/kafka-stage';
+import type { MessageView } from '../../../../core/view';
+import { shortLabelText } from '../../../../models/kafka/narration/message-label';
+import { messageLabels } from '../../../../models/kafka/messages/message-label';
+import { kafkaStage as t } from '../../stage/messages/kafka-stage';
 
 type Saying = Pick<MessageView, 'saying'>;
 

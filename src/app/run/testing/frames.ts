@@ -1,10 +1,10 @@
-import type { EventData } from '../../../../../core/event';
-import type { BrokerId } from '../../../../../core/ids';
-import type { LogRecord } from '../../../../../core/log';
-import type { ClusterView, LogWindow } from '../../../../../core/view';
-import type { FrameData } from '../../../../../worker/protocol';
-import type { Moment } from '../../../../run/moment';
-import { stageLayout, type StageLayout } from '../layout';
+import type { EventData } from '../../../core/event';
+import type { BrokerId } from '../../../core/ids';
+import type { LogRecord } from '../../../core/log';
+import type { ClusterView, LogWindow } from '../../../core/view';
+import type { FrameData } from '../../../worker/protocol';
+import type { Moment } from '../moment';
+import { stageLayout, type StageLayout } from '../../features/stage/layout/layout';
 
 /** A picture of a cluster: logs by broker (`'a0 b1'` is value a in epoch 0, then b in epoch 1), and the rest. */
 export interface StageSnapshot {
