@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SimulatorClient, type WorkerPort } from './client';
+import { SimulatorClient, type WorkerPort } from '../app/run/worker-client';
 import { PROTOCOL_VERSION, type Envelope, type FromWorker, type Notice } from './protocol';
 import { receive } from './receive';
 import { scenarioRunId } from './run';

@@ -97,7 +97,8 @@ export class Commands {
 
   readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {
     this.player.stop();
-    const modelId = this.session.run?.modelId ?? 'minikafka';
+    const modelId = this.session.run?.modelId;
+    if (modelId === undefined) return;
     void this.announceSolved(async () => {
       if (!(await this.session.create(modelId, config, { scenarioId, title }))) return;
       // Show the frame that solves the exercise before announcing it.

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { PlaylistPosition } from '../features/present/window-messages';
-  import { connect } from '../run/connect';
+  import { startSimulator } from '../run/worker-client';
   import { setRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { setUiContext } from '../ui/context';
@@ -20,7 +20,7 @@
   import { Updates } from './updates.svelte';
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-  const app = createAppState(connect(), () => reducedMotion.matches);
+  const app = createAppState(startSimulator(), () => reducedMotion.matches);
   const { router, layout, presentation, onboarding, progress, exercise } = app;
   const { session, player } = setRunContext(app.run);
   const { toast, dialogs, theme } = setUiContext(app.ui);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import { connect } from '../../run/connect';
+  import { startSimulator } from '../../run/worker-client';
   import { pageLanguage } from '../../ui/language.svelte';
   import { clockText } from './faults';
   import type { PresentAction } from './keys';
@@ -49,7 +49,7 @@
   const asksElsewhere = $derived(
     navigation.nextBeat?.frame === null && navigation.beats[at + 1]?.isAsked === true,
   );
-  const ahead = new Lookahead(() => connect(false));
+  const ahead = new Lookahead(() => startSimulator(false));
   const foreseen = $derived.by(() => {
     const item = asksElsewhere ? navigation.playlist?.items[at + 1] : undefined;
     return item === undefined ? null : ahead.questionBefore(item, pageLanguage.current);

@@ -1,15 +1,12 @@
+import { modelOf } from '../../../models';
 import { Chunk } from '../../ui/chunk.svelte';
 
 type StageChunk = Chunk<typeof import('./KafkaStage.svelte')>;
 
-/** The stage of each model, by model id. */
-const STAGES: Readonly<Record<string, StageChunk>> = {
-  kafka: new Chunk(() => import('./KafkaStage.svelte')),
-  minikafka: new Chunk(() => import('./MiniKafkaStage.svelte')),
-};
+const withController: StageChunk = new Chunk(() => import('./KafkaStage.svelte'));
+const withoutController: StageChunk = new Chunk(() => import('./MiniKafkaStage.svelte'));
 
+/** The stage that suits a model's capabilities. */
 export function stageOf(modelId: string): StageChunk {
-  const stage = STAGES[modelId];
-  if (stage === undefined) throw new Error(`The model "${modelId}" has no stage`);
-  return stage;
+  return modelOf(modelId).capabilities.controller ? withController : withoutController;
 }

@@ -7,7 +7,7 @@
   import { stageColumns } from '../../features/stage/layout/columns';
   import { phoneStageHeight } from '../../features/stage/layout/layout';
   import MainView from '../MainView.svelte';
-  import { connect } from '../../run/connect';
+  import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
@@ -33,7 +33,7 @@
   const embedding = untrack(() => {
     const reducedMotion = (): boolean => reduced.matches;
     const host = hostOf(given.origin);
-    return new Embedding({ simulator: connect(given.stores), host, reducedMotion }, given);
+    return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
   const { session, player, view } = context;

@@ -7,8 +7,8 @@ import {
   type Notice,
   type WorkerResponse,
   type Request,
-} from './protocol';
-import { run as t } from '../app/run/messages/run';
+} from '../../worker/protocol';
+import { run as t } from './messages/run';
 
 /** The part of a Worker that the client needs; tests bring their own. */
 export interface WorkerPort {
@@ -90,7 +90,7 @@ export class SimulatorClient {
 /** Starts the worker of this page. With `stores` false it keeps runs in memory only and ignores other tabs. */
 export function startSimulator(stores = true): SimulatorClient {
   // Written literally, so that the bundler finds the worker.
-  const worker = new Worker(new URL('./simulator.worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('../../worker/simulator.worker.ts', import.meta.url), {
     type: 'module',
     // Passed as the name, because the worker opens its store before the first request.
     name: stores ? 'simulator' : NO_STORE,
