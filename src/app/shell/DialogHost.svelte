@@ -12,7 +12,7 @@
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
-  import { videoExport } from './chunks';
+  import { videoExport } from '../features/video/export/chunk';
 
   interface Props {
     readonly exercise: ActiveExercise;

@@ -16,7 +16,6 @@ export const presentationViews: Record<
 
 export const contentPage = new Chunk(() => import('./ContentPage.svelte'));
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
-export const videoExport = new Chunk(() => import('../features/video/export/ExportDialog.svelte'));
 
 /**
  * The only split that is not a route, a model, a language or video export. The panels, the scenario list, the action

@@ -1,0 +1,4 @@
+import { Chunk } from '../../../ui/chunk.svelte';
+
+/** The export dialog, with the encoder and everything else that only an export needs. */
+export const videoExport = new Chunk(() => import('./ExportDialog.svelte'));
