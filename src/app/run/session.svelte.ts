@@ -10,7 +10,6 @@ import type {
   Notice,
   Opened,
   Overview,
-  Request,
   RequestType,
   ResponseTo,
   OpeningRequest,
@@ -140,7 +139,7 @@ export class Session {
   ): Promise<ResponseTo<Type>> {
     // Untracked, so that an effect does not come to depend on the run just by sending a request.
     const runId = untrack(() => this.run?.runId ?? '');
-    return this.requests.send<Type>({ runId, ...request } as Request & { type: Type });
+    return this.requests.send<Type>({ runId, ...request });
   }
 
   /** Runs an action and shows the failure if one of its requests is rejected. Returns whether it succeeded. */
