@@ -93,7 +93,7 @@
 <svelte:window
   onkeydown={keydown}
   onclick={onboarding.endFirstVisit}
-  onhashchange={({ newURL }) => addressBar.follow(new URL(newURL).hash)}
+  onhashchange={({ newURL }: HashChangeEvent) => addressBar.follow(new URL(newURL).hash)}
 />
 
 <div

@@ -57,9 +57,10 @@
   });
 
   const drawn = $derived(firstFrameSettled(context));
-  $effect(() => {
+
+  function loadTools(): void {
     if (drawn) tools.load();
-  });
+  }
 
   /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
@@ -75,7 +76,7 @@
   {/if}
 {/snippet}
 
-<main class:without-list={!layout.listShown}>
+<main {@attach loadTools} class:without-list={!layout.listShown}>
   {#if catalogue !== null}
     <nav class:sheet={layout.sheetShown} aria-label={t().scenarios}>
       {#if tools.module !== null}

@@ -10,16 +10,13 @@
     readonly failed?: Snippet;
   }
   const { chunk, children, failed }: Props = $props();
-
-  $effect.pre(() => {
-    chunk.load();
-  });
+  const loaded = $derived(chunk.load());
 </script>
 
-{#if chunk.module !== null}
-  {@render children(chunk.module)}
-{:else if chunk.failed && failed !== undefined}
+{#if loaded.module !== null}
+  {@render children(loaded.module)}
+{:else if loaded.failed && failed !== undefined}
   {@render failed()}
-{:else if chunk.failed}
+{:else if loaded.failed}
   <p role="alert">{t().chunkLoadFailed}</p>
 {/if}

@@ -11,9 +11,9 @@ export class Chunk<Module> {
 
   constructor(private readonly importModule: () => Promise<Module>) {}
 
-  /** Loads the module unless it is already here. A call after a failure tries again. */
-  load(): void {
-    if (untrack(() => this.module) !== null) return;
+  /** Starts loading unless the module is already here, so a call after a failure tries again. Safe in `$derived`. */
+  load(): this {
+    if (untrack(() => this.module) !== null) return this;
     this.importModule().then(
       (module) => {
         this.module = module;
@@ -23,5 +23,6 @@ export class Chunk<Module> {
         this.failed = true;
       },
     );
+    return this;
   }
 }

@@ -19,7 +19,7 @@
   const LINES_AROUND = 150;
   let all = $state.raw<readonly FrameSentence[]>([]);
 
-  $effect(() => {
+  function loadSentences(): void {
     // The run is replaced when it grows or the language changes, and its sentences change with it.
     if (session.run === null) return;
     const range = { from: Math.max(0, index - LINES_AROUND), to: index + LINES_AROUND };
@@ -28,7 +28,7 @@
         all = (await session.request({ type: 'sentences', ...range })).sentences;
       });
     });
-  });
+  }
 
   /** Shorter stretches are what things take that are under way. */
   const LONG_MS = 800;
@@ -41,7 +41,7 @@
   const isTimed = $derived(sentences[0]?.nowMs !== sentences.at(-1)?.nowMs);
 </script>
 
-<div class="events" data-testid="events">
+<div class="events" data-testid="events" {@attach loadSentences}>
   <p class="quiet"><a href="#/transcript">{t().theWholeRunAs}</a></p>
   {#if sentences.length === 0}
     <p class="quiet">{t().loadingTheEvents}</p>

@@ -30,11 +30,9 @@
   }: Props = $props();
 
   const patterns = $props.id();
-  const stage = $derived(stageOf(moment.frame.view.modelId));
-
-  $effect.pre(() => {
-    stage.load();
-  });
+  /** Derived separately, so that a failed load is not retried with every frame. */
+  const modelId = $derived(moment.frame.view.modelId);
+  const stage = $derived(stageOf(modelId).load());
 </script>
 
 <svg id={patterns} class="stage" {width} {height} role="group" aria-label={frameSummary(moment)}>
