@@ -161,10 +161,9 @@ async function exportRows() {
   row('of that since the export began, MB', (most - before) / 1e6);
 }
 
-/** All recorded Kafka runs, where they lie beside the repository; else the committed ones. */
+/** Replays all recorded Kafka runs. */
 async function oracleRows() {
-  const shared = resolve(root, '../shared/oracle/kafka');
-  const folder = existsSync(shared) ? shared : resolve(root, 'src/models/kafka/oracle/recordings');
+  const folder = resolve(root, 'src/models/kafka/oracle/recordings');
   const { main } = await importTypeScript('src/cli/oracle.ts');
   const lines = [];
   const start = performance.now();

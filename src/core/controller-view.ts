@@ -1,6 +1,6 @@
 import type { BrokerId, LeaderEpoch, Ms } from './ids';
 
-/** What the controller has registered for the partition (specs/kafka.md section 1.4). Sets ascending. */
+/** What the controller has registered for the partition. Sets ascending. */
 export interface Registration {
   /** Assignment order. */
   readonly replicas: readonly BrokerId[];
@@ -64,7 +64,7 @@ export interface RegisteredBroker {
   readonly lastContactMs: Ms | null;
 }
 
-/** What the controller's process has counted since it started (specs/kafka.md section 4). */
+/** What the controller's process has counted since it started. */
 export interface ControllerMeters {
   /** Records that set the recovery state to RECOVERING: unclean elections and those of a last known leader. */
   readonly uncleanElections: number;

@@ -31,7 +31,7 @@ export interface ClusterView<L = Log> {
   readonly links: readonly LinkView[];
 }
 
-/** What a broker's process has counted since it started (specs/kafka.md section 4); a pause keeps the counts. */
+/** What a broker's process has counted since it started; a pause keeps the counts. */
 export interface BrokerMeters {
   /** Proposals that this leader's answer from the controller settled (LR-3). */
   readonly isrShrinks: number;
@@ -63,7 +63,7 @@ export interface LinkView {
   readonly delayMs: Ms | null;
 }
 
-/** What a leader keeps of one follower (specs/kafka.md section 1.2). */
+/** What a leader keeps of one follower. */
 export interface FollowerView {
   readonly brokerId: BrokerId;
   /** The offset it last fetched from; null when it has not fetched in this leadership. */

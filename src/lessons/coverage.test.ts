@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from './catalogue';
+import { SITUATIONS } from './situations';
 
 const kafka = scenarios.filter(({ modelId }) => modelId === 'kafka');
 const questions = kafka.flatMap(({ steps }) => steps.flatMap(({ question }) => question ?? []));
@@ -16,7 +17,7 @@ describe('Kafka’s scenarios', () => {
 
   it('tell at least ten different incidents', () => {
     const sources = kafka.flatMap((scenario) => scenario.sources ?? []);
-    const cases = new Set(sources.flatMap((source) => (source.of === 'case' ? source.id : [])));
+    const cases = new Set(sources.flatMap((source) => (source.of === 'case' ? source.href : [])));
     expect(cases.size).toBeGreaterThanOrEqual(10);
   });
 
@@ -25,7 +26,7 @@ describe('Kafka’s scenarios', () => {
     expect(corrected.size).toBeGreaterThanOrEqual(25);
   });
 
-  it.each(Array.from({ length: 21 }, (_, index) => `SC-${index + 1}`))('play %s', (id) => {
+  it.each(SITUATIONS)('play %s', (id) => {
     const covering = kafka.filter(({ covers = [] }) => covers.includes(id));
     expect(covering.map((scenario) => scenario.id)).not.toEqual([]);
   });

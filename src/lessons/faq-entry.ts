@@ -7,8 +7,8 @@ export type Shown =
 export type Verdict = 'right' | 'loose' | 'wrong';
 
 /**
- * A question about the ISR with the answer that learners’ texts give and what is exact for Kafka 4. `claims` are the
- * numbers under which specs/kafka.md 6.1 discusses them: 1 to 14, and a to h for the chapter on MiniKafka.
+ * A question about the ISR with the answer that learners’ texts give and what is exact for Kafka 4. `claims` tags the
+ * common claims that it covers, so that a test notices a gap: 1 to 14 about Kafka, and a to h about MiniKafka.
  */
 interface AskedQuestion {
   /** Kebab-case, stable: links name it. */

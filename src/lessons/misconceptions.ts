@@ -6,7 +6,7 @@ export interface Misconception {
   readonly right: string;
 }
 
-/** The misconceptions of specs/learners.md by their ids, in our own words; questions name them with `corrects`. */
+/** Common misconceptions by id; questions name them with `corrects`. */
 export const misconceptions = {
   M01: {
     claim: 'acks=all waits for min.insync.replicas brokers.',

@@ -5,6 +5,7 @@ import type { RecordValue } from '../core/log';
 import type { ClusterConfig } from '../core/model';
 import type { ProduceStatus } from '../core/view';
 import type { MisconceptionId } from './misconceptions';
+import type { Situation } from './situations';
 
 /** The chapters, in their order: MiniKafka's, then Kafka's. */
 export const CHAPTERS = [
@@ -22,10 +23,10 @@ export const CHAPTERS = [
 
 export type Chapter = (typeof CHAPTERS)[number];
 
-/** What a lesson is taken from. `id` of a case and of a scenario are those of the project's references. */
+/** What a lesson is taken from. */
 export type Source =
-  /** A real incident (specs/cases.md), with the report that is linked. */
-  | { readonly of: 'case'; readonly id: string; readonly title: string; readonly href: string }
+  /** A real incident, with the report that is linked. */
+  | { readonly of: 'case'; readonly title: string; readonly href: string }
   /** A run of a real cluster that the oracle replays, for example `named/lag-idle`. */
   | { readonly of: 'recording'; readonly run: string }
   /** A Kafka improvement proposal or issue, for example `KIP-966` or `KAFKA-19522`. */
@@ -48,8 +49,8 @@ export interface Scenario<Label extends string = string> {
   readonly modelId: string;
   /** What it is taken from: incidents, recorded runs, proposals. */
   readonly sources?: readonly Source[];
-  /** The teaching runs of specs/kafka.md 5.3 that it plays, `SC-1` to `SC-21`; the coverage test counts them. */
-  readonly covers?: readonly string[];
+  /** The situations that it demonstrates. */
+  readonly covers?: readonly Situation[];
   readonly config: ClusterConfig;
   /**
    * Beat that the first visit, an exercise and an address without a place show; it has a past to go back to and a future

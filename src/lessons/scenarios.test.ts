@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { recordingText } from '../cli/recordings';
+import { listRecordings, recordingsFolder, recordingText } from '../cli/recordings';
 import { parseAcks } from '../models/minikafka/rules/append';
 import { kafka } from '../models/kafka/model';
 import { miniKafka } from '../models/minikafka/model';
@@ -20,6 +20,7 @@ import {
 } from '../engine/track';
 import { lessonStepsOf, failedChecks, stepOfLabel } from './check';
 import { scenarios } from './catalogue';
+import { SITUATIONS } from './situations';
 import { probeStep, sameValue } from './probe';
 import { scenario as template } from './scenario-template';
 import { scenario as experiment } from '../models/minikafka/scenarios/01-shrink-recover-fence';
@@ -171,19 +172,19 @@ describe('the chapters', () => {
     }
   });
 
-  it('name their sources and misconceptions as the references do', () => {
+  it('name valid sources, situations and misconceptions', () => {
+    const recorded = listRecordings(recordingsFolder('kafka')).map(({ name }) => name);
     const sources = scenarios.flatMap((scenario) => scenario.sources ?? []);
     for (const source of sources) {
       if (source.of === 'case') {
-        expect(source.id).toMatch(/^C\d\d$/);
         expect(source.title).not.toBe('');
         expect(new URL(source.href).protocol).toBe('https:');
       } else if (source.of === 'recording') {
-        expect(source.run).toMatch(/^(named|random|generations\/[\d.]+)\/[a-z0-9-]+$/);
+        expect(recorded).toContain(`${source.run}.jsonl`);
       } else expect(source.id).toMatch(/^(KIP|KAFKA)-\d+$/);
     }
     for (const covered of scenarios.flatMap(({ covers }) => covers ?? [])) {
-      expect(covered).toMatch(/^SC-([1-9]|1\d|2[01])$/);
+      expect(SITUATIONS).toContain(covered);
     }
     const questions = scenarios.flatMap(({ steps }) => steps.map(({ question }) => question));
     for (const { corrects } of questions.filter((question) => question !== undefined)) {

@@ -6,7 +6,7 @@ import { invariantMessages as t } from './messages/invariants';
 export const logMatching: Invariant = {
   id: 'logMatching',
   claim: () => t().logMatching,
-  source: 'formal-models.md 7.16 LogMatching',
+  source: 'LogMatching in Vanlightly/kafka-tlaplus',
   check(_before, _event, { view, history }) {
     for (const { brokers, offset } of history.divergences) {
       if (offset === null) continue;

@@ -106,7 +106,7 @@ function sendingOf(rows: Rows, effect: Effect, request: StepNumber): FrameIndex 
     : null;
 }
 
-/** The high watermark is looked at again after these, and only after these (specs/kafka.md HW-3). */
+/** The high watermark is looked at again after these, and only after these (HW-3). */
 function highWatermarkCause(rows: Rows, before: FrameIndex): FrameIndex | null {
   return lastKind(
     rows,

@@ -1,7 +1,7 @@
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
 import type { BrokerId } from '../../core/ids';
 
-/** Apache Kafka 4.4 as it is (specs/kafka.md 0.2). */
+/** Apache Kafka 4.4 as it is. */
 export const KAFKA_4_4: KafkaBehaviour = {
   truncateByHighWatermark: false,
   epochInReply: true,
@@ -28,7 +28,7 @@ export function olderRules(behaviour: KafkaBehaviour): number {
 /** Delays of the metadata to each broker: unequal, or late first fetches of a term would never occur (HW-7). */
 const METADATA_MS = [5, 9, 14, 20, 27];
 
-/** Kafka's own defaults (section 3), with the measured delays of appendix D, rounded. */
+/** Kafka's own defaults, with rounded delays measured on a real 4.4.0 cluster. */
 export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
   return {
     replicas: brokers,

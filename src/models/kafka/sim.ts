@@ -107,7 +107,7 @@ export class Sim {
     if (fetcher !== null) this.updateBroker(brokerId, { fetcher: { ...fetcher, ...change } });
   }
 
-  /** Counts one more (section 4). */
+  /** Counts one more. */
   mark(brokerId: BrokerId, meter: keyof BrokerMeters): void {
     const { meters } = this.broker(brokerId);
     this.updateBroker(brokerId, { meters: { ...meters, [meter]: meters[meter] + 1 } });

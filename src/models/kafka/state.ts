@@ -7,7 +7,7 @@ import type { MetadataImage } from './metadata-image';
 import type { FetchRequest, Message } from './protocol';
 
 /**
- * One partition of Apache Kafka and its cluster (specs/kafka.md section 1). Plain data; every change makes new
+ * One partition of Apache Kafka and its cluster. Plain data; every change makes new
  * objects. Sets of brokers are ascending.
  */
 export interface KafkaState {
@@ -24,7 +24,7 @@ export interface KafkaState {
   readonly links: readonly LinkView[];
 }
 
-/** The controller (1.4): what it registered, and what only it remembers of the brokers' sessions. */
+/** The controller: what it registered, and what only it remembers of the brokers' sessions. */
 export interface ControllerState {
   readonly process: 'running' | 'paused' | 'crashed';
   /** All records so far, applied; what brokers are sent. */
@@ -51,7 +51,7 @@ export interface Session {
   readonly shutdownOffset: number | null;
 }
 
-/** One broker process and its replica (1.1). */
+/** One broker process and its replica. */
 export interface BrokerState {
   readonly brokerId: BrokerId;
   readonly process: 'running' | 'paused' | 'crashed' | 'stopped';
@@ -140,7 +140,7 @@ interface Proposal {
   readonly isr: readonly BrokerId[];
 }
 
-/** What the leader knows of one follower (1.2). */
+/** What the leader knows of one follower. */
 export interface Remote {
   readonly brokerId: BrokerId;
   /** -1: has not fetched in this leadership. */
@@ -172,7 +172,7 @@ export interface ParkedFetch {
   readonly deadlineMs: Ms;
 }
 
-/** A follower's fetching (AFT). */
+/** A follower's fetching (AbstractFetcherThread). */
 export interface Fetcher {
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;

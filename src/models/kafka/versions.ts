@@ -72,7 +72,7 @@ const KAFKA_4_0: KafkaBehaviour = {
 };
 
 /**
- * The switches of each generation (specs/kafka.md 0.2). From 4.1 on KIP-966 is on in new clusters, and a dead last
+ * The switches of each generation. From 4.1 on KIP-966 is on in new clusters, and a dead last
  * known leader is not elected (KAFKA-19522).
  */
 export const GENERATIONS: Readonly<Record<GenerationName, KafkaBehaviour>> = {

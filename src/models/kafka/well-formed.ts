@@ -1,6 +1,6 @@
 import { sorted, sameSet, type BrokerState, type KafkaState } from './state';
 
-/** Throws when a state could only come from a bug of ours: the shapes of IV-6, IV-11 and IV-14. */
+/** Throws when a state could only come from a bug of ours: a malformed high watermark, registration or epoch cache. */
 export function assertWellFormed(state: KafkaState): void {
   for (const broker of state.brokers) assertBroker(broker);
   const { partition } = state.controller.image;

@@ -10,7 +10,7 @@ function checkNumber(field: string, value: number, min: number, max = NUMBER_MAX
 }
 
 /**
- * Checks a configuration as MiniKafka does when it opens (specs/minikafka.md 1.4), plus the limits of the page.
+ * Checks a configuration as MiniKafka does when it opens, plus the limits of the page.
  * Throws InputError naming the field. min.insync.replicas may exceed the number of brokers.
  */
 export function checkConfig(config: MiniKafkaConfig): void {

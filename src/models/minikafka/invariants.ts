@@ -10,7 +10,7 @@ import type { MiniKafkaHistory } from './history';
 const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
   id: 'noAcknowledgedRecordLost',
   claim: () => t().noAcknowledgedRecordLost,
-  source: 'formal-models.md 7.13 NoCommittedLost (acknowledged)',
+  source: 'Kafka design documentation, Replication',
   check(before, event, { view, history }) {
     const { ledger } = history;
     if (ledger === before.history.ledger) return null;
@@ -30,7 +30,7 @@ const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
 const consistentReads: Invariant<MiniKafkaHistory> = {
   id: 'consistentReads',
   claim: () => t().consistentReads,
-  source: 'formal-models.md 7.15 ConsistentRead',
+  source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, { view, history }) {
     const { broker, end } = before.history.readable;
     const now = readableEnd(view);
@@ -46,7 +46,7 @@ const consistentReads: Invariant<MiniKafkaHistory> = {
 const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
   id: 'highWatermarkNeverFalls',
   claim: () => t().highWatermarkNeverFalls,
-  source: 'formal-models.md 6 HwMonotone',
+  source: 'UnifiedLog.maybeIncrementHighWatermark',
   check(before, _event, after) {
     const was = before.view.partition.highWatermark;
     const is = after.view.partition.highWatermark;
@@ -58,7 +58,7 @@ const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
 const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
   id: 'isrHoldsCommittedPrefix',
   claim: () => t().isrHoldsCommittedPrefix,
-  source: 'formal-models.md 7.10 StrongIsr',
+  source: 'StrongIsr in hachikuji/kafka-specification',
   check(_before, _event, { view, history }) {
     const { isr, leader, highWatermark } = view.partition;
     for (const member of isr) {
@@ -80,7 +80,7 @@ const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
 const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
   id: 'oneLeaderPerEpoch',
   claim: () => t().oneLeaderPerEpoch,
-  source: 'formal-models.md 7.3 EpochSane',
+  source: 'PartitionRegistration.merge, KIP-101',
   check(_before, event, { history }) {
     if (event.type !== 'LeaderElected' && event.type !== 'ClusterOpened') return null;
     const { leader, leaderEpoch } = event;
@@ -94,7 +94,7 @@ const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
 const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
   id: 'acknowledgedMeansCommitted',
   claim: () => t().acknowledgedMeansCommitted,
-  source: 'formal-models.md 7.7 AckImpliesHw',
+  source: 'Partition.checkEnoughReplicasReachOffset',
   check(_before, event, { view }) {
     if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return null;
     const { highWatermark } = view.partition;
@@ -107,7 +107,7 @@ const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
 const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
   id: 'leaderNeverTruncates',
   claim: () => t().leaderNeverTruncates,
-  source: 'formal-models.md 7.19 LeaderNeverTruncates',
+  source: 'Partition.makeLeader, KIP-101',
   check(_before, event, { view }) {
     if (event.type !== 'LogTruncated') return null;
     if (event.cause !== 'promotion' && event.broker !== view.partition.leader) return null;
@@ -119,7 +119,7 @@ const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
 const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
   id: 'noTruncationBelowHighWatermark',
   claim: () => t().noTruncationBelowHighWatermark,
-  source: 'formal-models.md 7.20 NoTruncationBelowHw',
+  source: 'KIP-101',
   check(before, event) {
     if (event.type !== 'LogTruncated') return null;
     const highWatermark = brokerOf(before.view, event.broker)?.highWatermark ?? 0;
@@ -129,7 +129,7 @@ const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
 };
 
 /**
- * The invariants that are checked on MiniKafka. It breaks some on purpose (formal-models.md section 6): log
+ * The invariants that are checked on MiniKafka. It breaks some on purpose: log
  * matching, consistent reads and the ISR's prefix by a bare refresh after a promotion; acks=all before the high
  * watermark by its captured set; a falling high watermark by a restart; a leader that truncates its own log by promotion.
  */

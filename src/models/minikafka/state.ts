@@ -3,7 +3,7 @@ import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/i
 import type { Log, ProducerStamp, RecordValue } from '../../core/log';
 import type { MiniKafkaConfig } from './config-schema';
 
-/** Everything MiniKafka knows of one replicated partition (specs/minikafka.md section 1). Plain data. */
+/** Everything MiniKafka knows of one replicated partition. Plain data. */
 export interface MiniKafkaState {
   readonly config: MiniKafkaConfig;
   readonly open: boolean;
@@ -29,12 +29,12 @@ export interface MiniKafkaState {
 export interface Replica {
   readonly brokerId: BrokerId;
   readonly log: Log;
-  /** Epoch that this log stamps on batches it appends as leader (section 1.2). */
+  /** Epoch that this log stamps on batches it appends as leader. */
   readonly stampEpoch: LeaderEpoch;
   readonly lastFetchMs: Ms;
 }
 
-/** A pending acks=all request (section 3). */
+/** A pending acks=all request. */
 export interface AckWaiter {
   readonly request: StepNumber;
   readonly baseOffset: Offset;
@@ -45,7 +45,7 @@ export interface AckWaiter {
   readonly values: readonly RecordValue[];
 }
 
-/** What the partition remembers of one producer id (section 8). */
+/** What the partition remembers of one producer id. */
 export interface ProducerState {
   readonly producerId: number;
   /** Newest epoch announced or written; older ones are refused. */
@@ -64,7 +64,7 @@ interface StoredResult {
   readonly nextOffset: Offset;
 }
 
-/** What is on disk beside the logs (section 1.3). */
+/** What is on disk beside the logs. */
 export interface Saved {
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;

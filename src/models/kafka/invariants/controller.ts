@@ -9,13 +9,13 @@ import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';
 
 /**
- * IV-7. May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
+ * May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
  * controller grants a proposal that its leader dropped (BL-1).
  */
 export const quorumSuperset: KafkaInvariant = {
   id: 'quorumSuperset',
   claim: () => t().quorumSuperset,
-  source: 'kafka.md IV-7',
+  source: 'KIP-497; ReplicationQuorumSuperset in Vanlightly/kafka-tlaplus',
   check(_before, _event, { view }) {
     const leader = establishedLeader(view);
     if (leader?.internals?.role !== 'leader') return null;
@@ -26,11 +26,10 @@ export const quorumSuperset: KafkaInvariant = {
   },
 };
 
-/** IV-9. */
 export const oneLeaderPerEpoch: KafkaInvariant = {
   id: 'oneLeaderPerEpoch',
   claim: () => invariantMessages().oneLeaderPerEpoch,
-  source: 'kafka.md IV-9',
+  source: 'PartitionRegistration.merge',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
       const { before, after } = event;
@@ -58,11 +57,11 @@ export const oneLeaderPerEpoch: KafkaInvariant = {
   },
 };
 
-/** IV-10. A process that starts anew knows nothing. */
+/** A process that starts anew knows nothing. */
 export const epochsNeverFall: KafkaInvariant = {
   id: 'epochsNeverFall',
   claim: () => t().epochsNeverFall,
-  source: 'kafka.md IV-10',
+  source: 'PartitionRegistration.merge',
   check(before, _event, after) {
     const [was, is] = [before.view.partition, after.view.partition];
     if (is.leaderEpoch < was.leaderEpoch) {
@@ -112,11 +111,11 @@ function fencedFinding({ partition, controller }: ClusterView): string | null {
   return fenced === undefined ? null : t().brokenFencedInIsr(fenced.brokerId);
 }
 
-/** IV-11. May break when fenced brokers may join the ISR (before KIP-841). */
+/** May break when fenced brokers may join the ISR (before KIP-841). */
 export const registrationShape: KafkaInvariant = {
   id: 'registrationShape',
   claim: () => t().registrationShape,
-  source: 'kafka.md IV-11',
+  source: 'KIP-841; ValidControllerIsrAndElr in Vanlightly/kafka-tlaplus',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
       return shapeFinding(event.after, view) ?? fencedFinding(view);
@@ -126,12 +125,12 @@ export const registrationShape: KafkaInvariant = {
 };
 
 /**
- * IV-17. May break when a log is deleted after an orderly stop, or by a last-known-leader or unclean election.
+ * May break when a log is deleted after an orderly stop, or by a last-known-leader or unclean election.
  */
 export const uncleanExclusion: KafkaInvariant = {
   id: 'uncleanExclusion',
   claim: () => t().uncleanExclusion,
-  source: 'kafka.md IV-17',
+  source: 'KIP-966',
   check(before, event, { view, history }) {
     const elr = view.partition.eligibleLeaderReplicas;
     if (elr === null) return null;

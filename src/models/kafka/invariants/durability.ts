@@ -7,7 +7,7 @@ import { firstDifference } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
 
 /*
- * What the promises of Kafka rest on (specs/kafka.md 5.2, "Holds when"). “Unless lossy” they may be broken: after an
+ * What the promises of Kafka rest on. “Unless lossy” they may be broken: after an
  * unclean or last-known-leader election, when disks lost records, or with older behaviour; while a leader still goes by
  * a lower min.insync.replicas than the controller, or has dropped a proposal for a record that it knew (BL-1) and that
  * the controller then grants. The last two are gaps of Kafka's own, milliseconds wide, that random walks found.
@@ -44,11 +44,11 @@ function missingAtLeader(
   return offset === null ? null : { leader, offset };
 }
 
-/** IV-1: whoever leads holds what was committed before. Holds unless lossy. */
+/** Whoever leads holds what was committed before. Holds unless lossy. */
 export const noCommittedLoss: KafkaInvariant = {
   id: 'noCommittedLoss',
   claim: () => t().noCommittedLoss,
-  source: 'kafka.md IV-1',
+  source: 'LeaderCompleteness in Vanlightly/kafka-tlaplus',
   check(before, event, after) {
     const missing = missingAtLeader(event, after, before.history.committed);
     if (missing === null) return null;
@@ -56,11 +56,11 @@ export const noCommittedLoss: KafkaInvariant = {
   },
 };
 
-/** IV-2: acks=all is answered for committed records only, and they stay. Holds unless lossy. */
+/** acks=all is answered for committed records only, and they stay. Holds unless lossy. */
 export const ackedAllDurable: KafkaInvariant = {
   id: 'ackedAllDurable',
   claim: () => t().ackedAllDurable,
-  source: 'kafka.md IV-2',
+  source: 'Kafka design documentation, Replication',
   check(before, event, after) {
     const { exposed, acknowledged } = after.history.durability;
     if (event.type === 'ProduceAcknowledged') {
@@ -82,13 +82,13 @@ export const ackedAllDurable: KafkaInvariant = {
 };
 
 /**
- * IV-5: any replica answers consumers up to its own high watermark, and no answer contradicts an earlier one.
+ * Any replica answers consumers up to its own high watermark, and no answer contradicts an earlier one.
  * Holds unless lossy.
  */
 export const consistentRead: KafkaInvariant = {
   id: 'consistentRead',
   claim: () => t().consistentRead,
-  source: 'kafka.md IV-5',
+  source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, after) {
     const { exposed } = before.history.durability;
     for (const [index, broker] of after.view.brokers.entries()) {
@@ -134,11 +134,11 @@ function membersToCheck(
   return { members: members.filter((member) => member === event.broker), from: 0 };
 }
 
-/** IV-8: whoever could be elected cleanly holds what is committed. Holds unless lossy. */
+/** Whoever could be elected cleanly holds what is committed. Holds unless lossy. */
 export const isrHoldsCommitted: KafkaInvariant = {
   id: 'isrHoldsCommitted',
   claim: () => t().isrHoldsCommitted,
-  source: 'kafka.md IV-8',
+  source: 'KIP-966; LeaderCandidateCompleteness in Vanlightly/kafka-tlaplus',
   check(before, event, after) {
     const check = membersToCheck(before, event, after);
     if (check === null) return null;

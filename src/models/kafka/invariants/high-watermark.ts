@@ -17,11 +17,10 @@ export function changedBrokers(
   return changed;
 }
 
-/** IV-6. */
 export const highWatermarkInsideLog: KafkaInvariant = {
   id: 'highWatermarkInsideLog',
   claim: () => t().highWatermarkInsideLog,
-  source: 'kafka.md IV-6',
+  source: 'UnifiedLog.updateHighWatermark',
   check(before, _event, after) {
     for (const { is } of changedBrokers(before, after)) {
       const { brokerId, highWatermark, log } = is;
@@ -33,11 +32,11 @@ export const highWatermarkInsideLog: KafkaInvariant = {
   },
 };
 
-/** IV-12. Not true for a replica that follows, nor across elections (FF-13). */
+/** Not true for a replica that follows, nor across elections (FF-13). */
 export const highWatermarkNeverFallsInEpoch: KafkaInvariant = {
   id: 'termHighWatermarkNeverFalls',
   claim: () => t().termHighWatermarkNeverFalls,
-  source: 'kafka.md IV-12',
+  source: 'UnifiedLog.maybeIncrementHighWatermark',
   check(before, _event, after) {
     for (const { was, is } of changedBrokers(before, after)) {
       const sameTerm =
@@ -58,11 +57,11 @@ function advanced(event: SimulationEvent, view: ClusterView): BrokerView | undef
   return brokerOf(view, event.broker ?? null);
 }
 
-/** IV-13. May break before 3.7 (strict min ISR off). */
+/** May break before 3.7 (strict min ISR off). */
 export const highWatermarkNeedsMinIsr: KafkaInvariant = {
   id: 'highWatermarkNeedsMinIsr',
   claim: () => t().highWatermarkNeedsMinIsr,
-  source: 'kafka.md IV-13',
+  source: 'KIP-966',
   check(_before, event, { view }) {
     const leader = advanced(event, view);
     if (!leader?.internals) return null;
@@ -74,13 +73,13 @@ export const highWatermarkNeedsMinIsr: KafkaInvariant = {
 };
 
 /**
- * IV-15. An epoch that the same leader had before counts too: nobody else led in between (BL-2). May break without
+ * An epoch that the same leader had before counts too: nobody else led in between (BL-2). May break without
  * the epoch check of fetches (before KIP-320).
  */
 export const countsSameEpochOnly: KafkaInvariant = {
   id: 'countsSameEpochOnly',
   claim: () => t().countsSameEpochOnly,
-  source: 'kafka.md IV-15',
+  source: 'KIP-320; Kip320 in hachikuji/kafka-specification',
   check(_before, event, { view }) {
     const leader = advanced(event, view);
     if (!leader?.internals) return null;

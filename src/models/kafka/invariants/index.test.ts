@@ -62,7 +62,7 @@ describe('the claims of Kafka', () => {
     expect(run.unexcused).toEqual([]);
   });
 
-  it('break by a folder that is deleted after an orderly stop (SC-20)', () => {
+  it('break by a folder that is deleted after an orderly stop', () => {
     const run = cluster(2, [
       ...[produce('all', 'a'), wait(600)],
       ...[{ type: 'shutdown', broker: 3 } as const, wait(600)],

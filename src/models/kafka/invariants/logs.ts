@@ -7,17 +7,17 @@ import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../
 import { at } from '../../../core/vector';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
 
-/** IV-4. Holds unless lossy (durability.ts). */
+/** Holds unless lossy (durability.ts). */
 export const logMatching: KafkaInvariant = {
   ...sharedLogMatching,
-  source: 'kafka.md IV-4',
+  source: 'LogMatching in Vanlightly/kafka-tlaplus',
 };
 
 /** An epoch has one leader, and that writes each offset once. */
 export const epochOffsetUnique: KafkaInvariant = {
   id: 'epochOffsetUnique',
   claim: () => t().epochOffsetUnique,
-  source: 'formal-models.md 7.2 EpochOffsetUnique',
+  source: 'KIP-101, KIP-279',
   check(before, _event, { view, history }) {
     if (history.divergences === before.history.divergences) return null;
     for (const pair of history.divergences) {
@@ -65,11 +65,10 @@ function* batchesFrom(log: Log, from: Offset): Generator<{ batch: Batch; former?
   }
 }
 
-/** IV-9, second half. */
 export const epochsRiseAlongLog: KafkaInvariant = {
   id: 'epochsRiseAlongLog',
   claim: () => t().epochsRiseAlongLog,
-  source: 'kafka.md IV-9',
+  source: 'PartitionRegistration.merge',
   check(_before, event, { view }) {
     const changed = changedLog(event);
     const log = brokerOf(view, changed?.broker ?? null)?.log;
@@ -88,11 +87,10 @@ export const epochsRiseAlongLog: KafkaInvariant = {
   },
 };
 
-/** IV-14. */
 export const epochCacheFits: KafkaInvariant = {
   id: 'epochCacheFits',
   claim: () => t().epochCacheFits,
-  source: 'kafka.md IV-14',
+  source: 'LeaderEpochFileCache.assign',
   check(_before, event, { view }) {
     const changed = changedLog(event) ?? becameLeader(event);
     const broker = brokerOf(view, changed?.broker ?? null);
@@ -138,11 +136,11 @@ function recordFinding({ brokerId, internals, log }: BrokerView, from: Offset): 
   return null;
 }
 
-/** IV-16. Looks back only to the producer's batch before this one. */
+/** Looks back only to the producer's batch before this one. */
 export const idempotence: KafkaInvariant = {
   id: 'idempotence',
   claim: () => t().idempotence,
-  source: 'kafka.md IV-16',
+  source: 'KIP-98',
   check(_before, event, { view }) {
     if (event.type !== 'RecordsAppended' || event.batch.producer === null) return null;
     const { producerId, producerEpoch, sequence } = event.batch.producer;

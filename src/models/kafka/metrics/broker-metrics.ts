@@ -170,7 +170,7 @@ export function brokerDiffers(before: BrokerView<LogEnd>, after: BrokerView<LogE
   );
 }
 
-/** What brokers report (specs/kafka.md section 4), and their own high watermark, which none does. */
+/** What brokers report, and their own high watermark, which none does. */
 export const KAFKA_BROKER_METRICS = facetsOf(
   METERS,
   ISR,

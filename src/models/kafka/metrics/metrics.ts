@@ -70,7 +70,7 @@ const ACTIVE = 30;
 const controllerDiffers = ({ view: before }: Reading, { view: after }: Reading): boolean =>
   before.controller !== after.controller;
 
-/** Kafka 4.4 (specs/kafka.md section 4): every MBean whose value the model knows, and some numbers that have none. */
+/** Kafka 4.4: every MBean whose value the model knows, and some numbers that have none. */
 export const KAFKA_METRICS: MetricSet = {
   broker: KAFKA_BROKER_METRICS,
   brokerDiffers,

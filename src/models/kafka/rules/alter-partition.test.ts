@@ -149,7 +149,7 @@ describe('LR: the leader on the answer', () => {
   });
 });
 
-describe('SC-8: the controller cannot be reached', () => {
+describe('the controller cannot be reached', () => {
   it('the shrink stays pending, acks=all waits for the lost follower, and one answer settles it', () => {
     const run = new Run({ lagMs: 3_000, kafka: { brokerSessionTimeoutMs: 60_000 } });
     run.then(link(1, 'controller', 'cut'), link(1, 3, 'cut'), produce('all', 'a'), clock(10_000));

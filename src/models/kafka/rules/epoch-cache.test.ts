@@ -25,7 +25,7 @@ describe('TR-1: assigning an epoch', () => {
     expect(assignEpoch(cache(before), { epoch, startOffset })).toEqual(cache(after));
   });
 
-  it('W6: elections for epochs 1 and 2 at LEO 3 leave 0@0, 2@3', () => {
+  it('elections for epochs 1 and 2 at LEO 3 leave 0@0, 2@3', () => {
     const rig = new Rig().records(1, [0, 0, 0]);
     rig.lead(1, { leaderEpoch: 1 }).lead(1, { leaderEpoch: 2 });
     expect(rig.broker(1).disk.epochs).toEqual(cache('0@0, 2@3'));
@@ -61,8 +61,8 @@ describe('TR-2: the end of an epoch', () => {
   });
 });
 
-// Log start is always 0 in this model, so the rows of A.2 with a log start of 5 have no test.
-describe('A.2: leader cache 0@0, 3@2, 4@8, 7@13, 9@14, 10@17, LEO 17', () => {
+// Log start is always 0 in this model, so a cache that starts later has no test.
+describe('leader cache 0@0, 3@2, 4@8, 7@13, 9@14, 10@17, LEO 17', () => {
   const epochs = [0, 0, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 7, 9, 9, 9];
 
   function answer(lastFetchedEpoch: number, fetchOffset: number) {

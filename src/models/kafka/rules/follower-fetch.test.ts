@@ -19,7 +19,7 @@ function twoReplicas(): Run {
   return run.until(() => parkedUntil() === run.state.nowMs + 500);
 }
 
-describe('A.6: one record, two replicas, acks=all, no delay', () => {
+describe('one record, two replicas, acks=all, no delay', () => {
   it('commits with the second fetch, and the follower learns it with the end of the long poll', () => {
     const run = twoReplicas();
     const start = run.ms;

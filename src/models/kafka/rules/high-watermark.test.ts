@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Rig } from '../testing/rig';
 import { leaderWith } from '../testing/leader';
 
-describe('A.1: what the high watermark follows', () => {
-  it('V2: the second branch of being caught up keeps a follower under load in the ISR', () => {
+describe('what the high watermark follows', () => {
+  it('the second branch of being caught up keeps a follower under load in the ISR', () => {
     const rig = leaderWith({ records: 10, isr: [1, 2], lagMs: 10_000, replicas: [1, 2] });
     rig.at(5_000).fetch(1, 2, 5);
     expect(rig.remote(1, 2).lastCaughtUpMs).toBe(rig.sim.nowMs - 5_000);
@@ -14,7 +14,7 @@ describe('A.1: what the high watermark follows', () => {
     expect(rig.checkIsr(1).told('IsrChangeProposed')).toEqual([]);
   });
 
-  it('V5: below min ISR a pending expansion does not unfreeze it, the answer does', () => {
+  it('below min ISR a pending expansion does not unfreeze it, the answer does', () => {
     const rig = leaderWith({ records: 10, isr: [1, 2], minIsr: 3 });
     rig.fetch(1, 2, 10);
     rig.fetch(1, 3, 10);
@@ -25,7 +25,7 @@ describe('A.1: what the high watermark follows', () => {
     expect(rig.highWatermark(1)).toBe(10);
   });
 
-  describe('V6: HW = LEO = 10, ten more, and the controller shrinks the ISR to the leader', () => {
+  describe('HW = LEO = 10, ten more, and the controller shrinks the ISR to the leader', () => {
     function shrunk(change: { fenced?: boolean; shuttingDown?: boolean }): Rig {
       const rig = leaderWith({ records: 10, isr: [1, 2], replicas: [1, 2] });
       rig.fetch(1, 2, 10);

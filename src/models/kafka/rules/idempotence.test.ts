@@ -26,7 +26,7 @@ function send(rig: Rig, producer: ReturnType<typeof stamp>): string {
   return `${reply.duplicate ? 'duplicate' : 'append'} at ${reply.baseOffset ?? '-'}`;
 }
 
-describe('A.5: idempotence', () => {
+describe('idempotence', () => {
   it('6 after 0..5: append (ID-5)', () => {
     expect(send(zeroToFive(), stamp(6))).toBe('append at 6');
   });

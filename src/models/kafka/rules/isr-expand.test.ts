@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { leaderWith } from '../testing/leader';
 import type { Rig } from '../testing/rig';
 
-describe('A.1: who is asked into the ISR', () => {
-  it('V7: a follower below the start of the leader epoch is not, whatever the high watermark', () => {
+describe('who is asked into the ISR', () => {
+  it('a follower below the start of the leader epoch is not, whatever the high watermark', () => {
     const rig = leaderWith({ records: 5, isr: [1, 3], leaderEpoch: 8 });
     rig.fetch(1, 3, 2);
     expect(rig.highWatermark(1)).toBe(2);
@@ -28,7 +28,7 @@ describe('A.1: who is asked into the ISR', () => {
     return rig;
   }
 
-  it('V8: HW 10: a fetch at 9 is too low, one at 10 is enough', () => {
+  it('HW 10: a fetch at 9 is too low, one at 10 is enough', () => {
     const rig = highWatermarkTen(10);
     rig.fetch(1, 2, 9);
     expect(rig.told('IsrChangeProposed')).toEqual([]);
@@ -36,7 +36,7 @@ describe('A.1: who is asked into the ISR', () => {
     expect(rig.told('IsrChangeProposed')).toHaveLength(1);
   });
 
-  it('V8 with epoch start 12: 10 is too low, 12 is enough', () => {
+  it('with epoch start 12: 10 is too low, 12 is enough', () => {
     const rig = highWatermarkTen(12);
     rig.fetch(1, 2, 10);
     expect(rig.told('IsrChangeProposed')).toEqual([]);
@@ -44,7 +44,7 @@ describe('A.1: who is asked into the ISR', () => {
     expect(rig.told('IsrChangeProposed')).toHaveLength(1);
   });
 
-  it('V8 without the epoch start check (before KAFKA-7128): 10 is enough', () => {
+  it('without the epoch start check (before KAFKA-7128): 10 is enough', () => {
     const behaviour = { epochStartCheck: false };
     const rig = leaderWith({ records: 12, isr: [1, 3], behaviour });
     rig.fetch(1, 3, 10);

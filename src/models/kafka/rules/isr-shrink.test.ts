@@ -3,15 +3,15 @@ import { leaderWith } from '../testing/leader';
 
 const LAG = 10_000;
 
-describe('A.1: who is asked to leave the ISR', () => {
-  it('V3: a follower at the end of the log, however long it has been silent', () => {
+describe('who is asked to leave the ISR', () => {
+  it('a follower at the end of the log, however long it has been silent', () => {
     const rig = leaderWith({ records: 5, isr: [1, 2], replicas: [1, 2], lagMs: LAG });
     rig.fetch(1, 2, 5);
     rig.at(LAG + 1).checkIsr(1);
     expect(rig.told('IsrChangeProposed')).toEqual([]);
   });
 
-  it('V4: the one that never fetched goes, and counts until the controller has answered', () => {
+  it('the one that never fetched goes, and counts until the controller has answered', () => {
     const rig = leaderWith({ records: 10, isr: [1, 2, 3], lagMs: LAG });
     rig.fetch(1, 2, 10);
     rig.at(LAG + 1).checkIsr(1);

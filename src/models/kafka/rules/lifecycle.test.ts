@@ -66,7 +66,7 @@ describe('CS-8: what an orderly stop leaves', () => {
   });
 });
 
-describe('SC-16: a rolling restart', () => {
+describe('a rolling restart', () => {
   it('loses no write with min 2', () => {
     const run = new Run({ minIsr: 2 });
     for (const broker of [1, 2, 3]) {

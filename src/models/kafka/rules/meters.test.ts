@@ -31,7 +31,7 @@ function metersOf(rig: Rig): BrokerMeters {
   return rig.broker(1).meters;
 }
 
-describe('what a leader counts (section 4)', () => {
+describe('what a leader counts', () => {
   it('a shrink, when the answer comes while it is pending', () => {
     const rig = shrinking();
     expect(metersOf(rig).isrShrinks).toBe(0);
@@ -107,7 +107,7 @@ describe('what a leader counts (section 4)', () => {
   });
 });
 
-describe('what the controller counts (section 4)', () => {
+describe('what the controller counts', () => {
   const counts = (rig: Rig) => rig.sim.state.controller.meters;
 
   it('an election from the ELR is clean and has a meter of its own', () => {

@@ -121,7 +121,7 @@ describe('OP-5: min.insync.replicas', () => {
     expect(rig.highWatermark(1)).toBe(5);
   });
 
-  it('raised above the ISR: new acks=all are refused as soon as the broker knows (SC-21)', () => {
+  it('raised above the ISR: new acks=all are refused as soon as the broker knows', () => {
     const run = new Run({ minIsr: 2 }).then({ type: 'crash', node: 3 }, clock(12_000));
     run.then({ type: 'alterConfig', name: 'min.insync.replicas', value: 3 }, clock(100));
     expect(run.broker(1).minInsyncReplicas).toBe(3);

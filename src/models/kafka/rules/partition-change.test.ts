@@ -6,7 +6,7 @@ const RF3: RigOptions = { brokers: [0, 1, 2], minIsr: 2 };
 const RF4: RigOptions = { brokers: [0, 1, 2, 3], minIsr: 3 };
 const NO_ELR = { eligibleLeaderReplicas: false };
 
-describe('A.4: the controller, ELR on, broker 0 leads', () => {
+describe('the controller, ELR on, broker 0 leads', () => {
   it('AlterPartition {0}, then {0, 1}', () => {
     const rig = new Rig(RF3).alterPartition([0]);
     expect(rig.summary).toBe('{0} / {1,2} / [] / 0');
@@ -78,7 +78,7 @@ describe('A.4: the controller, ELR on, broker 0 leads', () => {
   });
 });
 
-describe('EL-7, table 2.16: broker 1 leads, ISR {1}, and dies', () => {
+describe('EL-7: broker 1 leads, ISR {1}, and dies', () => {
   function die(options: RigOptions, elr: number[] = []): Rig {
     const rig = new Rig(options).register({ isr: [1], elr });
     return rig.fence(1);

@@ -65,7 +65,7 @@ describe('commands that make no sense', () => {
   });
 });
 
-describe('SC-4: a dead follower of an idle partition', () => {
+describe('a dead follower of an idle partition', () => {
   it('is removed by the controller; the leader never asks', () => {
     const run = new Run().then({ type: 'crash', node: 3 }, clock(60_000));
     expect(run.registered).toMatchObject({ isr: [1, 2], leaderEpoch: 0, partitionEpoch: 1 });
@@ -73,7 +73,7 @@ describe('SC-4: a dead follower of an idle partition', () => {
   });
 });
 
-describe('SC-11: last replica standing', () => {
+describe('last replica standing', () => {
   function play(eligibleLeaderReplicas: boolean): Run {
     const run = new Run({ minIsr: 2, behaviour: { eligibleLeaderReplicas } });
     run.then({ type: 'crash', node: 2 }, clock(12_000), produce('all', 'a'), clock(1_000));

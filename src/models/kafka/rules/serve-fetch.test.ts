@@ -4,8 +4,8 @@ import { leaderWith } from '../testing/leader';
 import { T0 } from '../testing/options';
 import { Rig } from '../testing/rig';
 
-describe('A.1: what the leader learns of a follower', () => {
-  it('V1: caught up at the start of the term, then at the fetch that reaches the end', () => {
+describe('what the leader learns of a follower', () => {
+  it('caught up at the start of the term, then at the fetch that reaches the end', () => {
     const rig = leaderWith({ records: 6, isr: [1, 2], replicas: [1, 2] });
     expect(rig.remote(1, 2)).toMatchObject({ logEndOffset: -1, lastCaughtUpMs: T0 });
     rig.at(500).fetch(1, 2, 3);

@@ -20,8 +20,8 @@ function epochsOf(rig: Rig, broker: number): readonly number[] {
   return recordsBetween(log, { from: 0, to: log.endOffset }).map(({ leaderEpoch }) => leaderEpoch);
 }
 
-describe('A.3: truncation, worked', () => {
-  it('W1: the longer log of the same epoch is cut to the end of the epoch', () => {
+describe('truncation, worked', () => {
+  it('the longer log of the same epoch is cut to the end of the epoch', () => {
     const rig = divergent({
       leader: [0, 0, 0, 0, 0],
       epoch: 1,
@@ -31,7 +31,7 @@ describe('A.3: truncation, worked', () => {
     expect(epochsOf(rig, 2)).toEqual(epochsOf(rig, 1));
   });
 
-  it('W2: a whole foreign epoch goes, and the tail of the common one', () => {
+  it('a whole foreign epoch goes, and the tail of the common one', () => {
     const rig = divergent({
       leader: [0, 0, 0, 2, 2, 4, 4, 4],
       epoch: 5,
@@ -44,7 +44,7 @@ describe('A.3: truncation, worked', () => {
     expect(epochsOf(rig, 2)).toEqual(epochsOf(rig, 1));
   });
 
-  it('W3: three foreign epochs go in one round', () => {
+  it('three foreign epochs go in one round', () => {
     const rig = divergent({
       leader: [0, 0, 4, 4, 4, 4],
       epoch: 5,
@@ -57,7 +57,7 @@ describe('A.3: truncation, worked', () => {
     expect(epochsOf(rig, 2)).toEqual(epochsOf(rig, 1));
   });
 
-  it('W4: the epoch of the answer is unknown here: two rounds', () => {
+  it('the epoch of the answer is unknown here: two rounds', () => {
     const rig = divergent({
       leader: [0, 0, 1, 3, 3, 3],
       epoch: 6,
@@ -71,7 +71,7 @@ describe('A.3: truncation, worked', () => {
     expect(epochsOf(rig, 2)).toEqual(epochsOf(rig, 1));
   });
 
-  it('W5: logs of one length that differ', () => {
+  it('logs of one length that differ', () => {
     const rig = divergent({ leader: [1, 3], epoch: 4, follower: [1, 2] });
     expect(rounds(rig, 2)).toEqual([
       'fetch(2, e2) -> {1, 1}, cut to 1',
@@ -88,7 +88,7 @@ describe('A.3: truncation, worked', () => {
 });
 
 describe('TR-4: before KIP-279 the answer is an offset only', () => {
-  it('W4 leaves a foreign record behind', () => {
+  it('an unknown epoch leaves a foreign record behind', () => {
     const rig = divergent(
       { leader: [0, 0, 1, 3, 3, 3], epoch: 6, follower: [0, 0, 1, 1, 1, 2, 2, 4, 5] },
       { epochInReply: false },

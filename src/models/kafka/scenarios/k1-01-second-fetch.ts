@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-1 (HW-2, HW-3, FF-8, FF-9, FF-14): a healthy commit, message by message. */
+/** Rules HW-2, HW-3, FF-8, FF-9, FF-14: a healthy commit, message by message. */
 export const scenario = defineScenario({
   id: 'second-fetch',
   number: 'K1.1',
@@ -11,7 +11,7 @@ export const scenario = defineScenario({
     'The first fetch brings the record, the second one tells the leader so, and a third answer tells the followers.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/healthy' }],
-  covers: ['SC-1'],
+  covers: ['healthy commit'],
   config: kafkaCluster(),
   opensAt: 'append',
   start: {

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md PR-7, PR-8, HW-2: what acks=all waits for. min.insync.replicas is 1, the default, on purpose. */
+/** Rules PR-7, PR-8, HW-2: what acks=all waits for. min.insync.replicas is 1, the default, on purpose. */
 export const scenario = defineScenario({
   id: 'the-whole-isr',
   number: 'K1.2',

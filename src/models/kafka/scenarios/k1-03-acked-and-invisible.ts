@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-5 (PR-2 row 5, PR-6, HW-1, HW-6): below min.insync.replicas. As recorded in named/below-min. */
+/** Rules PR-2 row 5, PR-6, HW-1, HW-6: below min.insync.replicas. As recorded in named/below-min. */
 export const scenario = defineScenario({
   id: 'acked-and-invisible',
   number: 'K1.3',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C43',
       title: 'The high watermark stands while the ISR is too small',
       href: 'https://github.com/apache/kafka/pull/14594',
     },
@@ -21,7 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-15583' },
     { of: 'proposal', id: 'KIP-966' },
   ],
-  covers: ['SC-5'],
+  covers: ['below the minimum ISR'],
   config: kafkaCluster(),
   opensAt: 'all',
   start: {

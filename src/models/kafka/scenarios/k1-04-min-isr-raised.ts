@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-21 (OP-5, HW-1, PR-2 row 5, PR-8): min.insync.replicas is raised above the size of the ISR. */
+/** Rules OP-5, HW-1, PR-2 row 5, PR-8: min.insync.replicas is raised above the size of the ISR. */
 export const scenario = defineScenario({
   id: 'min-isr-raised',
   number: 'K1.4',
@@ -13,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C44',
       title: 'With a minimum of all replicas, one broker stops every acks=all write',
       href: 'https://github.com/thomhurst/Dekaf/issues/2252',
     },
     { of: 'proposal', id: 'KAFKA-15583' },
   ],
-  covers: ['SC-21'],
+  covers: ['raised minimum ISR'],
   config: kafkaCluster(),
   opensAt: 'raised',
   start: {

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md OP-5, ELR-6, HW-3: lowering the minimum moves nothing by itself. As recorded in
- * named/inflight-min-lowered, with its times: a lag limit of 3 s and sessions of 30 s.
+ * Rules OP-5, ELR-6, HW-3: lowering the minimum moves nothing by itself. As recorded in named/inflight-min-lowered,
+ * with its times: a lag limit of 3 s and sessions of 30 s.
  */
 export const scenario = defineScenario({
   id: 'min-isr-lowered',

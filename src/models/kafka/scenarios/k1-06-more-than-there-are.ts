@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md 1.4 and HW-1 (effective min ISR), PR-2 row 5. As recorded in named/min-isr-above-rf. */
+/** Rules HW-1 (effective min ISR), PR-2 row 5. As recorded in named/min-isr-above-rf. */
 export const scenario = defineScenario({
   id: 'more-than-there-are',
   number: 'K1.6',
@@ -14,7 +14,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/min-isr-above-rf' },
     {
       of: 'case',
-      id: 'C49',
       title: 'A failover test that could never pass',
       href: 'https://github.com/ciena/afkak/pull/39',
     },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SC-4 (FN-2, FN-3, RG-5, UF-1, EX-3). A lag limit below the session, so that the leader has every
- * occasion to take the dead follower out and leaves it in by rule, not for lack of time.
+ * Rules FN-2, FN-3, RG-5, UF-1, EX-3. A lag limit below the session, so that the leader has every occasion to take the
+ * dead follower out and leaves it in by rule, not for lack of time.
  */
 export const scenario = defineScenario({
   id: 'dead-follower',
@@ -14,7 +14,7 @@ export const scenario = defineScenario({
     'A follower of an idle partition dies. Its leader never misses it; the controller takes it out of the ISR and lets it back in.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/follower-crash' }],
-  covers: ['SC-4'],
+  covers: ['dead idle follower'],
   config: kafkaCluster({ lagMs: 4_000 }),
   opensAt: 'crash',
   start: {

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-3 (HW-2, SH-1 to SH-3, ST-3, AP-1, LR-3, EX-3): the shrink that the leader asks for itself. */
+/** Rules HW-2, SH-1 to SH-3, ST-3, AP-1, LR-3, EX-3: the shrink that the leader asks for itself. */
 export const scenario = defineScenario({
   id: 'slow-follower',
   number: 'K2.2',
@@ -11,7 +11,7 @@ export const scenario = defineScenario({
     'The fetches of a living follower are lost. The leader asks for a smaller ISR, and the high watermark waits for the controller’s answer.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/lag-shrink' }],
-  covers: ['SC-3'],
+  covers: ['slow follower'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'waits',
   start: {

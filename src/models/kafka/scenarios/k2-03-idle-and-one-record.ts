@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md FF-6, SH-2, SH-4. As recorded in named/lag-idle, with its times. */
+/** Rules FF-6, SH-2, SH-4. As recorded in named/lag-idle, with its times. */
 export const scenario = defineScenario({
   id: 'idle-and-one-record',
   number: 'K2.3',

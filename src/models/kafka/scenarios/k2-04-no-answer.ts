@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-8 (ST-3, ST-4, AP-1, HW-6). As recorded in named/controller-paused, with its times. */
+/** Rules ST-3, ST-4, AP-1, HW-6. As recorded in named/controller-paused, with its times. */
 export const scenario = defineScenario({
   id: 'no-answer',
   number: 'K2.4',
@@ -14,14 +14,13 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/controller-paused' },
     {
       of: 'case',
-      id: 'C31',
       title: 'The answer to a shrink must move the high watermark',
       href: 'https://github.com/apache/kafka/pull/11245',
     },
     { of: 'proposal', id: 'KIP-497' },
     { of: 'proposal', id: 'KAFKA-13091' },
   ],
-  covers: ['SC-8'],
+  covers: ['lost AlterPartition response'],
   config: kafkaCluster({
     lagMs: 3_000,
     kafka: { brokerSessionTimeoutMs: 30_000, brokerHeartbeatIntervalMs: 1_000 },

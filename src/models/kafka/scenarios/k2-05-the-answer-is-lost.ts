@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-8, IV-7 (ST-3, AP-1, LR-1, LR-7): the controller has decided, and the leader cannot know. */
+/** Rules ST-3, AP-1, LR-1, LR-7: the controller has decided, and the leader cannot know. */
 export const scenario = defineScenario({
   id: 'the-answer-is-lost',
   number: 'K2.5',
@@ -13,14 +13,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C23',
       title: 'The leader that could no longer change the ISR',
       href: 'https://github.com/confluentinc/librdkafka/issues/948',
     },
     { of: 'proposal', id: 'KIP-497' },
     { of: 'proposal', id: 'KAFKA-2729' },
   ],
-  covers: ['SC-8'],
+  covers: ['lost AlterPartition response'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'granted',
   start: {

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SH-2, SH-3, HW-1, EX-3, EX-4. Fetches wait in front of broker 1, as behind a disk that stalls; its
- * own clock and its requests to the controller go on.
+ * Rules SH-2, SH-3, HW-1, EX-3, EX-4. Fetches wait in front of broker 1, as behind a disk that stalls; its own clock
+ * and its requests to the controller go on.
  */
 export const scenario = defineScenario({
   id: 'the-leader-stalls',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C19',
       title: 'A sick leader throws everyone else out',
       href: 'https://issues.apache.org/jira/browse/KAFKA-8733',
     },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md FN-2, SH-1, SH-2, SH-4: two ways out of the ISR, with Kafka's own defaults. */
+/** Rules FN-2, SH-1, SH-2, SH-4: two ways out of the ISR, with Kafka's own defaults. */
 export const scenario = defineScenario({
   id: 'two-clocks',
   number: 'K2.7',

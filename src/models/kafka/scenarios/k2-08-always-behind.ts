@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md FF-6, SH-2, HW-2. A fetch brings one batch (replica.fetch.max.bytes is tiny) and takes 1.5 s. */
+/** Rules FF-6, SH-2, HW-2. A fetch brings one batch (replica.fetch.max.bytes is tiny) and takes 1.5 s. */
 export const scenario = defineScenario({
   id: 'always-behind',
   number: 'K2.8',

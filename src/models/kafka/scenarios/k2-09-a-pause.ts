@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md FN-2, UF-1 to UF-3, EX-3, CT-2. As recorded in named/follower-pause-short and -long. */
+/** Rules FN-2, UF-1 to UF-3, EX-3, CT-2. As recorded in named/follower-pause-short and -long. */
 export const scenario = defineScenario({
   id: 'a-pause',
   number: 'K2.9',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C41',
       title: 'Fenced while alive: heartbeats come too late',
       href: 'https://github.com/apache/kafka/pull/20331',
     },

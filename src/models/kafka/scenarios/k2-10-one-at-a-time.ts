@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md ST-4, SH-3, AP-1: no second change of the ISR while one is under way. */
+/** Rules ST-4, SH-3, AP-1: no second change of the ISR while one is under way. */
 export const scenario = defineScenario({
   id: 'one-at-a-time',
   number: 'K2.10',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C37',
       title: 'Slow changes of the ISR, one at a time',
       href: 'https://github.com/linkedin/kafka/pull/386',
     },

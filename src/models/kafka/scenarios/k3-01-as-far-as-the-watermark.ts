@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md EX-2, EX-3, HW-2, vector V8. A fetch brings one batch, and replies to broker 3 take 1 s. */
+/** Rules EX-2, EX-3, HW-2. A fetch brings one batch, and replies to broker 3 take 1 s. */
 export const scenario = defineScenario({
   id: 'as-far-as-the-watermark',
   number: 'K3.1',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C16',
       title: 'The follower that is always a little behind never rejoins',
       href: 'https://github.com/apache/kafka/pull/2208',
     },

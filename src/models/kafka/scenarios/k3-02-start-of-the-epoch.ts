@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md EX-2 (second half), BL-2, EX-4; the safe counterpart of K7.3. Broker 3 hears of metadata before broker
- * 2, so that it leads when broker 2 first fetches from it.
+ * Rules EX-2 (second half), BL-2, EX-4; the safe counterpart of K7.3. Broker 3 hears of metadata before broker 2, so
+ * that it leads when broker 2 first fetches from it.
  */
 export const scenario = defineScenario({
   id: 'start-of-the-epoch',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C04',
       title: 'Joining before the new leader has recovered its high watermark',
       href: 'https://github.com/apache/kafka/pull/5557',
     },

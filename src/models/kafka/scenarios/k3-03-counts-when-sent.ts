@@ -1,7 +1,10 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md ST-3, HW-2, HW-6, IV-7; formal-models: AsyncIsr. min.insync.replicas is 1, so that one member may commit. */
+/**
+ * Rules ST-3, HW-2, HW-6; AsyncIsr in hachikuji/kafka-specification. min.insync.replicas is 1, so that one member may
+ * commit.
+ */
 export const scenario = defineScenario({
   id: 'counts-when-sent',
   number: 'K3.3',
@@ -13,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C30',
       title: 'Why the leader must count the ISR it only asked for',
       href: 'https://github.com/apache/kafka/pull/9100',
     },

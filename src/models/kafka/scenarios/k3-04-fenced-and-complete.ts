@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md EX-1, FF-5, HW-5, AP-2 row 13, LR-4, CS-2, CS-6; KIP-841. The counterpart of K7.6. */
+/** Rules EX-1, FF-5, HW-5, AP-2 row 13, LR-4, CS-2, CS-6; KIP-841. The counterpart of K7.6. */
 export const scenario = defineScenario({
   id: 'fenced-and-complete',
   number: 'K3.4',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C33',
       title: 'Fenced or leaving brokers must not enter the ISR',
       href: 'https://github.com/apache/kafka/pull/12240',
     },

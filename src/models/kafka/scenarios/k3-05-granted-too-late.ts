@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-9 (AP-1, AP-2 row 13, LR-4, RG-2, RG-5); KIP-903. The counterpart of K7.7. */
+/** Rules AP-1, AP-2 row 13, LR-4, RG-2, RG-5; KIP-903. The counterpart of K7.7. */
 export const scenario = defineScenario({
   id: 'granted-too-late',
   number: 'K3.5',
@@ -13,14 +13,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C34',
       title: 'A broker that came back between request and decision',
       href: 'https://github.com/apache/kafka/pull/13408',
     },
     { of: 'proposal', id: 'KIP-903' },
     { of: 'proposal', id: 'KAFKA-14617' },
   ],
-  covers: ['SC-9'],
+  covers: ['stale broker epoch'],
   config: kafkaCluster(),
   opensAt: 'complete',
   start: {

@@ -1,10 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/**
- * specs/kafka.md SC-15 (EX-2, EX-4, HW-1, SH-2), appendix B: KAFKA-19996, open. A fetch brings one batch; replies to
- * broker 2 take 1 s.
- */
+/** Rules EX-2, EX-4, HW-1, SH-2; KAFKA-19996, open. A fetch brings one batch; replies to broker 2 take 1 s. */
 export const scenario = defineScenario({
   id: 'in-and-out-again',
   number: 'K3.6',
@@ -16,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C17',
       title: 'Flapping under a frozen high watermark',
       href: 'https://github.com/apache/kafka/pull/23024',
     },
     { of: 'proposal', id: 'KAFKA-19996' },
   ],
-  covers: ['SC-15'],
+  covers: ['flapping follower'],
   config: {
     ...kafkaCluster({
       lagMs: 3_000,

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-16 (CS-1 to CS-9, RG-2 to RG-6, EL-5, OP-1). As recorded in named/rolling-restart. */
+/** Rules CS-1 to CS-9, RG-2 to RG-6, EL-5, OP-1. As recorded in named/rolling-restart. */
 export const scenario = defineScenario({
   id: 'rolling-restart',
   number: 'K3.7',
@@ -14,12 +14,11 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/rolling-restart' },
     {
       of: 'case',
-      id: 'C77',
       title: 'Leadership does not come home at once',
       href: 'https://issues.apache.org/jira/browse/KAFKA-20075',
     },
   ],
-  covers: ['SC-16'],
+  covers: ['rolling restart'],
   config: kafkaCluster(),
   opensAt: 'moved',
   start: {

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md CS-2, EX-3, PR-2 row 5: the restart that does not wait. */
+/** Rules CS-2, EX-3, PR-2 row 5: the restart that does not wait. */
 export const scenario = defineScenario({
   id: 'up-is-not-in-sync',
   number: 'K3.8',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C75',
       title: '“Pod ready” is not “in sync”',
       href: 'https://github.com/strimzi/strimzi-kafka-operator/issues/3749',
     },

@@ -2,9 +2,9 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SC-2 (PR-6, FF-8, FN-3, EL-3, BL-3, HW-4, TR-4). “c” reaches the leader 1 ms after “b” took the
- * waiting fetches away and 3 ms before the next ones arrive, so no follower can have it. Broker 3 gets metadata
- * late, so that the wait of HW-4 is seen.
+ * Rules PR-6, FF-8, FN-3, EL-3, BL-3, HW-4, TR-4. “c” reaches the leader 1 ms after “b” took the waiting fetches away
+ * and 3 ms before the next ones arrive, so no follower can have it. Broker 3 gets metadata late, so that the wait of
+ * HW-4 is seen.
  */
 export const scenario = defineScenario({
   id: 'leader-crash',
@@ -19,7 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/leader-crash' },
     { of: 'proposal', id: 'KIP-101' },
   ],
-  covers: ['SC-2'],
+  covers: ['acks=1 loss'],
   config: kafkaCluster({ kafka: { metadataMs: [5, 9, 40] } }),
   opensAt: 'crash',
   start: {

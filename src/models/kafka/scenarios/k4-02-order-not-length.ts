@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md EL-3, PR-8, TR-4; cases.md C58. Broker 2 misses one record while it is in the ISR, so that the
- * next leader of the assignment has the shortest log.
+ * Rules EL-3, PR-8, TR-4. Broker 2 misses one record while it is in the ISR, so that the next leader of the assignment
+ * has the shortest log.
  */
 export const scenario = defineScenario({
   id: 'order-not-length',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C58',
       title: 'A stale ISR member becomes leader',
       href: 'https://forum.confluent.io/t/how-to-prevent-data-loss-when-a-stale-isr-replica-becomes-leader/37903',
     },

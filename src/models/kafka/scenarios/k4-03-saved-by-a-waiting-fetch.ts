@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md FF-8, BL-3. Broker 3 freezes long enough for its fetch to expire; that of broker 2 has stood at the
- * leader since 101,518 ms when “b” comes.
+ * Rules FF-8, BL-3. Broker 3 freezes long enough for its fetch to expire; that of broker 2 has stood at the leader
+ * since 101,518 ms when “b” comes.
  */
 export const scenario = defineScenario({
   id: 'saved-by-a-waiting-fetch',

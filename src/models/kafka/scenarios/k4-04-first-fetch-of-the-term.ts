@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md HW-4, HW-7, FF-2 rows 3 and 4, BL-3. Metadata takes 40 ms to broker 2 and 9 ms to broker 3, so that
- * the follower knows of the new term before its leader does.
+ * Rules HW-4, HW-7, FF-2 rows 3 and 4, BL-3. Metadata takes 40 ms to broker 2 and 9 ms to broker 3, so that the
+ * follower knows of the new term before its leader does.
  */
 export const scenario = defineScenario({
   id: 'first-fetch-of-the-term',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C05',
       title: 'Fetches of another epoch move the high watermark',
       href: 'https://github.com/apache/kafka/pull/5661',
     },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SC-17 (BL-2 to BL-4, FF-9, HW-1, CT-2, EX-2). With broker 3 frozen the new leader is alone in the
- * ISR, below min.insync.replicas, so that what usually lasts milliseconds lasts until broker 3 is back.
+ * Rules BL-2 to BL-4, FF-9, HW-1, CT-2, EX-2. With broker 3 frozen the new leader is alone in the ISR, below
+ * min.insync.replicas, so that what usually lasts milliseconds lasts until broker 3 is back.
  */
 export const scenario = defineScenario({
   id: 'watermark-goes-back',
@@ -16,14 +16,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C12',
       title: 'The new leader’s high watermark is behind what clients saw',
       href: 'https://github.com/apache/kafka/pull/5991',
     },
     { of: 'recording', run: 'named/offset-not-available' },
     { of: 'proposal', id: 'KIP-207' },
   ],
-  covers: ['SC-17'],
+  covers: ['lower high watermark after failover'],
   config: kafkaCluster(),
   opensAt: 'frozen',
   start: {

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * learners.md M14 (specs/kafka.md CS-1, RG-2, EL-5, OP-1, PR-11, TR-4). The record of the election takes 4 ms longer
- * to the leader that is replaced than to the one that replaces it; “b” arrives in between.
+ * Rules CS-1, RG-2, EL-5, OP-1, PR-11, TR-4. The record of the election takes 4 ms longer to the leader that is
+ * replaced than to the one that replaces it; “b” arrives in between.
  */
 export const scenario = defineScenario({
   id: 'planned-move',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C77',
       title: 'Leadership does not come home at once',
       href: 'https://www.mail-archive.com/dev@kafka.apache.org/msg153797.html',
     },

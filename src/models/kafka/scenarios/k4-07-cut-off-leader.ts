@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-13 (PR-10, PR-11, FN-4, BF-3, FF-2 row 5, TR-4): two leaders, of which one can commit. */
+/** Rules PR-10, PR-11, FN-4, BF-3, FF-2 row 5, TR-4: two leaders, of which one can commit. */
 export const scenario = defineScenario({
   id: 'cut-off-leader',
   number: 'K4.7',
@@ -13,18 +13,16 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C54',
       title: 'An isolated leader keeps acknowledging',
       href: 'https://conduktor.io/blog/kafka-network-partition-split-brain-failures',
     },
     {
       of: 'case',
-      id: 'C79',
       title: 'Two leaders',
       href: 'https://github.com/confluentinc/librdkafka/issues/2456',
     },
   ],
-  covers: ['SC-13'],
+  covers: ['zombie leader'],
   config: kafkaCluster(),
   opensAt: 'waits',
   start: { label: 'start', text: 'Broker 1 leads in epoch 0, with brokers 2 and 3 in the ISR.' },

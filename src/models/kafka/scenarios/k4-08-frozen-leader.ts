@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Point 4 of the recordings (specs/kafka.md PR-1, PR-10, PR-11, UF-3, TR-4): a queue outlives a term. */
+/** Rules PR-1, PR-10, PR-11, UF-3, TR-4: a queue outlives a term. */
 export const scenario = defineScenario({
   id: 'frozen-leader',
   number: 'K4.8',

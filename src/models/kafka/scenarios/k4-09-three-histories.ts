@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md TR-2 to TR-5, TR-7, BL-2, HW-1. Each record reaches its leader in the 4 ms in which no fetch waits
- * there: after the last one was answered with nothing and before the next one comes.
+ * Rules TR-2 to TR-5, TR-7, BL-2, HW-1. Each record reaches its leader in the 4 ms in which no fetch waits there:
+ * after the last one was answered with nothing and before the next one comes.
  */
 export const scenario = defineScenario({
   id: 'three-histories',
@@ -17,7 +17,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/same-length-divergence' },
     {
       of: 'case',
-      id: 'C02',
       title: 'The shorter log comes back first',
       href: 'https://github.com/apache/kafka/pull/2743',
     },

@@ -4,8 +4,8 @@ import { olderKafka } from '../scenario-config';
 const base = olderKafka('eligibleLeaderReplicas', { brokers: [1, 2], minIsr: 1 });
 
 /**
- * cases.md C03, specs/kafka.md TR-2 to TR-6, EL-6. Two brokers lead in turn and never copy from one another: the
- * shortest history that takes two rounds. eligible.leader.replicas.version is 0, as in the recording.
+ * Rules TR-2 to TR-6, EL-6. Two brokers lead in turn and never copy from one another: the shortest history that takes
+ * two rounds. eligible.leader.replicas.version is 0, as in the recording.
  */
 export const scenario = defineScenario({
   id: 'two-rounds',
@@ -18,7 +18,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C03',
       title: 'Fast leader changes leave divergence even with epochs',
       href: 'https://github.com/apache/kafka/pull/4882',
     },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md CS-1, CS-2, CS-7, ELR-1, ELR-4, EL-4, EL-7, UF-1, RG-4, HW-1: everybody stops in order. */
+/** Rules CS-1, CS-2, CS-7, ELR-1, ELR-4, EL-4, EL-7, UF-1, RG-4, HW-1: everybody stops in order. */
 export const scenario = defineScenario({
   id: 'one-after-another',
   number: 'K5.1',

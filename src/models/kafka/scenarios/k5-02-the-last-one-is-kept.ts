@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md EL-7, CS-7, UF-1, FF-2 row 5: K5.1 with eligible.leader.replicas.version 0. */
+/** Rules EL-7, CS-7, UF-1, FF-2 row 5: K5.1 with eligible.leader.replicas.version 0. */
 export const scenario = defineScenario({
   id: 'the-last-one-is-kept',
   number: 'K5.2',
@@ -14,7 +14,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/shutdown-all-no-elr' },
     {
       of: 'case',
-      id: 'C74',
       title: 'The follower was already out',
       href: 'https://github.com/confluentinc/librdkafka/issues/1812',
     },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SC-11 with the ELR on (ELR-1, RG-3, RG-4, EL-4, HW-1); cases.md C64. K7.10 is the same without the
- * ELR. Broker 3 freezes, so that it comes back with a whole disk and no new registration.
+ * The last replica standing, with ELR enabled (ELR-1, RG-3, RG-4, EL-4, HW-1). K7.10 is the same without the ELR.
+ * Broker 3 freezes, so that it comes back with a whole disk and no new registration.
  */
 export const scenario = defineScenario({
   id: 'the-other-copy',
@@ -16,20 +16,18 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C64',
       title: 'Last replica standing',
       href: 'https://jack-vanlightly.com/blog/2023/8/17/kafka-kip-966-fixing-the-last-replica-standing-issue',
     },
     {
       of: 'case',
-      id: 'C63',
       title: 'A lost unflushed suffix',
       href: 'https://jack-vanlightly.com/blog/2023/4/24/why-apache-kafka-doesnt-need-fsync-to-be-safe',
     },
     { of: 'recording', run: 'named/lost-log-leader-crash-elr' },
     { of: 'proposal', id: 'KIP-966' },
   ],
-  covers: ['SC-11'],
+  covers: ['last replica standing'],
   config: kafkaCluster(),
   opensAt: 'b',
   start: { label: 'start', text: 'Three brokers in the ISR, min.insync.replicas 2.' },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * cases.md C19 and C25 (specs/kafka.md SH-2, SH-3, HW-1, PR-9, ELR-1, EL-3, EL-4): the first row with an ELR of table
- * 2.16. What the leader sends to its followers is lost, as when its disk is too slow to read from.
+ * Rules SH-2, SH-3, HW-1, PR-9, ELR-1, EL-3, EL-4. What the leader sends to its followers is lost, as when its disk is
+ * too slow to read from.
  */
 export const scenario = defineScenario({
   id: 'sick-leader',
@@ -16,13 +16,11 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C25',
       title: 'Failing disk: shrink to the leader, then the leader dies',
       href: 'https://issues.apache.org/jira/browse/KAFKA-12241',
     },
     {
       of: 'case',
-      id: 'C19',
       title: 'A sick leader throws everyone else out',
       href: 'https://issues.apache.org/jira/browse/KAFKA-8733',
     },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * specs/kafka.md SC-10 (EL-3, EL-4, EL-6, EL-8, FF-2 row 11, TR-4); cases.md C55 and C71. Links fail one after the
- * other, so that the two replicas outside the ISR lack one and two records.
+ * Rules EL-3, EL-4, EL-6, EL-8, FF-2 row 11, TR-4. Links fail one after the other, so that the two replicas outside
+ * the ISR lack one and two records.
  */
 export const scenario = defineScenario({
   id: 'unclean-election',
@@ -16,19 +16,17 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C55',
       title: 'The ISR shrinks to the leader, then the leader is lost',
       href: 'https://aphyr.com/posts/293-jepsen-kafka',
     },
     {
       of: 'case',
-      id: 'C71',
       title: 'A consumer’s offset is past the new end of the log',
       href: 'https://github.com/apache/kafka/pull/23183',
     },
     { of: 'recording', run: 'named/unclean-at-fencing' },
   ],
-  covers: ['SC-10'],
+  covers: ['unclean election'],
   config: kafkaCluster({ minIsr: 1, lagMs: 10_000, kafka: { uncleanLeaderElection: true } }),
   opensAt: 'send b',
   start: {

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Point 12 of the recordings (specs/kafka.md OP-4, OP-6, UF-1, EL-3, EL-4): a setting is not an event. */
+/** Rules OP-4, OP-6, UF-1, EL-3, EL-4: a setting is not an event. */
 export const scenario = defineScenario({
   id: 'a-setting-elects-nobody',
   number: 'K5.6',

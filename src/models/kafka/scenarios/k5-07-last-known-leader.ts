@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Point 11 of the recordings (specs/kafka.md ELR-1, ELR-4, ELR-5, RG-3 to RG-5, UF-1, EL-8); cases.md C70. */
+/** Rules ELR-1, ELR-4, ELR-5, RG-3 to RG-5, UF-1, EL-8. */
 export const scenario = defineScenario({
   id: 'last-known-leader',
   number: 'K5.7',
@@ -14,7 +14,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/last-known-leader' },
     {
       of: 'case',
-      id: 'C70',
       title: 'A fenced broker was elected as last known leader',
       href: 'https://github.com/apache/kafka/pull/20200',
     },

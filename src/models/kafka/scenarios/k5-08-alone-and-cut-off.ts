@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-14 (EL-7, ELR-1, FN-4, PR-11, HW-2): K4.7 with an ISR of one and min.insync.replicas 1. */
+/** Rules EL-7, ELR-1, FN-4, PR-11, HW-2: K4.7 with an ISR of one and min.insync.replicas 1. */
 export const scenario = defineScenario({
   id: 'alone-and-cut-off',
   number: 'K5.8',
@@ -13,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C54',
       title: 'An isolated leader keeps acknowledging',
       href: 'https://conduktor.io/blog/kafka-network-partition-split-brain-failures',
     },
     { of: 'recording', run: 'named/sole-member-paused' },
   ],
-  covers: ['SC-14'],
+  covers: ['zombie leader alone in the ISR'],
   config: kafkaCluster({ minIsr: 1 }),
   opensAt: 'cut off',
   start: {

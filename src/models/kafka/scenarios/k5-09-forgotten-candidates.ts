@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Point 13 of the recordings (specs/kafka.md ELR-6, OP-1, OP-2, OP-5, UF-1). */
+/** Rules ELR-6, OP-1, OP-2, OP-5, UF-1. */
 export const scenario = defineScenario({
   id: 'forgotten-candidates',
   number: 'K5.9',
@@ -14,7 +14,6 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/min-isr-change-leaderless' },
     {
       of: 'case',
-      id: 'C51',
       title: 'ELR and changes of min.insync.replicas',
       href: 'https://github.com/strimzi/strimzi-kafka-operator/issues/11685',
     },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** specs/kafka.md SC-20 (RS-1, RG-3, RG-4, RG-8, EL-4): what a clean-shutdown file cannot know. */
+/** Rules RS-1, RG-3, RG-4, RG-8, EL-4: what a clean-shutdown file cannot know. */
 export const scenario = defineScenario({
   id: 'trusted-and-empty',
   number: 'K5.10',
@@ -15,7 +15,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/lost-log-leader-clean' },
     { of: 'proposal', id: 'KIP-966' },
   ],
-  covers: ['SC-20'],
+  covers: ['log deleted after a clean shutdown'],
   config: kafkaCluster(),
   opensAt: 'nobody',
   start: {

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * cases.md C60 and C63 (specs/kafka.md RG-8, FN-2, EL-3, ELR-1, ELR-4, ELR-5, TR-4). Sessions end one by one, so dead
- * brokers are made leader on paper; the last of them is the last known leader, and it is the one that lost a record.
+ * Rules RG-8, FN-2, EL-3, ELR-1, ELR-4, ELR-5, TR-4. Sessions end one by one, so dead brokers are made leader on
+ * paper; the last of them is the last known leader, and it is the one that lost a record.
  */
 export const scenario = defineScenario({
   id: 'power-cut',
@@ -16,13 +16,11 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C60',
       title: 'Power cut, first broker up becomes leader',
       href: 'https://issues.apache.org/jira/browse/KAFKA-3919',
     },
     {
       of: 'case',
-      id: 'C63',
       title: 'A lost unflushed suffix',
       href: 'https://www.redpanda.com/blog/why-fsync-is-needed-for-data-safety-in-kafka-or-non-byzantine-protocols',
     },

@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C52',
       title: 'An error after the append, and duplicates',
       href: 'https://kafka-options-explorer.conduktor.io/exception/NotEnoughReplicasAfterAppendException/',
     },

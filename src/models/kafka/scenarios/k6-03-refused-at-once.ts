@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C49',
       title: 'A failover test that could never pass',
       href: 'https://github.com/ciena/afkak/pull/39',
     },

@@ -13,13 +13,11 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C66',
       title: 'A producer default changed: what acks was this?',
       href: 'https://github.com/confluentinc/librdkafka/pull/2132',
     },
     {
       of: 'case',
-      id: 'C55',
       title: 'The ISR shrinks to the leader, then the leader is lost',
       href: 'https://aphyr.com/posts/293-jepsen-kafka',
     },

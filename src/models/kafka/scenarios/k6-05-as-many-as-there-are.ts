@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C44',
       title: 'min.insync.replicas as large as the replication factor',
       href: 'https://github.com/thomhurst/Dekaf/issues/2252',
     },

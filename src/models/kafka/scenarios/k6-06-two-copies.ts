@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** SC-18 without sequence numbers: ID-1, FN-3, EL-3, HW-4. The leader dies between the last copy and the answer. */
+/** Rules ID-1, FN-3, EL-3, HW-4: no sequence numbers. The leader dies between the last copy and the answer. */
 export const scenario = defineScenario({
   id: 'two-copies',
   number: 'K6.6',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C52',
       title: 'An error after the append, and duplicates',
       href: 'https://kafka-options-explorer.conduktor.io/exception/NotEnoughReplicasAfterAppendException/',
     },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** SC-18 (ID-2, ID-5, ID-8, PR-7): K6.6 with sequence numbers. */
+/** Rules ID-2, ID-5, ID-8, PR-7: K6.6 with sequence numbers. */
 export const scenario = defineScenario({
   id: 'one-copy',
   number: 'K6.7',
@@ -14,7 +14,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/idempotence' },
     { of: 'proposal', id: 'KIP-98' },
   ],
-  covers: ['SC-18'],
+  covers: ['duplicate across failover'],
   config: kafkaCluster(),
   opensAt: 'copied',
   start: {

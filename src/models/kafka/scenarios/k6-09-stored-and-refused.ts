@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C41',
       title: 'Fenced by mistake: heartbeats late, broker alive',
       href: 'https://github.com/apache/kafka/pull/12856',
     },

@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C43',
       title: 'Acknowledged and invisible below min.insync.replicas',
       href: 'https://forum.confluent.io/t/can-a-kafka-consumer-read-messages-immediately-when-acks-0-before-the-leader-syncs-with-followers/37210',
     },

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KIP-101, specs/kafka.md SC-6. The story of generations/0.10.2.2/committed-lost-by-hw-truncation, recorded on a real
- * cluster, with its settings: waiting fetches of 15 s keep the followers’ high watermarks late.
+ * KIP-101. The story of generations/0.10.2.2/committed-lost-by-hw-truncation, recorded on a real cluster, with its
+ * settings: waiting fetches of 15 s keep the followers’ high watermarks late.
  */
 export const scenario = defineScenario({
   id: 'cut-to-high-watermark',
@@ -16,14 +16,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C01',
       title: 'Cutting to the own high watermark loses an acknowledged record',
       href: 'https://github.com/apache/kafka/pull/2743',
     },
     { of: 'recording', run: 'generations/0.10.2.2/committed-lost-by-hw-truncation' },
     { of: 'proposal', id: 'KIP-101' },
   ],
-  covers: ['SC-6'],
+  covers: ['truncation to the high watermark'],
   config: olderKafka('truncateByHighWatermark', {
     kafka: { replicaFetchWaitMaxMs: 15_000, highWatermarkCheckpointIntervalMs: 500 },
   }),

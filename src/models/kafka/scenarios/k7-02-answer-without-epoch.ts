@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KIP-279, specs/kafka.md SC-7, formal-models.md S3. The story of generations/1.1.1/unknown-epoch, recorded on a real
- * cluster. There the elections were unclean; here the ELR keeps them clean, so that all harm is done by the answer.
+ * KIP-279. The story of generations/1.1.1/unknown-epoch, recorded on a real cluster. There the elections were unclean;
+ * here the ELR keeps them clean, so that all harm is done by the answer.
  */
 export const scenario = defineScenario({
   id: 'answer-without-epoch',
@@ -16,14 +16,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C03',
       title: 'Fast leader changes leave divergence even with epochs',
       href: 'https://github.com/apache/kafka/pull/4882',
     },
     { of: 'recording', run: 'generations/1.1.1/unknown-epoch' },
     { of: 'proposal', id: 'KIP-279' },
   ],
-  covers: ['SC-7'],
+  covers: ['fast elections'],
   config: olderKafka('epochInReply'),
   opensAt: 'x0',
   start: {

@@ -2,8 +2,8 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KAFKA-7128; formal-models.md S4 and S7. Broker 3 hears of metadata before broker 2, so that it leads when broker 2
- * first fetches from it. The link that holds back its replies keeps broker 2 empty.
+ * KAFKA-7128. Broker 3 hears of metadata before broker 2, so that it leads when broker 2 first fetches from it. The
+ * link that holds back its replies keeps broker 2 empty.
  */
 export const scenario = defineScenario({
   id: 'behind-the-epoch-start',
@@ -16,7 +16,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C04',
       title: 'Back in the ISR before the new leader has recovered its high watermark',
       href: 'https://github.com/apache/kafka/pull/5557',
     },

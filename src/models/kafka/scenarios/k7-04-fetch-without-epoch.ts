@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-320, specs/kafka.md SC-12, formal-models.md S5: who follows through epoch 1 counts for the leader of epoch 3. */
+/** KIP-320: who follows through epoch 1 counts for the leader of epoch 3. */
 export const scenario = defineScenario({
   id: 'fetch-without-epoch',
   number: 'K7.4',
@@ -13,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C05',
       title: 'Fetches of an old epoch move the new leader’s high watermark',
       href: 'https://github.com/apache/kafka/pull/5661',
     },
     { of: 'proposal', id: 'KIP-320' },
   ],
-  covers: ['SC-12'],
+  covers: ['fetch without leader epoch'],
   config: olderKafka('fetchEpochCheck'),
   opensAt: 'copied',
   start: {

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-497, specs/kafka.md SC-8. Broker 3 stands before broker 2 in the assignment, so that it is the next to lead. */
+/** KIP-497. Broker 3 stands before broker 2 in the assignment, so that it is the next to lead. */
 export const scenario = defineScenario({
   id: 'unconfirmed-shrink',
   number: 'K7.5',
@@ -13,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C30',
       title: 'Why the leader must count the ISR it only asked for',
       href: 'https://github.com/apache/kafka/pull/9100',
     },
     { of: 'proposal', id: 'KIP-497' },
   ],
-  covers: ['SC-8'],
+  covers: ['lost AlterPartition response'],
   config: olderKafka('maximalIsr', { kafka: { replicas: [1, 3, 2] } }),
   opensAt: 'send b',
   start: {

@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C33',
       title: 'Fenced or leaving brokers must not enter the ISR',
       href: 'https://github.com/apache/kafka/pull/12181',
     },

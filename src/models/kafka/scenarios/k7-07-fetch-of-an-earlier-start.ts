@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-903, specs/kafka.md SC-9, formal-models.md S13. A fetch of broker 2 outlives the start that sent it. */
+/** KIP-903. A fetch of broker 2 outlives the start that sent it. */
 export const scenario = defineScenario({
   id: 'fetch-of-an-earlier-start',
   number: 'K7.7',
@@ -13,13 +13,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C34',
       title: 'A broker that came back between request and decision',
       href: 'https://github.com/apache/kafka/pull/13408',
     },
     { of: 'proposal', id: 'KIP-903' },
   ],
-  covers: ['SC-9'],
+  covers: ['stale broker epoch'],
   config: olderKafka('brokerEpochCheck'),
   opensAt: 'crash',
   start: {

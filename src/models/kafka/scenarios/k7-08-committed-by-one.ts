@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-15583, a part of KIP-966; formal-models.md S9. */
+/** KAFKA-15583, a part of KIP-966. */
 export const scenario = defineScenario({
   id: 'committed-by-one',
   number: 'K7.8',
@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C43',
       title: 'Acknowledged and invisible below min.insync.replicas',
       href: 'https://github.com/apache/kafka/pull/14594',
     },

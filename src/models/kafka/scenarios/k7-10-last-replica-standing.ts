@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-966, specs/kafka.md SC-11, formal-models.md S8. Broker 3 freezes, so that it comes back with a whole disk. */
+/** KIP-966. Broker 3 freezes, so that it comes back with a whole disk. */
 export const scenario = defineScenario({
   id: 'last-replica-standing',
   number: 'K7.10',
@@ -13,14 +13,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C64',
       title: 'The last replica standing',
       href: 'https://jack-vanlightly.com/blog/2023/8/17/kafka-kip-966-fixing-the-last-replica-standing-issue',
     },
     { of: 'recording', run: 'named/last-isr-waits' },
     { of: 'proposal', id: 'KIP-966' },
   ],
-  covers: ['SC-11'],
+  covers: ['last replica standing'],
   config: olderKafka('eligibleLeaderReplicas'),
   opensAt: 'alone',
   start: {

@@ -13,7 +13,6 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C70',
       title: 'A fenced broker was elected as last known leader',
       href: 'https://github.com/apache/kafka/pull/20200',
     },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** SC-19 (PR-8, PR-9), the commands of K6.1. KAFKA-15583; recorded on 3.6.2, 1.1.1 and 0.10.2.2. */
+/** Rules PR-8, PR-9, the commands of K6.1. KAFKA-15583; recorded on 3.6.2, 1.1.1 and 0.10.2.2. */
 export const scenario = defineScenario({
   id: 'error-after-the-append',
   number: 'K7.12',
@@ -13,14 +13,13 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      id: 'C52',
       title: 'An error after the append, and duplicates',
       href: 'https://kafka-options-explorer.conduktor.io/exception/NotEnoughReplicasAfterAppendException/',
     },
     { of: 'recording', run: 'generations/3.6.2/inflight-below-min-timeout' },
     { of: 'proposal', id: 'KAFKA-15583' },
   ],
-  covers: ['SC-19'],
+  covers: ['error after the append'],
   config: olderKafka('strictMinIsr', {
     lagMs: 3_000,
     kafka: { brokerSessionTimeoutMs: 30_000, brokerHeartbeatIntervalMs: 1_000 },

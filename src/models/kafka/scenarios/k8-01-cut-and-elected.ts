@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-1, SC-6. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'cut-and-elected',
   number: 'K8.1',

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-8, KAFKA-7128. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-7128. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'admitted-too-early',
   number: 'K8.3',

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-11, KIP-841. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KIP-841. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'fenced-and-let-in',
   number: 'K8.6',

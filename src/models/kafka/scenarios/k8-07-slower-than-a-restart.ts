@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-8, SC-9. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'slower-than-a-restart',
   number: 'K8.7',

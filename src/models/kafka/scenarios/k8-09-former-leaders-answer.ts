@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-8, KAFKA-18991. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-18991. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'former-leaders-answer',
   number: 'K8.9',

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** specs/kafka.md IV-11, KAFKA-19522. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-19522. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'elected-unawares',
   number: 'K8.11',

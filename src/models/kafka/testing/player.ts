@@ -36,7 +36,7 @@ export type Excuse =
 /** One run of Kafka with every claim evaluated on every frame, and what excuses a broken promise. */
 export class Player {
   state: KafkaState;
-  /** Whether a leader dropped a proposal for a record that it knew: Kafka's own gap in IV-7. */
+  /** Whether a leader dropped a proposal for a record that it knew: the known gap in Kafka's quorum superset invariant. */
   dropped = false;
   readonly commands: Command[] = [];
   readonly events: SimulationEvent[] = [];
@@ -122,7 +122,8 @@ export class Player {
 
 /**
  * Whether a leader's proposal is dropped by a record that it knew already (BL-1: an equal partition epoch counts).
- * The controller may still grant the proposal, and until the leader hears of it IV-7 does not hold: Kafka's own gap.
+ * The controller may still grant the proposal, and until the leader hears of it, the maximal ISR can lack a
+ * member of the controller's ISR. Kafka has this gap too.
  */
 function dropsProposal({ view }: KafkaSituation, event: SimulationEvent): boolean {
   if (event.type !== 'IsrCommitted' || event.by !== 'metadata') return false;

@@ -1,6 +1,6 @@
 import type { Target } from './search';
 
-/** A switch, the claim that specs/kafka.md 5.2 has it break, and the shortest such break that walks found. */
+/** A switch, the invariant that it is expected to break, and the shortest such break that walks found. */
 export interface SwitchViolation extends Target {
   /** The seed whose first find shrinks best, and how many walks it takes to that find. */
   readonly seed: number;

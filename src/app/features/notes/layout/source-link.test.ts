@@ -4,7 +4,7 @@ import { sourceLink } from './source-link';
 describe('sourceLink', () => {
   it('is a case by its title, with its report', () => {
     const href = 'https://github.com/apache/kafka/pull/9100';
-    const source = { of: 'case', id: 'C30', title: 'Why the leader counts', href } as const;
+    const source = { of: 'case', title: 'Why the leader counts', href } as const;
     expect(sourceLink(source)).toEqual({ text: 'Why the leader counts', href });
   });
 
