@@ -9,7 +9,7 @@ import { openTrack } from '../models/load';
 import { firstDifferenceOf, RunFacts, type FirstDifference } from '../engine/first-difference';
 import type { TrackHandle } from '../engine/track-handle';
 import { frameData } from './frame-data';
-import type { Compared, ComparedFrame, WorkerResponse, Request } from './protocol';
+import type { Compared, ComparedFrame } from './protocol';
 import { columnsOf } from './queries';
 import { wrongInput } from './rejection';
 
@@ -31,18 +31,14 @@ export class ComparisonRunner {
   private runs: Runs | null = null;
 
   /** All comparisons, as a list shows them. */
-  list(): WorkerResponse {
-    return { type: 'comparisons', comparisons: comparisons.map(summaryOf) };
+  list() {
+    return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
   }
 
   /** One instant. Rejects with a Refusal for an unknown comparison or an instant that it does not have. */
-  async compare({
-    id,
-    at,
-    columns,
-  }: Extract<Request, { type: 'compare' }>): Promise<WorkerResponse> {
+  async compare({ id, at, columns }: { id: string; at: number | null; columns: number }) {
     if (this.runs?.comparison.id !== id) this.runs = await runsOf(id);
-    return { type: 'compared', compared: comparedAt(this.runs, at, columnsOf(columns)) };
+    return { type: 'compared', compared: comparedAt(this.runs, at, columnsOf(columns)) } as const;
   }
 }
 

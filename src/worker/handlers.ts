@@ -1,5 +1,5 @@
 import type { Command } from '../core/command';
-import type { FrameIndex, Ms } from '../core/ids';
+import type { FrameIndex } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import { loadLanguageAndLessons } from '../lessons/load-language';
 import { choose, chosen, type Language } from '../i18n/messages';
@@ -7,7 +7,7 @@ import { catalogueOf } from './catalogue';
 import type { NewRunOptions } from './create-run';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
-import type { Compared, ComparisonSummary, Opened, Outcome, Preview } from './protocol';
+import type { Opened } from './protocol';
 import {
   checkFrame,
   explainResponse,
@@ -33,22 +33,6 @@ interface CommandAt {
 type Handler<Params, Response> = (context: WorkerContext, params: Params) => Promise<Response>;
 
 const DONE = { type: 'done' } as const;
-
-type Previewed = Preview & { readonly type: 'previewed' };
-type StepOutcome = Outcome & { readonly type: 'outcome' };
-interface NextEvent {
-  readonly type: 'nextEvent';
-  /** Virtual ms; null if nothing happens within the time that the worker looks ahead. */
-  readonly ms: Ms | null;
-}
-interface ComparisonList {
-  readonly type: 'comparisons';
-  readonly comparisons: readonly ComparisonSummary[];
-}
-interface ComparedInstant {
-  readonly type: 'compared';
-  readonly compared: Compared;
-}
 
 /**
  * Every request that the worker understands. The key is the request's `type`, the handler's second parameter gives
@@ -138,39 +122,20 @@ export const handlers = {
   metricChanges: query(metricChangesResponse),
 
   /** What a command would do, computed on a copy of the run. */
-  preview: whenIdle(
-    query(
-      (track, params: OfRun & CommandAt): Previewed =>
-        previewResponse(track, { type: 'preview', ...params }) as Previewed,
-    ),
-  ),
+  preview: whenIdle(query(previewResponse)),
 
   /** A summary of what the step of frame `at` did. */
-  outcome: query(
-    (track, { at }: { at: FrameIndex }): StepOutcome => outcomeResponse(track, at) as StepOutcome,
-  ),
+  outcome: query(outcomeResponse),
 
   /** How long the clock must run after frame `after` until the next event that has a frame. */
-  nextEvent: query(
-    (track, { after }: { after: FrameIndex }): NextEvent =>
-      nextEventResponse(track, after) as NextEvent,
-  ),
+  nextEvent: query(nextEventResponse),
 
   /** Lists the comparisons: the same commands before and after a change to Kafka. */
-  comparisons: queued(
-    async (context): Promise<ComparisonList> =>
-      (await context.loadComparisons()).list() as ComparisonList,
-  ),
+  comparisons: queued(async (context) => (await context.loadComparisons()).list()),
 
   /** One instant of a comparison; null selects the instant at which its runs diverge. */
-  compare: queued(
-    async (
-      context,
-      params: { id: string; at: number | null; columns: number },
-    ): Promise<ComparedInstant> =>
-      (await (
-        await context.loadComparisons()
-      ).compare({ type: 'compare', ...params })) as ComparedInstant,
+  compare: queued(async (context, params: { id: string; at: number | null; columns: number }) =>
+    (await context.loadComparisons()).compare(params),
   ),
 };
 

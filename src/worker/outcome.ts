@@ -1,6 +1,6 @@
 import type { Command } from '../core/command';
 import type { EventType } from '../core/event';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import { changedNumbers } from '../models/common/changes';
 import { milliseconds } from '../i18n/words';
 import { requestFacts as t } from './messages/request-facts';
@@ -11,10 +11,8 @@ import type { PreviewedEvent, TrackHandle } from '../engine/track-handle';
 import { checkCommand } from './check-input';
 import { errorOf } from './frame-data';
 import { checkGrowth } from './growth-limits';
-import type { Preview, WorkerResponse, Request } from './protocol';
+import type { Outcome, Preview } from './protocol';
 import { checkFrame } from './queries';
-
-type RequestOf<Type extends Request['type']> = Extract<Request, { type: Type }>;
 
 /** How far ahead the clock is let run for a preview, in virtual ms: to look is to let it all happen. */
 const LOOK_AHEAD_MS = 60_000;
@@ -23,7 +21,10 @@ const LOOK_AHEAD_MS = 60_000;
 const ANSWER_MS = 2_000;
 
 /** What a command would do when given at frame `after`. */
-export function previewResponse(run: TrackHandle, request: RequestOf<'preview'>): WorkerResponse {
+export function previewResponse(
+  run: TrackHandle,
+  request: { command: Command; after: FrameIndex },
+): Preview & { readonly type: 'previewed' } {
   const after = checkFrame(run, request.after, 'after');
   const command = checkCommand(request.command, 'command');
   const { track, step, frame } = forkAt(run, after);
@@ -131,8 +132,11 @@ function isAnswer(event: PreviewedEvent['event'], command: Command, request: Ste
 /** How far ahead one looks for something to happen, in virtual ms: near at first, since that is cheap. */
 const NEXT_EVENT_MS = [1_000, LOOK_AHEAD_MS];
 
-/** How long the clock must run after frame `after` until an event has a frame. */
-export function nextEventResponse(run: TrackHandle, after: FrameIndex): WorkerResponse {
+/** How long the clock must run after frame `after` until an event has a frame; null if none does within the look-ahead. */
+export function nextEventResponse(
+  run: TrackHandle,
+  { after }: { after: FrameIndex },
+): { readonly type: 'nextEvent'; readonly ms: Ms | null } {
   const { track, step } = forkAt(run, checkFrame(run, after, 'after'));
   for (const ms of NEXT_EVENT_MS) {
     const command: Command = { type: 'advanceClock', ms };
@@ -146,7 +150,10 @@ export function nextEventResponse(run: TrackHandle, after: FrameIndex): WorkerRe
 }
 
 /** What the step of a frame did: the event that sums it up, and the numbers that it changed from its first frame on. */
-export function outcomeResponse(track: TrackHandle, at: FrameIndex): WorkerResponse {
+export function outcomeResponse(
+  track: TrackHandle,
+  { at }: { at: FrameIndex },
+): Outcome & { readonly type: 'outcome' } {
   const step = track.stepOf(checkFrame(track, at, 'at'));
   const first = track.frame(track.stepStarts[step] ?? 0);
   const last = track.frame(track.lastFrameOf(step));
