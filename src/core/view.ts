@@ -193,6 +193,8 @@ export interface MessageView {
   readonly saying: MessageSummary;
   /** The first records in it, or those that a reply to a producer is about; at most `MESSAGE_RECORDS_SHOWN`. */
   readonly records: readonly CarriedRecord[];
+  /** The leader epoch in the request, or in the request that it answers; null or absent if that has none. */
+  readonly requestLeaderEpoch?: LeaderEpoch | null;
 }
 
 /** A record on its way; a producer's has neither offset nor epoch yet. */

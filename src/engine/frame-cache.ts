@@ -67,6 +67,7 @@ export class FrameCache<State> {
     const last = Math.min(range.to, frameCount(track)) - 1;
     const first = blockOf(track, stepOf(track, Math.max(0, range.from)));
     const end = blockOf(track, stepOf(track, Math.max(0, last)));
+    if (first === end) return this.trafficAt(first);
     const parts: Traffic[] = [];
     for (let block = first; block <= end; block += 1) {
       parts.push(this.trafficAt(block));
@@ -74,6 +75,7 @@ export class FrameCache<State> {
     return {
       before: parts[0]?.before ?? [],
       travels: parts.flatMap(({ travels }) => travels),
+      effects: new Map(parts.flatMap(({ effects }) => [...effects])),
     };
   }
 

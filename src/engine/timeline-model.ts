@@ -1,11 +1,13 @@
 import type { ClusterConfig } from '../core/config';
 import type { SimulationEvent } from '../core/event';
+import type { ImpliedMessage } from '../core/flight';
 import type { History } from '../core/history';
 import type { FrameIndex, Ms } from '../core/ids';
 import type { Explanation, Model } from '../core/model';
 import type { Journey } from './journeys';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
+import type { Frame } from './track';
 
 /** A model, with what the timeline needs to know about its events. */
 export interface TimelineModel<
@@ -19,6 +21,8 @@ export interface TimelineModel<
   readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
   /** Only with the `network` capability. */
   readonly messages?: MessageExplainer;
+  /** Only without the `network` capability: the messages that the frames of one step stand for. */
+  readonly impliedMessages?: (step: readonly Frame[]) => readonly ImpliedMessage[];
 }
 
 /** A frame whose cause is wanted. */

@@ -1,5 +1,6 @@
 import type { Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
+import type { ImpliedMessage } from '../core/flight';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { Invariant, Situation } from '../core/invariant';
 import type { ClusterConfig, Explanation, Selection } from '../core/model';
@@ -45,6 +46,8 @@ export interface TrackHandle {
   frames(range: { from: FrameIndex; to: FrameIndex }): readonly Frame[];
   /** What happened to messages in the blocks of frames `from` (inclusive) to `to` (exclusive), clamped to the track. */
   traffic(range: { from: FrameIndex; to: FrameIndex }): Traffic;
+  /** The messages that the events of a step stand for; none in a model with a network. */
+  impliedMessages(step: StepNumber): readonly ImpliedMessage[];
   /** Throws RangeError outside the track. */
   frame(index: FrameIndex): Frame;
   /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
@@ -82,6 +85,8 @@ export function openTrackOf<State>(
 function handleOf<State>(model: TimelineModel<State>, track: Track<State>): TrackHandle {
   const cache = new FrameCache(track, model);
   const shown = { frame: -1, state: track.head.state };
+  // Consecutive frames ask about the same step.
+  let implied = { step: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
     // A person asks several questions about one frame.
@@ -108,6 +113,13 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     lastFrameOf: (step) => lastFrameOf(track, step),
     frames: (range) => cache.between(range),
     traffic: (range) => cache.traffic(range),
+    impliedMessages(step) {
+      if (implied.step !== step) {
+        const range = { from: track.stepStarts[step] ?? 0, to: lastFrameOf(track, step) + 1 };
+        implied = { step, messages: model.impliedMessages?.(cache.between(range)) ?? [] };
+      }
+      return implied.messages;
+    },
     frame: (index) => cache.at(index),
     perform: (command) => {
       appendStep(track, model, command);

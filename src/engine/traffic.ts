@@ -8,6 +8,8 @@ import type { TimelineModel } from './timeline-model';
 export interface Traffic {
   readonly before: ClusterView['messages'];
   readonly travels: readonly FramedTransition[];
+  /** For each message that ended, by id: whether a frame came of its arrival or its loss. */
+  readonly effects: ReadonlyMap<number, boolean>;
 }
 
 /** The traffic of block `block`: its steps are made once more. */
@@ -19,6 +21,7 @@ export function trafficOfBlock<State>(
   const base = track.checkpoints[block];
   const { to } = framesOfBlock(track, block);
   const travels: FramedTransition[] = [];
+  const effects = new Map<number, boolean>();
   let { state } = base ?? track.head;
   for (let step = base?.step ?? 0; (track.stepStarts[step] ?? Infinity) < to; step += 1) {
     const start = track.stepStarts[step] ?? 0;
@@ -27,11 +30,20 @@ export function trafficOfBlock<State>(
     const frames = takeStep(model, state, step, command, (travel, made) => {
       told.push([travel, made]);
     });
-    // What is written after the last event is seen with it.
+    let madeAtArrival = 0;
     for (const [travel, made] of told) {
-      travels.push({ ...travel, frame: start + Math.min(made, frames.length - 1) });
+      const { message, change, nowMs } = travel;
+      // What is written after the last event is seen with it.
+      const frame = start + Math.min(made, frames.length - 1);
+      travels.push({ message, change, nowMs, frame });
+      if (change === 'arrived') madeAtArrival = made;
+      else if (change === 'handled') effects.set(message.id, made > madeAtArrival);
+      else if (change === 'lost') {
+        const isAtFrame = track.rows.nowMs[frame] === nowMs;
+        effects.set(message.id, isAtFrame && track.rows.kinds[frame] !== 'ClockAdvanced');
+      }
     }
     state = frames.at(-1)?.state ?? state;
   }
-  return { before: base?.view.messages ?? [], travels };
+  return { before: base?.view.messages ?? [], travels, effects };
 }

@@ -3,6 +3,7 @@ import type { SimulationEvent } from '../core/event';
 import { readableEnd } from '../core/history';
 import type { FrameIndex, Offset } from '../core/ids';
 import { WINDOW_RECORDS_MAX } from '../core/limits';
+import { transitionTo } from '../engine/playback/transition-to';
 import type { Frame } from '../engine/track';
 import type { TrackHandle } from '../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../engine/window';
@@ -45,6 +46,8 @@ export function frameData(
     ),
     answer,
     readableEnd: readableEnd(view),
+    startMs: track.rows.nowMs[0] ?? 0,
+    transition: transitionTo(track, frame),
   };
 }
 

@@ -10,6 +10,7 @@ import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
 import type { Opened } from './protocol';
 import {
   checkFrame,
+  durationsResponse,
   explainResponse,
   framesResponse,
   metricChangesResponse,
@@ -118,6 +119,7 @@ export const handlers = {
   overview: query(overviewResponse),
   spaceTime: query(spaceTimeResponse),
   sentences: query(sentencesResponse),
+  durations: query(durationsResponse),
   explain: query(explainResponse),
   metricChanges: query(metricChangesResponse),
 

@@ -8,6 +8,7 @@ import type { ComparisonSummary } from '../lessons/comparison';
 import type { GradedQuestion } from '../lessons/grading';
 import type { Source } from '../lessons/scenario';
 import type { Language } from '../i18n/messages';
+import type { Transition } from '../engine/playback/transition';
 import type { ProduceWindow } from '../engine/window';
 
 export type { ComparisonSummary } from '../lessons/comparison';
@@ -237,6 +238,10 @@ export interface FrameData {
   readonly answer: Answer;
   /** Last offset, exclusive, that an ordinary consumer can read. */
   readonly readableEnd: Offset;
+  /** The cluster time of the run's first frame. */
+  readonly startMs: Ms;
+  /** How playback reaches this frame from the one before. */
+  readonly transition: Transition;
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */

@@ -2,6 +2,7 @@ import type { FrameIndex, Offset } from '../core/ids';
 import { WINDOW_RECORDS_MAX } from '../core/limits';
 import type { Selection } from '../core/model';
 import { overviewOf } from '../engine/overview';
+import { transitionTo } from '../engine/playback/transition-to';
 import { spaceTimeOf } from '../engine/space-time';
 import type { TrackHandle } from '../engine/track-handle';
 import { explainSelection } from './explain-selection';
@@ -61,6 +62,13 @@ export function sentencesResponse(track: TrackHandle, range: FrameRange) {
     type: 'sentences',
     sentences: frames.map((frame) => frameSentence(track, frame)),
   } as const;
+}
+
+/** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */
+export function durationsResponse(track: TrackHandle, range: FrameRange) {
+  const frames = track.frames(rangeOf(range, SENTENCES_MAX));
+  const durations = frames.map((frame) => transitionTo(track, frame).durationMs);
+  return { type: 'durations', durations } as const;
 }
 
 /** The whole run, sampled to the columns of the timeline. */

@@ -75,7 +75,9 @@ export class Commands {
     if (isGone) void this.session.select({ kind: 'frame' });
     await this.announceSolved(async () => {
       // The step is shown from its first frame to its last.
-      if (await this.session.perform(command)) this.player.replay();
+      await this.session.perform(command, () => {
+        this.player.replay();
+      });
     });
   }
 

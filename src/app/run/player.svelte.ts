@@ -6,31 +6,38 @@ const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 /** Number of a speed, as on the keys: 1 to 5. */
 export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
-/** Duration of the animation between two frames, in ms. */
-const MOVE_MS = 450;
-/** How long a frame stays at normal speed: long enough to read its sentence and its narration. */
+/** How long playback stays at a lesson's step at normal speed, so that its narration can be read. */
 const READ_MS = 700;
 const READ_MS_PER_CHARACTER = 28;
-/** Limits on the replay of a user's command: its duration at normal speed in ms, and the frames shown. */
+/** With reduced motion, the least time for which a frame stays at normal speed. */
+const STILL_MS = 500;
+/** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
 const REPLAY_MS = 5_000;
-const REPLAY_FRAMES = 40;
-const REPLAY_STILLS = 6;
+const REPLAY_FRAMES = 200;
+const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
+/** A longer time between two paints means that the tab was hidden. Playback does not make up for it. */
+const PAINT_MAX_MS = 1_000;
+/** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */
+const JUST_STARTED = 1e-6;
 
 /**
- * Moves a session's position: by frame, by lesson step, or by playing. An animation is only the fraction of
- * the position, and a new move ends the current one. With reduced motion there is no fraction.
+ * Moves a session's position: by frame, by lesson step, or by playing. It only turns wall-clock time into positions,
+ * by the duration of each frame's transition; `motionOf` decides what a position shows. A new move ends the current
+ * one. With reduced motion, it visits only whole frames.
  */
 export class Player {
   playing = $state(false);
   /** Whether a command is being replayed, in which case the user did not choose the frame on screen. */
   replaying = $state(false);
   readonly replayHasFramesLeft: boolean = $derived.by(
-    () => this.replaying && this.session.index < this.session.lastFrame,
+    () => this.replaying && this.session.position < this.session.lastFrame,
   );
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
   /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
+  /** The frame that `playToNextStep` is playing to. */
+  private destination: number | null = null;
   /** Seeks since the pointer was pressed; null while it is not pressed. */
   private pressSeeks: number | null = null;
   /** Numbers the moves, so that an animation or timer of an earlier move cannot set the position after a later one. */
@@ -48,17 +55,35 @@ export class Player {
 
   /** One frame on (with motion) or back (at once). */
   readonly step = (direction: -1 | 1): void => {
-    this.stop();
+    // A paused transition is resumed, and a running one is completed first.
+    if (this.moving) this.stop();
+    else this.cancel();
+    const { session } = this;
     // Count from the requested position, so that a key press is not lost while frames are loading.
-    const target = Math.ceil(this.session.wanted) + direction;
-    if (direction === 1 && target <= this.session.lastFrame) void this.move(target, 1);
-    else void this.session.seek(target);
+    const target = direction === 1 ? Math.floor(session.wanted) + 1 : Math.ceil(session.wanted) - 1;
+    const animates = direction === 1 && target <= session.lastFrame && !this.world.reducedMotion();
+    void (animates ? this.animate(target) : session.seek(target));
+  };
+
+  /** Plays to the next lesson step, or to a question before it. Called again on the way, it jumps there. */
+  readonly playToNextStep = (): void => {
+    const { destination } = this;
+    this.cancel();
+    if (destination !== null) {
+      void this.session.seek(destination);
+      return;
+    }
+    const target = this.lessonStepFrom(Math.floor(this.session.wanted), 1);
+    this.destination = target;
+    void this.whilePlaying(() => this.playTo(target));
   };
 
   /** Jumps to the next or previous lesson step, or to a question before it. */
   readonly lessonStep = (direction: -1 | 1): void => {
+    const { wanted } = this.session;
+    const from = direction === 1 && !this.moving ? Math.floor(wanted) : Math.ceil(wanted);
     this.stop();
-    void this.session.seek(this.lessonStepFrom(Math.ceil(this.session.wanted), direction));
+    void this.session.seek(this.lessonStepFrom(from, direction));
   };
 
   /** To the first or the last frame. */
@@ -67,9 +92,9 @@ export class Player {
     void this.session.seek(which === 'start' ? 0 : this.session.lastFrame);
   };
 
-  /** To a frame, at once. */
+  /** To a position, at once. A fraction shows the picture that playing shows there. */
   readonly seek = (frame: number): void => {
-    this.stop();
+    this.cancel();
     if (this.pressSeeks !== null && this.pressSeeks++ > 0) {
       this.dragging = true;
       this.session.throttled.hurry();
@@ -84,58 +109,60 @@ export class Player {
     this.session.throttled.rest();
   };
 
-  /** Plays from here, or from the start when at the end; pauses when playing. */
+  /** Plays from here, or from the start when at the end. When playing, it pauses and leaves messages where they are. */
   readonly toggle = (): void => {
-    if (this.playing) {
-      this.stop();
-      return;
-    }
-    this.stop();
-    void this.play();
+    const { playing } = this;
+    this.cancel();
+    if (!playing) void this.whilePlaying(() => this.play());
   };
 
-  /** Plays what comes after this frame; nothing where it is the last. */
+  /** Plays what comes after this position; nothing at the end of the run. */
   readonly playOn = (): void => {
-    this.stop();
-    if (this.session.index < this.session.lastFrame) void this.play();
+    this.cancel();
+    if (this.session.wanted < this.session.lastFrame) void this.whilePlaying(() => this.play());
   };
 
-  /** Plays the rest of the command that was just given, the faster the more frames it has. */
+  /** Plays the command that was just given, whose first frame is on screen. The more it does, the faster. */
   replay(): void {
     this.stop();
-    const frames = this.session.lastFrame - this.session.index;
-    if (frames === 0) return;
-    // Reduced motion shows a few frames for longer, to avoid flicker. Otherwise each has a move and a rest.
-    const [most, parts] = this.world.reducedMotion() ? [REPLAY_STILLS, 1] : [REPLAY_FRAMES, 2];
-    const stride = Math.ceil(frames / most);
+    const { index, lastFrame } = this.session;
+    const isReduced = this.world.reducedMotion();
+    if (isReduced && index === lastFrame) return;
     this.replaying = true;
-    void this.play(REPLAY_MS / Math.ceil(frames / stride) / parts, stride);
+    const stills = isReduced ? REPLAY_STILLS.reducedMotion : REPLAY_STILLS.usual;
+    const animates = !isReduced && lastFrame - index < REPLAY_FRAMES;
+    void this.whilePlaying(() => (animates ? this.animateReplay() : this.showReplay(stills)));
   }
 
   readonly setSpeed = (speed: SpeedNumber): void => {
     this.speed = speed;
   };
 
-  /** Stops playing and completes the current animation at once. */
+  /** Stops playing and completes the current transition at once, so that the screen shows a frame. */
   readonly stop = (): void => {
+    this.cancel();
+    const { wanted } = this.session;
+    if (!Number.isInteger(wanted)) void this.session.seek(Math.ceil(wanted));
+  };
+
+  /** Ends the current move and leaves the position as it is. */
+  private cancel(): void {
     this.request += 1;
     this.generation = this.session.generation;
     this.playing = false;
     this.replaying = false;
-    if (this.moving) {
-      this.moving = false;
-      this.session.glide(this.session.index);
-    }
-  };
+    this.moving = false;
+    this.destination = null;
+  }
 
   /** Whether a later move, or a change of run, has cancelled this move. */
   private isCancelled(request: number): boolean {
-    if (request !== this.request) return true;
-    if (this.generation === this.session.generation) return false;
-    this.moving = false;
-    this.playing = false;
-    this.replaying = false;
-    return true;
+    if (request === this.request && this.generation !== this.session.generation) this.cancel();
+    return request !== this.request;
+  }
+
+  private get rate(): number {
+    return SPEEDS[this.speed - 1] ?? 1;
   }
 
   private lessonStepFrom(index: number, direction: -1 | 1): number {
@@ -146,47 +173,99 @@ export class Player {
     return frames.findLast((frame) => frame < index) ?? 0;
   }
 
-  /** Goes `stride` frames at a time; at normal speed neither a move nor the rest after it lasts above `maxMs`. */
-  private async play(maxMs = Infinity, stride = 1): Promise<void> {
-    const request = this.request;
-    const { session } = this;
-    if (session.index >= session.lastFrame) await session.seek(0);
-    if (this.isCancelled(request)) return;
+  private async whilePlaying(play: () => Promise<void>): Promise<void> {
+    const { request } = this;
     this.playing = true;
-    while (session.index < session.lastFrame) {
-      const rate = SPEEDS[this.speed - 1] ?? 1;
-      const target = Math.min(session.index + stride, session.lastFrame);
-      await this.move(target, rate * Math.max(1, MOVE_MS / maxMs));
-      if (this.isCancelled(request)) return;
-      const isAsked = session.run?.questions.some(({ askedAt }) => askedAt === session.index);
-      if (isAsked === true && this.world.asks()) break;
-      const sentence = session.moment?.frame.sentence ?? '';
-      const narration = session.run?.beats.find(({ frame }) => frame === target)?.text ?? '';
-      const letters = sentence.length + narration.length;
-      await wait(Math.min(maxMs, READ_MS + READ_MS_PER_CHARACTER * letters) / rate);
-      if (this.isCancelled(request)) return;
-    }
-    this.playing = false;
-    this.replaying = false;
+    await play();
+    if (!this.isCancelled(request)) this.cancel();
   }
 
-  private async move(target: number, rate: number): Promise<void> {
+  /** Plays to the end of the run or to a question, and stays at each step on the way while its narration is read. */
+  private async play(): Promise<void> {
     const { request, session } = this;
-    await session.seek(target);
-    if (this.isCancelled(request) || session.index !== target || this.world.reducedMotion()) return;
-    this.moving = true;
-    const started = performance.now();
-    const from = target - 1;
-    session.glide(from + 0.001);
-    for (;;) {
-      const now = await nextPaint();
-      if (this.isCancelled(request)) return;
-      const progress = ((now - started) * rate) / MOVE_MS;
-      if (progress >= 1) break;
-      session.glide(Math.max(session.position, from + Math.max(progress, 0.001)));
+    if (session.wanted >= session.lastFrame) await session.seek(0);
+    while (!this.isCancelled(request)) {
+      const target = this.lessonStepFrom(Math.floor(session.wanted), 1);
+      await this.playTo(target);
+      const { beats = [], questions = [] } = session.run ?? {};
+      const isAsked = this.world.asks() && questions.some(({ askedAt }) => askedAt === target);
+      if (isAsked || session.position !== target || target === session.lastFrame) return;
+      const narration = beats.find(({ frame }) => frame === target)?.text ?? null;
+      if (narration === null || this.isCancelled(request)) continue;
+      await wait((READ_MS + READ_MS_PER_CHARACTER * narration.length) / this.rate);
     }
-    session.glide(target);
-    this.moving = false;
+  }
+
+  private async playTo(target: number): Promise<void> {
+    const { request, session } = this;
+    if (!this.world.reducedMotion()) return this.animate(target);
+    for (let index = Math.floor(session.wanted) + 1; index <= target; index += 1) {
+      await session.seek(index);
+      if (this.isCancelled(request) || index === target) return;
+      const durationMs = session.moment?.frame.transition.durationMs ?? 0;
+      await wait(Math.max(STILL_MS, durationMs) / this.rate);
+      if (this.isCancelled(request)) return;
+    }
+  }
+
+  /** Plays the transitions up to a frame, `hurry` times as fast as the chosen speed. */
+  private async animate(target: number, hurry = 1): Promise<void> {
+    const { request, session } = this;
+    const first = Math.floor(session.wanted) + 1;
+    const progress = session.wanted - (first - 1);
+    if (first > target) return;
+    const show = (index: number, share: number): void =>
+      void session.seek(index - 1 + Math.max(JUST_STARTED, share));
+    this.moving = true;
+    show(first, progress);
+    let paintedAt = performance.now();
+    // Carried over from one transition to the next, so that short ones cost no extra paint.
+    let playedMs = 0;
+    for (let index = first; index <= target; index += 1) {
+      const durationMs = await session.durationOf(index);
+      if (this.isCancelled(request)) return;
+      if (durationMs === null) {
+        this.stop();
+        return;
+      }
+      if (index === first) playedMs = progress * durationMs;
+      while (playedMs < durationMs) {
+        show(index, playedMs / durationMs);
+        const now = await nextPaint();
+        if (this.isCancelled(request)) return;
+        playedMs += Math.min(Math.max(0, now - paintedAt), PAINT_MAX_MS) * this.rate * hurry;
+        paintedAt = now;
+      }
+      playedMs -= durationMs;
+    }
+    await session.seek(target);
+    if (!this.isCancelled(request)) this.moving = false;
+  }
+
+  private async animateReplay(): Promise<void> {
+    const { request, session } = this;
+    const { index, lastFrame } = session;
+    this.moving = true;
+    void session.seek(index - 1 + JUST_STARTED);
+    let totalMs = 0;
+    await session.attempt(async () => {
+      const range = { from: index, to: lastFrame + 1 };
+      const { durations } = await session.request({ type: 'durations', ...range });
+      totalMs = durations.reduce((sum, ms) => sum + ms, 0);
+    });
+    if (!this.isCancelled(request)) await this.animate(lastFrame, Math.max(1, totalMs / REPLAY_MS));
+  }
+
+  /** Shows at most `stills` evenly spaced frames, up to the last. */
+  private async showReplay(stills: number): Promise<void> {
+    const { request, session } = this;
+    const { index, lastFrame } = session;
+    const count = Math.min(stills, lastFrame - index);
+    for (let still = 1; still <= count; still += 1) {
+      await wait(Math.min(STILL_MS, REPLAY_MS / stills) / this.rate);
+      if (this.isCancelled(request)) return;
+      await session.seek(index + Math.round(((lastFrame - index) * still) / count));
+    }
   }
 }
 

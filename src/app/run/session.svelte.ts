@@ -170,7 +170,7 @@ export class Session {
     await this.change(async () => {
       await this.request({ type: 'language', language });
       if (this.run === null) return;
-      await this.adopt(await this.request({ type: 'openRun', frame: this.wanted }));
+      await this.adopt(await this.request({ type: 'openRun', frame: Math.ceil(this.wanted) }));
     });
     await this.refreshCatalogue();
   }
@@ -205,13 +205,17 @@ export class Session {
     });
   }
 
-  /** Runs a command after the current frame, which extends the run or starts a branch. */
-  async perform(command: Command): Promise<boolean> {
+  /**
+   * Runs a command after the current frame, which extends the run or starts a branch. `onshown` is called before the
+   * command's first frame is painted.
+   */
+  async perform(command: Command, onshown?: () => void): Promise<boolean> {
     const done = await this.change(async () => {
       const opened = await this.request({ type: 'perform', command, after: this.index });
       const { run, frame } = opened;
       const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
+      onshown?.();
     });
     if (done) await this.refreshCatalogue();
     return done;
@@ -243,10 +247,10 @@ export class Session {
       if (this.wanted !== target || !frameStore.has(index)) return;
       // A drag jumps many times, and only the last jump needs its neighbours.
       setTimeout(() => {
-        if (this.run === null || this.wanted !== target) return;
+        if (this.run === null || Math.ceil(this.wanted) !== index) return;
         void this.attempt(() => frameStore.load(index));
       }, PREFETCH_DELAY_MS);
-    } else if (!frameStore.has(index + 1) && index < this.lastFrame) {
+    } else if (index !== this.index && !frameStore.has(index + 1) && index < this.lastFrame) {
       void this.attempt(() => frameStore.load(index));
     }
     const moved = index !== this.index;
@@ -256,9 +260,11 @@ export class Session {
     if (moved) this.onFrameChanged();
   }
 
-  /** Animates: sets a position between the previous frame and the current one. */
-  glide(position: number): void {
-    this.drawn = { ...this.drawn, position };
+  /** The playing time of the transition to a frame, in ms at normal speed; null if the frame cannot be loaded. */
+  async durationOf(index: number): Promise<number | null> {
+    const { frameStore } = this;
+    if (!frameStore.has(index)) await this.attempt(() => frameStore.load(index));
+    return frameStore.frames.get(index)?.transition.durationMs ?? null;
   }
 
   /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
@@ -350,7 +356,7 @@ export class Session {
       this.playheadSaver.flush();
       this.selected.clear();
     }
-    const laterSeek = frame === null && this.wanted !== wanted ? this.wanted : null;
+    const laterSeek = frame === null && this.wanted !== wanted ? Math.ceil(this.wanted) : null;
     this.generation += 1;
     this.revision = revision;
     this.run = run;

@@ -121,7 +121,7 @@ test.each<[string, (app: AppState) => void, boolean]>([
   [
     'a step',
     (app) => {
-      app.run.player.step(-1);
+      app.run.player.step(1);
     },
     false,
   ],

@@ -45,7 +45,12 @@ export type Content =
   | RegistrationResponseContent
   | { readonly kind: 'Metadata'; readonly image: MetadataImage }
   | ClientRequestContent
-  | { readonly kind: 'ClientReply'; readonly answer: ClientAnswered; readonly why: Why }
+  | {
+      readonly kind: 'ClientReply';
+      readonly answer: ClientAnswered;
+      readonly why: Why;
+      readonly requestLeaderEpoch: LeaderEpoch | null;
+    }
   | { readonly kind: 'AlterConfig'; readonly command: CommandOf<'alterConfig'> }
   | {
       readonly kind: 'ElectLeaders';
@@ -133,6 +138,8 @@ export interface AlterPartitionResponseContent {
   readonly topLevel: boolean;
   readonly error: ErrorCode | null;
   readonly registration: Registration | null;
+  /** On a rejection: the leader epoch in the request. Kafka does not send it; it is only shown. */
+  readonly requestLeaderEpoch?: LeaderEpoch;
 }
 
 /** A broker's sign of life (FN-1). */

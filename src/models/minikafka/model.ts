@@ -10,6 +10,7 @@ import { decide } from './decide';
 import { evolve } from './evolve';
 import { explain } from './explain';
 import { history, type MiniKafkaHistory } from './history';
+import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
 import { MINIKAFKA_METRICS } from './metrics';
@@ -61,6 +62,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   explain,
   markOf,
   causeOf,
+  impliedMessages,
 };
 
 export default miniKafka;

@@ -17,11 +17,13 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     from: 0,
     to: run.frames,
   });
+  const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   return {
     scenario: known === null || run.isOwn ? own : known,
     modelTitle: run.modelTitle,
     frames: sentences,
+    durations,
     beats: run.beats,
     questions: run.questions,
     gaps: overview.gaps,

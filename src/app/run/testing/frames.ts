@@ -110,6 +110,8 @@ function frameFrom(picture: StageSnapshot): FrameData {
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,
+    startMs: 0,
+    transition: { durationMs: 0, phases: [], flights: [] },
   };
 }
 

@@ -209,7 +209,7 @@ describe('what the host says', () => {
     expect(frame.session.index).toBe(frame.session.lastFrame);
     frame.send({ type: 'play' });
     await expect.poll(() => frame.waiting.length).toBeGreaterThan(0);
-    expect(frame.player.playing).toBe(false);
+    expect(frame.session.index).toBe(frame.session.lastFrame);
     frame.send({ type: 'pause' });
     frame.letGo();
     await expect.poll(() => frame.session.index).toBe(0);

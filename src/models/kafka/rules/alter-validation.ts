@@ -150,6 +150,7 @@ export function serveAlterPartition(sim: Sim, content: AlterPartitionContent): v
       topLevel,
       error,
       registration: null,
+      requestLeaderEpoch: content.leaderEpoch,
     });
     sim.emit({ type: 'AlterPartitionAnswered', leader: broker, proposed, error }, why);
     return;

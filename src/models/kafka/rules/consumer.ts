@@ -39,6 +39,7 @@ export function serveClient(sim: Sim, brokerId: BrokerId, content: ClientRequest
     kind: 'ClientReply',
     answer: { type: 'ClientAnswered', request, api, broker: brokerId, ...answer },
     why,
+    requestLeaderEpoch: content.currentLeaderEpoch,
   });
 }
 

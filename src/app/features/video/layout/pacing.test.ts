@@ -25,18 +25,20 @@ test('a text stands as long as it takes to read, motion included, and never shor
   expect(near(sum(told(long)))).toBe(near(readingMs(long)));
 });
 
-test('a fault has a breath before and after', () => {
-  const at = shots.findIndex(({ frame, moves }) => moves && frame === 2);
-  const quiet = shots.findIndex(({ frame, moves }) => moves && frame === 3);
-  expect(shots[at - 1]).toMatchObject({ frame: 1, moves: false, ms: 900 });
-  expect(shots[at + 1]).toMatchObject({ frame: 2, moves: false, ms: 1_250 });
-  expect(shots[quiet + 1]).toMatchObject({ frame: 3, moves: false, ms: 350 });
+test('a frame is reached in the time that the page plays it in', () => {
+  expect(shots.filter(({ moves }) => moves).map(({ ms }) => ms)).toEqual(SCRIPT.durations.slice(1));
 });
 
-test('time without an event is one fold at the frame before', () => {
+test('within a step, playback pauses only after a fault', () => {
+  const at = shots.findIndex(({ frame, moves }) => moves && frame === 2);
+  expect(shots[at - 1]).toMatchObject({ frame: 1, moves: true });
+  expect(shots[at + 1]).toMatchObject({ frame: 2, moves: false, ms: 900 });
+});
+
+test('time without an event is named while it is fast-forwarded', () => {
   const folds = shots.filter(({ foldMs }) => foldMs !== null);
   expect(folds).toEqual([
-    expect.objectContaining({ frame: 3, moves: false, foldMs: 9_000, ms: 1_200 }),
+    expect.objectContaining({ frame: 4, moves: true, foldMs: 9_000, ms: 1_060 }),
   ]);
 });
 
@@ -55,7 +57,7 @@ test('a question is read, then counted down for five seconds at any pace, then a
   }
   const answer = shots.findIndex(({ words }) => words.kind === 'told' && words.letter === 'B');
   expect(shots[answer]).toMatchObject({ frame: 5, moves: false });
-  expect(shots.slice(answer - 3, answer).every(({ words }) => words.kind === 'silent')).toBe(true);
+  expect(shots.slice(answer - 2, answer).every(({ words }) => words.kind === 'silent')).toBe(true);
 });
 
 test('the pace divides what is not the pause; one that is not positive is refused', () => {
@@ -75,11 +77,11 @@ test('pictures fill the film exactly, and one follows the other only where somet
     const positions = pictures.map(({ shown }) => shown.position);
     expect(positions).toEqual(positions.toSorted((one, other) => one - other));
   }
-  // Frame 1 is at rest once its 450 ms of motion are over: at 30 frames a second the 14th shows it whole.
+  // Frame 1 is at rest once its 840 ms of motion are over: at 30 frames a second the 26th shows it whole.
   const moving = stillsOf(shots, 30).filter(
     ({ shown }) => shown.position > 0 && shown.position < 1,
   );
-  expect(moving.length).toBeGreaterThanOrEqual(13);
+  expect(moving.length).toBeGreaterThanOrEqual(25);
 });
 
 test('a beginning is as long as asked, or the whole', () => {

@@ -6,12 +6,8 @@ import { letterOf, type VideoScript, type Shot, type Caption } from './script';
 
 /** Durations in ms of the film at pace 1. */
 const TITLE_MS = 3_000;
-const MOVE_MS = 450;
 const REST_MS = 350;
-/** The clock's own frames show nothing but the time. */
-const CLOCK_MS = 300;
 const BREATH_MS = 900;
-const FOLD_MS = 1_200;
 /** 16 to 17 letters a second, what captions are commonly set to. */
 const READ_MS_PER_LETTER = 60;
 const READ_LEAST_MS = 1_600;
@@ -64,8 +60,8 @@ function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
 }
 
 /**
- * The shots of a film, in order: the title, each beat for as long as its narration takes to read, a breath around
- * faults, a fold for time in which nothing happens, five seconds for each prediction and then its answer. `pace` 2
+ * The shots of a film, in order: the title, each beat for as long as its narration takes to read, a breath after
+ * faults, five seconds for each prediction and then its answer. `pace` 2
  * is twice as fast. Throws a RangeError for a pace that is not positive.
  */
 export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
@@ -87,7 +83,8 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
     for (const shot of part.asks === null ? [] : questionShots(part.asks, part.to)) add(shot);
   }
   const end = shots.at(-1);
-  if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
+  if (end?.moves === true) add({ ms: LAST_MS, frame: end.frame, moves: false, words: end.words });
+  else if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
   return shots.map((shot) =>
     shot.words.kind === 'question' && shot.words.left !== null
       ? shot
@@ -102,21 +99,18 @@ function chapterOf({ beats }: VideoScript, { to }: Part): string | null {
 
 type Cut = Omit<Shot, 'chapter' | 'foldMs'> & { readonly foldMs?: Ms };
 
-/** Frames that no beat tells of: each stays as long as its own sentence takes. */
+/** Frames that belong to no step play through, and only the last event among them stays until it is read. */
 function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] {
-  const shots: Cut[] = [];
-  for (let frame = from; frame <= to; frame += 1) {
-    const row = script.frames[frame];
-    if (row === undefined) continue;
-    const isClock = row.kind === 'ClockAdvanced';
-    const words: Caption = isClock
-      ? { kind: 'silent' }
-      : { kind: 'told', text: row.sentence, at: frame, letter: null };
+  const rows = script.frames.slice(from, to + 1);
+  const last = rows.findLast(({ kind }) => kind !== 'ClockAdvanced');
+  return rows.flatMap((row) => {
+    const frame = row.index;
+    if (row !== last) return movesTo(script, frame, { kind: 'silent' });
+    const words: Caption = { kind: 'told', text: row.sentence, at: frame, letter: null };
     const moves = movesTo(script, frame, words);
-    const left = isClock ? 0 : readingMs(row.sentence) - sumOf(moves, words);
-    shots.push(...moves, { ms: Math.max(0, left), frame, moves: false, words });
-  }
-  return shots;
+    const left = Math.max(REST_MS, readingMs(row.sentence) - sumOf(moves, words));
+    return [...moves, { ms: left, frame, moves: false, words }];
+  });
 }
 
 /** A beat: its narration stands from the first motion on and stays until it is read. An answer waits for the motion. */
@@ -131,21 +125,16 @@ function beatShots(script: VideoScript, { from, to, beat, answers }: Part): read
   return [...shots, { ms: left, frame: to, moves: false, words: told }];
 }
 
-/** How a frame is reached: the fold of the time before it, a breath before a fault, the move, a rest. */
+/** How a frame is reached: its transition, as long as the page plays it, and a breath after a fault. */
 function movesTo(script: VideoScript, frame: FrameIndex, words: Caption): readonly Cut[] {
   if (frame === 0) return [];
-  const { gaps, faults } = script;
+  const { durations, gaps, faults } = script;
   const at = firstIndex(0, gaps.length, (place) => (gaps[place]?.frame ?? 0) >= frame);
-  const gap = gaps[at]?.frame === frame ? gaps[at] : null;
+  const fold = gaps[at]?.frame === frame ? { foldMs: gaps[at].ms } : {};
   const fault = firstIndex(0, faults.length, (place) => (faults[place] ?? 0) >= frame);
-  const breath = faults[fault] === frame ? BREATH_MS : 0;
-  const isClock = script.frames[frame]?.kind === 'ClockAdvanced';
-  const before = { frame: frame - 1, moves: false, words };
   return [
-    ...(gap === null ? [] : [{ ...before, ms: FOLD_MS, foldMs: gap.ms }]),
-    { ...before, ms: gap === null ? breath : 0 },
-    { ms: isClock ? CLOCK_MS : MOVE_MS, frame, moves: true, words },
-    { ms: (isClock ? 0 : REST_MS) + breath, frame, moves: false, words },
+    { ms: durations[frame] ?? 0, frame, moves: true, words, ...fold },
+    { ms: faults[fault] === frame ? BREATH_MS : 0, frame, moves: false, words },
   ];
 }
 

@@ -14,6 +14,8 @@ export interface VideoScript {
   readonly modelTitle: string;
   /** Every frame of the run, in order. */
   readonly frames: readonly FrameSentence[];
+  /** For every frame, the playing time of the transition to it, in ms. */
+  readonly durations: readonly number[];
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Stretches of virtual time without a frame. */
@@ -45,7 +47,7 @@ export interface Shot {
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
   readonly words: Caption;
-  /** Virtual ms that are skipped here, with a mark; null: none. */
+  /** Cluster time without an event that this shot fast-forwards through; null if there is none. */
   readonly foldMs: Ms | null;
   /** Name of the beat to whose part of the film it belongs. */
   readonly chapter: string;

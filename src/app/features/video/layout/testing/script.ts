@@ -44,6 +44,7 @@ export const SCRIPT: VideoScript = {
     sentence: `Sentence of frame ${index}.`,
     error: null,
   })),
+  durations: [0, 840, 800, 20, 1_060, 1_540, 140, 20],
   beats: [
     beat('start', 0, 0, 'Three brokers.'),
     beat('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()),

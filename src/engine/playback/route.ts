@@ -1,0 +1,50 @@
+import { rejectionOf, type Flight } from '../../core/flight';
+import type { EndPoint, Ms } from '../../core/ids';
+import type { ClusterView, LinkView, MessageView } from '../../core/view';
+
+/** Where a message stops when it or its link is held, and where a disconnected link loses it. */
+export const MIDWAY = 0.5;
+/** Where a message stops when its receiver is paused or down. */
+const AT_THE_DOOR = 0.85;
+
+/**
+ * Where a message is at a cluster time, given the faults of `view`. It moves evenly from its sending to its due time,
+ * as far as those faults let it. Nothing depends on its past, so any frame can be drawn without the ones before it.
+ */
+export function flightAt(message: MessageView, view: ClusterView, nowMs: Ms): Flight {
+  const limit = limitOf(message, view);
+  const isStopped = message.dueMs === null || nowMs >= stopMsOf(message, view);
+  const progress = isStopped ? limit : (nowMs - message.sentMs) / delayOf(message);
+  const waits = limit === MIDWAY || stateOf(view, message.to) === 'paused';
+  return { ...flightOf(message, progress), held: isStopped && waits };
+}
+
+/** A message that is neither held nor lost. */
+export function flightOf(message: MessageView, progress: number): Flight {
+  return { message, progress, held: false, lost: false, rejection: rejectionOf(message) };
+}
+
+/** The cluster time at which a message has come as far as it can. */
+export function stopMsOf(message: MessageView, view: ClusterView): Ms {
+  return message.sentMs + delayOf(message) * limitOf(message, view);
+}
+
+/** The link that a message takes, if that has a fault. */
+export function faultyLinkOf({ from, to }: MessageView, view: ClusterView): LinkView | undefined {
+  return view.links.find((link) => link.from === from && link.to === to);
+}
+
+export function stateOf(view: ClusterView, process: EndPoint): string {
+  if (process === 'controller') return view.controller?.state ?? 'running';
+  return view.brokers.find(({ brokerId }) => brokerId === process)?.state ?? 'running';
+}
+
+function limitOf(message: MessageView, view: ClusterView): number {
+  if (message.dueMs === null || faultyLinkOf(message, view)?.state === 'held') return MIDWAY;
+  return stateOf(view, message.to) === 'running' ? 1 : AT_THE_DOOR;
+}
+
+/** At least 1, so that a message without a delay is still at its sender when it is sent. */
+function delayOf({ sentMs, dueMs }: MessageView): Ms {
+  return Math.max(1, (dueMs ?? sentMs) - sentMs);
+}

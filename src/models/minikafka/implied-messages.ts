@@ -1,0 +1,132 @@
+import type { EventOf, SimulationEvent } from '../../core/event';
+import type { ImpliedMessage } from '../../core/flight';
+import type { BrokerId, EndPoint, LeaderEpoch } from '../../core/ids';
+import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
+import type { RecordValue } from '../../core/log';
+import type { MessageSummary } from '../../core/message-summary';
+import type { CarriedRecord, MessageView } from '../../core/view';
+import type { Frame } from '../../engine/track';
+
+type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'saying' | 'requestLeaderEpoch'> & {
+  readonly records?: readonly CarriedRecord[];
+};
+
+/**
+ * The requests and responses that MiniKafka's method calls stand for, for the frames of one step. The followers of a
+ * round fetch one after the other, but in no time, so their messages travel together. So do the responses to producers.
+ */
+export function impliedMessages(step: readonly Frame[]): readonly ImpliedMessage[] {
+  const implied: ImpliedMessage[] = [];
+  let group = { name: '', first: 0 };
+  for (const [place, { index, event, before }] of step.entries()) {
+    const { nowMs, partition } = before.view;
+    const contents = contentsOf(event, partition.leaderEpoch, place === 0);
+    const name = contents.map(({ kind }) => kind).join();
+    if (name !== group.name) group = { name, first: index };
+    for (const [leg, content] of contents.entries()) {
+      const id = -(2 * index + leg + 1);
+      const message = { id, sentMs: nowMs, dueMs: nowMs, records: [], ...content };
+      const isAnswered = leg < contents.length - 1;
+      implied.push({ message, travelsAt: group.first, landsAt: isAnswered ? group.first : index });
+    }
+  }
+  return implied;
+}
+
+/** A request, a response, or a request and its response. */
+function contentsOf(
+  event: SimulationEvent,
+  leaderEpoch: LeaderEpoch,
+  startsStep: boolean,
+): readonly Content[] {
+  if (event.type === 'RecordsAppended') {
+    return [produce(event, event.batch.values, event.requestLeaderEpoch)];
+  }
+  if (event.type === 'ProduceAcknowledged') {
+    const saying = { says: 'appended', offset: event.baseOffset } as const;
+    const records = unstored(event.values);
+    return [
+      // A duplicate is acknowledged without an append.
+      ...(startsStep && event.duplicate ? [produce(event, event.values, null)] : []),
+      ...(event.acks === '0' ? [] : [{ ...toClient('ProduceReply', event, saying), records }]),
+    ];
+  }
+  if (event.type === 'ProduceRejected') {
+    const { values, requestLeaderEpoch } = event;
+    const response = toClient('ProduceReply', event, errorOf(event));
+    return [
+      produce(event, values, requestLeaderEpoch),
+      { ...response, records: unstored(values), requestLeaderEpoch },
+    ];
+  }
+  if (event.type === 'ProduceFailed') return [toClient('ProduceReply', event, errorOf(event))];
+  if (event.type === 'FollowerFetched' || event.type === 'FetchRejected') {
+    return fetch(event, leaderEpoch);
+  }
+  return event.type === 'RecordsRead' || event.type === 'ReadRejected' ? read(event) : [];
+}
+
+function produce(
+  { broker, acks }: { broker: BrokerId; acks: string },
+  values: readonly RecordValue[],
+  requestLeaderEpoch: LeaderEpoch | null,
+): Content {
+  const saying = { says: 'records', count: values.length, acks } as const;
+  const records = unstored(values);
+  return { kind: 'Produce', from: 'client', to: broker, saying, records, requestLeaderEpoch };
+}
+
+function fetch(
+  event: EventOf<'FollowerFetched' | 'FetchRejected'>,
+  leaderEpoch: LeaderEpoch,
+): readonly Content[] {
+  const { broker, leader, fetchOffset } = event;
+  const saying = { says: 'fetchFrom', offset: fetchOffset, leaderEpoch } as const;
+  const request = { kind: 'Fetch', from: broker, to: leader, saying };
+  const response = { kind: 'FetchReply', from: leader, to: broker };
+  if (event.type === 'FetchRejected') return [request, { ...response, saying: errorOf(event) }];
+  const { batches, highWatermark } = event;
+  const count = batches.reduce((sum, { values }) => sum + values.length, 0);
+  const records = batches
+    .slice(0, MESSAGE_RECORDS_SHOWN)
+    .flatMap((batch) =>
+      batch.values.slice(0, MESSAGE_RECORDS_SHOWN).map((value, place) => ({
+        value,
+        offset: batch.baseOffset + place,
+        leaderEpoch: batch.leaderEpoch,
+      })),
+    )
+    .slice(0, MESSAGE_RECORDS_SHOWN);
+  return [request, { ...response, saying: { says: 'reply', count, highWatermark }, records }];
+}
+
+function read(event: EventOf<'RecordsRead' | 'ReadRejected'>): readonly Content[] {
+  const offset = event.type === 'RecordsRead' ? event.offset : event.range.requested;
+  const from: EndPoint = 'client';
+  const saying = { says: 'readFrom', offset } as const;
+  const request = { kind: 'ClientRequest', from, to: event.broker, saying };
+  if (event.type === 'ReadRejected') {
+    return [request, toClient('ClientReply', event, errorOf(event))];
+  }
+  const records = event.records.slice(0, MESSAGE_RECORDS_SHOWN).map((record) => ({
+    value: record.value,
+    offset: record.offset,
+    leaderEpoch: record.leaderEpoch,
+  }));
+  return [request, { ...toClient('ClientReply', event, { says: 'answer' }), records }];
+}
+
+function toClient(kind: string, { broker }: { broker: BrokerId }, saying: MessageSummary): Content {
+  return { kind, from: broker, to: 'client', saying };
+}
+
+function errorOf({ error }: { error: string }): MessageSummary {
+  return { says: 'error', error };
+}
+
+/** A producer's records, which have neither an offset nor an epoch yet. */
+function unstored(values: readonly RecordValue[]): readonly CarriedRecord[] {
+  return values
+    .slice(0, MESSAGE_RECORDS_SHOWN)
+    .map((value) => ({ value, offset: null, leaderEpoch: null }));
+}
