@@ -2,6 +2,7 @@ import { createContext } from 'svelte';
 import type { UiContext } from '../ui/context';
 import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
+import { Detail } from './detail.svelte';
 import { Narrative } from './narrative.svelte';
 import { Player } from './player.svelte';
 import { Predictions } from './predictions.svelte';
@@ -20,6 +21,7 @@ export interface RunContext {
   readonly narrative: Narrative;
   readonly predictions: Predictions;
   readonly view: ViewSetting;
+  readonly detail: Detail;
   readonly runs: RunActions;
   /** Shows a toast. A rejection of earlier input is out of date by then, so it is cleared. */
   readonly notify: (text: string, action?: ToastAction | null) => void;
@@ -60,6 +62,7 @@ export function createRunContext(options: RunOptions): RunContext {
     selector: new Selector(session, player, onselect),
     predictions: new Predictions(session, narrative, asksQuestions),
     view: new ViewSetting(),
+    detail: new Detail(() => []),
     runs: new RunActions(session, player, ui, onopen),
     notify,
     clearInputFailure,
