@@ -35,6 +35,9 @@ describe('the overview', () => {
       brokers: [1, 2],
       pauses: [],
       beliefs: [],
+      crashes: [],
+      shutdowns: [],
+      startMs: 0,
       isrBands: [
         { broker: 1, from: 0, to: 9 },
         { broker: 2, from: 0, to: 3 },

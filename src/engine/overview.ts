@@ -9,6 +9,8 @@ import type { Rows } from './rows';
  */
 export interface Overview {
   readonly frames: number;
+  /** The cluster time of frame 0. */
+  readonly startMs: Ms;
   readonly brokers: readonly BrokerId[];
   /** Stretches in which a broker was in the ISR. */
   readonly isrBands: readonly BrokerBand[];
@@ -18,6 +20,9 @@ export interface Overview {
   readonly pauses: readonly (BrokerBand & { readonly ms: Ms | null })[];
   /** Stretches in which a running broker believed that it led, and was not the registered leader. */
   readonly beliefs: readonly BrokerBand[];
+  /** Stretches in which a broker was down after a crash, and after a clean shutdown. */
+  readonly crashes: readonly BrokerBand[];
+  readonly shutdowns: readonly BrokerBand[];
   /** Steps of the leader's LEO and of the high watermark: value from `frame` on. */
   readonly logEndOffset: readonly Level[];
   readonly highWatermark: readonly Level[];
@@ -51,11 +56,14 @@ export function overviewOf(rows: Rows, columns: number): Overview {
   const samples = sampledFrames(rows.kinds.length, 2 * columns);
   return {
     frames: rows.kinds.length,
+    startMs: rows.nowMs[0] ?? 0,
     brokers: rows.brokers,
     isrBands: maskBands(rows, samples, rows.isrMasks),
     leaderBands: leaderBands(rows, samples),
     pauses: pauses(rows, samples),
     beliefs: maskBands(rows, samples, rows.believerMasks),
+    crashes: maskBands(rows, samples, rows.crashedMasks),
+    shutdowns: maskBands(rows, samples, rows.stoppedMasks),
     logEndOffset: levels(samples, (at) => leaderEnd(rows, at)),
     highWatermark: levels(samples, (at) => rows.highWatermarks[at] ?? 0),
     marks: eventMarks(rows.marks, columns),

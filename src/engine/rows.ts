@@ -26,6 +26,9 @@ export interface Rows {
   /** Likewise: it is paused; it runs and believes that it leads, and is not the registered leader. */
   readonly pausedMasks: number[];
   readonly believerMasks: number[];
+  /** Likewise: it has crashed; it has shut down cleanly. */
+  readonly crashedMasks: number[];
+  readonly stoppedMasks: number[];
   /** Frames whose ISR is another than before, ascending: it may stay for a whole run, too far to search back. */
   readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
@@ -49,6 +52,8 @@ export function emptyRows(view: ClusterView): Rows {
     isrMasks: [],
     pausedMasks: [],
     believerMasks: [],
+    crashedMasks: [],
+    stoppedMasks: [],
     isrChanges: [],
     logEndOffsets: brokers.map(() => []),
   };
@@ -70,14 +75,20 @@ export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): v
   rows.isrMasks.push(mask);
   let paused = 0;
   let believers = 0;
+  let crashed = 0;
+  let stopped = 0;
   view.brokers.forEach(({ brokerId, state, believes, log }, index) => {
     rows.logEndOffsets[index]?.push(log.endOffset);
     if (state === 'paused') paused |= 1 << index;
+    if (state === 'crashed') crashed |= 1 << index;
+    if (state === 'stopped') stopped |= 1 << index;
     if (state === 'running' && believes?.leader === brokerId && partition.leader !== brokerId)
       believers |= 1 << index;
   });
   rows.pausedMasks.push(paused);
   rows.believerMasks.push(believers);
+  rows.crashedMasks.push(crashed);
+  rows.stoppedMasks.push(stopped);
 }
 
 /** The fields by which events name whom they are about. */
@@ -119,6 +130,8 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     isrMasks: rows.isrMasks.slice(0, frames),
     pausedMasks: rows.pausedMasks.slice(0, frames),
     believerMasks: rows.believerMasks.slice(0, frames),
+    crashedMasks: rows.crashedMasks.slice(0, frames),
+    stoppedMasks: rows.stoppedMasks.slice(0, frames),
     isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
   };

@@ -1,5 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { QuestionInfo } from '../../worker/protocol';
+import type { QuestionInfo, RunInfo } from '../../worker/protocol';
 import type { Narrative } from './narrative.svelte';
 import type { Session } from './session.svelte';
 
@@ -14,7 +14,7 @@ export class Predictions {
   );
   private readonly key: string | null = $derived.by(() => {
     const { run } = this.session;
-    return run === null || this.question === null ? null : `${run.runId} ${this.question.step}`;
+    return run === null || this.question === null ? null : keyOf(run, this.question);
   });
   /** The index of the chosen answer to {@link question}. */
   readonly choice: number | null = $derived.by(() =>
@@ -26,6 +26,16 @@ export class Predictions {
       ? this.question.askedAt
       : null,
   );
+  /** The frame of the first unanswered question at or after the playhead. The timeline shows nothing beyond it. */
+  readonly nextUnansweredAt: number | null = $derived.by(() => {
+    const { run } = this.session;
+    if (run === null || !this.asksQuestions()) return null;
+    const next = run.questions.find(
+      (question) =>
+        question.askedAt >= this.session.index && !this.choices.has(keyOf(run, question)),
+    );
+    return next?.askedAt ?? null;
+  });
 
   constructor(
     private readonly session: Session,
@@ -41,4 +51,8 @@ export class Predictions {
   readonly reset = (): void => {
     if (this.key !== null) this.choices.delete(this.key);
   };
+}
+
+function keyOf(run: RunInfo, question: QuestionInfo): string {
+  return `${run.runId} ${question.step}`;
 }

@@ -216,7 +216,6 @@
   }
   footer {
     position: relative;
-    height: 180px;
     background: var(--surface);
     border-top: 1px solid var(--line);
   }

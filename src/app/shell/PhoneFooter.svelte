@@ -3,7 +3,6 @@
   import { shell as t } from './messages/shell';
   import { lesson as lessonTexts } from '../features/lesson/messages/lesson';
   import { foreign } from '../../i18n/format';
-  import PhoneTransport from '../features/timeline/PhoneTransport.svelte';
   import { getRunContext } from '../run/context';
   import type { Layout } from './layout.svelte';
 
@@ -48,9 +47,6 @@
     </button>
   {/if}
 </section>
-<section class="transport" aria-label={t().transport}>
-  <PhoneTransport />
-</section>
 
 <style>
   /* The `order` values place these sections among the parts of the main layout. */
@@ -82,19 +78,10 @@
   }
   .spoken-for.stays {
     position: sticky;
-    bottom: 61px;
-    z-index: 2;
-  }
-  .spoken-for,
-  .transport {
-    flex: 0 0 100%;
-  }
-  .transport {
-    order: 6;
-    position: sticky;
     bottom: 0;
     z-index: 2;
-    background: var(--surface);
-    border-top: 1px solid var(--line2);
+  }
+  .spoken-for {
+    flex: 0 0 100%;
   }
 </style>

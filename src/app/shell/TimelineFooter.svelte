@@ -33,21 +33,7 @@
 />
 
 <style>
-  /* Beside the transport, above the tracks. */
   .views {
-    position: absolute;
-    z-index: 2;
-    top: 3px;
-    right: 36px;
-  }
-  /* The timeline's first row ends before the switch. */
-  .views + :global(*) {
-    --beside-head: 150px;
-  }
-  @media (width < 1024px) {
-    .views {
-      position: static;
-      padding: 4px 12px;
-    }
+    padding: 4px 12px 0;
   }
 </style>

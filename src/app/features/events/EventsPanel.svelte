@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import { milliseconds } from '../../../i18n/words';
   import type { FrameSentence } from '../../../worker/protocol';
-  import { durationText } from '../timeline/layout/folds';
+  import { durationText } from '../../ui/layout/duration';
   import { revealLine } from '../../ui/reveal-line';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';

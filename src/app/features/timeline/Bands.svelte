@@ -1,168 +1,137 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import { timeline as t } from './messages/timeline';
-  import type { Overview } from '../../../worker/protocol';
-  import { bandRows, memberWords, wordPlace, wordsWidth } from './layout/bands';
-  import { CROWN } from './layout/glyphs';
-  import type { Layout } from './layout/layout';
+  import { epochLook } from '../../ui/layout/epoch-look';
+  import type { Segment } from './layout/bands';
+  import type { IdleMark } from './layout/idle-time';
+  import { firstThatFits, type Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
-  import Intervals from './Intervals.svelte';
+  import { timeline as t } from './messages/timeline';
 
-  const {
-    overview,
-    layout,
-    scale,
-    until,
-    playhead,
-    children,
-    over,
-  }: {
-    overview: Overview;
-    layout: Layout;
-    scale: FrameScale;
-    until: number;
-    /** At rest: words make way for it. */
-    playhead: { readonly x: number; readonly width: number };
-    /** What lies over the bands and under their chips and words. */
-    children: Snippet;
-    /** What lies over the chips too. */
-    over: Snippet;
-  } = $props();
+  /** One band per broker, the marks of skipped idle time above them, and a placeholder for the hidden frames. */
+  interface Props {
+    readonly names: readonly string[];
+    readonly bands: readonly (readonly Segment[])[];
+    readonly idle: readonly IdleMark[];
+    readonly layout: Layout;
+    readonly scale: FrameScale;
+    readonly until: number;
+    readonly detailed: boolean;
+  }
+  const { names, bands, idle, layout, scale, until, detailed }: Props = $props();
 
-  const HUES = 6;
-  const rows = $derived(bandRows(overview, layout, scale, until));
+  const top = $derived(layout.bands[0]?.top ?? 0);
+  const hiddenWidth = $derived(scale.right - scale.start(until) - 2);
 </script>
 
-<svg width="100%" height={layout.height} role="presentation">
-  {#each rows as row (row.broker)}
-    <rect
-      class="whole"
-      x={row.whole.x}
-      y={row.whole.y}
-      width={row.whole.width}
-      height={row.whole.height}
-      rx="4"
-    />
-    {#each row.members as member (member.from)}
-      <rect
-        class="member"
-        x={member.x}
-        y={member.y}
-        width={member.width}
-        height={member.height}
-        rx={Math.min(4, member.width / 2)}
-      />
-    {/each}
-    {#each row.leads as lead (lead.from)}
-      <rect
-        class="lead"
-        style:--hue="var(--e{lead.leaderEpoch % HUES})"
-        class:out={!lead.isMember}
-        x={lead.x}
-        y={lead.y}
-        width={lead.width}
-        height={lead.height}
-        rx={Math.min(4, lead.width / 2)}
-      />
-    {/each}
-  {/each}
-  {@render children()}
-  {#each rows as row (row.broker)}
-    {#each row.members as member (member.from)}
-      {@const words = wordPlace(member.gaps, playhead)}
-      {@const middle = member.y + member.height / 2}
-      {#if words !== null}
-        <!-- The edges of a thin band make way for its words. -->
-        <rect class="ground" x={words - 2} y={middle - 5.5} width={wordsWidth() + 4} height="11" />
-        <text x={words} y={middle + 3.9}>{memberWords()}</text>
-      {/if}
-    {/each}
-  {/each}
-</svg>
-{#if overview.pauses.length + overview.beliefs.length > 0}
-  <Intervals {overview} {rows} {scale} {until} height={layout.height} />
-{/if}
-<!-- The playhead passes behind the names of epochs. -->
-<svg width="100%" height={layout.height} class="over" role="presentation"
-  >{#each rows as row (row.broker)}
-    {#each row.leads as lead (lead.from)}
-      {@const hue = lead.leaderEpoch % HUES}
-      {@const middle = lead.y + lead.height / 2}
-      <g
-        style:--hue="var(--e{hue})"
-        style:--on-hue="var(--on-e{hue})"
+{#each layout.bands as row, index (index)}
+  <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
+    <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
+    {#each bands[index] ?? [] as segment (segment.from)}
+      {@const look = segment.state === 'leader' ? epochLook(segment.leaderEpoch ?? 0) : null}
+      <div
+        class="segment {segment.state}"
+        class:in-isr={segment.role !== 'out-of-sync'}
         role="img"
-        aria-label={t().brokerLeadsInEpoch(row.broker, lead.leaderEpoch, lead.from)}
+        aria-label={segment.description}
+        style:left="{segment.x}px"
+        style:width="{Math.max(2, segment.width - 1)}px"
+        style:--fill={look?.fill}
+        style:color={look?.onFill}
       >
-        <rect
-          class="chip"
-          x={lead.x}
-          y={lead.y}
-          width={lead.chip.width}
-          height={lead.height}
-          rx={Math.min(4, lead.chip.width / 2)}
-        />
-        {#if lead.chip.hasCrown}
-          <path
-            d={CROWN}
-            transform="translate({lead.x + 9.5},{middle}) scale({lead.height > 11 ? 0.9 : 0.75})"
-          />
-          <text class="epoch" x={lead.x + 18} y={middle + 3.9}>{lead.chip.text}</text>
-        {/if}
-      </g>
+        {#if segment.label !== null}<span class="label">{segment.label}</span>{/if}
+      </div>
     {/each}
-  {/each}
-  {@render over()}</svg
->
+  </div>
+{/each}
+{#each idle as { frame, x, label, description } (frame)}
+  <div class="idle" role="img" aria-label={description} style:left="{x}px" style:top="{top - 13}px">
+    {#if detailed}{label}{/if}
+  </div>
+{/each}
+{#if until < scale.frames}
+  <div
+    class="hidden"
+    data-testid="timeline-hidden"
+    style:left="{scale.start(until) + 2}px"
+    style:width="{Math.max(0, hiddenWidth)}px"
+    style:top="{top}px"
+    style:height="{(layout.bands.at(-1)?.bottom ?? top) - top}px"
+  >
+    {firstThatFits([t().hiddenFuture, t().hiddenFutureShort], hiddenWidth - 16)}
+  </div>
+{/if}
 
 <style>
-  rect {
-    fill: none;
+  .row,
+  .name,
+  .segment,
+  .idle,
+  .hidden {
+    position: absolute;
+    display: flex;
+    align-items: center;
+    line-height: 12px;
+    white-space: nowrap;
   }
-  .whole {
-    fill: var(--bg);
-    stroke: var(--ink3);
-    stroke-dasharray: 4 4;
+  .name {
+    justify-content: end;
   }
-  .member {
-    fill: var(--isr);
-    stroke: var(--accent);
-    stroke-width: 1.6;
+  .segment {
+    height: 100%;
+    border: 1px solid var(--ink3);
+    border-radius: 4px;
+    background: var(--fill, var(--surface));
+    font-weight: 500;
   }
-  .ground {
-    fill: var(--isr);
+  /* The playhead passes behind the words. */
+  .label {
+    z-index: 1;
+    margin-left: 5px;
+    padding: 0 1px;
+    background: inherit;
   }
-  .lead {
-    stroke: var(--hue);
-    stroke-width: 2.6;
+  .in-isr {
+    --fill: var(--isr);
+    border-color: var(--accent);
   }
-  .lead.out {
-    stroke-dasharray: 6 4;
+  .leader {
+    border-color: var(--fill);
   }
-  .chip {
-    fill: var(--hue);
+  .paused,
+  .deposed {
+    border-style: dashed;
   }
-  path {
-    fill: var(--on-hue);
+  .out-of-sync {
+    --fill: var(--line);
+    border-color: var(--line2);
+    color: var(--ink);
   }
-  text {
-    fill: var(--ink);
-    font-size: 11px;
+  .stopped {
+    border-style: dotted;
   }
-  .epoch {
-    fill: var(--on-hue);
-    font-weight: 700;
+  .crashed {
+    --fill: var(--bad-bg);
+    border-color: var(--bad);
+    color: var(--bad);
   }
-  @media (forced-colors: active) {
-    .lead {
-      stroke: CanvasText;
-    }
-    .chip {
-      fill: CanvasText;
-    }
-    path,
-    .epoch {
-      fill: Canvas;
-    }
+  /* Two slanted strokes, as on a broken axis. */
+  .idle {
+    height: 12px;
+    margin-left: -3px;
+    gap: 4px;
+  }
+  .idle::before {
+    content: '';
+    width: 3px;
+    height: 6px;
+    margin-top: 4px;
+    border-inline: 1px solid var(--ink3);
+    box-sizing: content-box;
+    rotate: 15deg;
+  }
+  .hidden {
+    justify-content: center;
+    border-radius: 4px;
+    background: var(--bg);
+    box-shadow: inset 0 0 0 1px var(--line);
   }
 </style>

@@ -1,48 +1,124 @@
 <script lang="ts">
   import type { RunInfo } from '../../../worker/protocol';
-  import { branchLines } from './layout/branches';
-  import type { Layout } from './layout/layout';
+  import { getRunContext } from '../../run/context';
+  import { branchButtons, branchName, branchPoints } from './layout/branches';
   import type { FrameScale } from './layout/scale';
+  import { timeline as t } from './messages/timeline';
 
+  /** The row of a run that has branches: a list of them all, and a button where each one diverges. */
   const {
     run,
-    layout,
     scale,
     until,
-  }: {
-    run: RunInfo;
-    layout: Layout;
-    scale: FrameScale;
-    until: number;
-  } = $props();
-  const { lines } = $derived(branchLines(run.family, run.runId, layout, scale, until));
+    width,
+    stacked,
+  }: { run: RunInfo; scale: FrameScale; until: number; width: number; stacked: boolean } = $props();
+  const { runs } = getRunContext();
+
+  const points = $derived(branchPoints(run.family, run.runId));
+  const pointOf = (runId: string) => points.find((point) => point.run.runId === runId);
 </script>
 
-{#each lines as line (line.runId)}
-  <path class="line" d={line.path} />
-  {#if line.end.isOpen}
-    <path class="line" d="M{line.end.x - 4},{line.end.y - 3.5}l4,3.5l-4,3.5" />
-  {:else}
-    <path class="stop" d="M{line.end.x},{line.end.y - 4}v8" />
-  {/if}
-  {#if line.label !== null}
-    <text x={line.label.x} y={line.label.y}>{line.label.text}</text>
-  {/if}
-{/each}
+<div class="branches" class:stacked>
+  <div class="list">
+    <span aria-hidden="true">{t().branchCount(run.family.length - 1)} ▾</span>
+    <select
+      aria-label={t().branchList}
+      value={run.runId}
+      onchange={({ currentTarget }) => {
+        const point = pointOf(currentTarget.value);
+        if (point !== undefined) runs.openRun(point.run.runId, point.divergesAfter);
+      }}
+    >
+      {#each run.family as member (member.runId)}
+        {@const point = pointOf(member.runId)}
+        {@const name = branchName(member)}
+        <option value={member.runId}
+          >{point === undefined ? name : t().branchOption(name, point.divergesAfter)}</option
+        >
+      {/each}
+    </select>
+  </div>
+  <div class="buttons" style:width="{width}px">
+    {#each branchButtons(points, scale, until) as { run: other, divergesAfter, x, label } (other.runId)}
+      {@const description = t().openBranchButton(branchName(other), divergesAfter)}
+      <button
+        type="button"
+        aria-label={description}
+        title={description}
+        style:left="{x - 8}px"
+        onclick={() => {
+          runs.openRun(other.runId, divergesAfter);
+        }}
+      >
+        <svg viewBox="0 0 16 16" aria-hidden="true"
+          ><path d="M4,1v3q0,5,5,5h5m-3,-3l3,3l-3,3" /></svg
+        >
+        {label}
+      </button>
+    {/each}
+  </div>
+</div>
 
 <style>
-  path {
+  .branches {
+    grid-column: 1 / -1;
+    position: relative;
+    margin-top: -4px;
+    padding: 0 12px 4px 24px;
+  }
+  /* Run titles are too long for the closed list, so it lies invisibly over a short label. */
+  .list {
+    position: relative;
+    z-index: 1;
+    display: grid;
+    align-items: center;
+    width: 130px;
+    color: var(--accent);
+    font-size: 14px;
+  }
+  .list > * {
+    grid-area: 1 / 1;
+  }
+  .list:has(:focus-visible) {
+    border-radius: 7px;
+    outline: 2px solid var(--accent);
+  }
+  select {
+    width: 100%;
+    padding-block: 0;
+    opacity: 0;
+    cursor: pointer;
+  }
+  .buttons {
+    position: absolute;
+    inset: 0 0 4px auto;
+  }
+  button {
+    position: absolute;
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    padding: 0 3px;
+    border-color: transparent;
+    color: var(--accent);
+    font-size: inherit;
+    white-space: nowrap;
+  }
+  svg {
+    width: 16px;
+    height: 16px;
     fill: none;
-    stroke: var(--ink3);
+    stroke: currentColor;
     stroke-width: 1.6;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  .stop {
-    stroke-width: 2.4;
+  /* Under stacked controls there is room only for the list. */
+  .stacked {
+    padding-left: 12px;
   }
-  text {
-    font-size: 11px;
-    fill: var(--ink2);
+  .stacked .buttons {
+    display: none;
   }
 </style>

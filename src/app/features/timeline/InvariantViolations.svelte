@@ -1,75 +1,57 @@
 <script lang="ts">
   import { paragraph, series } from '../../../i18n/words';
-  import { timeline as t } from './messages/timeline';
-  import type { Layout } from './layout/layout';
   import type { ViolationMark } from './layout/marks';
+  import { timeline as t } from './messages/timeline';
 
-  /** Squares where invariants first break and the red line from the first of them on. They lie above the slider. */
-  const {
-    broken,
-    layout,
-    right,
-    width,
-    onseek,
-  }: {
-    broken: readonly ViolationMark[];
-    layout: Layout;
-    right: number;
-    width: number;
-    onseek: (frame: number) => void;
-  } = $props();
-
-  const y = $derived(layout.events);
-  const first = $derived(broken[0]);
-
-  function namesOf(mark: ViolationMark): string {
-    return series(
-      mark.invariants.map(({ id, expected }) => (expected ? t().asThisScenarioShows(id) : id)),
-    );
+  /** A button at each frame that first violates an invariant, and a red line from the first one to `right`. */
+  interface Props {
+    readonly violations: readonly ViolationMark[];
+    readonly right: number;
+    readonly width: number;
+    readonly onseek: (frame: number) => void;
   }
+  const { violations, right, width, onseek }: Props = $props();
+
+  const first = $derived(violations[0]);
 </script>
 
 {#if first !== undefined}
-  <svg {width} height={layout.height} aria-hidden="true">
-    <path class="since" d="M{first.x},{y + 10.5}H{right}" />
-  </svg>
+  <div class="since" style:left="{first.x}px" style:width="{right - first.x}px"></div>
 {/if}
-{#each broken as mark (mark.frame)}
+{#each violations as { frame, x, invariants } (frame)}
+  {@const names = series(
+    invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id)),
+  )}
   <button
     type="button"
-    aria-label={t().frameBroken(
-      mark.frame,
-      namesOf(mark),
-      paragraph(mark.invariants.map(({ finding }) => finding)),
+    aria-label={t().violationButton(
+      frame,
+      names,
+      paragraph(invariants.map(({ finding }) => finding)),
     )}
-    style:left="{mark.x - 12}px"
-    style:top="{y - 12}px"
+    style:left="{x - 12}px"
     onclick={() => {
-      onseek(mark.frame);
+      onseek(frame);
     }}
   >
-    <svg viewBox="-12 -12 24 24" aria-hidden="true">
+    <svg viewBox="-12 -8 24 24" aria-hidden="true">
       <rect x="-7" y="-7" width="14" height="14" rx="2.5" />
       <path d="M-3.4,-3.4L3.4,3.4M3.4,-3.4L-3.4,3.4" />
     </svg>
-    <span class="name" class:leftwards={mark.x > width / 2}
-      >{t().here(namesOf(mark), mark.invariants.length > 1 ? t().break : t().breaks)}</span
-    >
+    <span class="name" class:leftwards={x > width / 2}>{t().violationTooltip(names)}</span>
   </button>
 {/each}
 
 <style>
-  svg {
-    position: absolute;
-    inset: 0 auto auto 0;
-    pointer-events: none;
-  }
   .since {
-    stroke: var(--bad);
-    stroke-width: 1.6;
+    position: absolute;
+    top: 7px;
+    border-top: 2px solid var(--bad);
   }
   button {
     position: absolute;
+    z-index: 2;
+    top: 0;
     width: 24px;
     height: 24px;
     min-height: 0;
@@ -79,7 +61,8 @@
     background: none;
     cursor: pointer;
   }
-  button svg {
+  svg {
+    display: block;
     width: 24px;
     height: 24px;
   }
@@ -98,14 +81,14 @@
     display: none;
     position: absolute;
     z-index: 1;
-    bottom: 25px;
+    top: 25px;
     left: 0;
     padding: 3px 8px;
     border: 1px solid var(--bad);
     border-radius: 5px;
     background: var(--bad-bg);
     color: var(--ink);
-    font: 12px/1.3 var(--sans);
+    font: 13px/1.3 var(--sans);
     white-space: nowrap;
   }
   .leftwards {
@@ -118,6 +101,6 @@
   }
   button:focus-visible {
     outline: 2px solid var(--accent);
-    outline-offset: 0;
+    outline-offset: -2px;
   }
 </style>

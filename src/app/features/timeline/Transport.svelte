@@ -1,194 +1,192 @@
-<script lang="ts" module>
-  /** Playing speeds by number key. */
-  const SPEEDS = ['0.5×', '1×', '2×', '4×', '8×'];
-</script>
-
 <script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { motionOf, type Pace } from '../../run/motion';
+  import { clockText } from './layout/clock';
   import { timeline as t } from './messages/timeline';
-  const {
-    playing,
-    speed,
-    atStart = false,
-    atEnd = false,
-    phone = false,
-    onplay,
-    onspeed,
-    onstep,
-    onbeat,
-    onend,
-  }: {
-    playing: boolean;
-    /** 1 to 5. */
-    speed: number;
-    atStart?: boolean;
-    atEnd?: boolean;
-    /** Larger targets over the whole width; the beats have buttons of their own there. */
-    phone?: boolean;
-    onplay: () => void;
-    onspeed: (speed: 1 | 2 | 3 | 4 | 5) => void;
-    onstep: (direction: -1 | 1) => void;
-    onbeat: (direction: -1 | 1) => void;
-    onend: (which: 'start' | 'end') => void;
-  } = $props();
 
-  const nextSpeed = $derived(([2, 3, 4, 5, 1] as const)[speed - 1] ?? 2);
+  /** The play button, the clock and the speed. */
+  const { startMs, stacked, detailed }: { startMs: number; stacked: boolean; detailed: boolean } =
+    $props();
+  const { session, player } = getRunContext();
+
+  const SPEEDS = [
+    [1, '0.5×'],
+    [2, '1×'],
+    [3, '2×'],
+    [4, '4×'],
+    [5, '8×'],
+  ] as const;
+
+  const motion = $derived(session.moment === null ? null : motionOf(session.moment));
+  const clock = $derived(clockText((motion?.nowMs ?? startMs) - startMs, detailed));
+  const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);
+
+  // The clock stops briefly at every event. Keeping the previous pace meanwhile stops the words from flickering.
+  let lastPace: Pace = 'still';
+  const pace = $derived.by(() => {
+    if (!player.playing) lastPace = 'still';
+    else if (motion !== null && motion.pace !== 'still') lastPace = motion.pace;
+    return lastPace;
+  });
+
+  let openedByPointer = false;
 </script>
 
-{#snippet control(name: string, key: string, path: string, idle: boolean, act: () => void)}
+{#snippet frameButton(direction: -1 | 1, name: string, disabled: boolean)}
   <button
     type="button"
-    aria-label="{name} ({key})"
-    title="{name} ({key})"
-    aria-disabled={idle}
-    onclick={act}
+    aria-label={name}
+    title={name}
+    aria-disabled={disabled}
+    onclick={() => {
+      player.step(direction);
+    }}
   >
-    <svg viewBox="-10 -10 20 20" aria-hidden="true"><path d={path} /></svg>
+    <svg viewBox="-10 -10 20 20" aria-hidden="true">
+      <path d="M{-3 * direction},-5L{3 * direction},0L{-3 * direction},5" />
+    </svg>
   </button>
 {/snippet}
 
-<div class="transport" class:phone role="group" aria-label={t().playing}>
-  {@render control(t().toTheStart, t().home, 'M-6,-6V6M6,-6L-3,0L6,6Z', atStart, () => {
-    onend('start');
-  })}
-  {#if !phone}
-    {@render control(
-      t().previousBeat2,
-      t().shiftLeftOrPage,
-      'M8,-6L0,0L8,6ZM-2.6,0A2.7,2.7,0,1,1,-8,0A2.7,2.7,0,1,1,-2.6,0Z',
-      atStart,
-      () => {
-        onbeat(-1);
-      },
-    )}
-  {/if}
-  {@render control(t().oneFrameBack, t().left, 'M5,-6.5L-4.5,0L5,6.5Z', atStart, () => {
-    onstep(-1);
-  })}
+<div class="transport" class:stacked role="group" aria-label={t().controlsName}>
   <button
     type="button"
     class="play"
-    aria-label={t().space(playing ? t().pause : t().play)}
-    title={t().space(playing ? t().pause : t().play)}
-    onclick={onplay}
+    aria-label={playLabel}
+    title={playLabel}
+    onclick={player.toggle}
   >
     <svg viewBox="-10 -10 20 20" aria-hidden="true">
-      <path d={playing ? 'M-5,-6H-1.6V6H-5ZM1.6,-6H5V6H1.6Z' : 'M-4,-6.5L6,0L-4,6.5Z'} />
+      <path d={player.playing ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
     </svg>
   </button>
-  {@render control(t().oneFrameOn, t().right, 'M-5,-6.5L4.5,0L-5,6.5Z', atEnd, () => {
-    onstep(1);
-  })}
-  {#if !phone}
-    {@render control(
-      t().nextBeat2,
-      t().shiftRightOrPage,
-      'M-8,-6L0,0L-8,6ZM8,0A2.7,2.7,0,1,1,2.6,0A2.7,2.7,0,1,1,8,0Z',
-      atEnd,
-      () => {
-        onbeat(1);
-      },
-    )}
+  <p class="clock" title={t().clockTooltip}>
+    <span class="time" data-testid="clock">{clock}</span>
+    <span data-testid="pace"
+      >{#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
+          .fastForward}{/if}</span
+    >
+  </p>
+  <label title={t().speedTooltip}>
+    {t().speedLabel}
+    <select
+      value={player.speed}
+      onpointerdown={() => {
+        openedByPointer = true;
+      }}
+      onblur={() => {
+        openedByPointer = false;
+      }}
+      onchange={({ currentTarget }) => {
+        player.setSpeed(SPEEDS[currentTarget.selectedIndex]?.[0] ?? 2);
+        // A focused list would take Space and the arrow keys away from playback.
+        if (openedByPointer) currentTarget.blur();
+      }}
+    >
+      {#each SPEEDS as [speed, name] (speed)}<option value={speed}>{name}</option>{/each}
+    </select>
+  </label>
+  {#if detailed}
+    <div class="frames">
+      {@render frameButton(-1, t().previousFrameButton, session.index <= 0)}
+      <span>{t().frameNumber(session.index)}</span>
+      {@render frameButton(1, t().nextFrameButton, session.index >= session.lastFrame)}
+    </div>
   {/if}
-  {@render control(t().toTheEnd, t().end, 'M6,-6V6M-6,-6L3,0L-6,6Z', atEnd, () => {
-    onend('end');
-  })}
-  <button
-    type="button"
-    class="speed"
-    aria-label={t().speedPressForTo(SPEEDS[speed - 1] ?? 1, SPEEDS[nextSpeed - 1] ?? 1)}
-    title={t().speedTo}
-    onclick={() => {
-      onspeed(nextSpeed);
-    }}>{SPEEDS[speed - 1]}</button
-  >
 </div>
 
 <style>
   .transport {
     display: flex;
+    flex-wrap: wrap;
+    align-content: start;
     align-items: center;
-    flex: none;
-    pointer-events: auto;
+    gap: 6px 10px;
+    padding: 19px 0 0 24px;
+    contain: layout paint;
   }
-  button {
-    flex: none;
-    display: grid;
-    place-items: center;
-    width: 30px;
-    height: 30px;
-    min-height: 0;
-    padding: 0;
-    border: 0;
-    border-radius: 7px;
-    background: none;
-    color: var(--ink2);
-    cursor: pointer;
-  }
-  button:hover {
-    background: var(--bg);
-    color: var(--ink);
-  }
-  button[aria-disabled='true'] {
-    color: var(--line2);
-    cursor: default;
-    background: none;
-  }
-  @media (forced-colors: active) {
-    button[aria-disabled='true'] {
-      color: GrayText;
-    }
-  }
-  button:focus-visible {
-    outline: 2px solid var(--accent);
-    outline-offset: -1px;
+  .stacked {
+    gap: 0 10px;
+    padding: 6px 12px 0;
   }
   svg {
-    width: 21px;
-    height: 21px;
-    fill: currentColor;
+    width: 24px;
+    height: 24px;
     stroke: currentColor;
-    stroke-width: 1.4;
+    stroke-width: 1.6;
     stroke-linejoin: round;
     stroke-linecap: round;
   }
+  button {
+    display: grid;
+    place-items: center;
+    padding: 0;
+  }
   .play {
-    width: 30px;
-    margin: 0 3px;
+    width: 46px;
+    height: 46px;
+    border: 0;
     border-radius: 50%;
     background: var(--accent);
     color: var(--on-accent);
+    fill: currentColor;
   }
   .play:hover {
-    background: var(--accent);
-    color: var(--on-accent);
-    box-shadow: 0 0 0 3px var(--isr);
+    box-shadow: 0 0 0 4px var(--isr);
   }
-  .play:focus-visible {
-    outline-offset: 2px;
-  }
-  .speed {
-    width: 42px;
-    font: 600 12px/1 var(--mono);
-  }
-  .phone {
-    justify-content: space-between;
-    padding: 6px 10px;
-    background: var(--surface);
-  }
-  .phone button {
-    width: 48px;
-    height: 48px;
-  }
-  .phone svg {
-    width: 24px;
-    height: 24px;
-  }
-  .phone .play {
-    width: 52px;
-    height: 52px;
-    margin: -2px 0;
-  }
-  .phone .speed {
+  /* A fixed size keeps the running clock from laying out anything else. */
+  .clock {
+    display: grid;
+    grid-template-rows: 21px 19px;
+    width: 108px;
+    height: 40px;
+    margin: 0;
     font-size: 14px;
+    white-space: nowrap;
+    contain: strict;
+  }
+  .time {
+    color: var(--ink);
+    font: 600 15px/21px var(--mono);
+  }
+  label {
+    font-size: 14px;
+    white-space: nowrap;
+  }
+  .stacked label {
+    margin-left: auto;
+  }
+  select {
+    padding: 0 2px;
+    border-color: transparent;
+    color: inherit;
+    font-size: inherit;
+    cursor: pointer;
+  }
+  select:hover {
+    border-color: var(--line2);
+  }
+  .frames {
+    flex: 0 0 100%;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .frames button {
+    width: 32px;
+    fill: none;
+  }
+  .frames [aria-disabled='true'] {
+    color: var(--line2);
+    cursor: default;
+  }
+  /* The speed list is 44 px high on small screens. */
+  @media (width < 1024px) {
+    .transport:not(.stacked) {
+      row-gap: 0;
+      padding-top: 12px;
+    }
   }
 </style>

@@ -1,10 +1,11 @@
 import type { Attachment } from 'svelte/attachments';
 
-/** What a scrub asks and reports. Places are in px from the element's top left corner. */
+/** The callbacks of {@link scrub}. Positions are in px from the element's top left corner. */
 export interface ScrubHandlers {
   readonly frameUnder: (x: number, y: number) => number;
   readonly onseek: (frame: number) => void;
-  readonly onhover: (frame: number | null) => void;
+  /** Reports the frame under the mouse and the mouse's position; null when it leaves or a drag begins. */
+  readonly onhover: (frame: number | null, point?: Point) => void;
   /** A drag begins or ends. */
   readonly ondrag?: (drags: boolean) => void;
 }
@@ -20,7 +21,7 @@ export function scrub({
     const listening = new AbortController();
     const { signal } = listening;
     /** The element is measured once for a drag: measuring waits for the layout of the frame before. */
-    let pressed: { readonly pointerId: number; readonly placeOf: PlaceOf } | null = null;
+    let pressed: { readonly pointerId: number; readonly locate: Locate } | null = null;
     let last: number | null = null;
 
     const seek = (frame: number): void => {
@@ -38,10 +39,10 @@ export function scrub({
       'pointerdown',
       (event) => {
         if (event.button !== 0 || !event.isPrimary || isMark(event.target)) return;
-        pressed = { pointerId: event.pointerId, placeOf: placesIn(element) };
+        pressed = { pointerId: event.pointerId, locate: locatorFor(element) };
         ondrag?.(true);
         element.setPointerCapture(event.pointerId);
-        const { x, y } = pressed.placeOf(event);
+        const { x, y } = pressed.locate(event);
         onhover(null);
         seek(frameUnder(x, y));
       },
@@ -50,11 +51,11 @@ export function scrub({
     element.addEventListener(
       'pointermove',
       (event) => {
-        // Once dragging, the height no longer matters: a label far from its beat must not catch the pointer.
-        if (pressed?.pointerId === event.pointerId) seek(frameUnder(pressed.placeOf(event).x, 0));
+        // Once dragging, the height no longer matters: a label far from its step must not catch the pointer.
+        if (pressed?.pointerId === event.pointerId) seek(frameUnder(pressed.locate(event).x, 0));
         else if (event.pointerType === 'mouse') {
-          const { x, y } = placesIn(element)(event);
-          onhover(frameUnder(x, y));
+          const { x, y } = locatorFor(element)(event);
+          onhover(frameUnder(x, y), { x, y });
         }
       },
       { signal },
@@ -75,15 +76,20 @@ export function scrub({
   };
 }
 
-type PlaceOf = (event: PointerEvent) => { x: number; y: number };
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
 
-function placesIn(element: HTMLElement): PlaceOf {
+type Locate = (event: PointerEvent) => Point;
+
+function locatorFor(element: HTMLElement): Locate {
   const { left, top, width } = element.getBoundingClientRect();
   const zoom = width === 0 ? 1 : element.offsetWidth / width;
   return ({ clientX, clientY }) => ({ x: (clientX - left) * zoom, y: (clientY - top) * zoom });
 }
 
-/** Whether an element is, or is in, something that is pressed for itself. */
+/** Whether an element is, or is in, a mark that handles its own clicks. */
 export function isMark(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('[role="button"]') !== null;
 }

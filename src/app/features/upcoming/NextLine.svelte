@@ -2,7 +2,7 @@
   import { nextPanel as t } from './messages/next-panel';
   import type { ClusterView, LogWindow } from '../../../core/view';
   import { soonest } from './layout/next';
-  import { durationText } from '../timeline/layout/folds';
+  import { durationText } from '../../ui/layout/duration';
 
   /** What is due first as things stand, in one line beside the clock. */
   const { view }: { view: ClusterView<LogWindow> } = $props();

@@ -3,7 +3,7 @@
   import { common } from '../../ui/messages/common';
   import { milliseconds } from '../../../i18n/words';
   import { upcoming, type Upcoming } from './layout/next';
-  import { durationText } from '../timeline/layout/folds';
+  import { durationText } from '../../ui/layout/duration';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import {

@@ -8,7 +8,7 @@
   import type { Moment } from '../../run/moment';
   import { stageArea } from './layout/stage-area';
   import { sizeOfText } from '../present/layout/text-size';
-  import { durationText } from '../timeline/layout/folds';
+  import { durationText } from '../../ui/layout/duration';
   import Stage from '../stage/Stage.svelte';
   import { agendaOfStops } from '../present/agenda';
   import { stopsOf } from '../present/stops';

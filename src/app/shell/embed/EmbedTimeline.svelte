@@ -3,11 +3,10 @@
   import { shell as t } from '../messages/shell';
   import { milliseconds } from '../../../i18n/words';
   import type { Overview, RunInfo } from '../../../worker/protocol';
-  import PhoneTransport from '../../features/timeline/PhoneTransport.svelte';
   import RunTimeline from '../../features/timeline/RunTimeline.svelte';
   import { getRunContext } from '../../run/context';
 
-  /** The timeline of an embedded page; on a phone with the buttons to play below it, within reach. */
+  /** The timeline of an embedded page. */
   interface Props {
     readonly run: RunInfo;
     readonly overview: Overview;
@@ -28,23 +27,11 @@
 <section class="embedded-timeline" aria-label={t().timeline}>
   <RunTimeline {run} {overview} {width} {phone} {label} />
 </section>
-{#if phone}
-  <div class="transport">
-    <PhoneTransport />
-  </div>
-{/if}
 
 <style>
   .embedded-timeline {
     border-top: 1px solid var(--line);
     background: var(--surface);
     overflow: hidden;
-  }
-  .transport {
-    position: sticky;
-    bottom: 0;
-    z-index: 2;
-    border-top: 1px solid var(--line2);
-    background: var(--surface);
   }
 </style>

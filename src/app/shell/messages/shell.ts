@@ -51,7 +51,6 @@ export const shell = messages('shell', {
   theAddressOfThis: (note: string) => `The address of this frame was copied.${note}`,
   copyThisAddress: (url: string, note: string) => `Copy this address: ${url}${note}`,
   backTo: 'Back to',
-  transport: 'Transport',
   aboutThisFrame: 'About this frame',
   whyTab: 'Why',
   nextTab: 'Next',

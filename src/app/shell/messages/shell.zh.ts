@@ -50,7 +50,6 @@ export const shell: Translation<typeof english> = {
   theAddressOfThis: (note) => `已复制这一帧的地址。${note}`,
   copyThisAddress: (url, note) => `请复制这个地址：${url}${note}`,
   backTo: '回到',
-  transport: '播放控制',
   aboutThisFrame: '关于这一帧',
   whyTab: '原因',
   nextTab: '接下来',

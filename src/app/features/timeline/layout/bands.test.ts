@@ -1,66 +1,64 @@
 import { describe, expect, it } from 'vitest';
-import { bandRows, wordPlace } from './bands';
-import { layoutOf } from './layout';
+import type { Overview } from '../../../../worker/protocol';
+import { openScenario } from '../../../../worker/testing/opened';
+import { bandOf, type Segment } from './bands';
+import { hideFuture } from './hide-future';
 import { frameScale } from './scale';
 import { chapterOverview } from './testing/chapter';
 
-const layout = layoutOf({ width: 1280, brokers: 2, branches: 0, phone: false });
-const scale = frameScale({ left: layout.left, width: 1408, frames: 11 });
+function band(
+  overview: Overview,
+  broker: number,
+  width = 2200,
+  until = overview.frames,
+): readonly Segment[] {
+  const scale = frameScale({ left: 0, width, frames: overview.frames });
+  return bandOf(hideFuture(overview, until), broker, scale, until);
+}
+const labels = (segments: readonly Segment[]): unknown[] => segments.map(({ label }) => label);
+const paused: Overview = {
+  ...chapterOverview,
+  pauses: [{ broker: 2, from: 2, to: 5, ms: 10_000 }],
+};
 
-describe('bandRows', () => {
-  const rows = bandRows(chapterOverview, layout, scale, 11);
-
-  it('draws a row per broker over the whole run', () => {
-    expect(rows.map(({ broker }) => broker)).toEqual([1, 2]);
-    expect(rows[0]?.whole).toMatchObject({ x: 134.5, width: 1407 });
+describe('bandOf', () => {
+  it('says what a broker is at every frame', () => {
+    expect(band(chapterOverview, 2).map(({ from, to, label }) => [from, to, label])).toEqual([
+      [0, 3, 'in sync'],
+      [3, 7, 'out of sync'],
+      [7, 8, 'in sync'],
+      [8, 11, 'leader, epoch 1'],
+    ]);
   });
 
-  it('frames the stretches in the ISR inside their columns', () => {
-    const [first, second] = rows[1]?.members ?? [];
-    expect(first).toMatchObject({ from: 0, x: 134.8 });
-    expect(second).toMatchObject({ from: 7, x: 1030.8 });
-    expect(first?.width).toBeCloseTo(382.4);
-    expect(second?.width).toBeCloseTo(510.4);
+  it('uses a shorter wording or none where there is little room, and keeps the description', () => {
+    const narrow = band(chapterOverview, 2, 242);
+    expect(labels(narrow)).toEqual(['in sync', null, null, 'leader']);
+    expect(narrow[1]?.description).toBe('Broker 2, from frame 3: out of sync');
   });
 
-  it('names the epoch of a leader as far as there is room', () => {
-    const texts = (columns: number): (string | undefined)[] =>
-      bandRows(
-        chapterOverview,
-        layout,
-        frameScale({ left: 134, width: 11 * columns, frames: 11 }),
-        11,
-      ).map(({ leads }) => leads[0]?.chip.text);
-    expect(texts(100)).toEqual(['epoch 0', 'epoch 1']);
-    expect(texts(18)).toEqual(['epoch 0', 'e1']);
-    expect(texts(3)).toEqual(['', '']);
+  it('shows how long a paused broker stays in the ISR', () => {
+    expect(labels(band(paused, 2)).slice(1, 3)).toEqual(['paused, still in the ISR', 'paused']);
+    expect(band(paused, 2)[2]?.description).toContain('paused for 10 s');
   });
 
-  it('says when a leader is outside the ISR', () => {
-    const alone = { ...chapterOverview, isrBands: [] };
-    expect(bandRows(alone, layout, scale, 11)[0]?.leads[0]?.isMember).toBe(false);
-    expect(rows[0]?.leads[0]?.isMember).toBe(true);
-  });
-});
-
-describe('wordPlace', () => {
-  it('starts the words in the first gap', () => {
-    expect(wordPlace([{ from: 100, to: 400 }], { x: 300, width: 20 })).toBe(106);
+  it('does not repeat a label in the next segment', () => {
+    expect(labels(band(paused, 2, 880)).slice(1, 3)).toEqual(['paused', null]);
   });
 
-  it('moves them behind the edge of the playhead that would cross them', () => {
-    expect(wordPlace([{ from: 100, to: 400 }], { x: 90, width: 30 })).toBe(126);
+  it('ends at an unanswered question, without telling how long a pause will last', () => {
+    expect(band(paused, 2, 2200, 4).at(-1)).toMatchObject({
+      to: 4,
+      description: 'Broker 2, from frame 3: paused',
+    });
   });
 
-  it('takes the next gap when the first has no room beside the playhead', () => {
-    const gaps = [
-      { from: 100, to: 180 },
-      { from: 300, to: 500 },
-    ];
-    expect(wordPlace(gaps, { x: 90, width: 50 })).toBe(306);
-  });
-
-  it('has no place where the words do not fit', () => {
-    expect(wordPlace([], { x: 0, width: 10 })).toBeNull();
+  it.each([
+    ['leader-crash', ['leader', 'crashed', 'out-of-sync', 'in-sync']],
+    ['frozen-leader', ['leader', 'paused', 'deposed', 'out-of-sync', 'in-sync']],
+  ])('follows the first leader of %s', async (scenario, states) => {
+    const { tab, frames } = await openScenario(scenario);
+    const { overview } = await tab.ask({ type: 'overview', columns: frames });
+    expect([...new Set(band(overview, 1).map(({ state }) => state))]).toEqual(states);
   });
 });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunBranch } from '../../../../worker/protocol';
-import { branchPoints, branchLines } from './branches';
-import { layoutOf } from './layout';
+import { branchPoints, branchButtons } from './branches';
 import { frameScale } from './scale';
 
 const family: readonly RunBranch[] = [
@@ -10,15 +9,17 @@ const family: readonly RunBranch[] = [
   { runId: 'b', title: 'B', parentId: 'a', parentFrame: 8, frames: 9 },
   { runId: 'c', title: 'C', parentId: 'root', parentFrame: 3, frames: 6 },
 ];
-const partsOf = (runId: string): Record<string, number> =>
-  Object.fromEntries(branchPoints(family, runId).map(({ run, partsAt }) => [run.runId, partsAt]));
+const pointsOf = (runId: string): Record<string, number> =>
+  Object.fromEntries(
+    branchPoints(family, runId).map(({ run, divergesAfter }) => [run.runId, divergesAfter]),
+  );
 
 describe('branchPoints', () => {
   it('is the last frame that two runs share', () => {
-    expect(partsOf('root')).toEqual({ a: 5, b: 5, c: 3 });
-    expect(partsOf('a')).toEqual({ root: 5, b: 8, c: 3 });
-    expect(partsOf('b')).toEqual({ root: 5, a: 8, c: 3 });
-    expect(partsOf('c')).toEqual({ root: 3, a: 3, b: 3 });
+    expect(pointsOf('root')).toEqual({ a: 5, b: 5, c: 3 });
+    expect(pointsOf('a')).toEqual({ root: 5, b: 8, c: 3 });
+    expect(pointsOf('b')).toEqual({ root: 5, a: 8, c: 3 });
+    expect(pointsOf('c')).toEqual({ root: 3, a: 3, b: 3 });
   });
 
   it('leaves out runs of another family and a run that is its own parent', () => {
@@ -31,34 +32,27 @@ describe('branchPoints', () => {
   });
 });
 
-describe('branchLines', () => {
-  const layout = layoutOf({ width: 1280, brokers: 2, branches: 3, phone: false });
-  const scale = frameScale({ left: 134, width: 1100, frames: 11 });
+describe('branchButtons', () => {
+  const buttons = (runId: string, width: number, until = 11): unknown[] =>
+    branchButtons(
+      branchPoints(family, runId),
+      frameScale({ left: 0, width, frames: 11 }),
+      until,
+    ).map(({ run, x, label }) => [run.runId, x, label]);
 
-  it('draws the lines that fit without crossing and counts the rest', () => {
-    const { lines, left } = branchLines(family, 'root', layout, scale, 11);
-    expect(lines.map(({ runId, partsAt }) => [runId, partsAt])).toEqual([
-      ['c', 3],
-      ['a', 5],
-    ]);
-    expect(left).toBe(1);
-    expect(lines[0]?.end.y).toBeLessThan(lines[1]?.end.y ?? 0);
-  });
-
-  it('ends a shorter run at its last frame and leaves a longer one open', () => {
-    const { lines } = branchLines(family, 'root', layout, scale, 11);
-    expect(lines[0]?.end).toMatchObject({ x: scale.center(5), isOpen: false });
-    expect(lines[1]?.end).toMatchObject({ x: scale.right, isOpen: true });
-  });
-
-  it('hides what parts in the future', () => {
-    expect(branchLines(family, 'root', layout, scale, 5).lines.map(({ runId }) => runId)).toEqual([
-      'c',
+  it('puts a button where each run diverges, and leaves out one that would cover another', () => {
+    expect(buttons('root', 1100)).toEqual([
+      ['c', 350, 'C'],
+      ['a', 550, 'A'],
     ]);
   });
 
-  it('draws nothing on a phone', () => {
-    const phone = layoutOf({ width: 390, brokers: 2, branches: 3, phone: true });
-    expect(branchLines(family, 'root', phone, scale, 11)).toEqual({ lines: [], left: 3 });
+  it('names the root as the original run, and shows only the icon if that does not fit', () => {
+    expect(buttons('a', 1100)).toContainEqual(['root', 550, 'Original run']);
+    expect(buttons('a', 220)).toContainEqual(['root', 110, null]);
+  });
+
+  it('hides runs that diverge in the hidden frames', () => {
+    expect(buttons('root', 1100, 5)).toEqual([['c', 350, 'C']]);
   });
 });

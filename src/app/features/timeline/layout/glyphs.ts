@@ -5,12 +5,11 @@ import type { Mark } from '../../../../worker/protocol';
 export interface Glyph {
   readonly path: string;
   readonly paint: 'fill' | 'line';
-  readonly tone: 'quiet' | 'good' | 'bad' | 'accent';
+  readonly tone: 'neutral' | 'good' | 'bad' | 'accent';
   readonly words: string;
 }
 
-/** A leader's crown; the same at an election and on the leader's band. */
-export const CROWN = 'M-6,4.5V-3.2L-2.7,0.2L0,-5L2.7,0.2L6,-3.2V4.5Z';
+const CROWN = 'M-6,4.5V-3.2L-2.7,0.2L0,-5L2.7,0.2L6,-3.2V4.5Z';
 const CROSS = 'M-4,-4L4,4M4,-4L-4,4';
 
 const CIRCLE = 'M5,0A5,5,0,1,1,-5,0A5,5,0,1,1,5,0Z';
@@ -48,7 +47,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   learned: {
     path: CROWN,
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   crashed: {
     path: 'M1.6,-6L-3.6,1H0.4L-1.6,6L3.8,-1.4H-0.2Z',
@@ -88,17 +87,17 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   settled: {
     path: 'M-5,5H5M0,-5V2M-3.4,-1.2L0,2.2L3.4,-1.2',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   registered: {
     path: 'M-5,-5H5V5H-5ZM-2.5,-1.6H2.5M-2.5,1.6H2.5',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   configured: {
     path: 'M-6,-2.6H6M-6,2.6H6M-1.6,-5V-0.2M2.4,0.2V5',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   link: {
     path: 'M-6,0H-2.4M2.4,0H6M-1.8,3.6L1.8,-3.6',
@@ -108,22 +107,22 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   sent: {
     path: 'M-6,-3.6L6,0L-6,3.6L-3.4,0Z',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   progressed: {
     path: 'M-5.6,-2.8L-2.2,0L-5.6,2.8M-1,-2.8L2.4,0L-1,2.8M4.8,-3.4V3.4',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   answered: {
     path: 'M-5.5,-4.4H5.5V2.2H-0.6L-3.2,5V2.2H-5.5Z',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   routine: {
     path: 'M1.6,0A1.6,1.6,0,1,1,-1.6,0A1.6,1.6,0,1,1,1.6,0Z',
     paint: 'fill',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'bad' },
   isrGrew: { path: 'M-5.4,4.4H5.4L0,-5Z', paint: 'fill', tone: 'good' },
@@ -137,16 +136,16 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'line',
     tone: 'good',
   },
-  unanswered: { path: 'M-4,0H4', paint: 'line', tone: 'quiet' },
+  unanswered: { path: 'M-4,0H4', paint: 'line', tone: 'neutral' },
   waiting: {
     path: 'M-4,-5H4L-4,5H4Z',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   append: {
     path: 'M4.5,0A4.5,4.5,0,1,1,-4.5,0A4.5,4.5,0,1,1,4.5,0Z',
     paint: 'fill',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   rejoined: {
     path: 'M-6,0H1.6M-1.6,-3.4L1.8,0L-1.6,3.4M5,-5V5',
@@ -156,60 +155,60 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   closed: {
     path: 'M-4,-4H4V4H-4Z',
     paint: 'fill',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   open: {
     path: 'M0,-5.5L5.5,0L0,5.5L-5.5,0Z',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   read: {
     path: 'M-6,0Q0,-6.6,6,0Q0,6.6,-6,0ZM1.3,0A1.3,1.3,0,1,1,-1.3,0A1.3,1.3,0,1,1,1.3,0Z',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   producer: {
     path: 'M-2.6,5V-4.6H0.4A2.8,2.8,0,0,1,0.4,1H-2.6',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
-  fetch: { path: FETCH, paint: 'line', tone: 'quiet' },
+  fetch: { path: FETCH, paint: 'line', tone: 'neutral' },
   isrKept: {
     path: 'M-4.4,-2.2H4.4M-4.4,2.2H4.4',
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
   clock: {
     path: `${CIRCLE}M0,-3V0L2.2,1.4`,
     paint: 'line',
-    tone: 'quiet',
+    tone: 'neutral',
   },
 };
 
 /** How much a mark stands out among its neighbours. */
-export type Emphasis = 'loud' | 'heard' | 'quiet';
+export type Emphasis = 'high' | 'medium' | 'low';
 
-/** Kinds by what they tell, the most first, and how loud they are drawn: who leads, then the ISR and what goes wrong. */
+/** The kinds of events with their emphasis, most important first: leadership, then the ISR and failures. */
 const ORDER: readonly (readonly [Emphasis, readonly Mark[]])[] = [
-  ['loud', ['leaderless', 'elected']],
-  ['heard', ['isrShrank', 'isrGrew', 'truncated']],
-  ['heard', ['refused', 'unknown', 'fetchFailed', 'rejected']],
-  ['heard', ['crashed', 'paused', 'started', 'link']],
-  ['heard', ['controllerRefused', 'fenced']],
-  ['quiet', ['open', 'closed', 'rejoined', 'configured']],
-  ['quiet', ['proposed', 'unfenced', 'registered']],
-  ['quiet', ['highWatermark']],
-  ['quiet', ['acknowledged']],
-  ['quiet', ['waiting', 'append', 'learned']],
-  ['quiet', ['read', 'producer', 'sent', 'unanswered', 'answered', 'settled']],
-  ['quiet', ['fetch', 'isrKept', 'progressed']],
-  ['quiet', ['clock']],
-  ['quiet', ['routine']],
+  ['high', ['leaderless', 'elected']],
+  ['medium', ['isrShrank', 'isrGrew', 'truncated']],
+  ['medium', ['refused', 'unknown', 'fetchFailed', 'rejected']],
+  ['medium', ['crashed', 'paused', 'started', 'link']],
+  ['medium', ['controllerRefused', 'fenced']],
+  ['low', ['open', 'closed', 'rejoined', 'configured']],
+  ['low', ['proposed', 'unfenced', 'registered']],
+  ['low', ['highWatermark']],
+  ['low', ['acknowledged']],
+  ['low', ['waiting', 'append', 'learned']],
+  ['low', ['read', 'producer', 'sent', 'unanswered', 'answered', 'settled']],
+  ['low', ['fetch', 'isrKept', 'progressed']],
+  ['low', ['clock']],
+  ['low', ['routine']],
 ];
 
 const RANKS = new Map(
-  ORDER.flatMap(([loudness, marks], rank) =>
-    marks.map((mark) => [mark, { loudness, rank }] as const),
+  ORDER.flatMap(([emphasis, marks], rank) =>
+    marks.map((mark) => [mark, { emphasis, rank }] as const),
   ),
 );
 
@@ -218,12 +217,11 @@ export function glyphOf(mark: Mark): Glyph {
   return { ...GLYPHS[mark], words: t()[mark] };
 }
 
-/** Rank of a kind when there is no room for all: 0 is the most telling. */
+/** Rank of a kind when there is no room for all: 0 is the most important. */
 export function priorityOf(mark: Mark): number {
   return RANKS.get(mark)?.rank ?? ORDER.length;
 }
 
-/** How loud a kind is drawn; breaks of invariants have squares of their own, louder than all. */
 export function emphasisOf(mark: Mark): Emphasis {
-  return RANKS.get(mark)?.loudness ?? 'quiet';
+  return RANKS.get(mark)?.emphasis ?? 'low';
 }

@@ -1,10 +1,10 @@
 import type { Overview } from '../../../../worker/protocol';
 
-/** What had happened before frame `until` (exclusive): the future is blank while a prediction is open. */
+/** The overview up to frame `until` (exclusive), so that it does not give away the answer to a question. */
 export function hideFuture(overview: Overview, until: number): Overview {
   const before = <Item extends { readonly frame: number }>(items: readonly Item[]): Item[] =>
     items.filter(({ frame }) => frame < until);
-  const cut = <Band extends { readonly from: number; readonly to: number }>(
+  const clip = <Band extends { readonly from: number; readonly to: number }>(
     bands: readonly Band[],
   ): Band[] =>
     bands
@@ -12,12 +12,18 @@ export function hideFuture(overview: Overview, until: number): Overview {
       .map((band) => ({ ...band, to: Math.min(band.to, until) }));
   return {
     ...overview,
-    isrBands: cut(overview.isrBands),
-    leaderBands: cut(overview.leaderBands),
-    pauses: cut(overview.pauses),
-    beliefs: cut(overview.beliefs),
+    isrBands: clip(overview.isrBands),
+    leaderBands: clip(overview.leaderBands),
+    // The duration of a pause that has not ended yet would tell when it ends.
+    pauses: clip(
+      overview.pauses.map((pause) => (pause.to < until ? pause : { ...pause, ms: null })),
+    ),
+    crashes: clip(overview.crashes),
+    shutdowns: clip(overview.shutdowns),
+    beliefs: clip(overview.beliefs),
     logEndOffset: before(overview.logEndOffset),
     highWatermark: before(overview.highWatermark),
     marks: before(overview.marks),
+    gaps: before(overview.gaps),
   };
 }

@@ -1,48 +1,42 @@
 import { describe, expect, it } from 'vitest';
-import { foldTop } from './folds';
-import { HEIGHT, layoutOf, PHONE_HEIGHT } from './layout';
+import { FONT_SIZE, firstThatFits, labelWidth, layoutOf, type Layout } from './layout';
+
+function layoutFor(brokers: number, detailed = false): Layout {
+  const names = Array.from({ length: brokers }, (_, row) => `Broker ${row + 1}`);
+  return layoutOf({ width: 1176, names, detailed, touch: false });
+}
 
 describe('layoutOf', () => {
-  const cases = [0, 1, 2, 3, 4, 5].flatMap((brokers) =>
-    [0, 1, 2, 7].map((branches) => ({ brokers, branches })),
+  it('is 104 px high for up to three brokers, and stays slim for six', () => {
+    expect([1, 2, 3].map((brokers) => layoutFor(brokers).height)).toEqual([104, 104, 104]);
+    expect(layoutFor(6).height).toBeLessThan(140);
+  });
+
+  it.each([1, 2, 3, 4, 5, 6])(
+    'stacks rows that can hold their type, with %i brokers',
+    (brokers) => {
+      const { bands, details, ticksTop } = layoutFor(brokers, true);
+      const rows = [...bands, ...(details === null ? [] : [details.offsets, details.events])];
+      expect(rows).toHaveLength(brokers + 2);
+      rows.forEach(({ top, bottom }, index) => {
+        expect(bottom - top).toBeGreaterThan(FONT_SIZE);
+        expect(bottom).toBeLessThanOrEqual(rows[index + 1]?.top ?? ticksTop);
+      });
+    },
   );
 
-  it.each(cases)('fits $brokers brokers and $branches branches, rows in order', (size) => {
-    const layout = layoutOf({ ...size, width: 1280, phone: false });
-    expect(layout.height).toBe(HEIGHT);
-    const rows = [
-      layout.playhead.top,
-      ...layout.bands.flatMap(({ y, height }) => [y, y + height]),
-      layout.steps.top,
-      layout.steps.bottom,
-      layout.events,
-      layout.playhead.bottom,
-      ...layout.sidings,
-      layout.rail?.y ?? 0,
-      (layout.rail?.labels ?? 0) - 11,
-      HEIGHT - 12,
-    ];
-    expect(rows).toEqual(rows.toSorted((one, other) => one - other));
-    expect(layout.steps.bottom - layout.steps.top).toBeGreaterThanOrEqual(8);
-    expect(layout.playhead.bottom - layout.events).toBeGreaterThanOrEqual(8);
+  it('has the offset and event rows only when detailed', () => {
+    expect(layoutFor(3).details).toBeNull();
   });
 
-  it.each([1, 2, 3, 4, 5])('fits %i brokers on a phone', (brokers) => {
-    const layout = layoutOf({ brokers, branches: 3, width: 390, phone: true });
-    expect(layout.height).toBe(PHONE_HEIGHT);
-    expect(layout.bands).toHaveLength(brokers);
-    expect(layout.steps.bottom - layout.steps.top).toBeGreaterThanOrEqual(20);
-    expect(layout.left + layout.width).toBeLessThanOrEqual(390);
-    for (const band of layout.bands) expect(band.height).toBeGreaterThanOrEqual(10);
+  it('makes room for the longest name', () => {
+    const names = ['Broker 1', 'Broker 100001'];
+    const { left } = layoutOf({ width: 390, names, detailed: false, touch: true });
+    expect(left).toBeGreaterThan(labelWidth('Broker 100001'));
   });
+});
 
-  it('leaves the lengths of folds a line under the 24 px of a phone’s list of branches', () => {
-    const layout = layoutOf({ brokers: 3, branches: 1, width: 390, phone: true });
-    expect(foldTop(layout) - 24).toBeGreaterThanOrEqual(10);
-  });
-
-  it('keeps the tracks on the screen at twice the zoom', () => {
-    const layout = layoutOf({ brokers: 2, branches: 0, width: 640, phone: false });
-    expect(layout.left + layout.width).toBeLessThan(640);
-  });
+it('firstThatFits gives a whole text or none', () => {
+  const texts = ['leader, epoch 0', 'leader'];
+  expect([200, 60, 20].map((room) => firstThatFits(texts, room))).toEqual([...texts, null]);
 });

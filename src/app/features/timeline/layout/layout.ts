@@ -1,93 +1,84 @@
-/** Height of the timeline on a desktop (180 with the line above it), whatever it shows: nothing ever moves. */
-export const HEIGHT = 179;
-/** Height of the tracks on a phone; the three beat buttons follow. */
-export const PHONE_HEIGHT = 148;
+/*
+ * The rows of the tracks, from top to bottom:
+ *
+ *                  //        ●        ☒────────   idle time, the playhead's handle, invariant violations
+ *   Broker 1  [leader, epoch 0 ][crashed      ]   one band per broker
+ *   Broker 2  [in sync       │ ][leader       ]
+ *   LEO, HW   ___╱‾‾‾‾‾‾‾‾‾‾‾│‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾   only when detailed
+ *   Events     ▸  ✓  ↻  ↻    │   ✕   ♛   ↻        only when detailed
+ *              ╵   ╵    ╵    ╵   ╵      ╵         a tick for every step
+ *              ● Produce     ● Crash    ○ Election
+ */
+import { textWidth } from '../../../ui/layout/text';
 
-/** Where each row of the timeline stands, in px from its top left corner. */
+/** The size of all type in the timeline, in px. */
+export const FONT_SIZE = 13;
+
+/** A horizontal strip, in px from the top of the tracks. */
+interface Row {
+  readonly top: number;
+  readonly bottom: number;
+}
+
 export interface Layout {
   readonly height: number;
-  /** Left edge of the rows' names. */
-  readonly names: number;
+  /** The x and the width of the frames' columns. The names of the rows are to their left. */
   readonly left: number;
   readonly width: number;
-  readonly bands: readonly { readonly y: number; readonly height: number }[];
-  readonly bandFont: number;
-  readonly steps: { readonly top: number; readonly bottom: number };
-  /** Middle of the event marks. */
-  readonly events: number;
-  readonly playhead: { readonly top: number; readonly bottom: number };
-  /** Lines of the branches above the rail, from the farthest to the nearest. */
-  readonly sidings: readonly number[];
-  /** Line of the beats and baseline of their labels; null on a phone. */
-  readonly rail: { readonly y: number; readonly labels: number } | null;
+  readonly bands: readonly Row[];
+  /** The LEO and high watermark lines and the event glyphs; null unless the timeline is detailed. */
+  readonly details: { readonly offsets: Row; readonly events: Row } | null;
+  /** Where the last row ends and the ticks of the steps begin. */
+  readonly ticksTop: number;
+  /** The middle of the step labels. */
+  readonly stepsY: number;
 }
 
-const BAND_HEIGHTS = [15, 15, 15, 13, 12, 11];
-const BAND_GAPS = [4, 4, 4, 3, 2, 2];
+const TOP = 13;
+/** Up to three brokers share this height, so that most runs have the same timeline height. */
+const BANDS_HEIGHT = 57;
+const OFFSETS_HEIGHT = 40;
+const EVENTS_HEIGHT = 20;
 
-/** Rows of a timeline of this width with so many brokers (0 to 5); `branches` other runs of the family. */
-export function layoutOf(size: {
+export function layoutOf(options: {
   width: number;
-  brokers: number;
-  branches: number;
-  phone: boolean;
+  /** The name of each broker's row. */
+  names: readonly string[];
+  detailed: boolean;
+  /** Leaves more room around the steps, for a finger. */
+  touch: boolean;
 }): Layout {
-  return size.phone ? phoneLayout(size) : desktopLayout(size);
-}
-
-function desktopLayout(size: { width: number; brokers: number; branches: number }): Layout {
-  const count = Math.min(5, size.brokers);
-  const sidings = Math.min(size.branches, count <= 3 ? 2 : 1);
-  const height = BAND_HEIGHTS[count] ?? 11;
-  const gap = BAND_GAPS[count] ?? 2;
-  const bands = Array.from({ length: count }, (_, row) => ({
-    y: 42 + row * (height + gap),
-    height,
-  }));
-  const bandsEnd = 42 + count * (height + gap) - gap;
-  const siding = count <= 3 ? 13 : 12;
-  const labels = count <= 2 && sidings === 0 ? 167 : sidings === 0 ? 171 : 173;
-  const rail = labels - (sidings > 0 ? 17 : count <= 2 ? 20 : 19);
-  const ceiling = rail - sidings * siding;
-  const room = ceiling - bandsEnd;
-  const events = ceiling - Math.max(16, Math.min(32, room * 0.45));
-  const wide = size.width >= 720;
-  const left = wide ? 134 : 104;
+  const { names, detailed, touch } = options;
+  const count = names.length;
+  const pitch = count <= 2 ? 26 : count === 3 ? 19 : count === 4 ? 17 : 15;
+  const gap = count <= 3 ? 3 : 1;
+  const first = TOP + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
+  const bandsEnd = TOP + Math.max(BANDS_HEIGHT, count * pitch) - gap;
+  const offsets = { top: bandsEnd + 4, bottom: bandsEnd + 4 + OFFSETS_HEIGHT };
+  const events = { top: offsets.bottom, bottom: offsets.bottom + EVENTS_HEIGHT };
+  const ticksTop = (detailed ? events.bottom : bandsEnd) + 3;
+  const nameWidth = Math.max(60, ...names.map((name) => textWidth(name, { size: FONT_SIZE })));
+  const left = Math.ceil(nameWidth) + 16;
   return {
-    height: HEIGHT,
-    names: 16,
+    height: ticksTop + (touch ? 44 : 34),
     left,
-    width: Math.max(1, size.width - left - (wide ? 36 : 16)),
-    bands,
-    bandFont: count <= 2 ? 12 : 11,
-    steps: { top: bandsEnd + 3, bottom: events - 10 },
-    events,
-    playhead: { top: 38, bottom: Math.min(events + 17, ceiling - (sidings === 0 ? 9 : 6)) },
-    sidings: Array.from(
-      { length: sidings },
-      (_, row) => ceiling + row * siding + (count <= 3 ? 2 : 0),
-    ),
-    rail: { y: rail, labels },
+    width: Math.max(1, options.width - left - (touch ? 12 : 24)),
+    bands: names.map((_, row) => ({
+      top: first + row * pitch,
+      bottom: first + (row + 1) * pitch - gap,
+    })),
+    details: detailed ? { offsets, events } : null,
+    ticksTop,
+    stepsY: ticksTop + (touch ? 22 : 17),
   };
 }
 
-function phoneLayout(size: { width: number; brokers: number }): Layout {
-  const count = Math.min(5, size.brokers);
-  const pitch = count <= 2 ? 23 : count === 3 ? 17 : count === 4 ? 14 : 12.5;
-  const height = count <= 2 ? 19 : pitch - 2;
-  const events = count <= 3 ? 129 : 132;
-  const bandsEnd = 36 + Math.max(0, count - 1) * pitch + height;
-  return {
-    height: PHONE_HEIGHT,
-    names: 12,
-    left: 70,
-    width: Math.max(1, size.width - 82),
-    bands: Array.from({ length: count }, (_, row) => ({ y: 36 + row * pitch, height })),
-    bandFont: count <= 2 ? 12 : 11,
-    steps: { top: bandsEnd + 3, bottom: events - 12 },
-    events,
-    playhead: { top: 31, bottom: 143 },
-    sidings: [],
-    rail: null,
-  };
+/** The first of the texts that fits whole into `room` px, or null. A label is never cut. */
+export function firstThatFits(texts: readonly string[], room: number): string | null {
+  return texts.find((text) => labelWidth(text) <= room) ?? null;
+}
+
+/** The most px that a label can take. */
+export function labelWidth(text: string): number {
+  return textWidth(text, { size: FONT_SIZE });
 }

@@ -9,16 +9,15 @@ const wide = frameScale({ left: 134, width: 1100, frames: 11 });
 
 describe('placeMarks', () => {
   it('keeps every mark in the middle of its column when there is room', () => {
-    const placed = placeMarks(chapterOverview.marks, [], wide);
+    const placed = placeMarks(chapterOverview.marks, wide);
     expect(placed.map(({ frame }) => frame)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
     expect(placed[5]).toEqual({ frame: 5, mark: 'refused', x: 684 });
   });
 
-  it('keeps the most telling of marks that are too near', () => {
+  it('keeps the most important of marks that are too near', () => {
     const kept = (...marks: Mark[]): Mark | undefined =>
       placeMarks(
         marks.map((mark, frame) => ({ frame, mark })),
-        [],
         frameScale({ left: 0, width: 10, frames: marks.length }),
       )[0]?.mark;
     expect(kept('clock', 'fetch', 'append', 'acknowledged')).toBe('acknowledged');
@@ -34,7 +33,7 @@ describe('placeMarks', () => {
       mark: kinds[(frame * 7) % kinds.length] ?? 'fetch',
     }));
     const scale = frameScale({ left: 134, width: 1110, frames: 100_000 });
-    const xs = placeMarks(marks, [], scale).map(({ x }) => x);
+    const xs = placeMarks(marks, scale).map(({ x }) => x);
     expect(xs.length).toBeGreaterThan(35);
     xs.slice(1).forEach((x, at) => {
       expect(x - (xs[at] ?? 0)).toBeGreaterThan(MARK_SPACING - 0.1);
@@ -43,19 +42,19 @@ describe('placeMarks', () => {
 });
 
 describe('emphasisOf', () => {
-  it('is loudest for elections, heard for the ISR and what goes wrong, quiet for the rest', () => {
-    expect((['elected', 'leaderless'] as const).map(emphasisOf)).toEqual(['loud', 'loud']);
+  it('is high for elections, medium for the ISR and failures, and low for the rest', () => {
+    expect((['elected', 'leaderless'] as const).map(emphasisOf)).toEqual(['high', 'high']);
     expect((['isrShrank', 'isrGrew', 'refused'] as const).map(emphasisOf)).toEqual([
-      'heard',
-      'heard',
-      'heard',
+      'medium',
+      'medium',
+      'medium',
     ]);
     const rest = ['clock', 'fetch', 'highWatermark', 'acknowledged', 'routine', 'learned'] as const;
-    expect(new Set(rest.map(emphasisOf))).toEqual(new Set(['quiet']));
+    expect(new Set(rest.map(emphasisOf))).toEqual(new Set(['low']));
   });
 
-  it('never hides a louder mark behind a quieter one', () => {
-    const order = ['loud', 'heard', 'quiet'];
+  it('never hides a mark behind one with less emphasis', () => {
+    const order = ['high', 'medium', 'low'];
     const marks = (Object.keys(GLYPHS) as Mark[]).toSorted((a, b) => priorityOf(a) - priorityOf(b));
     const places = marks.map((mark) => order.indexOf(emphasisOf(mark)));
     expect(places).toEqual(places.toSorted((a, b) => a - b));
@@ -73,20 +72,6 @@ describe('violationMarks', () => {
   it('shows an invariant where it first breaks, none that holds', () => {
     const marks = violationMarks([broken('a', null), broken('b', 8)], wide, 11);
     expect(marks).toMatchObject([{ frame: 8, invariants: [{ id: 'b' }] }]);
-  });
-
-  it('stands beside the mark of its event in a wide column', () => {
-    const squares = violationMarks([broken('b', 8)], wide, 11);
-    const mark = placeMarks(chapterOverview.marks, squares, wide)[8];
-    expect((squares[0]?.x ?? 0) - (mark?.x ?? 0)).toBe(MARK_SPACING);
-  });
-
-  it('takes the place of its event in a narrow column', () => {
-    const narrow = frameScale({ left: 0, width: 220, frames: 11 });
-    const squares = violationMarks([broken('b', 8)], narrow, 11);
-    const frames = placeMarks(chapterOverview.marks, squares, narrow).map(({ frame }) => frame);
-    expect(frames).not.toContain(8);
-    expect(frames).toHaveLength(10);
   });
 
   it('joins invariants that break at one place, in the order of frames', () => {

@@ -5,11 +5,13 @@ import type { FrameScale } from './scale';
 
 /** Least distance of two marks. */
 export const MARK_SPACING = 16;
+/** The size of a violation's button. */
+const VIOLATION_SPACING = 24;
 
 /** An event's mark at its place. */
 export type PlacedMark = Overview['marks'][number] & { readonly x: number };
 
-/** A frame at which invariants first break. In a dense run it stands for its neighbours too. */
+/** A frame at which invariants first break. In a dense run it includes the violations next to it. */
 export interface ViolationMark {
   readonly frame: FrameIndex;
   readonly x: number;
@@ -19,12 +21,11 @@ export interface ViolationMark {
 /** An invariant that breaks in this run. */
 interface Broken {
   readonly id: string;
-  readonly claim: string;
   readonly finding: string;
   readonly expected: boolean;
 }
 
-/** Squares of the invariants that break before frame `until`; beside the event's mark where the column is wide. */
+/** The invariants that break before frame `until`. */
 export function violationMarks(
   invariants: readonly InvariantInfo[],
   scale: FrameScale,
@@ -32,42 +33,24 @@ export function violationMarks(
 ): readonly ViolationMark[] {
   const found: ViolationMark[] = [];
   const inOrder = invariants
-    .flatMap(({ id, claim, broken }) =>
-      broken !== null && broken.frame < until ? [{ id, claim, ...broken }] : [],
+    .flatMap(({ id, broken }) =>
+      broken !== null && broken.frame < until ? [{ id, ...broken }] : [],
     )
     .sort((one, other) => one.frame - other.frame);
   for (const { frame, ...broken } of inOrder) {
-    const x = scale.center(frame) + (isShared(scale) ? MARK_SPACING / 2 : 0);
+    const x = scale.center(frame);
     const last = found.at(-1);
-    if (last !== undefined && x - last.x < MARK_SPACING)
+    if (last !== undefined && x - last.x < VIOLATION_SPACING)
       found[found.length - 1] = { ...last, invariants: [...last.invariants, broken] };
     else found.push({ frame, x, invariants: [broken] });
   }
   return found;
 }
 
-/** True when a column has room for an event's mark and a broken invariant's square. */
-function isShared(scale: FrameScale): boolean {
-  return scale.column >= 2.6 * MARK_SPACING;
-}
-
-/**
- * Marks in the order of frames, thinned to {@link MARK_SPACING}: of two that are too near the more telling one
- * stays. The squares of broken invariants are never hidden.
- */
-export function placeMarks(
-  marks: Overview['marks'],
-  broken: readonly ViolationMark[],
-  scale: FrameScale,
-): readonly PlacedMark[] {
-  const squares = new Set(broken.map(({ frame }) => frame));
-  const aside = isShared(scale) ? MARK_SPACING / 2 : 0;
+/** The marks in order, at least {@link MARK_SPACING} apart. Of two that are too close, the more important one stays. */
+export function placeMarks(marks: Overview['marks'], scale: FrameScale): readonly PlacedMark[] {
   const taken = new Spaced(MARK_SPACING);
-  for (const { x } of broken) taken.tryAdd(x);
-  const placed = marks.map((mark) => ({
-    ...mark,
-    x: scale.center(mark.frame) - (squares.has(mark.frame) ? aside : 0),
-  }));
+  const placed = marks.map((mark) => ({ ...mark, x: scale.center(mark.frame) }));
   return placed
     .toSorted(
       (one, other) => priorityOf(one.mark) - priorityOf(other.mark) || one.frame - other.frame,

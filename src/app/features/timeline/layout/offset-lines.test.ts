@@ -1,16 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { layoutOf } from './layout';
 import { frameScale } from './scale';
 import { offsetLines, valueAt } from './offset-lines';
 import { chapterOverview } from './testing/chapter';
 
-const layout = layoutOf({ width: 1280, brokers: 2, branches: 0, phone: false });
-const { top, bottom } = layout.steps;
+const row = { top: 70, bottom: 110 };
+const { top, bottom } = row;
 const scale = frameScale({ left: 134, width: 1100, frames: 11 });
 
 describe('offsetLines', () => {
   it('steps at the left edge of the frame, HW at the bottom of the row while it is 0', () => {
-    const { highWatermark } = offsetLines(chapterOverview, layout, scale, 11);
+    const { highWatermark } = offsetLines(chapterOverview, row, scale, 11);
     const numbers = highWatermark.path
       .match(/[\d.]+/g)
       ?.map(Number)
@@ -19,12 +18,12 @@ describe('offsetLines', () => {
   });
 
   it('draws LEO above HW where both have one value', () => {
-    const { logEndOffset } = offsetLines(chapterOverview, layout, scale, 11);
+    const { logEndOffset } = offsetLines(chapterOverview, row, scale, 11);
     expect(logEndOffset.path.endsWith(`L1234,${top + 1.5}`)).toBe(true);
   });
 
   it('writes values after their steps, inside the row', () => {
-    const { logEndOffset, highWatermark } = offsetLines(chapterOverview, layout, scale, 11);
+    const { logEndOffset, highWatermark } = offsetLines(chapterOverview, row, scale, 11);
     expect(logEndOffset.values).toMatchObject([{ frame: 1, value: 1, x: 238 }]);
     expect(highWatermark.values).toMatchObject([{ frame: 4, value: 1, x: 538 }]);
     for (const { y } of [...logEndOffset.values, ...highWatermark.values]) {
@@ -40,14 +39,14 @@ describe('offsetLines', () => {
       logEndOffset: Array.from({ length: 100 }, (_, frame) => ({ frame, value: frame })),
     };
     const narrow = frameScale({ left: 134, width: 500, frames: 100 });
-    expect(offsetLines(dense, layout, narrow, 100).logEndOffset.values).toHaveLength(0);
+    expect(offsetLines(dense, row, narrow, 100).logEndOffset.values).toHaveLength(0);
   });
 
   it('has a gap and no value while nobody leads', () => {
     const levels = [1, null, 1].map((value, index) => ({ frame: 2 * index, value }));
     const { logEndOffset } = offsetLines(
       { ...chapterOverview, logEndOffset: levels },
-      layout,
+      row,
       scale,
       11,
     );
@@ -58,7 +57,7 @@ describe('offsetLines', () => {
 
   it('draws nothing for a run without values', () => {
     const empty = { ...chapterOverview, logEndOffset: [], highWatermark: [] };
-    expect(offsetLines(empty, layout, scale, 11).logEndOffset.path).toBe('');
+    expect(offsetLines(empty, row, scale, 11).logEndOffset.path).toBe('');
   });
 });
 

@@ -1,9 +1,9 @@
 import { scaleLinear } from 'd3';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
-import type { Layout } from './layout';
+import { textWidth } from '../../../ui/layout/text';
+import { FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
-import { textWidth } from './text-width';
 
 /** LEO and HW as step lines, with their values where these fit. */
 export interface OffsetLineMarks {
@@ -27,21 +27,19 @@ interface StepValue {
 
 type Level = Overview['highWatermark'][number];
 
-const FONT = 11;
 /** Height of digits. */
-const DIGITS = 8.2;
+const DIGITS = 9.6;
 
 /**
  * Lines from the first frame to `until` (exclusive), scaled to the row. Where both have one value LEO runs just
- * above HW. Values stand after their steps: those of LEO above it, those of HW below, else between the lines.
+ * above HW. Values are written after their steps: those of LEO above it, those of HW below, else between the lines.
  */
 export function offsetLines(
   overview: Overview,
-  layout: Layout,
+  { top, bottom }: { readonly top: number; readonly bottom: number },
   scale: FrameScale,
   until: number,
 ): OffsetLineMarks {
-  const { top, bottom } = layout.steps;
   const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
   const lower = scaleLinear([0, most], [bottom - 1.5, top + 5]);
   const upper = (value: Offset): number => lower(value) - 3.5;
@@ -108,7 +106,7 @@ function valuesOf(
   return levels.slice(1).flatMap(({ frame, value }, index) => {
     if (value === null) return [];
     const x = scale.start(frame) + 4;
-    const to = x + textWidth(String(value), { size: FONT, mono: true });
+    const to = x + textWidth(String(value), { size: FONT_SIZE, mono: true });
     const next = levels[index + 2];
     if (to + 2 > (next === undefined ? end : scale.start(next.frame))) return [];
     const y = baseline(value, x, to);

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { playheadBox } from './playhead';
-import { layoutOf } from './layout';
 import { frameScale } from './scale';
 
 describe('frameScale', () => {
@@ -33,20 +31,5 @@ describe('frameScale', () => {
 
   it('takes a run without frames for one of one frame', () => {
     expect(frameScale({ left: 0, width: 50, frames: 0 }).frameAt(40)).toBe(0);
-  });
-});
-
-describe('playheadBox', () => {
-  const layout = layoutOf({ width: 1280, brokers: 2, branches: 0, phone: false });
-
-  it('is the column of its frame, and moves with the fraction', () => {
-    const scale = frameScale({ left: 134, width: 1100, frames: 11 });
-    expect(playheadBox(5, layout, scale)).toMatchObject({ x: 634, width: 100, middle: 684 });
-    expect(playheadBox(5.5, layout, scale).x).toBeCloseTo(684);
-  });
-
-  it('stays visible when columns are narrower than a pixel', () => {
-    const dense = frameScale({ left: 100, width: 1000, frames: 100_000 });
-    expect(playheadBox(50_000, layout, dense).width).toBe(8);
   });
 });

@@ -1,138 +1,157 @@
 import type { FrameIndex } from '../../../../core/ids';
-import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
+import type { Mark, Overview, RunInfo } from '../../../../worker/protocol';
+import { timeline as t } from '../messages/timeline';
+import { labelWidth } from './layout';
 import type { FrameScale } from './scale';
-import { shortened, textWidth } from './text-width';
 
-/** A stop of the rail: a beat, a question's place, or both. */
-export interface Stop {
+/** A frame that the row of steps offers to jump to. */
+export interface Marker {
   readonly frame: FrameIndex;
   readonly x: number;
-  readonly label: string | null;
-  readonly asks: boolean;
+  /** A lesson step, a key event, or one of the user's commands. */
+  readonly kind: 'step' | 'event' | 'command';
+  /** Empty for a question that is asked between two steps. */
+  readonly name: string;
+  readonly tone: 'accent' | 'good' | 'warning' | 'bad';
+  readonly hasQuestion: boolean;
+  /** Markers with a lower rank get their label first. */
+  readonly rank: number;
 }
 
-/** A label at its place: `x` is its middle. */
-export interface StopLabel {
-  readonly frame: FrameIndex;
-  readonly x: number;
-  readonly text: string;
-  readonly width: number;
+/** A marker with its dot and its whole name, which together reach from `left` to `right`. */
+export interface MarkerLabel extends Marker {
+  readonly left: number;
+  readonly right: number;
+  /** Whether the name is to the left of the dot, as it is near the right edge. */
+  readonly flipped: boolean;
 }
 
-/** Least distance of two stops; nearer ones are left out, questions and the current beat never. */
-const STOP_SPACING = 11;
-const LABEL_GAP = 8;
-const LABEL_MAX = 150;
-const CURRENT_MAX = 240;
-const FONT = 12;
+/** The key events, most important first. */
+const KEY_EVENTS = [
+  ['leaderless', 'bad'],
+  ['elected', 'accent'],
+  ['crashed', 'bad'],
+  ['truncated', 'bad'],
+  ['isrShrank', 'warning'],
+  ['isrGrew', 'good'],
+  ['fenced', 'warning'],
+  ['refused', 'bad'],
+  ['fetchFailed', 'bad'],
+  ['link', 'warning'],
+] as const satisfies readonly (readonly [Mark, Marker['tone']])[];
 
-/** Stops before frame `until` in the order of frames, thinned so that none touch. */
-export function stopsOf(
-  beats: readonly StepInfo[],
-  questions: readonly QuestionInfo[],
-  scale: FrameScale,
-  until: number,
-): readonly Stop[] {
-  const asked = new Set(questions.map(({ askedAt }) => askedAt));
-  const labels = new Map(beats.map(({ frame, name }) => [frame, name]));
-  const frames = [...new Set([...labels.keys(), ...asked])]
-    .filter((frame) => frame < until)
-    .sort((one, other) => one - other);
-  const kept: Stop[] = [];
-  for (const frame of frames) {
-    const x = scale.center(frame);
-    const stop = { frame, x, label: labels.get(frame) ?? null, asks: asked.has(frame) };
-    const last = kept.at(-1);
-    if (last === undefined || x - last.x >= STOP_SPACING) kept.push(stop);
-    else if (stop.asks && !last.asks) kept[kept.length - 1] = stop;
-    else if (stop.asks) kept.push(stop);
-  }
-  return kept;
-}
+/** More labels than this make the row hard to scan. The other markers keep their tick and tooltip. */
+const MOST_LABELS = 6;
+const DOT_RADIUS = 8;
+const LABEL_GAP = 12;
+/** How far from a tick a click still hits it, in px. */
+const TICK_REACH = 8;
 
 /**
- * Labels that fit between `left` and `right` without touching: whole where possible, then shortened, else left
- * out. Their places do not depend on the playhead.
+ * The markers before frame `until`, at most one per frame, in order. Where a run has no lesson, or has left it,
+ * its key events take the place of the lesson's steps.
  */
-export function stopLabels(
-  stops: readonly Stop[],
-  edges: { readonly left: number; readonly right: number },
-): readonly StopLabel[] {
-  const placed: StopLabel[] = [];
-  const fits = ({ x, width }: StopLabel): boolean =>
-    placed.every((other) => Math.abs(other.x - x) >= (other.width + width) / 2 + LABEL_GAP);
-  const named = stops.flatMap((stop) =>
-    stop.label === null ? [] : [{ ...stop, label: stop.label }],
-  );
-  const left: typeof named = [];
-  for (const stop of inOrderOfWeight(named)) {
-    const label = labelOf(stop, edges, LABEL_MAX, false);
-    if (label !== null && fits(label)) placed.push(label);
-    else left.push(stop);
+export function markersOf(
+  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'>,
+  overview: Pick<Overview, 'marks'>,
+  scale: FrameScale,
+  until: number,
+): readonly Marker[] {
+  const byFrame = new Map<FrameIndex, Marker>();
+  const add = (
+    frame: FrameIndex,
+    marker: Pick<Marker, 'kind' | 'rank'> & Partial<Marker>,
+  ): void => {
+    if (frame >= until) return;
+    const x = scale.center(frame);
+    byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
+  };
+  const lessonSteps = run.beats.filter(({ text }) => text !== null);
+  const lessonEnd = lessonSteps.at(-1)?.frame ?? -1;
+
+  // A later marker replaces an earlier one at the same frame.
+  for (const { frame, name, text } of run.beats) {
+    if (text === null) add(frame, { kind: 'command', name: asLabel(name), rank: Infinity });
   }
-  for (const stop of left) {
-    const label = labelOf(stop, edges, roomAt(stop.x, placed, edges), false);
-    if (label !== null && fits(label)) placed.push(label);
+  for (const { frame, mark } of run.isOwn || lessonEnd < 0 ? overview.marks : []) {
+    const rank = KEY_EVENTS.findIndex(([key]) => key === mark);
+    const event = KEY_EVENTS[rank];
+    if (event === undefined || frame <= lessonEnd) continue;
+    add(frame, { kind: 'event', name: t()[`${event[0]}Event`], tone: event[1], rank: 1 + rank });
   }
-  return placed.sort((one, other) => one.frame - other.frame);
+  for (const { frame, name } of lessonSteps) {
+    add(frame, { kind: 'step', name: asLabel(name), rank: KEY_EVENTS.length + 1 });
+  }
+  for (const { askedAt } of run.questions) {
+    add(askedAt, { kind: 'step', ...byFrame.get(askedAt), hasQuestion: true, rank: 0 });
+  }
+  return [...byFrame.values()].sort((one, other) => one.frame - other.frame);
 }
 
-/** Questions, then both ends, then the rest from the left. */
-function inOrderOfWeight<Item extends Stop>(stops: readonly Item[]): readonly Item[] {
-  const weight = (stop: Item): number =>
-    stop.asks ? 0 : stop === stops[0] || stop === stops.at(-1) ? 1 : 2;
-  return stops.toSorted((one, other) => weight(one) - weight(other));
+/** Capitalizes a plain first word, and leaves names such as `acks=1` as they are. */
+function asLabel(name: string): string {
+  return name.replace(/^[a-z](?=[a-z]*( |$))/, (letter) => letter.toUpperCase());
 }
 
-function labelOf(
-  stop: { readonly frame: FrameIndex; readonly x: number; readonly label: string },
-  edges: { readonly left: number; readonly right: number },
-  room: number,
-  bold: boolean,
-): StopLabel | null {
-  const text = shortened(stop.label, { size: FONT, bold }, room);
-  if (text === null) return null;
-  const width = textWidth(text, { size: FONT, bold });
-  const x = Math.max(edges.left + width / 2, Math.min(edges.right - width / 2, stop.x));
-  return { frame: stop.frame, x, text, width };
+/** The markers that get a label, in order. The choice does not depend on the playhead, so labels do not jump. */
+export function chooseLabels(
+  markers: readonly Marker[],
+  scale: FrameScale,
+): readonly MarkerLabel[] {
+  const candidates = markers.filter(({ kind }) => kind !== 'command');
+  // If some must go, spread the lesson's steps over the whole width instead of labelling only the first ones.
+  const spacing =
+    candidates.length > MOST_LABELS ? (scale.right - scale.left) / (MOST_LABELS + 2) : 0;
+  const chosen: MarkerLabel[] = [];
+  for (const marker of candidates.toSorted((one, other) => one.rank - other.rank)) {
+    const label = labelOf(marker, scale);
+    const least = marker.kind === 'step' && !marker.hasQuestion ? spacing : 0;
+    if (label === null) continue;
+    if (chosen.some((other) => overlap(label, other) || Math.abs(other.x - label.x) < least))
+      continue;
+    chosen.push(label);
+    if (chosen.length === MOST_LABELS) break;
+  }
+  return chosen.sort((one, other) => one.frame - other.frame);
 }
 
-/** Width of the gap around x, as far as it is symmetric. */
-function roomAt(
-  x: number,
-  placed: readonly StopLabel[],
-  edges: { readonly left: number; readonly right: number },
-): number {
-  let half = Math.min(LABEL_MAX / 2, x - edges.left, edges.right - x);
-  for (const other of placed)
-    half = Math.min(half, Math.abs(other.x - x) - other.width / 2 - LABEL_GAP);
-  return Math.max(0, 2 * half);
-}
-
-/** The current beat's label, always shown, and the other labels without those that it would touch. */
-export function labelsAround(
-  labels: readonly StopLabel[],
-  current: { readonly frame: FrameIndex; readonly x: number; readonly label: string } | null,
-  edges: { readonly left: number; readonly right: number },
-): { readonly here: StopLabel | null; readonly others: readonly StopLabel[] } {
-  const here = current === null ? null : labelOf(current, edges, CURRENT_MAX, true);
-  if (here === null) return { here, others: labels };
-  const others = labels.filter(
-    ({ frame, x, width }) =>
-      frame !== here.frame && Math.abs(x - here.x) >= (width + here.width) / 2 + LABEL_GAP / 2,
+/** Adds the label of the marker that was reached last, in place of those that it would overlap. */
+export function withCurrent(
+  labels: readonly MarkerLabel[],
+  current: Marker | undefined,
+  scale: FrameScale,
+): readonly MarkerLabel[] {
+  if (current === undefined || labels.some(({ frame }) => frame === current.frame)) return labels;
+  const label = labelOf(current, scale);
+  if (label === null) return labels;
+  return [...labels.filter((other) => !overlap(label, other)), label].sort(
+    (one, other) => one.frame - other.frame,
   );
-  return { here, others };
 }
 
-/** The beat whose label or dot is under x, null when there is none. */
-export function stopUnder(
+/** Null if the name fits on neither side of the dot. */
+function labelOf(marker: Marker, scale: FrameScale): MarkerLabel | null {
+  const { x, name } = marker;
+  const reach = DOT_RADIUS + (name === '' ? 0 : 4 + labelWidth(name));
+  if (x + reach <= scale.right + DOT_RADIUS) {
+    return { ...marker, left: x - DOT_RADIUS, right: x + reach, flipped: false };
+  }
+  return x < reach ? null : { ...marker, left: x - reach, right: x + DOT_RADIUS, flipped: true };
+}
+
+function overlap(one: MarkerLabel, other: MarkerLabel): boolean {
+  return one.left < other.right + LABEL_GAP && other.left < one.right + LABEL_GAP;
+}
+
+/** The marker whose label is at x, or else the one with the nearest tick within reach. */
+export function markerAt(
   x: number,
-  stops: readonly Stop[],
-  labels: readonly StopLabel[],
-): FrameIndex | null {
-  const label = labels.find((each) => Math.abs(each.x - x) <= each.width / 2);
-  if (label !== undefined) return label.frame;
-  const near = stops.filter((stop) => Math.abs(stop.x - x) <= 8);
-  const nearest = near.sort((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x))[0];
-  return nearest?.frame ?? null;
+  markers: readonly Marker[],
+  labels: readonly MarkerLabel[],
+): Marker | null {
+  const label = labels.find(({ left, right }) => left <= x && x <= right);
+  if (label !== undefined) return label;
+  const distance = (marker: Marker): number => Math.abs(marker.x - x);
+  const near = markers.filter((marker) => distance(marker) <= TICK_REACH);
+  return near.sort((one, other) => distance(one) - distance(other))[0] ?? null;
 }

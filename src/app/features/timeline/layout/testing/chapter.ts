@@ -18,7 +18,10 @@ const MARKS: readonly Mark[] = [
 export const chapterOverview: Overview = {
   frames: 11,
   brokers: [1, 2],
+  startMs: 0,
   pauses: [],
+  crashes: [],
+  shutdowns: [],
   beliefs: [],
   isrBands: [
     { broker: 1, from: 0, to: 9 },
@@ -41,7 +44,7 @@ export const chapterOverview: Overview = {
   marks: MARKS.map((mark, frame) => ({ frame, mark })),
 };
 
-/** Beats at these frames, named in order. */
+/** Lesson steps at these frames, named in order. */
 export function stepsAt(beats: Readonly<Record<string, number>>): readonly StepInfo[] {
   return Object.entries(beats).map(([label, frame], step) => ({
     label,
@@ -50,11 +53,11 @@ export function stepsAt(beats: Readonly<Record<string, number>>): readonly StepI
     firstFrame: frame,
     frame,
     nowMs: 0,
-    text: null,
+    text: label,
   }));
 }
 
-/** The seven beats of the chapter's experiment. */
+/** The seven steps of the chapter's experiment. */
 export const chapterSteps = stepsAt({
   start: 0,
   append: 2,

@@ -6,24 +6,22 @@
 
   const { marks, y }: { marks: readonly PlacedMark[]; y: number } = $props();
 
-  /** A glyph is 12 px wide; the loudest still stays off its neighbour. */
-  const SIZE: Readonly<Record<Emphasis, number>> = { loud: 1.25, heard: 1, quiet: 0.72 };
+  /** A glyph is 12 px wide; even the largest does not touch its neighbour. */
+  const SIZE: Readonly<Record<Emphasis, number>> = { high: 1.25, medium: 1, low: 0.72 };
 </script>
 
 {#each marks as { frame, mark, x }, place (place)}
   {@const glyph = glyphOf(mark)}
-  {@const loudness = emphasisOf(mark)}
+  {@const emphasis = emphasisOf(mark)}
   <path
     class="{glyph.paint} {glyph.tone}"
-    class:hushed={loudness === 'quiet'}
-    d={placedPath(glyph.path, { x, y, size: SIZE[loudness] })}
-    stroke-width={(glyph.tone === 'good' || glyph.tone === 'bad' ? 2 : 1.7) * SIZE[loudness]}
+    class:faint={emphasis === 'low'}
+    d={placedPath(glyph.path, { x, y, size: SIZE[emphasis] })}
+    stroke-width={(glyph.tone === 'good' || glyph.tone === 'bad' ? 2 : 1.7) * SIZE[emphasis]}
     role="img"
-    aria-label={t().frame(frame, glyph.words)}
+    aria-label={t().eventAtFrame(frame, glyph.words)}
     data-mark={mark}
-  >
-    <title>{t().frame(frame, glyph.words)}</title>
-  </path>
+  />
 {/each}
 
 <style>
@@ -48,7 +46,7 @@
   .accent {
     color: var(--accent);
   }
-  .hushed {
+  .faint {
     color: var(--ink3);
   }
 </style>

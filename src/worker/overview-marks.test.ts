@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openScenario } from '../../../../worker/testing/opened';
+import { openScenario } from './testing/opened';
 
-test('a write with acks=0 gets no tick of an acknowledgement', async () => {
+test('a write with acks=0 is not marked as acknowledged', async () => {
   const { tab, frames } = await openScenario('acks-0');
   const { overview } = await tab.ask({ type: 'overview', columns: frames });
   const marks = overview.marks.map(({ mark }) => mark);
