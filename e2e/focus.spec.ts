@@ -5,14 +5,14 @@ import { expect, test } from './simulator-page';
 // top of the page.
 
 const SLOW = '#/kafka/slow-follower';
-const strip = (page: Page) => page.getByTestId('free-play');
+const strip = (page: Page) => page.getByTestId('sandbox-bar');
 
 test('after a command form closes, the focus returns to its button', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
   const produce = strip(page).getByRole('button', { name: 'produce', exact: true });
   await produce.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Give the command' }).press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).press('Enter');
   await expect(simulator.title).toContainText('Branch');
   await expect(produce).toBeFocused();
   // A form that is closed without a command gives it back too.

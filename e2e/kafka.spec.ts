@@ -34,10 +34,10 @@ async function goToEnd(simulator: SimulatorPage): Promise<void> {
 async function freePlay(simulator: SimulatorPage): Promise<void> {
   await simulator.open('#/kafka/dead-follower/start');
   await simulator.page
-    .getByTestId('free-play')
+    .getByTestId('sandbox-bar')
     .getByRole('button', { name: 'Apache Kafka' })
     .click();
-  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.idle();
 }
 
@@ -159,7 +159,7 @@ test('a reload keeps in-flight messages and timers, and the run continues as bef
   expect(await seen()).toEqual(before);
   // The run continues: both followers get the record, and it is acknowledged.
   await simulator.page.getByRole('button', { name: 'next event' }).click();
-  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.press('r');
   await simulator.press('End');
   await simulator.tab('Metrics');
@@ -207,7 +207,7 @@ test('commands given during playback continue the run at its end', async ({ simu
     await simulator.page.waitForTimeout(300);
   }
   await simulator.idle();
-  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.press('End');
   await expect(simulator.page.getByText(/t = 103,000 ms/)).toBeVisible();
 });

@@ -6,7 +6,7 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
     const record = (value: string) =>
       page.getByRole('button', { name: `Record ${value} at` }).first();
     await simulator.open('#/kafka/dead-follower/start');
-    await page.getByTestId('free-play').getByRole('button', { name: model }).click();
+    await page.getByTestId('sandbox-bar').getByRole('button', { name: model }).click();
     await expect(simulator.title).toContainText('Free play');
     await simulator.command('produce', { Records: 'a,b,c,d,e,f,g,h,i,j,k,l', acks: '1' });
     await simulator.press('End');

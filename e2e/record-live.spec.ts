@@ -31,7 +31,7 @@ const SCRIPT = `export default {
     await tour.press('ArrowRight');
     await tour.chapter('Hand');
     await tour.say('A command.');
-    await tour.click(page.getByTestId('free-play').getByRole('button', { name: 'produce' }), '“produce”');
+    await tour.click(page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' }), '“produce”');
     await tour.type(page.getByRole('dialog').getByLabel('Records'), 'zz', 'Records');
     await tour.press('Escape');
     await tour.press('p');
@@ -67,7 +67,7 @@ const EVERY_METHOD = `export default {
     const { page } = tour;
     const slider = page.getByRole('slider');
     const dialog = page.getByRole('dialog');
-    const produce = page.getByTestId('free-play').getByRole('button', { name: 'produce' });
+    const produce = page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' });
     const check = (what, actual, wanted) => {
       if (actual !== wanted) throw new Error(what + ' gave ' + actual + ', not ' + wanted);
     };
@@ -196,7 +196,7 @@ test(
   FULL,
   async () => {
     const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
-    const open = `await tour.click(tour.page.getByTestId('free-play').getByRole('button', { name: 'produce' }));`;
+    const open = `await tour.click(tour.page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' }));`;
     const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
     const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
     const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));

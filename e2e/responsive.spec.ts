@@ -95,7 +95,7 @@ test('on a portrait tablet the stage is complete, with Why and the commands side
   await expect(stage.getByRole('button', { name: /^The fetch of broker 2/ })).toBeInViewport();
   const [panel, play] = await Promise.all([
     page.locator('aside').boundingBox(),
-    page.getByTestId('free-play').boundingBox(),
+    page.getByTestId('sandbox-bar').boundingBox(),
   ]);
   if (panel === null || play === null) throw new Error('no parts');
   expect(play.x).toBeGreaterThanOrEqual(panel.x + panel.width);

@@ -4,9 +4,9 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 /** Starts an empty cluster of three brokers. */
 async function freePlay(simulator: SimulatorPage): Promise<void> {
   await simulator.open('#/kafka/dead-follower/start');
-  const strip = simulator.page.getByTestId('free-play');
+  const strip = simulator.page.getByTestId('sandbox-bar');
   await strip.getByRole('button', { name: 'Apache Kafka' }).click();
-  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.idle();
 }
 
@@ -46,7 +46,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await until(simulator, 'settled');
   await expect(said(simulator)).toContainText('HW 0 → 1');
-  await give(simulator, 'set a link', { From: '3', To: '1', State: 'cut' });
+  await give(simulator, 'network fault', { From: '3', To: '1', State: 'cut' });
   await give(simulator, 'produce', { Records: 'b', acks: 'all' });
   await until(simulator, 'ISR changes');
   await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
@@ -101,7 +101,7 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   );
   // The old future is there still.
   await page
-    .getByRole('button', { name: /^Free play, Apache Kafka/ })
+    .getByRole('button', { name: /^Sandbox, Apache Kafka/ })
     .first()
     .click();
   await simulator.idle();
@@ -230,7 +230,7 @@ test('commands given during a replay continue the run, and their results are sho
   await expect(said(simulator)).toContainText(/Did: .*running → crashed/);
   await run.click();
   await expect(said(simulator)).toContainText(/Did: .*to 102,000 ms/);
-  await expect(simulator.title).toHaveText('Free play, Apache Kafka');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await page.mouse.move(0, 0);
   await run.hover();
   await expect(said(simulator)).toContainText(/Would: .*to 103,000 ms/);

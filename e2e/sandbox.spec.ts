@@ -53,7 +53,7 @@ test('invalid input is rejected with the field and the reason', async ({ simulat
   await dialog.getByRole('button', { name: 'advance clock' }).click();
   await dialog.getByLabel('Milliseconds').fill('soon');
   await expect(dialog).toContainText('“soon” is not a whole number');
-  await expect(dialog.getByRole('button', { name: 'Give the command' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
 });
 
 test('a settings error disappears when the form changes or a newer message appears', async ({

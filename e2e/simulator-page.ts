@@ -81,7 +81,7 @@ export class SimulatorPage {
         await input.selectOption(value);
       else await input.fill(value);
     }
-    await dialog.getByRole('button', { name: 'Give the command' }).click();
+    await dialog.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(dialog).toBeHidden();
     await this.idle();
   }

@@ -6,12 +6,12 @@ export default {
   start: '#/kafka/slow-follower/0',
   run: async (tour) => {
     const { page } = tour;
-    const play = page.getByTestId('free-play');
+    const play = page.getByTestId('sandbox-bar');
     const dialog = page.getByRole('dialog');
     const onStage = (name) => page.getByTestId('stage').getByRole('button', { name }).first();
     const command = (name) => play.getByRole('button', { name, exact: true });
     const give = () =>
-      tour.click(dialog.getByRole('button', { name: 'Give the command' }), '“Give the command”');
+      tour.click(dialog.getByRole('button', { name: 'Run', exact: true }), '“Run”');
 
     await tour.chapter('A run of your own');
     await tour.say('An empty run begins under the stage, with “Free play”.');

@@ -113,7 +113,7 @@ describe('a Kafka configuration as it enters', () => {
     [{ brokerSessionTimeoutMs: 79 }, 'config.kafka.brokerSessionTimeoutMs: 79 is below 80'],
     [{ linkMs: 86_400_001 }, 'config.kafka.linkMs: 86400001 is above 86400000'],
     [{ replicas: [] }, 'config.kafka.replicas: has fewer than 1 item'],
-    [{ metadataMs: [1, 1, 1, 1, 1, 1] }, 'config.kafka.metadataMs: has more than 5 items'],
+    [{ metadataMs: [1, 1, 1, 1, 1, 1, 1] }, 'config.kafka.metadataMs: has more than 6 items'],
     [{ behaviour: {} }, 'config.kafka.behaviour.truncateByHighWatermark: is missing'],
   ])('is refused: %j', (change, message) => {
     expect(() => checkConfig('kafka', { ...CONFIG, kafka: { ...KAFKA, ...change } })).toThrow(

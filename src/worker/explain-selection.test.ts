@@ -145,3 +145,15 @@ test('a message that has arrived tells its wait, and what sent it', async () => 
   expect(cause?.sentence).toContain('A producer sends “c”');
   expect((await asked('frozen-leader', 32, { kind: 'message', message })).cause).toEqual(cause);
 });
+
+test('the producer is explained by its latest request, and the consumer by the high watermark', async () => {
+  const { track, frames } = await played('frozen-leader');
+  const at = (frame: number, role: 'producer' | 'consumer') =>
+    explainSelection(track, frame, { kind: 'client', role });
+  expect(at(0, 'producer')?.sentence).toBe('The producer has not sent any records yet.');
+  expect(at(0, 'consumer')?.sentence).toContain('cannot see any records yet');
+  const committed = frames.findIndex(({ after }) => after.view.partition.highWatermark === 1);
+  expect(at(committed, 'consumer')?.sentence).toContain('records below offset 1');
+  expect(at(committed, 'producer')?.sentence).toContain('“a”');
+  expect(at(committed, 'producer')?.notes[0]).toContain('Requests sent so far: 1.');
+});

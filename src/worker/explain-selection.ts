@@ -4,9 +4,10 @@ import type { Explanation, Fact, Selection } from '../core/model';
 import { lackingComparison, sameOnLeader } from '../models/common/record-comparison';
 import { localizeWhy } from '../models/common/operand-name';
 import { milliseconds, quoted } from '../i18n/words';
-import { at, search } from '../core/vector';
+import { at, last, search } from '../core/vector';
 import { brokerOf, type TrackedProduce } from '../core/view';
 import { because } from '../core/why';
+import { explainClient } from './messages/explain-client';
 import { requestFacts as t } from './messages/request-facts';
 import { causeOfSelection } from '../engine/selection-cause';
 import type { TrackHandle } from '../engine/track-handle';
@@ -22,6 +23,9 @@ export function explainSelection(
   selection: Selection,
 ): Answer | null {
   if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
+  if (selection.kind === 'client') {
+    return (selection.role === 'producer' ? producerAnswer : consumerAnswer)(track, index);
+  }
   const explanation = track.explain(index, selection);
   if (explanation === null && selection.kind === 'message') {
     return explainEndedMessage(track, index, selection.message);
@@ -45,6 +49,40 @@ export function explainSelection(
     sentence: earlier ?? explanation.sentence,
     why: localizeWhy(explanation.why),
     cause: causeAt(track, cause),
+  };
+}
+
+/** The producer is explained by its latest request. */
+function producerAnswer(track: TrackHandle, index: FrameIndex): Answer | null {
+  const { promises } = track.frame(index).after.history.ledger;
+  const latest = last(promises);
+  if (latest !== undefined) {
+    const answer = explainSelection(track, index, { kind: 'request', request: latest.request });
+    const note = explainClient().latestRequest(promises.size);
+    return answer === null ? null : { ...answer, notes: [note, ...answer.notes] };
+  }
+  const answer = explainSelection(track, index, { kind: 'highWatermark' });
+  if (answer === null) return null;
+  const { nothingProduced, whenAcknowledged } = explainClient();
+  return {
+    sentence: nothingProduced,
+    why: because(answer.why.rule),
+    notes: [whenAcknowledged],
+    cause: null,
+  };
+}
+
+/** The consumer is explained by the high watermark, which decides what it can see. */
+function consumerAnswer(track: TrackHandle, index: FrameIndex): Answer | null {
+  const answer = explainSelection(track, index, { kind: 'highWatermark' });
+  if (answer === null) return null;
+  const { leader, highWatermark } = track.frame(index).after.view.partition;
+  const { noLeader, nothingVisible, visibleBelow } = explainClient();
+  const visible = highWatermark === 0 ? nothingVisible : visibleBelow(highWatermark);
+  return {
+    ...answer,
+    sentence: leader === null ? noLeader : visible,
+    notes: [answer.sentence, ...answer.notes],
   };
 }
 

@@ -131,3 +131,14 @@ test('a message that routine takes in the last ms of a run can be dropped at the
   expect(frames).toHaveLength(2);
   expect(drop.sentences[0]).toMatch(/lost|dropped/);
 });
+
+test('a branch of a branch leads back to the lesson, at the last frame that they share', async () => {
+  const { tab } = await openScenario('frozen-leader');
+  const first = await tab.ask({ type: 'perform', command: CRASH, after: SHOWN });
+  expect(first.run.origin).toMatchObject({ frame: SHOWN, isLesson: true });
+  const second = await tab.ask({ type: 'perform', command: CRASH, after: 0 });
+  expect(second.run.forkedFrom?.runId).toBe(first.run.runId);
+  expect(second.run.origin).toEqual({ ...first.run.origin, frame: 0 });
+  const lesson = await tab.ask({ type: 'openRun', runId: first.run.origin?.runId ?? '', frame: 0 });
+  expect(lesson.run).toMatchObject({ isOwn: false, origin: null });
+});

@@ -115,7 +115,9 @@ test('a refusal is named, and a run of the clock says what stopped it', async ()
   expect(start.sentences[0]).toContain('broker 1 is not down');
   expect(start.changes).toEqual([]);
   const cut = await preview(tab, { type: 'setLink', from: 1, to: 2, state: 'cut' });
-  expect(cut.changes).toEqual(['link 1 → 2: open → cut']);
+  expect(cut.changes).toEqual(['link 1 → 2: open → disconnected']);
+  const isolated = await preview(tab, { type: 'disconnect', node: 1, peer: 2 });
+  expect(isolated.changes).toEqual(['link 1–2: open → disconnected']);
   const until: Command = { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 20_000 };
   await give(tab, { type: 'crash', node: 1 });
   const end = await give(tab, until);

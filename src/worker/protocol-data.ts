@@ -141,6 +141,12 @@ export interface RunInfo {
     readonly step: StepNumber;
     readonly frame: FrameIndex;
   } | null;
+  /** For a branch, the oldest run that it descends from and the last frame that they share. */
+  readonly origin: {
+    readonly runId: string;
+    readonly frame: FrameIndex;
+    readonly isLesson: boolean;
+  } | null;
   /** Runs of the same family (the scenario's own run, its branches), oldest first, this one included. */
   readonly family: readonly RunBranch[];
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];

@@ -7,6 +7,7 @@ import { scenarioCommandCount, lessonOf } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import type { ActiveRun } from './open-run';
 import type { RunInfo } from './protocol';
+import { scenarioIdOf, type Run } from './run';
 
 /** Everything about an open run that does not depend on the frame. */
 export function runInfo(
@@ -48,6 +49,7 @@ export function runInfo(
       return { ...invariant, broken: { frame, finding, expected } };
     }),
     forkedFrom: run.forkedFrom,
+    origin: originOf(run, around.repository),
     family: around.repository.family(run),
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
@@ -56,6 +58,24 @@ export function runInfo(
     ...ends(active, scenarioCommandCount(scenario, track)),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
   };
+}
+
+/** Follows a run's parents until one is a scenario, has no parent, or was deleted. */
+function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
+  let origin: RunInfo['origin'] = null;
+  // Damaged storage could hold a cycle of parents.
+  const seen = new Set([run.runId]);
+  for (let fork = run.forkedFrom; fork !== null && !seen.has(fork.runId);) {
+    const { runId } = fork;
+    const parent = repository.head(runId);
+    const isLesson = scenarioIdOf(runId) !== null;
+    if (parent === null && !isLesson) break;
+    const frame: number = Math.min(fork.frame, origin?.frame ?? Infinity);
+    origin = { runId, frame, isLesson };
+    seen.add(runId);
+    fork = parent?.forkedFrom ?? null;
+  }
+  return origin;
 }
 
 /** What undo and redo would do. Only the writer of a user's run has them, and the scenario's steps stay. */

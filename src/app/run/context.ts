@@ -7,7 +7,7 @@ import { Narrative } from './narrative.svelte';
 import { Player } from './player.svelte';
 import { Predictions } from './predictions.svelte';
 import { RunActions } from './run-actions';
-import { Selector } from './selector';
+import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';
 import type { Simulator } from './simulator';
 import { ViewSetting } from './view-setting.svelte';

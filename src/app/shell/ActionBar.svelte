@@ -5,7 +5,7 @@
   import { tools } from './chunks';
 
   /** The strip below the stage. It offers commands, or ways to start on a first visit. */
-  const { onboarding, phone }: { onboarding: Onboarding; phone: boolean } = $props();
+  const { onboarding }: { onboarding: Onboarding } = $props();
   const { session, player } = getRunContext();
   const { dialogs } = getUiContext();
   const { run } = $derived(session);
@@ -28,8 +28,10 @@
         }}
       />
     {:else}
-      <tools.module.SandboxBar {run} {phone} />
+      <tools.module.BranchNotice />
+      <tools.module.SandboxBar {run} />
     {/if}
+    <tools.module.ActionMenu />
   {/if}
 </div>
 

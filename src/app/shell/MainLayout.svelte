@@ -72,7 +72,7 @@
 
 {#snippet ahead()}
   {#if tools.module !== null}
-    <tools.module.UpcomingBar width={footWidth} />
+    <tools.module.UpcomingBar />
   {/if}
 {/snippet}
 
@@ -125,7 +125,7 @@
         <p class="loading" role="status">{t().openingTheCluster}</p>
       {/if}
     </div>
-    <ActionBar {onboarding} {phone} />
+    <ActionBar {onboarding} />
   </section>
   <aside aria-label={t().whyAndMore}>
     {#if tools.failed}

@@ -34,8 +34,8 @@
     {width}
     {height}
     {phone}
-    selection={session.selection}
-    onselect={selector.select}
+    selection={selector.highlighted}
+    onselect={selector.activate}
     onwindow={session.holdWindow}
   />
 {/if}

@@ -81,6 +81,7 @@ export const compared: Readonly<Record<string, string>> = {
   'own LEO': '自己的 LEO',
   'own end of that epoch': '自己这个 epoch 的末端',
   'own epoch': '自己的 epoch',
+  'the broker is running': 'broker 正在运行',
   'own leader epoch': '自己的 leader epoch',
   'own partition epoch': '自己的 partition epoch',
   record: '记录',

@@ -86,7 +86,11 @@ function linkChanges(before: AnyView, after: AnyView): readonly string[] {
   const [was, is] = [known(before), known(after)];
   return [...new Map([...was, ...is])].flatMap(([key, { from, to }]) => {
     const [one, other] = [linkWords(was.get(key)), linkWords(is.get(key))];
-    return one === other ? [] : [t().link(endName(from), endName(to), one, other)];
+    if (one === other) return [];
+    const reverse = `${to} ${from}`;
+    const isSymmetric = linkWords(was.get(reverse)) === one && linkWords(is.get(reverse)) === other;
+    if (!isSymmetric) return [t().link(endName(from), endName(to), one, other)];
+    return key < reverse ? [t().linkBothWays(endName(from), endName(to), one, other)] : [];
   });
 }
 

@@ -43,12 +43,17 @@ export const produce = defineCommand({
 /** Offered in turn, so that records can be told apart. */
 const RECORD_VALUES = 'xyzwvutsrqp';
 
+/** The value to offer after a run has had this many produce requests. */
+export function nextRecordValue(produced: number): string {
+  return RECORD_VALUES.charAt(produced % RECORD_VALUES.length);
+}
+
 /** The first inputs of a produce form. `acksAll` says what acks=all waits for in this model. */
 export function batchInputs({ produced }: FormContext, acksAll: string) {
   return {
     values: {
       label: t().recordsLabel,
-      start: RECORD_VALUES.charAt(produced % RECORD_VALUES.length),
+      start: nextRecordValue(produced),
       hint: t().recordsHint,
     },
     acks: {

@@ -29,7 +29,14 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
     case 'ProduceAcknowledged':
       return acknowledgementCause(rows, event, before);
     case 'ProduceAbandoned':
-      return lastKind(rows, before, 'NodeChanged', 'LinkChanged', 'MessageChanged');
+      return lastKind(
+        rows,
+        before,
+        'NodeChanged',
+        'LinkChanged',
+        'ConnectionChanged',
+        'MessageChanged',
+      );
     case 'ProduceWaiting':
     case 'ClusterOpened':
       return previousInStep(effect);
@@ -224,7 +231,7 @@ function proposalCause(
 function silenceCause(rows: Rows, broker: BrokerId, before: FrameIndex): FrameIndex | null {
   return newest([
     lastAbout(rows, broker, before, 'NodeChanged'),
-    lastKind(rows, before, 'LinkChanged'),
+    lastKind(rows, before, 'LinkChanged', 'ConnectionChanged'),
   ]);
 }
 

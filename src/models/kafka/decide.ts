@@ -6,6 +6,7 @@ import { kafkaRejections as t } from './messages/kafka-rejections';
 import { RULES } from './rule-catalogue';
 import { arrive, isPaused, passTime } from './rules/clock';
 import { isInState, isKnown, messageOf, notApplicable, reject } from './rules/command-guards';
+import { disconnect, hasKnownEnds, reconnect } from './rules/connections';
 import { beginShutdown } from './rules/lifecycle';
 import { delayMessage, dropMessage, reportDelivery, setLink } from './rules/links';
 import { crash, loseCleanShutdownFile, loseLog, pause, resume, start } from './rules/process';
@@ -68,6 +69,12 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     if (isInState(sim, command, 'running')) beginShutdown(sim, command.broker);
   },
 
+  disconnect(sim, command) {
+    if (hasKnownEnds(sim, command)) disconnect(sim, command);
+  },
+  reconnect(sim, command) {
+    if (hasKnownEnds(sim, command)) reconnect(sim, command);
+  },
   setLink(sim, command) {
     const { type, from, to } = command;
     if (isKnown(sim, type, from) && isKnown(sim, type, to)) setLink(sim, command);

@@ -27,6 +27,7 @@ export type KafkaEvent =
   | ConfigChanged
   | ElectionAnswered
   | LinkChanged
+  | ConnectionChanged
   | MessageChanged
   | ClientAnswered
   | RunEnded
@@ -151,6 +152,17 @@ export interface LinkChanged {
   readonly state: LinkState;
   readonly delayMs: Ms | null;
   /** Messages that were on their way there and are lost. */
+  readonly lost: number;
+}
+
+/** A node was disconnected from a peer or reconnected to it, in both directions. */
+export interface ConnectionChanged {
+  readonly type: 'ConnectionChanged';
+  readonly node: NodeId;
+  /** Null: the node was isolated from the cluster, or all of its connections were restored. */
+  readonly peer: EndPoint | null;
+  readonly connected: boolean;
+  /** How many messages in flight were lost. */
   readonly lost: number;
 }
 

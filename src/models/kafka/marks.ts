@@ -25,6 +25,7 @@ const MARKS: Readonly<Record<Exclude<KafkaEvent['type'], MarkedByChange>, Mark>>
   ConfigChanged: 'configured',
   ElectionAnswered: 'answered',
   LinkChanged: 'link',
+  ConnectionChanged: 'link',
   MessageChanged: 'link',
   ClientAnswered: 'read',
   RunEnded: 'clock',

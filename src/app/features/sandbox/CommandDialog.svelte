@@ -61,10 +61,10 @@
   }
 </script>
 
-<Dialog title={type === null ? t().giveACommand : t().command(commandName(type))} {onclose}>
+<Dialog title={type === null ? t().dialogTitle : t().formTitle(commandName(type))} {onclose}>
   {#if type === null}
     <label class="field">
-      <span>{t().name}</span>
+      <span>{t().filterLabel}</span>
       <!-- svelte-ignore a11y_autofocus -->
       <input
         type="search"
@@ -96,7 +96,7 @@
         {/each}
       </ul>
     {:else}
-      <p class="note">{t().noCommandHasIn(filter)}</p>
+      <p class="note">{t().noMatch(filter)}</p>
     {/each}
   {:else}
     <form onsubmit={send}>
@@ -107,7 +107,7 @@
             : null}
         {@const { choices } = field}
         <label class="field">
-          <span>{field.label}{field.optional ? t().optional : ''}</span>
+          <span>{field.optional ? t().optionalField(field.label) : field.label}</span>
           {#if choices !== null}
             <select
               value={filled[field.name]}
@@ -143,14 +143,14 @@
           {#await preview then said}
             <PreviewText preview={said} />
           {:catch}
-            <p>{t().theModelCouldNot}</p>
+            <p>{t().previewFailed}</p>
           {/await}
         {/if}
       </div>
       <p class="note">{note}</p>
       <div class="buttons">
         <button type="submit" class="primary" disabled={result === null || 'problem' in result}>
-          {t().giveTheCommand}
+          {t().run}
         </button>
         <button
           type="button"
@@ -176,7 +176,7 @@
   .field small {
     grid-column: 2;
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   .field small:empty {
     display: none;
@@ -194,7 +194,7 @@
   }
   h3 {
     margin: 10px 0 4px;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 600;
     color: var(--ink2);
   }

@@ -1,195 +1,101 @@
 <script lang="ts">
-  import { play as t } from './messages/play';
-  import { ended, milliseconds, paragraph } from '../../../i18n/words';
-  import type { Command } from '../../../core/command';
-  import type { Outcome, Preview } from '../../../worker/protocol';
+  import { ended, paragraph } from '../../../i18n/words';
+  import type { Outcome } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { sandboxBar as t } from './messages/sandbox-bar';
 
-  /** One line of free play: what the command under the pointer would do, else what the last one did, else a note. */
-  const {
-    pointed,
-    note,
-    step,
-  }: {
-    /** Under the pointer or with the focus. */
-    pointed: Command | null;
-    note: string;
-    /** A frame of the step to tell of; null: only the note. */
-    step: number | null;
-  } = $props();
-  const { session, player, commands } = getRunContext();
+  /** What the last command did, or else a hint. It takes two lines, and can be expanded if it needs more. */
+  const { hint }: { hint: string } = $props();
+  const { session, commands } = getRunContext();
 
-  /** Sentences of a long step are too many for a line: its last one says what came of it. */
-  const FEW = 3;
+  let overflows = $state(false);
+  let expanded = $state(false);
 
-  function wouldWords({ sentences, later, changes }: Preview): string {
-    const told = sentences.length > FEW ? sentences.slice(-1) : sentences;
-    const then = later === null ? [] : [t().after(milliseconds(later.ms), later.sentence)];
-    const changed = changes.length === 0 ? [] : [ended(changes.join(' · '))];
-    return paragraph([...changed, ...told, ...then]);
-  }
+  const outcome = $derived(
+    session.run !== null && session.run.steps > 0 && commands.continues
+      ? commands.outcome(session.lastFrame)
+      : null,
+  );
 
-  /** The command's own refusal, or that of the request it sends; not what others meet because of it. */
-  function refusalOf({ sentences, error, later }: Preview): string | null {
-    return later?.error ?? (sentences.length === 1 ? error : null);
-  }
-
-  /** The numbers first: the sentence is in the Why panel too, and a line is short. */
-  function didWords({ sentence, changes }: Outcome): string {
+  /** The changed numbers come first, because the caption has the sentence too. */
+  function textOf({ sentence, changes }: Outcome): string {
     return changes.length === 0 ? sentence : paragraph([ended(changes.join(' · ')), sentence]);
   }
 
-  /** Px of two lines, with what rounding adds. */
-  const TWO_LINES = 33;
-  /** Whether there is more than two lines hold; then all of it can be opened over the stage. */
-  let isCut = $state(false);
-  let opened = $state(false);
-
-  /** Asks whether the line is cut, whenever its room or its words change. */
-  function measured(node: HTMLElement): () => void {
+  function watchOverflow(line: HTMLElement): () => void {
     const measure = (): void => {
-      isCut = node.scrollHeight > TWO_LINES;
+      overflows = line.scrollHeight > 2.5 * parseFloat(getComputedStyle(line).lineHeight);
     };
-    const room = new ResizeObserver(measure);
-    const words = new MutationObserver(() => {
-      opened = false;
+    const size = new ResizeObserver(measure);
+    const text = new MutationObserver(() => {
+      expanded = false;
       measure();
     });
-    room.observe(node);
-    words.observe(node, { childList: true, subtree: true, characterData: true });
+    size.observe(line);
+    text.observe(line, { childList: true, subtree: true, characterData: true });
     return () => {
-      room.disconnect();
-      words.disconnect();
+      size.disconnect();
+      text.disconnect();
     };
   }
-
-  const would = $derived(
-    pointed === null
-      ? null
-      : commands.preview(pointed, 'message' in pointed ? session.index : commands.frame),
-  );
-  /** Asked anew with the run, which is another one in another language. */
-  const did = $derived(
-    session.run === null || step === null || step === 0 ? null : commands.outcome(step),
-  );
 </script>
 
-<div class="room">
-  <p
-    class="said"
-    class:opened={isCut && (opened || would !== null)}
-    data-testid="said"
-    aria-live="polite"
-    {@attach measured}
-  >
-    {#if would !== null}
-      {#await would then preview}
-        {@const error = refusalOf(preview)}
-        <b>{preview.notBefore === null ? t().would : t().wouldAfterFrame(preview.notBefore)}</b>
-        {#if error !== null}<code>{error}</code>{/if}
-        <span>{wouldWords(preview)}</span>
-      {:catch}
-        {note}
-      {/await}
-    {:else if did !== null}
-      {#await did then outcome}
-        <b>{player.replayHasFramesLeft ? t().doing : t().did}</b>
-        {#if outcome.error !== null}<code>{outcome.error}</code>{/if}
-        <span>{didWords(outcome)}</span>
-      {:catch}
-        {note}
-      {/await}
+<div class="outcome">
+  <p class:expanded data-testid="said" aria-live="polite" {@attach watchOverflow}>
+    {#if outcome === null}
+      {hint}
     {:else}
-      {note}
+      {#await outcome then result}
+        <b>{t().lastCommand}</b>
+        {#if result.error !== null}<code>{result.error}</code>{/if}
+        {textOf(result)}
+      {:catch}
+        {hint}
+      {/await}
     {/if}
   </p>
-  {#if isCut && would === null}
+  {#if overflows}
     <button
       type="button"
-      aria-expanded={opened}
+      aria-expanded={expanded}
       onclick={() => {
-        opened = !opened;
-      }}>{opened ? t().less : t().allOfIt}</button
+        expanded = !expanded;
+      }}>{expanded ? t().showLess : t().showAll}</button
     >
   {/if}
 </div>
 
 <style>
-  .room {
-    position: relative;
-    flex: 1;
-    min-width: 0;
+  .outcome {
     display: flex;
+    flex: 1 1 280px;
     align-items: center;
-    min-height: 28px;
     gap: 4px;
-  }
-  .said {
-    margin: 0;
-    flex: 1;
     min-width: 0;
-    max-height: 32px;
-    overflow: hidden;
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    font-size: 12px;
-    line-height: 16px;
-    color: var(--ink2);
+    min-height: 34px;
   }
-  span {
-    color: var(--ink);
+  p {
+    flex: 1;
+    margin: 0;
+    color: var(--ink2);
+    font-size: 13px;
+    line-height: 17px;
+  }
+  p:not(.expanded) {
+    max-height: 34px;
+    overflow: hidden;
   }
   code {
-    font: 600 11px var(--mono);
     color: var(--bad);
+    font: 600 13px/1 var(--mono);
   }
   button {
-    width: 52px;
-    margin-left: auto;
-    padding: 0;
-    font-size: 11px;
-    line-height: 16px;
-    white-space: nowrap;
+    padding: 0 4px;
     border-color: transparent;
     background: none;
     color: var(--accent);
+    font-size: 13px;
     text-decoration: underline;
-    text-underline-offset: 2px;
-  }
-  @media (width >= 1024px) {
-    /* Upwards: what can be done next stays in reach. */
-    .opened {
-      /* A box without a clamp drops the spaces between its children. */
-      display: block;
-      position: absolute;
-      z-index: 3;
-      inset: auto 56px 0 0;
-      max-height: none;
-      -webkit-line-clamp: none;
-      line-clamp: none;
-      background: var(--surface);
-      box-shadow:
-        0 0 0 6px var(--surface),
-        0 0 0 7px var(--line2);
-    }
-  }
-  @media (width < 1024px) {
-    .room {
-      flex-basis: 100%;
-    }
-    .said {
-      display: block;
-      flex-basis: 100%;
-      max-height: none;
-      -webkit-line-clamp: none;
-      line-clamp: none;
-      min-height: 32px;
-      font-size: 13px;
-    }
-    button {
-      display: none;
-    }
+    white-space: nowrap;
   }
 </style>

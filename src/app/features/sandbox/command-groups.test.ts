@@ -26,5 +26,5 @@ test('a filter keeps only the groups of what it finds', () => {
 
 test('the most used commands have a button', () => {
   expect(quickCommands('minikafka')).toEqual(offeredTypes('minikafka').slice(0, 6));
-  expect(quickCommands('kafka')).toEqual(['produce', 'crash', 'start', 'setLink']);
+  expect(quickCommands('kafka')).toEqual(['produce', 'crash', 'start', 'disconnect']);
 });

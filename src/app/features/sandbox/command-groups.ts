@@ -8,7 +8,9 @@ export function groupsOf(
   filter: string,
 ): readonly { title: string; types: readonly CommandType[] }[] {
   const wanted = filter.trim().toLowerCase();
-  const matching = offeredTypes(modelId).filter((type) => commandName(type).includes(wanted));
+  const matching = offeredTypes(modelId).filter((type) =>
+    commandName(type).toLowerCase().includes(wanted),
+  );
   return modelOf(modelId)
     .commandGroups.map((group) => ({
       title: group.title(),
@@ -17,7 +19,7 @@ export function groupsOf(
     .filter(({ types }) => types.length > 0);
 }
 
-/** The commands that have a button under the stage, in order. */
+/** The commands that the sandbox bar lists by name, in order. */
 export function quickCommands(modelId: string): readonly CommandType[] {
   return offeredTypes(modelId).filter((type) => offeredCommand(modelId, type).quick);
 }

@@ -1,104 +1,142 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandType } from '../../../core/command';
-import { kafkaMoment, type KafkaSnapshot } from '../../run/testing/kafka-frames';
+import type { Command } from '../../../core/command';
+import type { Selection } from '../../../core/model';
+import { modelOf, offeredCommand } from '../../../models';
+import { openTrack } from '../../../models/load';
 import { commandFrom, fieldsOf } from './command-form';
-import { menuOf, valuesOf } from './menu';
-import { offeredCommand } from '../../../models';
+import { menuOf, type MenuItem } from './menu';
 
-const ALL: readonly CommandType[] = [
-  'produce',
-  'crash',
-  'pause',
-  'resume',
-  'start',
-  'shutdown',
-  'loseLog',
-  'loseCleanShutdownFile',
-  'setLink',
-  'deliverMessage',
-  'delayMessage',
-  'dropMessage',
-  'electLeader',
-  'alterConfig',
-];
+const BROKER: Selection = { kind: 'broker', broker: 2 };
+const LINK: Selection = { kind: 'link', from: 2, to: 1 };
+const PRODUCE: Command = { type: 'produce', acks: '1', values: ['a'] };
+const REPLICATED: readonly Command[] = [PRODUCE, { type: 'advanceClock', ms: 100 }];
 
-const viewOf = (picture: KafkaSnapshot) => kafkaMoment(picture).frame.view;
-const labels = (selected: Parameters<typeof menuOf>[0], picture: KafkaSnapshot) =>
-  menuOf(selected, viewOf(picture), ALL)?.items.map(({ label }) => label);
+const SITUATIONS: Record<string, readonly Command[]> = {
+  running: REPLICATED,
+  paused: [
+    { type: 'pause', node: 2 },
+    { type: 'pause', node: 'controller' },
+  ],
+  crashed: [
+    { type: 'crash', node: 2 },
+    { type: 'crash', node: 'controller' },
+  ],
+  isolated: [{ type: 'disconnect', node: 2 }],
+  held: [{ type: 'setLink', from: 2, to: 1, state: 'held' }, PRODUCE],
+};
 
-const LOGS: KafkaSnapshot = { logs: { 1: 'a0 b0', 2: 'a0', 3: '' } };
+async function trackAfter(commands: readonly Command[], modelId = 'kafka') {
+  const track = await openTrack(modelId, modelOf(modelId).defaultConfig);
+  for (const command of commands) track.perform(command);
+  return track;
+}
 
-describe('the menu of what is selected', () => {
-  test('a follower that runs can be stopped, and cut from its leader by direction', () => {
-    expect(labels({ kind: 'broker', broker: 2 }, LOGS)).toEqual([
-      'pause',
-      'crash',
-      'crash, lose the tail…',
-      'shut down',
-      'cut 2 → 1',
-      'cut 1 → 2',
-      'cut 2 → controller',
-      'produce to it…',
-    ]);
-  });
+function flattened(items: readonly MenuItem[]): readonly MenuItem[] {
+  return items.flatMap((item) =>
+    item.action.kind === 'submenu' ? flattened(item.action.items) : item,
+  );
+}
 
-  test('a process that is down can be started and lose its disk, one that is paused resume', () => {
-    const down = { ...LOGS, brokers: { 2: { state: 'crashed' as const } } };
-    expect(labels({ kind: 'broker', broker: 2 }, down)).toEqual([
-      'start',
-      'lose its log',
-      'lose its clean file',
-    ]);
-    const paused = { ...LOGS, controller: { state: 'paused' as const } };
-    expect(labels({ kind: 'controller' }, paused)?.slice(0, 2)).toEqual(['resume', 'crash']);
-  });
+async function itemsAfter(selection: Selection, commands: readonly Command[] = []) {
+  return flattened(menuOf(selection, (await trackAfter(commands)).end.view, 0).items);
+}
 
-  test('a link that is cut is offered to be healed, at both ends', () => {
-    const links = [{ from: 2, to: 1, state: 'cut', delayMs: null }] as const;
-    for (const broker of [1, 2]) {
-      expect(labels({ kind: 'broker', broker }, { ...LOGS, links })).toContain('heal 2 → 1');
-    }
-    expect(labels({ kind: 'broker', broker: 2 }, { ...LOGS, links })).not.toContain('cut 2 → 1');
-  });
+async function disabledAfter(selection: Selection, commands: readonly Command[] = []) {
+  const items = await itemsAfter(selection, commands);
+  return items.filter(({ unavailable }) => unavailable !== undefined).map(({ label }) => label);
+}
 
-  test('a message can be delivered, delayed, held and dropped, while it is on its way', () => {
-    const picture = { ...LOGS, messages: [{ id: 7, kind: 'Fetch', from: 2, to: 1 }] };
-    const menu = menuOf({ kind: 'message', message: 7 }, viewOf(picture), ALL);
-    expect(menu?.title).toBe('Fetch 2 → 1');
-    expect(menu?.items.map(({ command }) => command.type)).toEqual([
-      'deliverMessage',
-      'delayMessage',
-      'delayMessage',
-      'delayMessage',
-      'dropMessage',
-    ]);
-    expect(menuOf({ kind: 'message', message: 8 }, viewOf(picture), ALL)).toBeNull();
-    expect(menuOf({ kind: 'highWatermark' }, viewOf(picture), ALL)).toBeNull();
-  });
-
-  test('each item is what its form would give, so that a touch can ask first', () => {
-    const picture = {
-      ...LOGS,
-      messages: [{ id: 7, kind: 'Fetch', from: 2, to: 1 }],
-      links: [{ from: 3, to: 1, state: 'held', delayMs: null }],
-    } as const;
-    const view = viewOf(picture);
-    const selections = [
-      { kind: 'broker', broker: 1 },
-      { kind: 'broker', broker: 3 },
-      { kind: 'controller' },
-      { kind: 'message', message: 7 },
-    ];
-    const items = selections.flatMap((selected) => menuOf(selected, view, ALL)?.items ?? []);
-    expect(items.length).toBeGreaterThan(15);
-    for (const { command } of items) {
-      const definition = offeredCommand('kafka', command.type);
-      const context = { view, produced: 0 };
-      const start = fieldsOf(definition, context).map(
-        (field) => [field.name, field.start] as const,
+test.each<Selection>([BROKER, LINK, { kind: 'controller' }])(
+  'the items of a $kind keep their places in every state',
+  async (selection) => {
+    const labels = async (commands: readonly Command[]) =>
+      (await itemsAfter(selection, commands)).map(({ label }) =>
+        label.replace('Resume', 'Restart'),
       );
-      const filled = { ...Object.fromEntries(start), ...valuesOf(command) };
-      expect(commandFrom(definition, filled, context)).toEqual({ command });
-    }
+    const usual = await labels([]);
+    expect(usual.length).toBeGreaterThan(5);
+    for (const commands of Object.values(SITUATIONS)) expect(await labels(commands)).toEqual(usual);
+  },
+);
+
+describe('what does not apply is disabled', () => {
+  test('for a running broker', async () => {
+    expect(await disabledAfter(BROKER, REPLICATED)).toEqual([
+      'Restart',
+      'Restore all connections',
+      'Delete the log',
+      'Delete clean-shutdown marker',
+    ]);
+  });
+
+  test('for a crashed broker', async () => {
+    expect(await disabledAfter(BROKER, SITUATIONS['crashed'])).toEqual([
+      'Crash broker 2',
+      'Shut down cleanly',
+      'Pause (long GC)',
+      'Restore all connections',
+      'Crash and lose unflushed records…',
+    ]);
+  });
+
+  test('for an isolated broker', async () => {
+    const disabled = await disabledAfter(BROKER, SITUATIONS['isolated']);
+    expect(disabled).toEqual(
+      expect.arrayContaining(['Isolate from the cluster', 'Broker 1', 'Controller']),
+    );
+    expect(disabled).not.toContain('Restore all connections');
+    expect(disabled).not.toContain('Clients');
+  });
+
+  test('for a message that is no longer in flight', async () => {
+    expect(await disabledAfter({ kind: 'message', message: 9_999 })).toHaveLength(5);
   });
 });
+
+test('a link is disconnected in both directions, unless one is asked for', async () => {
+  const items = await itemsAfter({ kind: 'link', from: 'client', to: 1 });
+  expect(
+    items.filter(({ label }) => label === 'Disconnect').map(({ action }) => action),
+  ).toMatchObject([
+    { command: { type: 'disconnect', node: 1, peer: 'client' } },
+    { command: { type: 'setLink', from: 'client', to: 1, state: 'cut' } },
+    { command: { type: 'setLink', from: 1, to: 'client', state: 'cut' } },
+  ]);
+});
+
+test.each([
+  ...Object.entries(SITUATIONS).map(([name, commands]) => [name, 'kafka', commands] as const),
+  ['running', 'minikafka', [PRODUCE]] as const,
+])(
+  '%s, %s: the model accepts every enabled item, and every form opens valid',
+  async (_, modelId, commands) => {
+    const track = await trackAfter(commands, modelId);
+    const { view } = track.end;
+    const selections: Selection[] = [
+      BROKER,
+      LINK,
+      { kind: 'controller' },
+      { kind: 'client', role: 'producer' },
+      { kind: 'client', role: 'consumer' },
+      ...view.messages.map(({ id }) => ({ kind: 'message', message: id }) as const),
+    ];
+    const items = selections.flatMap((selection) => flattened(menuOf(selection, view, 0).items));
+    expect(items.length).toBeGreaterThan(8);
+    for (const { label, action } of items.filter(({ unavailable }) => unavailable === undefined)) {
+      if (action.kind === 'command') {
+        const events = track
+          .preview(commands.length, action.command)
+          .map(({ event }) => event.type);
+        expect(events, label).not.toContain('CommandNotApplicable');
+      } else if (action.kind === 'form') {
+        const definition = offeredCommand(modelId, action.type);
+        const context = { view, produced: 0 };
+        const start = fieldsOf(definition, context).map(
+          ({ name, start }) => [name, start] as const,
+        );
+        const values = { ...Object.fromEntries(start), ...action.values };
+        expect(commandFrom(definition, values, context), label).toHaveProperty('command');
+      }
+    }
+  },
+);

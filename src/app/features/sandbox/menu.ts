@@ -1,163 +1,268 @@
 import type { Command, CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
+import type { Selection } from '../../../core/model';
+import {
+  brokerOf,
+  type BrokerView,
+  type ClusterView,
+  type LinkView,
+  type MessageView,
+} from '../../../core/view';
 import { capitalized, nodeNamed } from '../../../i18n/words';
-import { brokerOf, type ClusterView, type LogWindow, type MessageView } from '../../../core/view';
 import type { FieldValues } from '../../../models/common/command-definition';
-import { sandbox as t } from './messages/sandbox';
+import { nextRecordValue } from '../../../models/common/commands';
+import { actionMenu as t } from './messages/action-menu';
 
-/** One thing that can be done with what is selected. */
+/** What choosing an item does. */
+export type MenuAction =
+  | { readonly kind: 'command'; readonly command: Command }
+  /** Opens a command's form, with some inputs filled in. */
+  | { readonly kind: 'form'; readonly type: CommandType; readonly values: FieldValues }
+  | { readonly kind: 'submenu'; readonly items: readonly MenuItem[] }
+  | { readonly kind: 'call'; readonly call: () => void };
+
 export interface MenuItem {
   readonly label: string;
-  /** What it does at once; with `opensForm` only a proposal, and its form asks for the rest. */
-  readonly command: Command;
-  readonly opensForm: boolean;
+  readonly action: MenuAction;
+  /** Why the item cannot be chosen now. It stays in the menu, so that the others keep their places. */
+  readonly unavailable?: string | undefined;
 }
 
-/** The commands that apply to what is selected. */
 export interface Menu {
   readonly title: string;
   readonly items: readonly MenuItem[];
 }
 
-/** What a menu needs of a selection; only brokers, the controller and messages have one. */
-interface Selected {
-  readonly kind: string;
-  readonly broker?: BrokerId | null;
-  readonly message?: number;
-}
+type View = ClusterView<{ readonly endOffset: number }>;
 
-type View = ClusterView<LogWindow>;
-
-/** The menu of what is selected, in the order of use; null where nothing can be done with it, or it is not there. */
-export function menuOf(selected: Selected, view: View, types: readonly CommandType[]): Menu | null {
-  const items = itemsOf(selected, view).filter(({ command }) => types.includes(command.type));
-  return items.length === 0 ? null : { title: titleOf(selected, view), items };
-}
-
-/** The inputs of a command's form as the command fills them. */
-export function valuesOf(command: Command): FieldValues {
-  // The form offers the next record's value itself.
-  const fields = Object.entries(command).filter(([name]) => name !== 'type' && name !== 'values');
-  return Object.fromEntries(
-    fields.map(([name, value]) => [name, value === null ? '' : String(value)]),
-  );
-}
-
-const now = (label: string, command: Command): MenuItem => ({ label, command, opensForm: false });
-const form = (label: string, command: Command): MenuItem => ({ label, command, opensForm: true });
-
-function titleOf({ kind, broker, message }: Selected, view: View): string {
-  if (kind === 'controller') return t().controller;
-  if (kind === 'broker') return capitalized(nodeNamed(broker ?? 0));
-  const found = view.messages.find(({ id }) => id === message);
-  return found === undefined ? '' : `${found.kind} ${endName(found.from)} → ${endName(found.to)}`;
-}
-
-function itemsOf({ kind, broker, message }: Selected, view: View): readonly MenuItem[] {
-  switch (kind) {
-    case 'broker':
-      return typeof broker === 'number' ? brokerItems(broker, view) : [];
+/** The actions on a selected thing. `produced` counts the run's produce requests, to pick the next record value. */
+export function menuOf(selection: Selection, view: View, produced: number): Menu {
+  switch (selection.kind) {
+    case 'broker': {
+      const broker = brokerOf(view, selection.broker);
+      const itemsOf = view.capabilities.network ? brokerItems : miniKafkaBrokerItems;
+      return {
+        title: endName(selection.broker),
+        items: broker === undefined ? [] : itemsOf(broker, view),
+      };
+    }
     case 'controller':
-      return controllerItems(view);
+      return { title: endName('controller'), items: controllerItems(view) };
+    case 'link':
+      return {
+        title: t().linkTitle(nodeNamed(selection.from), nodeNamed(selection.to)),
+        items: linkItems(selection, view),
+      };
     case 'message':
-      return messageItems(view.messages.find(({ id }) => id === message));
+      return messageMenu(selection.message, view);
+    case 'client':
+      return selection.role === 'producer'
+        ? { title: t().producerTitle, items: producerItems(nextRecordValue(produced)) }
+        : { title: t().consumerTitle, items: consumerItems(view) };
     default:
-      return [];
+      return { title: '', items: [] };
   }
 }
 
-function messageItems(message: MessageView | undefined): readonly MenuItem[] {
-  if (message === undefined) return [];
-  const { id } = message;
+export function commandItem(label: string, command: Command, unavailable?: string): MenuItem {
+  return { label, action: { kind: 'command', command }, unavailable };
+}
+
+export function formItem(label: string, type: CommandType, fields: object = {}): MenuItem {
+  const values = Object.fromEntries(Object.entries(fields).map(([name, at]) => [name, `${at}`]));
+  return { label, action: { kind: 'form', type, values } };
+}
+
+export function callItem(label: string, call: () => void): MenuItem {
+  return { label, action: { kind: 'call', call } };
+}
+
+function submenu(label: string, items: readonly MenuItem[]): MenuItem {
+  return { label, action: { kind: 'submenu', items } };
+}
+
+function unless(isAvailable: boolean, reason: string): string | undefined {
+  return isAvailable ? undefined : reason;
+}
+
+function endName(end: EndPoint): string {
+  if (end === 'client') return t().clients;
+  return end === 'controller' ? t().controller : capitalized(nodeNamed(end));
+}
+
+function isUp(state: BrokerView['state']): boolean {
+  return state === 'running' || state === 'paused';
+}
+
+function miniKafkaBrokerItems({ brokerId: broker }: View['brokers'][number]): readonly MenuItem[] {
+  // The model's rejections are part of what it teaches, so none of these is ever disabled.
   return [
-    now(t().deliverNow, { type: 'deliverMessage', message: id }),
-    now(t().delayS, { type: 'delayMessage', message: id, ms: 1_000 }),
-    form(t().delay, { type: 'delayMessage', message: id, ms: 5_000 }),
-    now(t().hold, { type: 'delayMessage', message: id, ms: null }),
-    now(t().drop, { type: 'dropMessage', message: id }),
+    commandItem(t().promote, { type: 'promote', broker }),
+    commandItem(t().removeFromIsr, { type: 'removeFromIsr', broker }),
+    commandItem(t().rejoin, { type: 'rejoin', broker }),
+  ];
+}
+
+function brokerItems(found: View['brokers'][number], view: View): readonly MenuItem[] {
+  const { brokerId: broker, state, highWatermark, log } = found;
+  const needsUp = unless(isUp(state), t().needsUp);
+  const needsDown = unless(!isUp(state), t().needsDown);
+  // A power failure is most likely to take the records that are not committed yet, or else the last one.
+  const keep = Math.min(highWatermark, Math.max(0, log.endOffset - 1));
+  return [
+    commandItem(t().crash(nodeNamed(broker)), { type: 'crash', node: broker }, needsUp),
+    commandItem(t().shutDown, { type: 'shutdown', broker }, needsRunning(state)),
+    ...pauseAndRestart(broker, state),
+    ...networkItems(broker, view),
+    submenu(t().diskFaults, [
+      {
+        ...formItem(t().crashAndLoseRecords, 'crash', { node: broker, keep }),
+        unavailable: needsUp ?? unless(log.endOffset > 0, t().needsRecords),
+      },
+      commandItem(t().deleteLog, { type: 'loseLog', broker }, needsDown),
+      commandItem(t().deleteMarker, { type: 'loseCleanShutdownFile', broker }, needsDown),
+    ]),
+    formItem(t().produceToBroker, 'produce', { acks: '1', broker }),
+  ];
+}
+
+function needsRunning(state: BrokerView['state']): string | undefined {
+  return unless(state === 'running', t().needsRunning);
+}
+
+function pauseAndRestart(node: NodeId, state: BrokerView['state']): readonly MenuItem[] {
+  return [
+    commandItem(t().pause, { type: 'pause', node }, needsRunning(state)),
+    state === 'paused'
+      ? commandItem(t().resume, { type: 'resume', node })
+      : commandItem(t().restart, { type: 'start', node }, unless(!isUp(state), t().needsDown)),
   ];
 }
 
 function controllerItems(view: View): readonly MenuItem[] {
   if (view.controller === null) return [];
+  const node = 'controller';
+  const { state } = view.controller;
   return [
-    ...processItems('controller', view.controller.state),
-    now(t().electThePreferredLeader, { type: 'electLeader', election: 'preferred' }),
-    now(t().uncleanElection, { type: 'electLeader', election: 'unclean' }),
-    form(t().alterConfig, { type: 'alterConfig', name: 'min.insync.replicas', value: 1 }),
-    ...healItems('controller', view),
+    commandItem(
+      t().crash(nodeNamed(node)),
+      { type: 'crash', node },
+      unless(isUp(state), t().needsUp),
+    ),
+    ...pauseAndRestart(node, state),
+    ...networkItems(node, view),
+    commandItem(t().electPreferred, { type: 'electLeader', election: 'preferred' }),
+    commandItem(t().electUnclean, { type: 'electLeader', election: 'unclean' }),
+    formItem(t().alterConfig, 'alterConfig', { name: 'min.insync.replicas', value: 1 }),
   ];
 }
 
-function processItems(node: NodeId, state: string): readonly MenuItem[] {
-  switch (state) {
-    case 'running':
-      return [now(t().pause, { type: 'pause', node }), now(t().crash, { type: 'crash', node })];
-    case 'paused':
-      return [now(t().resume, { type: 'resume', node }), now(t().crash, { type: 'crash', node })];
-    default:
-      return [now(t().start, { type: 'start', node })];
-  }
-}
-
-function brokerItems(broker: BrokerId, view: View): readonly MenuItem[] {
-  const found = brokerOf(view, broker);
-  if (found === undefined) return [];
-  if (!view.capabilities.controller) {
-    return [
-      now(t().promote, { type: 'promote', broker }),
-      now(t().rejoin, { type: 'rejoin', broker }),
-      now(t().removeFromIsr, { type: 'removeFromIsr', broker }),
-    ];
-  }
-  const { state, highWatermark, log } = found;
-  const isUp = state === 'running' || state === 'paused';
-  // What a machine that dies loses first: records that no quorum is known to have.
-  const keep = Math.min(highWatermark, Math.max(0, log.endOffset - 1));
-  const loses = isUp && log.endOffset > 0;
-  return [
-    ...processItems(broker, state),
-    ...(loses ? [form(t().crashLoseTheTail, { type: 'crash', node: broker, keep })] : []),
-    ...(state === 'running' ? [now(t().shutDown, { type: 'shutdown', broker })] : []),
-    ...(isUp
-      ? cutItems(broker, view)
-      : [
-          now(t().loseItsLog, { type: 'loseLog', broker }),
-          now(t().loseItsCleanFile, { type: 'loseCleanShutdownFile', broker }),
-        ]),
-    ...healItems(broker, view),
-    ...(isUp ? [form(t().produceToIt, { type: 'produce', acks: '1', values: ['x'], broker })] : []),
-  ];
-}
-
-/** Cuts of one direction each: between a follower and the leader, and to the controller. */
-function cutItems(broker: BrokerId, view: View): readonly MenuItem[] {
+function networkItems(node: NodeId, view: View): readonly MenuItem[] {
+  const nodes: NodeId[] = [...view.brokers.map(({ brokerId }) => brokerId), 'controller'];
+  const others = nodes.filter((other) => other !== node);
+  const peers: EndPoint[] = [...others, 'client'];
+  const isIsolated = others.every((other) => isDisconnected(view, node, other));
+  const hasFault = view.links.some(({ from, to }) => from === node || to === node);
   const { leader } = view.partition;
-  const pairs: readonly (readonly [EndPoint, EndPoint])[] =
-    leader === null || leader === broker
-      ? [[broker, 'controller']]
-      : [
-          [broker, leader],
-          [leader, broker],
-          [broker, 'controller'],
-        ];
-  const isCut = (from: EndPoint, to: EndPoint): boolean =>
-    view.links.some((link) => link.from === from && link.to === to && link.state !== 'open');
-  return pairs
-    .filter(([from, to]) => !isCut(from, to))
-    .map(([from, to]) =>
-      now(t().cut(endName(from), endName(to)), { type: 'setLink', from, to, state: 'cut' }),
-    );
+  return [
+    commandItem(t().isolate, { type: 'disconnect', node }, unless(!isIsolated, t().isIsolated)),
+    submenu(t().disconnectFrom, [
+      ...peers.map((peer) => disconnectItem(endName(peer), node, peer, view)),
+      formItem(t().oneDirection, 'setLink', {
+        from: node,
+        to: others.find((other) => other === leader) ?? others[0],
+      }),
+    ]),
+    commandItem(t().reconnectAll, { type: 'reconnect', node }, unless(hasFault, t().needsFault)),
+  ];
 }
 
-function healItems(node: NodeId, { links }: View): readonly MenuItem[] {
-  return links
-    .filter(({ from, to, state }) => state !== 'open' && (from === node || to === node))
-    .map(({ from, to }) =>
-      now(t().heal(endName(from), endName(to)), { type: 'setLink', from, to, state: 'open' }),
-    );
+function disconnectItem(label: string, node: NodeId, peer: EndPoint, view: View): MenuItem {
+  const unavailable = unless(!isDisconnected(view, node, peer), t().isDisconnected);
+  return commandItem(label, { type: 'disconnect', node, peer }, unavailable);
 }
 
-function endName(end: EndPoint): string {
-  return typeof end === 'number' ? String(end) : end;
+function faultOf({ links }: View, from: EndPoint, to: EndPoint): LinkView | undefined {
+  return links.find((link) => link.from === from && link.to === to);
+}
+
+function isDisconnected(view: View, one: EndPoint, other: EndPoint): boolean {
+  return faultOf(view, one, other)?.state === 'cut' && faultOf(view, other, one)?.state === 'cut';
+}
+
+function linkItems(
+  { from, to }: { from: EndPoint; to: EndPoint },
+  view: View,
+): readonly MenuItem[] {
+  const [node, peer] = from === 'client' ? [to, from] : [from, to];
+  if (node === 'client' || !view.capabilities.network) return [];
+  const hasFault = (faultOf(view, from, to) ?? faultOf(view, to, from)) !== undefined;
+  return [
+    disconnectItem(t().disconnect, node, peer, view),
+    commandItem(t().reconnect, { type: 'reconnect', node, peer }, unless(hasFault, t().needsFault)),
+    directionMenu(from, to, view),
+    directionMenu(to, from, view),
+  ];
+}
+
+function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
+  const fault = faultOf(view, from, to);
+  const link = { type: 'setLink', from, to } as const;
+  return submenu(t().onlyDirection(nodeNamed(from), nodeNamed(to)), [
+    commandItem(
+      t().disconnect,
+      { ...link, state: 'cut' },
+      unless(fault?.state !== 'cut', t().isDisconnected),
+    ),
+    commandItem(
+      t().holdMessages,
+      { ...link, state: 'held' },
+      unless(fault?.state !== 'held', t().isHeld),
+    ),
+    formItem(t().addDelay, 'setLink', { from, to, state: 'open', delayMs: 1_000 }),
+    commandItem(
+      t().reconnect,
+      { ...link, state: 'open', delayMs: null },
+      unless(fault !== undefined, t().needsFault),
+    ),
+  ]);
+}
+
+function messageMenu(message: MessageView['id'], view: View): Menu {
+  const found = view.messages.find(({ id }) => id === message);
+  const items = [
+    commandItem(t().deliverNow, { type: 'deliverMessage', message }),
+    commandItem(t().delayOneSecond, { type: 'delayMessage', message, ms: 1_000 }),
+    formItem(t().delayBy, 'delayMessage', { message, ms: 5_000 }),
+    commandItem(t().hold, { type: 'delayMessage', message, ms: null }),
+    commandItem(t().drop, { type: 'dropMessage', message }),
+  ];
+  if (found !== undefined) {
+    return {
+      title: t().messageTitle(found.kind, nodeNamed(found.from), nodeNamed(found.to)),
+      items,
+    };
+  }
+  const unavailable = t().needsMessageInFlight;
+  return { title: t().pastMessageTitle, items: items.map((item) => ({ ...item, unavailable })) };
+}
+
+function producerItems(value: string): readonly MenuItem[] {
+  return [
+    ...['all', '1', '0'].map((acks) =>
+      commandItem(t().produceWithAcks(value, acks), { type: 'produce', acks, values: [value] }),
+    ),
+    formItem(t().produceWithOptions, 'produce'),
+  ];
+}
+
+function consumerItems({ capabilities, partition }: View): readonly MenuItem[] {
+  const broker: BrokerId | null = partition.leader;
+  return [
+    commandItem(t().readFromStart, { type: 'read', offset: 0, max: 0 }),
+    formItem(t().readWithOptions, 'read'),
+    ...(capabilities.network
+      ? [formItem(t().listOffsets, 'listOffsets', broker === null ? {} : { broker })]
+      : []),
+  ];
 }

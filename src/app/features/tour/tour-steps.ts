@@ -25,7 +25,7 @@ export const tourSteps = (): readonly TourStep[] => [
     text: t().everyFrameSaysWhich,
   },
   {
-    part: '[data-testid="free-play"], .strip',
+    part: '[data-testid="sandbox-bar"], .strip',
     title: t().yourMove,
     text: t().giveACommandAt,
   },

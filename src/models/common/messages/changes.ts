@@ -15,6 +15,8 @@ export const changes = messages('changes', {
   waiting: 'waiting requests',
   clock: (ms: Value) => `clock + ${ms}`,
   link: (from: Value, to: Value, was: Value, is: Value) => `link ${from} → ${to}: ${was} → ${is}`,
+  linkBothWays: (one: Value, other: Value, was: Value, is: Value) =>
+    `link ${one}–${other}: ${was} → ${is}`,
   client: 'client',
   controller: 'controller',
   delayed: (state: Value, delay: Value) => `${state}, ${delay}`,

@@ -16,6 +16,7 @@ export const changes: Translation<typeof english> = {
   waiting: '等待中的请求',
   clock: (ms) => `时钟 + ${ms}`,
   link: (from, to, was, is) => `链路 ${from} → ${to}：${was} → ${is}`,
+  linkBothWays: (one, other, was, is) => `链路 ${one}–${other}：${was} → ${is}`,
   client: '客户端',
   controller: 'controller',
   delayed: (state, delay) => `${state}，${delay}`,

@@ -1,4 +1,8 @@
 import { messages } from '../../../i18n/messages';
 
 /** What a link does with messages. */
-export const linkStates = messages('link-state', { open: 'open', held: 'held', cut: 'cut' });
+export const linkStates = messages('link-state', {
+  open: 'open',
+  held: 'held',
+  cut: 'disconnected',
+});

@@ -5,7 +5,7 @@ import { commandName, commandSentence } from '../../index';
 const SENTENCES: readonly (readonly [Command, string])[] = [
   [{ type: 'crash', node: 1 }, 'Crash broker 1.'],
   [{ type: 'crash', node: 1, keep: 2 }, 'Crash broker 1 and lose its records from offset 2 on.'],
-  [{ type: 'pause', node: 'controller' }, 'Freeze the controller.'],
+  [{ type: 'pause', node: 'controller' }, 'Pause the controller.'],
   [{ type: 'resume', node: 2 }, 'Let broker 2 resume.'],
   [{ type: 'start', node: 2 }, 'Start broker 2.'],
   [
@@ -14,7 +14,7 @@ const SENTENCES: readonly (readonly [Command, string])[] = [
   ],
   [{ type: 'shutdown', broker: 3 }, 'Shut broker 3 down in a controlled way.'],
   [{ type: 'loseLog', broker: 3 }, 'Delete the folder of the partition on broker 3.'],
-  [{ type: 'loseCleanShutdownFile', broker: 3 }, 'Delete the clean-shutdown file of broker 3.'],
+  [{ type: 'loseCleanShutdownFile', broker: 3 }, 'Delete the clean-shutdown marker of broker 3.'],
   [
     { type: 'alterConfig', name: 'unclean.leader.election.enable', value: 1 },
     'Set unclean.leader.election.enable to true.',
@@ -23,13 +23,17 @@ const SENTENCES: readonly (readonly [Command, string])[] = [
   [{ type: 'unregisterBroker', broker: 3 }, 'Unregister broker 3.'],
   [
     { type: 'setLink', from: 'client', to: 1, state: 'cut' },
-    'Cut the link from a client to broker 1.',
+    'Disconnect the link from a client to broker 1.',
   ],
   [
     { type: 'setLink', from: 1, to: 2, state: 'open', delayMs: 30 },
     'Open the link from broker 1 to broker 2 with a delay of 30 ms.',
   ],
-  [{ type: 'dropMessage', message: 4 }, 'Lose message 4.'],
+  [{ type: 'disconnect', node: 1 }, 'Isolate broker 1 from the rest of the cluster.'],
+  [{ type: 'disconnect', node: 1, peer: 2 }, 'Disconnect broker 1 from broker 2.'],
+  [{ type: 'reconnect', node: 1 }, 'Restore all connections of broker 1.'],
+  [{ type: 'reconnect', node: 1, peer: 'controller' }, 'Reconnect broker 1 to the controller.'],
+  [{ type: 'dropMessage', message: 4 }, 'Drop message 4.'],
   [{ type: 'delayMessage', message: 4, ms: null }, 'Hold message 4 back.'],
   [
     { type: 'setTimer', node: 1, timer: 'isr-expiration', ms: 0 },
@@ -61,6 +65,6 @@ describe('commandName for a cluster', () => {
     const types = [...new Set(SENTENCES.map(([{ type }]) => type))];
     const names = types.map(commandName);
     expect(new Set(names).size).toBe(types.length);
-    for (const name of names) expect(name.length).toBeLessThanOrEqual(16);
+    for (const name of names) expect(name.length).toBeLessThanOrEqual(28);
   });
 });

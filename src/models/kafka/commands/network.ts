@@ -1,12 +1,56 @@
 import * as v from 'valibot';
+import type { EndPoint, NodeId } from '../../../core/ids';
 import { milliseconds, nodeNamed } from '../../../i18n/words';
 import { labelText } from '../narration/message-label';
-import { duration, endPoint, signed } from '../../../input/schemas';
-import { defineCommand, type FormContext } from '../../common/command-definition';
+import { duration, endPoint, nodeId, signed } from '../../../input/schemas';
+import {
+  defineCommand,
+  type FieldProblem,
+  type FormContext,
+} from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 
 /** Commands for links and for single messages in flight. */
 export const NETWORK_COMMANDS = [
+  defineCommand({
+    schema: v.strictObject({
+      type: v.literal('disconnect'),
+      node: nodeId,
+      /** Absent: every other broker and the controller. Clients can still reach an isolated broker. */
+      peer: v.exactOptional(endPoint),
+    }),
+    name: () => t().disconnectName,
+    describe: ({ node, peer }) =>
+      peer === undefined
+        ? t().isolate(nodeNamed(node))
+        : t().disconnect(nodeNamed(node), nodeNamed(peer)),
+    form: ({ view }) => ({
+      node: { label: t().nodeLabel, start: view.brokers.at(-1)?.brokerId },
+      peer: { label: t().disconnectPeerLabel, hint: t().disconnectPeerHint },
+    }),
+    checkForm: differentEnds,
+    quick: true,
+  }),
+
+  defineCommand({
+    schema: v.strictObject({
+      type: v.literal('reconnect'),
+      node: nodeId,
+      /** Absent: everyone, clients included. */
+      peer: v.exactOptional(endPoint),
+    }),
+    name: () => t().reconnectName,
+    describe: ({ node, peer }) =>
+      peer === undefined
+        ? t().reconnectAll(nodeNamed(node))
+        : t().reconnect(nodeNamed(node), nodeNamed(peer)),
+    form: ({ view }) => ({
+      node: { label: t().nodeLabel, start: view.brokers.at(-1)?.brokerId },
+      peer: { label: t().reconnectPeerLabel, hint: t().reconnectPeerHint },
+    }),
+    checkForm: differentEnds,
+  }),
+
   defineCommand({
     // One direction of a link.
     schema: v.strictObject({
@@ -41,7 +85,6 @@ export const NETWORK_COMMANDS = [
       delayMs: { label: t().delayLabel, hint: t().delayHint },
     }),
     checkForm: ({ from, to }) => (from === to ? { field: 'to', reason: t().sameEnds } : null),
-    quick: true,
   }),
 
   defineCommand({
@@ -75,6 +118,10 @@ export const NETWORK_COMMANDS = [
     form: messageInput,
   }),
 ] as const;
+
+function differentEnds({ node, peer }: { node: NodeId; peer?: EndPoint }): FieldProblem | null {
+  return node === peer ? { field: 'peer', reason: t().sameEnds } : null;
+}
 
 function withDelay(delayMs: number | null | undefined): string {
   if (delayMs === undefined) return '';

@@ -3,7 +3,7 @@ import { braces } from '../../../i18n/words';
 import type { BrokerId } from '../../../core/ids';
 import type { Explanation } from '../../../core/model';
 import type { Registration } from '../../../core/controller-view';
-import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import { because, compare, compareKnown, condition, knownOrNull } from '../../../core/why';
 import { RULES } from '../rule-catalogue';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 import { electionComparisons, notElected } from './election';
@@ -102,10 +102,12 @@ function explainLeader(
     leaderEpoch,
   );
   if (leading === null || !newer.holds) {
+    const isDown = broker.process !== 'running' && broker.process !== 'paused';
     const leads = broker.process === 'running' ? t().leadsUnread : t().leadsNotRunning;
     return {
       sentence: leads(brokerId, leaderEpoch),
-      why: because(RULES.becomeLeader, newer),
+      // A broker that is down holds no leader epoch to compare.
+      why: because(RULES.becomeLeader, isDown ? condition('the broker is running', false) : newer),
       notes,
     };
   }

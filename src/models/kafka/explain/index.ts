@@ -6,6 +6,7 @@ import { brokerFacts } from './broker-facts';
 import { explainController, explainMetadata } from './controller';
 import { explainHighWatermark } from './high-watermark';
 import { explainIsr } from './isr';
+import { explainLink } from './link';
 import { explainMessage } from './message';
 import { explainParked } from './parked';
 import { explainRecord } from './record';
@@ -18,9 +19,10 @@ export function explain(state: KafkaState, selection: Selection): Explanation | 
   if (partition === null) return null;
   switch (selection.kind) {
     case 'frame':
-    case 'link':
-    case 'client':
+    case 'client': // The worker answers for clients, from the run's history.
       return null;
+    case 'link':
+      return explainLink(state, selection);
     case 'broker':
       return brokerWithFacts(state, partition, selection.broker);
     case 'isr':

@@ -87,6 +87,14 @@ export const clusterSentence = messages('cluster-sentence', {
     const messages = lost === 1 ? '1 message on the way is' : `${lost} messages on the way are`;
     return `The link from ${from} to ${to} is cut${lost === 0 ? '' : `; ${messages} lost`}.`;
   },
+  isolated: (node: Value) =>
+    `${node} is isolated from the rest of the cluster, but not from clients.`,
+  disconnected: (node: Value, peer: Value) =>
+    `${node} is disconnected from ${peer} in both directions.`,
+  reconnected: (node: Value, peer: Value) => `${node} is connected to ${peer} again.`,
+  allReconnected: (node: Value) => `${node} has all of its connections back.`,
+  messagesInFlightLost: (lost: number) =>
+    lost === 1 ? '1 message in flight is lost.' : `${lost} messages in flight are lost.`,
   linkOpen: (from: Value, to: Value, delay: Value | null) =>
     `The link from ${from} to ${to} is open${delay === null ? '' : ` and takes ${delay}`}.`,
 });

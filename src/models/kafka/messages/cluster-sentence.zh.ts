@@ -68,6 +68,11 @@ export const clusterSentence: Translation<typeof english> = {
     }，${fetches ? '并向它拉取' : '不拉取'}。`,
   linkCut: (from, to, lost) =>
     `从 ${from} 到 ${to} 的链路被切断${lost === 0 ? '' : `；在途的 ${lost} 条消息丢失`}。`,
+  isolated: (node) => `${node} 与集群的其余节点断开，与客户端的连接不受影响。`,
+  disconnected: (node, peer) => `${node} 与 ${peer} 之间双向断开。`,
+  reconnected: (node, peer) => `${node} 与 ${peer} 重新连通。`,
+  allReconnected: (node) => `${node} 的所有连接都已恢复。`,
+  messagesInFlightLost: (lost) => `在途的 ${lost} 条消息丢失。`,
   linkOpen: (from, to, delay) =>
     `从 ${from} 到 ${to} 的链路畅通${delay === null ? '' : `，耗时 ${delay}`}。`,
 };

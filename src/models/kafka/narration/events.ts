@@ -4,6 +4,7 @@ import type {
   BecameFollower,
   BecameLeader,
   ConfigChanged,
+  ConnectionChanged,
   LinkChanged,
   MessageChanged,
   NodeChanged,
@@ -34,7 +35,7 @@ import {
   storedSentence,
 } from './replication';
 import { runEndedSentence } from './run-ended';
-import { braces, capitalized, milliseconds, nodeNamed } from '../../../i18n/words';
+import { braces, capitalized, milliseconds, nodeNamed, paragraph } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
 
 /** What an event says, in one sentence. */
@@ -88,6 +89,8 @@ export function sentenceOf(
       return electionResponseSentence(event, before);
     case 'LinkChanged':
       return linkSentence(event);
+    case 'ConnectionChanged':
+      return connectionSentence(event);
     case 'MessageChanged':
       return messageSentence(event);
     case 'ClientAnswered':
@@ -215,6 +218,15 @@ function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
     default:
       return state satisfies never;
   }
+}
+
+function connectionSentence({ node, peer, connected, lost }: ConnectionChanged): string {
+  const name = capitalized(nodeNamed(node));
+  if (connected) {
+    return peer === null ? t().allReconnected(name) : t().reconnected(name, nodeNamed(peer));
+  }
+  const change = peer === null ? t().isolated(name) : t().disconnected(name, nodeNamed(peer));
+  return lost === 0 ? change : paragraph([change, t().messagesInFlightLost(lost)]);
 }
 
 function messageSentence({ kind, change, dueMs, ...message }: MessageChanged): string {

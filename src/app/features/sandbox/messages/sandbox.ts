@@ -1,43 +1,20 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** The command dialog, its preview and the menu of a selection. */
+/** The command dialog and the preview of a command. */
 export const sandbox = messages('sandbox', {
-  controller: 'Controller',
-  deliverNow: 'deliver now',
-  delayS: 'delay 1 s',
-  delay: 'delay…',
-  hold: 'hold',
-  drop: 'drop',
-  electThePreferredLeader: 'elect the preferred leader',
-  uncleanElection: 'unclean election',
-  alterConfig: 'alter config…',
-  pause: 'pause',
-  crash: 'crash',
-  resume: 'resume',
-  start: 'start',
-  promote: 'promote',
-  rejoin: 'rejoin',
-  removeFromIsr: 'remove from ISR',
-  crashLoseTheTail: 'crash, lose the tail…',
-  shutDown: 'shut down',
-  loseItsLog: 'lose its log',
-  loseItsCleanFile: 'lose its clean file',
-  produceToIt: 'produce to it…',
-  cut: (endName: string, endName2: string) => `cut ${endName} → ${endName2}`,
-  heal: (endName: string, endName2: string) => `heal ${endName} → ${endName2}`,
-  giveACommand: 'Give a command',
-  command: (commandName: Value) => `Command: ${commandName}`,
-  name: 'Name',
-  noCommandHasIn: (filter: Value) => `No command has “${filter}” in its name.`,
-  optional: ' (optional)',
-  theModelCouldNot: 'The model could not be asked.',
-  giveTheCommand: 'Give the command',
+  dialogTitle: 'Run a command',
+  formTitle: (name: Value) => `Command: ${name}`,
+  filterLabel: 'Name',
+  noMatch: (filter: Value) => `No command has “${filter}” in its name.`,
+  optionalField: (label: Value) => `${label} (optional)`,
+  previewFailed: 'The preview is not available.',
+  run: 'Run',
   otherCommand: 'Other command',
-  comesAfterFrame: (frame: number) =>
-    `The command comes after frame ${frame}: from here to there all happens at once.`,
-  whatTheModelWould: 'What the model would say',
-  andMoreTheLast: (rest: Value) => `… and ${rest} more, the last:`,
-  nothingChangesAtOnce: 'Nothing changes at once.',
-  ifNothingElseIsDone: (milliseconds: Value, sentence: Value) =>
-    `If nothing else is done, after ${milliseconds}: ${sentence}`,
+  runsAfterFrame: (frame: Value) =>
+    `The command runs after frame ${frame}, because the events up to that frame are atomic.`,
+  previewHeading: 'What will happen',
+  moreEvents: (count: Value) => `… and ${count} more, ending with:`,
+  noImmediateChange: 'Nothing changes immediately.',
+  laterResponse: (time: Value, sentence: Value) =>
+    `After ${time}, if nothing else is done: ${sentence}`,
 });

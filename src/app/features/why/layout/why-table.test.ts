@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { about, compare, condition } from '../../../../core/why';
+import { about, compare, compareKnown, condition } from '../../../../core/why';
 import { whyTable } from './why-table';
 
 test('a comparison that failed is written the way it is true', () => {
@@ -29,5 +29,16 @@ test('several subjects with the same comparisons become a matrix, others follow 
 test('a condition is answered with yes or no', () => {
   expect(whyTable([condition('not fenced', false)]).rows).toEqual([
     { title: 'not fenced', cells: [{ holds: false, text: 'no' }] },
+  ]);
+});
+
+test('a number that is not known is named, and not ranked against another', () => {
+  const { rows } = whyTable([
+    compareKnown('LEO', null, '>=', 'HW', 0),
+    compareKnown('registered epoch', 1, '>', 'own epoch', null),
+  ]);
+  expect(rows.flatMap(({ cells }) => cells)).toEqual([
+    { holds: false, text: 'LEO: unknown' },
+    { holds: true, text: 'own epoch: unknown' },
   ]);
 });

@@ -43,6 +43,11 @@ function nameOf({ left, operator, right }: Comparison): string {
 
 function cellOf({ left, operator, right, holds }: Comparison): WhyCell {
   if (right.name === '') return { holds, text: grouped(left.value) };
+  // A number that is not known is neither above nor below another.
+  const unknown = [left, right].find(({ value }) => typeof value === 'string');
+  if (unknown !== undefined && operator !== '=' && operator !== '!=') {
+    return { holds, text: `${unknown.name}: ${unknown.value}` };
+  }
   const sign = SIGN[holds ? operator : OPPOSITE[operator]];
   return { holds, text: `${grouped(left.value)} ${sign} ${grouped(right.value)}` };
 }

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { sandboxBar as t } from './messages/sandbox-bar';
+
+  /** Says that the open run is a branch, and leads back to where it began. Shows nothing for any other run. */
+  const { session, runs } = getRunContext();
+  const origin = $derived(session.run?.origin ?? null);
+</script>
+
+<div role="status">
+  {#if origin !== null}
+    {@const { runId, frame, isLesson } = origin}
+    <p data-testid="branch-notice">
+      {isLesson ? t().branchOfLesson : t().branchOfRun}
+      <button
+        type="button"
+        onclick={() => {
+          runs.openRun(runId, frame);
+        }}>{isLesson ? t().backToLesson : t().backToRun}</button
+      >
+    </p>
+  {/if}
+</div>
+
+<style>
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: center;
+    gap: 2px 12px;
+    margin: 0;
+    padding: 4px 12px;
+    background: var(--isr);
+    font-size: 14px;
+  }
+  button {
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,327 @@
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+  import { getRunContext } from '../../run/context';
+  import { rememberFocus } from '../../ui/keep-focus';
+  import { placePopup, type Box } from './layout/placement';
+  import type { MenuItem } from './menu';
+  import MenuPreview from './MenuPreview.svelte';
+
+  /** A popup menu of commands, with one level of submenus and a preview of the focused item. */
+  const {
+    title,
+    items,
+    anchor,
+    beside,
+    onclose,
+  }: {
+    title: string;
+    items: readonly MenuItem[];
+    /** The menu opens next to this and never covers it. */
+    anchor: Box;
+    /** Whether it prefers the side of the anchor to the space below or above. */
+    beside: boolean;
+    onclose: () => void;
+  } = $props();
+  const { commands, player } = getRunContext();
+
+  const MARGIN = 8;
+  /** Below this window width there is no room beside the menu, so the preview is docked at the bottom. */
+  const DOCK_BELOW = 1024;
+  const DOCK_HEIGHT = 150;
+
+  let layer: HTMLDialogElement;
+  const panels: (HTMLElement | null)[] = $state([]);
+  /** The index of the item whose submenu is open. */
+  let expanded = $state<number | null>(null);
+  /** The focused item. Level 0 is the menu, and level 1 its submenu. */
+  let active = $state.raw<{ level: number; index: number } | null>(null);
+  /** A finger cannot hover, so a tap shows the preview, and the preview has the button that runs the command. */
+  let touched = $state(false);
+
+  const submenu = $derived(expanded === null ? undefined : items[expanded]);
+  const levels = $derived(
+    submenu?.action.kind === 'submenu' ? [items, submenu.action.items] : [items],
+  );
+  const activeItem = $derived(active === null ? undefined : levels[active.level]?.[active.index]);
+  const docked = $derived((innerWidth.current ?? 0) < DOCK_BELOW);
+  const viewport: Box = $derived({
+    left: MARGIN,
+    top: MARGIN,
+    right: (innerWidth.current ?? 0) - MARGIN,
+    bottom: (innerHeight.current ?? 0) - MARGIN - (docked ? DOCK_HEIGHT : 0),
+  });
+
+  const restoreFocus = rememberFocus();
+
+  onMount(() => {
+    focusItem(0, 0);
+  });
+
+  function close(): void {
+    layer.close();
+    restoreFocus();
+    onclose();
+  }
+
+  function itemElement(level: number, index: number): HTMLElement | undefined {
+    return panels[level]?.querySelectorAll<HTMLElement>('[role="menuitem"]')[index];
+  }
+
+  function focusItem(level: number, index: number): void {
+    itemElement(level, index)?.focus();
+  }
+
+  /** The width of the open panels, at the height of one item. */
+  function rowOf(level: number, index: number): Box {
+    const boxes = panels.slice(0, level + 1).flatMap((open) => open?.getBoundingClientRect() ?? []);
+    const { top, bottom } = itemElement(level, index)?.getBoundingClientRect() ?? anchor;
+    const left = Math.min(...boxes.map((box) => box.left)) - 4;
+    return { left, right: Math.max(...boxes.map((box) => box.right)) + 4, top, bottom };
+  }
+
+  function place(popup: HTMLElement, next: Box, isBeside = true): void {
+    // A popup cannot be measured while its dialog is closed.
+    if (!layer.open) layer.showModal();
+    const size = { width: popup.offsetWidth, height: popup.scrollHeight + 2 };
+    const at = placePopup({ size, anchor: next, bounds: viewport, beside: isBeside });
+    popup.style.left = `${at.left}px`;
+    popup.style.top = `${at.top}px`;
+    popup.style.maxHeight = `${at.maxHeight}px`;
+  }
+
+  /** Attachment that keeps the preview beside the focused item while its text arrives. */
+  function followActiveItem(preview: HTMLElement): (() => void) | undefined {
+    if (docked || active === null) return undefined;
+    const row = rowOf(active.level, active.index);
+    const observer = new ResizeObserver(() => {
+      place(preview, row);
+    });
+    observer.observe(preview);
+    return () => {
+      observer.disconnect();
+      preview.removeAttribute('style');
+    };
+  }
+
+  async function expand(index: number): Promise<void> {
+    expanded = index;
+    await tick();
+    focusItem(1, 0);
+  }
+
+  function collapse(): void {
+    if (expanded !== null) focusItem(0, expanded);
+    expanded = null;
+  }
+
+  function choose({ action, unavailable }: MenuItem, index: number): void {
+    if (unavailable !== undefined) return;
+    if (action.kind === 'submenu') {
+      void expand(index);
+      return;
+    }
+    close();
+    if (action.kind === 'call') action.call();
+    else if (action.kind === 'form') commands.choose(action.type, action.values);
+    else {
+      // By the end of a replay the message would have arrived.
+      if ('message' in action.command) player.stop();
+      commands.perform(action.command);
+    }
+  }
+
+  function keydown(event: KeyboardEvent, level: number): void {
+    const list = levels[level] ?? [];
+    const index = active?.level === level ? active.index : 0;
+    const item = list[index];
+    const { key } = event;
+    const targets: Record<string, number> = {
+      ArrowDown: (index + 1) % list.length,
+      ArrowUp: (index + list.length - 1) % list.length,
+      Home: 0,
+      End: list.length - 1,
+    };
+    const target = targets[key] ?? startingWith(key, list, index);
+    if (target !== undefined) focusItem(level, target);
+    else if (key === 'ArrowRight' && item?.action.kind === 'submenu') choose(item, index);
+    else if (level === 1 && (key === 'ArrowLeft' || key === 'Escape')) collapse();
+    else if (key === 'Escape' || key === 'Tab') close();
+    else {
+      // The key that opened the menu must not also choose its first item by being held down.
+      if (event.repeat) event.preventDefault();
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** The next item after `index` whose label starts with a typed letter. */
+  function startingWith(key: string, list: readonly MenuItem[], index: number): number | undefined {
+    if (!/^\p{L}$/u.test(key)) return undefined;
+    return list
+      .map((_, step) => (index + 1 + step) % list.length)
+      .find((at) => list[at]?.label.toLowerCase().startsWith(key.toLowerCase()));
+  }
+</script>
+
+<!-- A modal dialog gives the top layer and an inert page. Its keyboard handling is on the menus inside. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
+<dialog
+  bind:this={layer}
+  aria-label={title}
+  oncancel={(event) => {
+    event.preventDefault();
+    close();
+  }}
+  onpointerdown={({ pointerType }) => {
+    touched = pointerType !== 'mouse';
+  }}
+  onmousedown={(event) => {
+    // Keeps the focus in the menu.
+    if (event.target === layer) event.preventDefault();
+  }}
+  onclick={({ target, detail }) => {
+    // The second click of a double click on the stage leaves the menu open.
+    if (target === layer && detail < 2) close();
+  }}
+>
+  {#each levels as list, level (level)}
+    <div
+      bind:this={panels[level]}
+      class="popup"
+      role="menu"
+      tabindex="-1"
+      aria-label={level === 0 ? title : submenu?.label}
+      data-testid={level === 0 ? 'menu' : 'submenu'}
+      onkeydown={(event) => {
+        keydown(event, level);
+      }}
+      {@attach (panel) => {
+        if (level === 0) place(panel, anchor, beside);
+        else if (expanded !== null) place(panel, rowOf(0, expanded));
+      }}
+    >
+      {#if level === 0}<div class="title" aria-hidden="true">{title}</div>{/if}
+      {#each list as item, index (index)}
+        {@const opens = item.action.kind === 'submenu'}
+        {@const isActive = active?.level === level && active.index === index}
+        <button
+          type="button"
+          role="menuitem"
+          class:active={isActive || (opens && expanded === index)}
+          tabindex={isActive ? 0 : -1}
+          aria-disabled={item.unavailable !== undefined}
+          aria-haspopup={opens ? 'menu' : undefined}
+          aria-expanded={opens ? expanded === index : undefined}
+          onfocus={() => {
+            active = { level, index };
+          }}
+          onpointermove={({ currentTarget, pointerType }) => {
+            if (pointerType === 'mouse') currentTarget.focus({ preventScroll: true });
+          }}
+          onclick={({ currentTarget, detail }) => {
+            // Safari does not focus a button that is clicked.
+            currentTarget.focus();
+            if (level === 0 && !opens) expanded = null;
+            const asksFirst = touched && detail > 0 && item.action.kind === 'command';
+            if (!asksFirst) choose(item, index);
+          }}
+        >
+          {item.label}{#if opens}<span aria-hidden="true">›</span>{/if}
+        </button>
+      {/each}
+    </div>
+  {/each}
+  <div
+    class="popup preview"
+    class:docked
+    aria-live="polite"
+    data-testid="action-preview"
+    {@attach followActiveItem}
+  >
+    {#if activeItem !== undefined}<MenuPreview
+        item={activeItem}
+        onrun={touched
+          ? () => {
+              choose(activeItem, 0);
+            }
+          : null}
+      />{/if}
+  </div>
+</dialog>
+
+<style>
+  dialog {
+    inset: 0;
+    width: 100%;
+    max-width: none;
+    height: 100%;
+    max-height: none;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    overscroll-behavior: contain;
+  }
+  dialog::backdrop {
+    background: none;
+  }
+  .popup {
+    position: fixed;
+    width: min(264px, 100vw - 16px);
+    padding: 5px;
+    overflow-y: auto;
+    overscroll-behavior: contain;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+    box-shadow: 0 6px 20px rgb(0 0 0 / 18%);
+    font-size: 14px;
+  }
+  .title {
+    padding: 4px 10px;
+    color: var(--ink2);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    width: 100%;
+    min-height: 32px;
+    padding: 4px 10px;
+    border: 0;
+    background: none;
+    font-size: 14px;
+    text-align: left;
+    outline-offset: -2px;
+  }
+  .active {
+    background: var(--isr);
+  }
+  [aria-disabled='true'] {
+    color: var(--ink3);
+    cursor: default;
+  }
+  .preview {
+    width: 290px;
+    padding: 10px 12px;
+  }
+  .preview:not(:has(:global(*))) {
+    visibility: hidden;
+  }
+  .docked {
+    inset: auto 8px 8px;
+    width: auto;
+    max-height: calc(100% - 16px);
+  }
+  @media (pointer: coarse) {
+    button {
+      min-height: 44px;
+    }
+  }
+</style>

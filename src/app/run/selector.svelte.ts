@@ -1,0 +1,92 @@
+import type { Selection } from '../../core/model';
+import type { Player } from './player.svelte';
+import type { Session } from './session.svelte';
+
+/** A point in the viewport, in px. */
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+const HAS_MENU: ReadonlySet<Selection['kind']> = new Set([
+  'broker',
+  'controller',
+  'link',
+  'message',
+  'client',
+]);
+
+/** Selects what the user clicks or opens its menu, and stops playback where that is needed. */
+export class Selector {
+  /** What the action menu is open for, and where. */
+  menuTarget = $state.raw<{ selection: Selection; anchor: Point } | null>(null);
+
+  constructor(
+    private readonly session: Session,
+    private readonly player: Player,
+    private readonly onselect?: () => void,
+  ) {}
+
+  /** What the stage marks as selected. */
+  get highlighted(): Selection {
+    return this.menuTarget?.selection ?? this.session.selection;
+  }
+
+  /** Handles a click on a stage that has an ActionMenu: opens the menu if the thing has actions, or else selects it. */
+  readonly activate = (selection: Selection, anchor?: Point): void => {
+    const { session } = this;
+    // Without a network, the messages on the stage only illustrate the frame's event.
+    if (selection.kind === 'message' && session.moment?.frame.view.capabilities.network !== true) {
+      this.inspect({ kind: 'frame' });
+    } else if (anchor === undefined || !HAS_MENU.has(selection.kind)) this.select(selection);
+    else {
+      if (selection.kind === 'message') this.catchMessage(selection.message);
+      else if (!this.player.replaying) this.player.stop();
+      this.menuTarget = { selection, anchor };
+    }
+  };
+
+  readonly closeMenu = (): void => {
+    this.menuTarget = null;
+  };
+
+  /** Selects something, and keeps it selected if it already is. */
+  readonly inspect = (selection: Selection): void => {
+    if (this.isSelected(selection)) this.onselect?.();
+    else this.select(selection);
+  };
+
+  /** Selects something in the current frame, or deselects it if it is already selected. */
+  readonly select = (selection: Selection): void => {
+    // A replay continues, so that a command from the selection's menu runs after it. A message would be gone by then.
+    if (!this.player.replaying || selection.kind === 'message') this.player.stop();
+    this.onselect?.();
+    void this.session.select(selection);
+  };
+
+  /** Moves to a frame and selects something there. Null means the current frame. */
+  readonly selectAt = (selection: Selection, frame: number | null): void => {
+    if (frame === null || frame === this.session.index) {
+      this.select(selection);
+      return;
+    }
+    this.onselect?.();
+    this.player.seek(frame);
+    if (!this.isSelected(selection)) void this.session.select(selection);
+  };
+
+  private isSelected(selection: Selection): boolean {
+    return JSON.stringify(selection) === JSON.stringify(this.session.selection);
+  }
+
+  /** Stops at a frame that has the message in flight. One caught between two frames may have arrived in the later one. */
+  private catchMessage(id: number): void {
+    const { before = null, frame = null } = this.session.moment ?? {};
+    const [wasInFlight, isInFlight] = [before, frame].map((at) =>
+      at?.view.messages.some((message) => message.id === id),
+    );
+    if (before !== null && wasInFlight === true && isInFlight !== true)
+      this.player.seek(before.index);
+    else this.player.stop();
+  }
+}

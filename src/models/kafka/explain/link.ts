@@ -1,0 +1,49 @@
+import type { EndPoint } from '../../../core/ids';
+import type { Explanation, Fact } from '../../../core/model';
+import { because } from '../../../core/why';
+import { milliseconds, nodeNamed } from '../../../i18n/words';
+import { linkStates } from '../../common/messages/link-state';
+import { kafkaLink as t } from '../messages/kafka-link';
+import { RULES } from '../rule-catalogue';
+import { linkOf } from '../rules/links';
+import type { KafkaState } from '../state';
+
+interface Direction {
+  readonly from: EndPoint;
+  readonly to: EndPoint;
+}
+
+/** What a link does with messages in each direction, and what depends on it. */
+export function explainLink(state: KafkaState, { from, to }: Direction): Explanation {
+  const directions = [
+    { from, to },
+    { from: to, to: from },
+  ];
+  const [there, back] = directions.map((way) => linkOf(state, way.from, way.to)?.state ?? 'open');
+  const sentence = there === back && there !== undefined ? t()[there] : t().asymmetric;
+  const ends = [from, to];
+  const carries = ends.includes('client')
+    ? t().carriesClientRequests
+    : ends.includes('controller')
+      ? t().carriesHeartbeats(milliseconds(state.settings.brokerSessionTimeoutMs))
+      : t().carriesFetches(milliseconds(state.config.replicaLagTimeMaxMs));
+  return {
+    sentence: sentence(nodeNamed(from), nodeNamed(to)),
+    why: because(RULES.network),
+    notes: [carries, ...(there === 'cut' || back === 'cut' ? [t().senderIsNotTold] : [])],
+    facts: directions.map((direction) => directionFact(state, direction)),
+  };
+}
+
+function directionFact(state: KafkaState, { from, to }: Direction): Fact {
+  const link = linkOf(state, from, to);
+  const name = t().direction(nodeNamed(from), nodeNamed(to));
+  const status = linkStates()[link?.state ?? 'open'];
+  const { length } = state.messages.filter((message) => message.from === from && message.to === to);
+  const delayMs = link?.delayMs ?? null;
+  const value =
+    delayMs === null
+      ? t().status(status, length)
+      : t().statusWithDelay(status, milliseconds(delayMs), length);
+  return { name, value };
+}

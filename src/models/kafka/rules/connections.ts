@@ -1,0 +1,67 @@
+// Rules in this file, stated in docs/rules.md:
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
+import type { CommandOf } from '../../../core/command';
+import type { EndPoint, NodeId } from '../../../core/ids';
+import type { LinkView } from '../../../core/view';
+import { because } from '../../../core/why';
+import { kafkaRejections as t } from '../messages/kafka-rejections';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+import { isKnown, notApplicable } from './command-guards';
+import { linkOf } from './links';
+
+type ConnectionCommand = CommandOf<'disconnect' | 'reconnect'>;
+
+/** Whether the command names two different, existing ends. If not, this emits the rejection. */
+export function hasKnownEnds(sim: Sim, { type, node, peer }: ConnectionCommand): boolean {
+  if (!isKnown(sim, type, node)) return false;
+  if (peer !== node) return peer === undefined || isKnown(sim, type, peer);
+  notApplicable(sim, type, t().sameEnds);
+  return false;
+}
+
+/** Drops everything that is sent between a node and its peers, in both directions, including messages in flight. */
+export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
+  const { node, peer = null } = command;
+  const peers = peer === null ? otherNodes(sim, node) : [peer];
+  const isAffected = between(node, peers);
+  const disconnected = (from: EndPoint, to: EndPoint): LinkView => {
+    const delayMs = linkOf(sim.state, from, to)?.delayMs ?? null;
+    return { from, to, state: 'cut', delayMs };
+  };
+  const { links, messages } = sim.state;
+  sim.update({
+    links: [
+      ...links.filter((link) => !isAffected(link)),
+      ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
+    ],
+  });
+  sim.update({ messages: messages.filter((message) => !isAffected(message)) });
+  const lost = messages.length - sim.state.messages.length;
+  sim.emit(
+    { type: 'ConnectionChanged', node, peer, connected: false, lost },
+    because(RULES.network),
+  );
+}
+
+/** Removes every network fault between a node and its peers: disconnections, holds and delays. */
+export function reconnect(sim: Sim, command: CommandOf<'reconnect'>): void {
+  const { node, peer = null } = command;
+  const isAffected = between(node, peer === null ? [...otherNodes(sim, node), 'client'] : [peer]);
+  sim.update({ links: sim.state.links.filter((link) => !isAffected(link)) });
+  sim.emit(
+    { type: 'ConnectionChanged', node, peer, connected: true, lost: 0 },
+    because(RULES.network),
+  );
+}
+
+function otherNodes(sim: Sim, node: NodeId): readonly NodeId[] {
+  const nodes: NodeId[] = [...sim.state.brokers.map(({ brokerId }) => brokerId), 'controller'];
+  return nodes.filter((other) => other !== node);
+}
+
+function between(node: NodeId, peers: readonly EndPoint[]) {
+  return ({ from, to }: { from: EndPoint; to: EndPoint }): boolean =>
+    (from === node && peers.includes(to)) || (to === node && peers.includes(from));
+}
