@@ -50,8 +50,6 @@ export interface Scenario<Label extends string = string> {
   readonly modelId: string;
   /** What it is taken from: incidents, recorded runs, proposals. */
   readonly sources?: readonly Source[];
-  /** The teaching runs of specs/kafka.md 5.3 that it plays, `SC-1` to `SC-21`; the coverage test counts them. */
-  readonly covers?: readonly string[];
   /** The internals that its texts mention. The stage shows them at the Basic level too. */
   readonly internals?: readonly Internal[];
   /** The situations that it demonstrates. */
