@@ -1,0 +1,125 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { scenarios } from '../../lessons/catalogue';
+import { Player } from './player.svelte';
+import { Session } from './session.svelte';
+import { realSimulator } from './testing/real-simulator';
+
+const PAINT_MS = 16;
+
+beforeEach(() => {
+  vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
+    setTimeout(() => {
+      paint(performance.now());
+    }, PAINT_MS),
+  );
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** A scenario at its start, on a fake clock. */
+async function open({ reducedMotion = false, asks = false } = {}) {
+  const session = new Session(realSimulator(undefined, { scenarios }).simulator);
+  await session.start({ type: 'openScenario', scenarioId: 'slow-follower', at: 0 });
+  const { run } = session;
+  if (run === null) throw new Error('the scenario did not open');
+  const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  const player = new Player(session, { reducedMotion: () => reducedMotion, asks: () => asks });
+  const step = run.beats.find(({ frame }) => frame > 0)?.frame ?? 0;
+  const stepMs = durations.slice(0, step + 1).reduce((sum, ms) => sum + ms, 0);
+  return { session, player, run, durations, step, stepMs };
+}
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+test.each([
+  { speed: 1, rate: 0.5 },
+  { speed: 2, rate: 1 },
+  { speed: 5, rate: 8 },
+] as const)('Next plays to the next step without a pause, at $rate x', async ({ speed, rate }) => {
+  const { session, player, step, stepMs } = await open();
+  player.setSpeed(speed);
+  player.playToNextStep();
+  await pass(stepMs / rate - 2 * PAINT_MS);
+  expect(session.position).toBeLessThan(step);
+  await pass(3 * PAINT_MS);
+  expect([session.position, player.playing, player.moving]).toEqual([step, false, false]);
+});
+
+test('Next on the way to a step jumps there', async () => {
+  const { session, player, step } = await open();
+  player.playToNextStep();
+  await pass(300);
+  player.playToNextStep();
+  await pass(1_000);
+  expect([session.position, player.playing]).toEqual([step, false]);
+});
+
+test('playing stays at a step for its narration, and then goes on to the end', async () => {
+  const { session, player, step, stepMs } = await open();
+  player.toggle();
+  await pass(stepMs + 500);
+  expect([session.position, player.playing, player.moving]).toEqual([step, true, false]);
+  await vi.runAllTimersAsync();
+  expect([session.position, player.playing]).toEqual([session.lastFrame, false]);
+});
+
+test('playing stops at a question', async () => {
+  const { session, player, run } = await open({ asks: true });
+  player.toggle();
+  await vi.runAllTimersAsync();
+  expect(session.position).toBe(run.questions.find(({ askedAt }) => askedAt > 0)?.askedAt);
+});
+
+test('a pause leaves a message in flight, and schedules no more work', async () => {
+  const { session, player } = await open();
+  player.toggle();
+  await pass(400);
+  player.toggle();
+  const { position } = session;
+  expect(Number.isInteger(position)).toBe(false);
+  await pass(2_000);
+  expect([session.position, vi.getTimerCount()]).toEqual([position, 0]);
+  player.toggle();
+  await pass(2 * PAINT_MS);
+  expect(session.position - position).toBeCloseTo(0.04, 1);
+});
+
+test('from a paused transition, the arrow keys go to the frame on either side', async () => {
+  const { session, player } = await open();
+  player.seek(1.5);
+  player.step(1);
+  await vi.runAllTimersAsync();
+  expect(session.position).toBe(2);
+  player.seek(1.5);
+  player.step(-1);
+  expect(session.position).toBe(1);
+});
+
+test('each press of an arrow key counts, also during an animation', async () => {
+  const { session, player } = await open();
+  for (let press = 0; press < 5; press += 1) player.step(1);
+  await vi.runAllTimersAsync();
+  expect(session.position).toBe(5);
+});
+
+test('with reduced motion, playing shows every frame and nothing between them', async () => {
+  const { session, player, step } = await open({ reducedMotion: true });
+  const seek = vi.spyOn(session, 'seek');
+  player.playToNextStep();
+  await vi.runAllTimersAsync();
+  expect(seek.mock.calls.flat()).toEqual(Array.from({ length: step }, (_, index) => index + 1));
+});
+
+test("a command's replay starts before its first frame", async () => {
+  const { session, player } = await open();
+  await session.perform({ type: 'crash', node: 3 }, () => {
+    player.replay();
+  });
+  expect(session.position).toBeCloseTo(0);
+  await vi.runAllTimersAsync();
+  expect([session.position, player.replaying]).toEqual([session.lastFrame, false]);
+});
