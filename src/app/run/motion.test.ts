@@ -84,6 +84,20 @@ describe("one record's journey", () => {
     expect(sumOf(phasesOf(journey))).toBeLessThan(4_500);
   });
 
+  test('ends at a consumer, whose response carries the record', async () => {
+    const read: Command = { type: 'read', offset: 0, max: 10 };
+    const runs = [
+      await kafka([PRODUCE, wait(10), read, wait(10)]),
+      await miniKafka([PRODUCE, { type: 'fetchFollowers' }, read]),
+    ];
+    for (const frames of runs) {
+      expect(phasesOf(frames).flatMap(travelling).at(-1)?.message).toMatchObject({
+        kind: 'ClientReply',
+        records: [{ value: 'a', offset: 0, leaderEpoch: 0 }],
+      });
+    }
+  });
+
   test('is seen in full on links without a delay', async () => {
     const frames = await kafka([
       { type: 'setLink', from: 1, to: 2, state: 'open', delayMs: 0 },
@@ -91,7 +105,11 @@ describe("one record's journey", () => {
       PRODUCE,
       wait(10),
     ]);
-    expect(wavesOf(frames).slice(0, 3)).toEqual(['Produce client>1', 'FetchReply 1>2', 'Fetch 2>1']);
+    expect(wavesOf(frames).slice(0, 3)).toEqual([
+      'Produce client>1',
+      'FetchReply 1>2',
+      'Fetch 2>1',
+    ]);
   });
 });
 

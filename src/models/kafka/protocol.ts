@@ -3,7 +3,7 @@ import type { ClientAnswered, EpochEnd } from './events';
 import type { Acks } from '../../core/event';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
 import type { ErrorCode } from '../../core/error-codes';
-import type { Batch, ProducerStamp, RecordValue } from '../../core/log';
+import type { Batch, LogRecord, ProducerStamp, RecordValue } from '../../core/log';
 import type { Registration } from '../../core/controller-view';
 import type { Why } from '../../core/why';
 import type { MetadataImage } from './metadata-image';
@@ -49,7 +49,9 @@ export type Content =
       readonly kind: 'ClientReply';
       readonly answer: ClientAnswered;
       readonly why: Why;
+      /** Only shown: the leader epoch in the request, and the first records with their offsets and epochs. */
       readonly requestLeaderEpoch: LeaderEpoch | null;
+      readonly records: readonly LogRecord[];
     }
   | { readonly kind: 'AlterConfig'; readonly command: CommandOf<'alterConfig'> }
   | {

@@ -108,11 +108,7 @@ function read(event: EventOf<'RecordsRead' | 'ReadRejected'>): readonly Content[
   if (event.type === 'ReadRejected') {
     return [request, toClient('ClientReply', event, errorOf(event))];
   }
-  const records = event.records.slice(0, MESSAGE_RECORDS_SHOWN).map((record) => ({
-    value: record.value,
-    offset: record.offset,
-    leaderEpoch: record.leaderEpoch,
-  }));
+  const records = event.records.slice(0, MESSAGE_RECORDS_SHOWN);
   return [request, { ...toClient('ClientReply', event, { says: 'answer' }), records }];
 }
 

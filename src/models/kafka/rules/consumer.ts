@@ -10,6 +10,7 @@
 
 import type { ClientAnswered } from '../events';
 import type { BrokerId } from '../../../core/ids';
+import { MESSAGE_RECORDS_SHOWN } from '../../../core/limits';
 import { recordsBetween } from '../../../core/log';
 import { because, compare, type Why } from '../../../core/why';
 import { endOffsetFor } from './epoch-cache';
@@ -35,11 +36,14 @@ const NOTHING: Answer = {
 export function serveClient(sim: Sim, brokerId: BrokerId, content: ClientRequestContent): void {
   const { request, api } = content;
   const { answer, why } = answerOf(sim.broker(brokerId), content);
+  const from = content.offset;
+  const to = from + Math.min(answer.values.length, MESSAGE_RECORDS_SHOWN);
   sim.send(brokerId, 'client', {
     kind: 'ClientReply',
     answer: { type: 'ClientAnswered', request, api, broker: brokerId, ...answer },
     why,
     requestLeaderEpoch: content.currentLeaderEpoch,
+    records: to > from ? recordsBetween(sim.broker(brokerId).disk.log, { from, to }) : [],
   });
 }
 
