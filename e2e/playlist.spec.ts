@@ -39,6 +39,22 @@ async function linkOf(page: Page): Promise<string> {
   return await page.getByLabel('Link of this playlist').inputValue();
 }
 
+test('removing an item keeps the focus in the list, and can be undone with its note', async ({
+  simulator,
+}) => {
+  const { page } = simulator;
+  await make(simulator);
+  await page.getByRole('button', { name: 'Take 2, shrink out' }).dblclick();
+  expect(await beats(page)).toEqual(['append', 'refuse', 'healthy', 'waits']);
+  await page.getByRole('button', { name: 'Take 4, waits out' }).press('Enter');
+  await expect(page.getByRole('button', { name: 'Undo the removal of “waits”' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: 'Take 4, waits out' })).toBeFocused();
+  await page.getByRole('button', { name: 'Undo the removal of “shrink”' }).click();
+  expect(await beats(page)).toEqual(['append', 'shrink', 'refuse', 'healthy', 'waits']);
+  await expect(page.getByLabel('Note at 2, shrink')).toHaveValue('Why may it leave?');
+});
+
 test('a playlist can be created and reordered, and survives a reload', async ({ simulator }) => {
   const { page } = simulator;
   await make(simulator);

@@ -104,7 +104,7 @@
   <p><input class="link" aria-label={t().linkOfThisPlaylist} readonly value={link} /></p>
 {/if}
 <p class="count">{t().keptInThisBrowser(t().beats(playlist.items.length))}</p>
-<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />
+{#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
 <PlaylistAdd
   {catalogue}
   start={run?.scenarioId ?? null}

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import { tick } from 'svelte';
-  import type { Playlist } from './playlist';
-  import { PLAYLIST_NOTE_MAX } from './limits';
+  import type { Playlist, PlaylistItem } from './playlist';
+  import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
-  import { moved, noted, without } from './edit';
+  import { inserted, moved, noted, without } from './edit';
   import { stepName, itemProblem, playlistProblem, scenarioName } from './labels';
   import type { PlaylistPosition } from '../present/window-messages';
 
@@ -28,19 +28,62 @@
   async function move(at: number, by: -1 | 1): Promise<void> {
     onchange?.(moved(playlist, at, by));
     await tick();
-    const buttons = list?.children[at + by]?.querySelectorAll<HTMLButtonElement>('.move');
+    const buttons = rowAt(at + by)?.querySelectorAll<HTMLButtonElement>('.move');
     const [earlier, later] = buttons ?? [];
     const wanted = by === -1 ? earlier : later;
     (wanted?.disabled === true ? (by === -1 ? later : earlier) : wanted)?.focus();
   }
+
+  /** The items removed so far, oldest first. The newest leaves a row with an Undo button in its place. */
+  let removed = $state.raw<readonly { at: number; item: PlaylistItem }[]>([]);
+  const lastRemoved = $derived(removed.at(-1));
+  const undoRowAt = $derived(lastRemoved && Math.min(lastRemoved.at, items.length));
+  const isFull = $derived(items.length >= PLAYLIST_ITEMS_MAX);
+
+  function rowAt(at: number): Element | undefined {
+    return list?.querySelectorAll('.item')[at];
+  }
+
+  async function remove(at: number, item: PlaylistItem): Promise<void> {
+    removed = [...removed, { at, item }];
+    onchange?.(without(playlist, at));
+    await tick();
+    list?.querySelector<HTMLElement>('.undo')?.focus();
+  }
+
+  async function undo(at: number, item: PlaylistItem): Promise<void> {
+    if (isFull) return;
+    removed = removed.slice(0, -1);
+    onchange?.(inserted(playlist, at, item));
+    await tick();
+    rowAt(at)?.querySelector<HTMLElement>('.remove')?.focus();
+  }
 </script>
+
+{#snippet undoRow(at: number)}
+  {#if lastRemoved !== undefined && undoRowAt === at}
+    {@const { item } = lastRemoved}
+    {@const name = stepName(catalogue, item)}
+    <li class="none">
+      {t().itemRemoved(name)}
+      <button
+        type="button"
+        class="undo"
+        aria-label={t().undoRemovalOf(name)}
+        aria-disabled={isFull}
+        onclick={() => void undo(at, item)}>{t().undoRemoval}</button
+      >
+    </li>
+  {/if}
+{/snippet}
 
 <ol bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {@const problem = itemProblem(catalogue, item)}
     {@const beat = stepName(catalogue, item)}
     {@const name = t().item(at + 1, beat)}
-    <li>
+    {@render undoRow(at)}
+    <li class="item">
       <span class="number">{at + 1}</span>
       <span class="what"
         ><b>{beat}</b>
@@ -65,10 +108,9 @@
           >
           <button
             type="button"
+            class="remove"
             aria-label={t().takeOut(name)}
-            onclick={() => {
-              onchange(without(playlist, at));
-            }}>×</button
+            onclick={() => void remove(at, item)}>×</button
           >
         {/if}
         <button
@@ -98,6 +140,7 @@
   {:else}
     <li class="none">{t().noBeatYet}</li>
   {/each}
+  {@render undoRow(items.length)}
 </ol>
 
 <style>

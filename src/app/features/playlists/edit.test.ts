@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Playlist } from './playlist';
-import { moved, noted, titled, withItems, without } from './edit';
+import { inserted, moved, noted, titled, withItems, without } from './edit';
 
 const item = (beat: string) => ({ modelId: 'm', scenarioId: 's', beat, note: '' });
 const list: Playlist = { title: 'T', items: ['a', 'b', 'c'].map(item) };
@@ -27,4 +27,11 @@ test('items are added and taken out, notes and title changed; the playlist itsel
   expect(noted(list, 1, 'x'.repeat(9_999)).items[1]?.note).toHaveLength(2_000);
   expect([titled(list, ' New ').title, titled(list, '  ').title]).toEqual(['New', 'T']);
   expect(beats(list)).toBe('abc');
+});
+
+test('a removed item is put back in its place, unless the playlist is full', () => {
+  expect(beats(inserted(without(list, 1), 1, item('b')))).toBe('abc');
+  expect(beats(inserted(list, 9, item('d')))).toBe('abcd');
+  const full = withItems(list, Array(500).fill(item('x')) as []);
+  expect(inserted(full, 0, item('d'))).toBe(full);
 });

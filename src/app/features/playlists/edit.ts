@@ -19,6 +19,13 @@ export function without(playlist: Playlist, at: number): Playlist {
   return { ...playlist, items: playlist.items.toSpliced(at, 1) };
 }
 
+/** With an item put back at a position, or at the end if the playlist has become shorter. A full one does not change. */
+export function inserted(playlist: Playlist, at: number, item: PlaylistItem): Playlist {
+  const { items } = playlist;
+  if (items.length >= PLAYLIST_ITEMS_MAX) return playlist;
+  return { ...playlist, items: items.toSpliced(at, 0, item) };
+}
+
 /** With an item one place earlier (-1) or later (1); at the ends nothing changes. */
 export function moved(playlist: Playlist, at: number, by: -1 | 1): Playlist {
   const { items } = playlist;
