@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { openTrack } from '../models/load';
 import { lessonStepsOf } from './check';
 import { comparisons } from './comparisons';
 import { scenarios } from './catalogue';
@@ -28,6 +29,20 @@ describe('the questions', () => {
     const numbers = Array.from({ length: 14 }, (_, index) => String(index + 1));
     expect([...claims].toSorted()).toEqual(
       [...numbers, ...'a b c d e f g h'.split(' ')].toSorted(),
+    );
+  });
+
+  it('on fencing first link to a step at which the controller sends FENCED_LEADER_EPOCH', async () => {
+    const [place] = questions.find(({ id }) => id === 'which-epoch')?.shown ?? [];
+    if (place?.of !== 'beat') throw new Error('the first link is not to a scenario');
+    const scenario = scenarios.find(({ id }) => id === place.scenarioId);
+    if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
+    const linked = lessonStepsOf(scenario).find(({ beat }) => beat.label === place.beat);
+    const track = await openTrack(scenario.modelId, scenario.config);
+    for (const { command } of scenario.steps.slice(0, linked?.step)) track.perform(command);
+    expect(linked?.beat.text).toContain('FENCED_LEADER_EPOCH');
+    expect(track.end.view.messages.map(({ from, saying }) => ({ from, ...saying }))).toContainEqual(
+      expect.objectContaining({ from: 'controller', error: 'FENCED_LEADER_EPOCH' }),
     );
   });
 

@@ -154,6 +154,6 @@ test('the producer is explained by its latest request, and the consumer by the h
   expect(at(0, 'consumer')?.sentence).toContain('cannot see any records yet');
   const committed = frames.findIndex(({ after }) => after.view.partition.highWatermark === 1);
   expect(at(committed, 'consumer')?.sentence).toContain('records below offset 1');
-  expect(at(committed, 'producer')?.sentence).toContain('“a”');
+  expect(at(committed, 'producer')?.sentence).toContain('the request is answered now');
   expect(at(committed, 'producer')?.notes[0]).toContain('Requests sent so far: 1.');
 });

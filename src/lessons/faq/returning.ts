@@ -76,6 +76,7 @@ export const returning: readonly QuestionGroup[] = [
           'It does, with FENCED_LEADER_EPOCH. But a change of the ISR compares and raises the partition epoch, and a deposed leader may also be refused for an old broker epoch.',
         claims: ['11'],
         shown: [
+          beat('stale-alter-partition', 'rejected'),
           beat('slow-follower', 'back'),
           comparison('no-epoch-for-a-shrink'),
           beat('granted-too-late', 'refused'),

@@ -12,6 +12,7 @@ export const scenario = defineScenario({
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/healthy' }],
   covers: ['healthy commit'],
+  internals: ['fetchTimers'],
   config: kafkaCluster(),
   opensAt: 'append',
   start: {
@@ -34,7 +35,7 @@ export const scenario = defineScenario({
         text: 'Brokers 2 and 3 have stored “a”. All three logs end at 1. The leader cannot know that: it has heard nothing since, and its high watermark is 0.',
       },
       question: {
-        ask: 'Brokers 2 and 3 store “a” now; their next fetches are still on the way to the leader. What is the high watermark then?',
+        ask: 'Brokers 2 and 3 are about to store “a”. What will the high watermark be before their next fetches reach the leader?',
         corrects: 'M30',
         about: { of: 'highWatermark' },
         choices: [

@@ -44,7 +44,7 @@ export const scenario = defineScenario({
         text: 'Both records are in the leader’s log. acks=1 is answered after 4 ms. acks=all waits, although the leader alone is as many as min.insync.replicas asks for.',
       },
       question: {
-        ask: 'min.insync.replicas is 1, and the leader has both records. Does the producer of “a”, with acks=all, have its answer?',
+        ask: 'min.insync.replicas is 1. Once the leader has appended both records, will the acks=all request for “a” be acknowledged?',
         corrects: 'M03',
         about: { of: 'request', sentAt: 'all' },
         choices: [
@@ -67,7 +67,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 has both records, and the leader knows it. Broker 3 is in the ISR and has none: the high watermark stays at 0, and acks=all waits.',
       },
       question: {
-        ask: 'Brokers 1 and 2 have “a” now, one more than min.insync.replicas. How does the request stand?',
+        ask: 'Broker 2 is about to receive “a”. That makes two copies, and min.insync.replicas is 1. What will the status of the request be?',
         corrects: 'M01',
         about: { of: 'request', sentAt: 'all' },
         choices: [

@@ -21,6 +21,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-966' },
   ],
   covers: ['below the minimum ISR'],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster(),
   opensAt: 'all',
   start: {
@@ -121,7 +122,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 is unfenced and fetches once more: the leader asks for the ISR {1, 2}. It waits for broker 2 from now on, but min.insync.replicas is compared with the granted ISR, {1}.',
       },
       question: {
-        ask: 'Broker 2 has “c”, and the leader has just asked to add it to the ISR. What is the high watermark?',
+        ask: 'Broker 2 has “c”. The leader is about to ask the controller to add it to the ISR. What will the high watermark be before the response arrives?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-15583' },
   ],
   covers: ['raised minimum ISR'],
+  internals: ['metadataLog'],
   config: kafkaCluster(),
   opensAt: 'raised',
   start: {
@@ -67,7 +68,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 has “b”, and the leader knows it. Everybody in the ISR has the record, yet the ISR has two members and the minimum is 3: the high watermark stands, and “b” waits.',
       },
       question: {
-        ask: 'The whole ISR {1, 2} has “b” now, at offset 1. The minimum has become 3. What is the high watermark?',
+        ask: 'Broker 2 is about to fetch “b”, so the whole ISR {1, 2} will have it. min.insync.replicas is now 3. What will the high watermark be?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },

@@ -17,6 +17,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/inflight-min-lowered' },
     { of: 'recording', run: 'named/min-isr-lower' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({
     lagMs: 3_000,
     kafka: { brokerSessionTimeoutMs: 30_000, brokerHeartbeatIntervalMs: 1_000 },

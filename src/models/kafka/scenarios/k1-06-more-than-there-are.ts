@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KIP-579' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({ minIsr: 3, kafka: { replicas: [1, 2] } }),
   opensAt: 'send a',
   start: {

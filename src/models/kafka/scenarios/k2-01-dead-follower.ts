@@ -15,6 +15,7 @@ export const scenario = defineScenario({
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/follower-crash' }],
   covers: ['dead idle follower'],
+  internals: ['partitionEpoch', 'brokerEpochs', 'fetchTimers', 'epochCache'],
   config: kafkaCluster({ lagMs: 4_000 }),
   opensAt: 'crash',
   start: {

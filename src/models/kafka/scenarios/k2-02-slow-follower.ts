@@ -12,6 +12,7 @@ export const scenario = defineScenario({
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/lag-shrink' }],
   covers: ['slow follower'],
+  internals: ['partitionEpoch'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'waits',
   start: {
@@ -32,7 +33,7 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 3, to: 1, state: 'cut' },
       beat: {
         label: 'cut',
-        text: 'The link from broker 3 to broker 1 loses everything from now on. Broker 3 is alive, and its heartbeats reach the controller: its session never ends.',
+        text: 'The link from broker 3 to broker 1 loses everything from now on. Broker 3 is alive and still reaches the controller, so it is not fenced.',
       },
     },
     { command: { type: 'advanceClock', ms: 1_000 } },
@@ -126,7 +127,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12 },
       beat: {
         label: 'answered',
-        text: 'The answer arrives before the metadata record does. The leader counts with {1, 2}, and the high watermark jumps from 1 to 3, over “b” and “c” at once.',
+        text: 'The controller’s response arrives. The leader counts with {1, 2}, and the high watermark jumps from 1 to 3, over “b” and “c” at once.',
       },
     },
     {
@@ -164,7 +165,7 @@ export const scenario = defineScenario({
         text: 'Its fetch from offset 1 brings “b” and “c”. Its next one, from offset 3, shows that it has reached the high watermark: the leader asks the controller to add it, and counts with it at once.',
       },
       question: {
-        ask: 'Broker 3 has fetched what it lacked and fetches again. What is the registered ISR at that moment?',
+        ask: 'Broker 3 is about to fetch the records that it lacks. Which ISR will the controller have when its next fetch reaches the leader?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [

@@ -11,6 +11,7 @@ export const scenario = defineScenario({
     'A follower is silent for four times the allowed lag and stays in the ISR. One record later it is out.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/lag-idle' }],
+  internals: ['partitionEpoch'],
   config: kafkaCluster({
     lagMs: 3_000,
     kafka: { brokerSessionTimeoutMs: 30_000, brokerHeartbeatIntervalMs: 1_000 },

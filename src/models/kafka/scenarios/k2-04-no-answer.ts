@@ -21,6 +21,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-13091' },
   ],
   covers: ['lost AlterPartition response'],
+  internals: ['partitionEpoch'],
   config: kafkaCluster({
     lagMs: 3_000,
     kafka: { brokerSessionTimeoutMs: 30_000, brokerHeartbeatIntervalMs: 1_000 },
@@ -60,7 +61,7 @@ export const scenario = defineScenario({
         text: 'Broker 3 last had everything more than 3 s ago, and lacks “b”. The leader asks the controller for the ISR {1, 2}. The request waits at a process that does not run.',
       },
       question: {
-        ask: 'The leader has found broker 3 out of sync and has asked for the ISR {1, 2}. Which ISR is registered?',
+        ask: 'The leader is about to find broker 3 out of sync and ask for the ISR {1, 2}. Which ISR will the controller have 3 s from now?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [

@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-2729' },
   ],
   covers: ['lost AlterPartition response'],
+  internals: ['metadataLog', 'partitionEpoch', 'sessions'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'granted',
   start: {

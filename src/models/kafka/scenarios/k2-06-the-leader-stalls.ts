@@ -21,6 +21,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KIP-501' },
   ],
+  internals: ['partitionEpoch', 'eligibleLeaderReplicas'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'tail',
   start: {

@@ -14,6 +14,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/default-timeouts' },
     { of: 'recording', run: 'named/follower-crash' },
   ],
+  internals: ['sessions'],
   config: kafkaCluster({ brokers: [1, 2, 3, 4] }),
   opensAt: 'faults',
   start: {

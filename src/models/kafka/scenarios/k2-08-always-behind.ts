@@ -39,7 +39,7 @@ export const scenario = defineScenario({
         text: 'Five batches at once. Broker 2 has them within 20 ms. Broker 3 has one record of six, and will need five fetches, one after the other.',
       },
       question: {
-        ask: 'Five more records are on brokers 1 and 2 at once, and broker 3 has none of them. What is the ISR?',
+        ask: 'Five more records are about to reach brokers 1 and 2, but not broker 3. What will the ISR be right after that?',
         corrects: 'M21',
         about: { of: 'isr' },
         choices: [
@@ -59,7 +59,7 @@ export const scenario = defineScenario({
         text: 'Broker 3 has three records of six and is in the ISR. Members may lack records for a while; what every member has is all below the high watermark, and so the slowest sets the pace: 3.',
       },
       question: {
-        ask: 'Broker 3 is in the ISR and has three records of six. Brokers 1 and 2 have all six. What is the high watermark?',
+        ask: 'Broker 3 stays in the ISR and will fetch up to the third of the six records. Brokers 1 and 2 have all six. What will the high watermark be?',
         corrects: 'M16',
         about: { of: 'highWatermark' },
         choices: [

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/follower-pause-short' },
     { of: 'recording', run: 'named/follower-pause-long' },
   ],
+  internals: ['partitionEpoch', 'brokerEpochs', 'sessions'],
   config: kafkaCluster(),
   opensAt: 'pause 1',
   start: {
@@ -66,7 +67,7 @@ export const scenario = defineScenario({
         text: 'This time the session ran out. The controller took broker 3 out of the ISR and fenced it, like a dead one, and “c” was acknowledged by brokers 1 and 2.',
       },
       question: {
-        ask: 'Broker 3 has been frozen for 12 s. The lag limit is 30 s, the session 9 s. What is the ISR?',
+        ask: 'Broker 3 stays paused for 12 s. The lag limit is 30 s, and the session timeout is 9 s. What will the ISR be then?',
         corrects: 'M20',
         about: { of: 'isr' },
         choices: [

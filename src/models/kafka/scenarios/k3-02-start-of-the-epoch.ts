@@ -21,6 +21,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KAFKA-7128' },
   ],
+  internals: ['epochCache'],
   config: kafkaCluster({ kafka: { metadataMs: [5, 14, 9] } }),
   opensAt: 'committed',
   start: {
@@ -65,7 +66,7 @@ export const scenario = defineScenario({
         text: 'Broker 3 leads in epoch 1, which starts at offset 3, the end of its log. Its high watermark is 2, as it was when it followed. Broker 2 goes on and will fetch from it, from offset 2.',
       },
       question: {
-        ask: 'Consumers have read up to offset 2, the last one. Broker 3 starts to lead, and its log ends at 3. What is the high watermark?',
+        ask: 'Consumers have read up to offset 2. Broker 3, whose log ends at 3, is about to become leader. What will its high watermark be?',
         corrects: 'M31',
         about: { of: 'highWatermark' },
         choices: [

@@ -70,7 +70,7 @@ export const scenario = defineScenario({
         text: 'The leader has appended “b”. Of the ISR that it was granted before, {1}, everybody has it. It waits all the same: its request may have been granted, so broker 2 may be a member.',
       },
       question: {
-        ask: 'The leader has “b” at offset 1, was granted the ISR {1}, and has asked for {1, 2} without an answer yet. min.insync.replicas is 1. What is the high watermark?',
+        ask: 'The leader is about to append “b” at offset 1. It was granted the ISR {1} and has asked for {1, 2}, with no response yet. min.insync.replicas is 1. What will the high watermark be?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [

@@ -46,7 +46,7 @@ export const scenario = defineScenario({
         text: 'Broker 3 is registered, fetches and has “a” and “b”, all there is. It is fenced still: it could not lead, so it may not be in the ISR.',
       },
       question: {
-        ask: 'Broker 3 runs, fetches, and its log ends where the leader’s ends. The controller still holds it fenced. What is the ISR?',
+        ask: 'Broker 3 is about to catch up with the leader, while the controller still has it fenced. What will the ISR be?',
         corrects: 'M25',
         about: { of: 'isr' },
         choices: [

@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-14617' },
   ],
   covers: ['stale broker epoch'],
+  internals: ['brokerEpochs'],
   config: kafkaCluster(),
   opensAt: 'complete',
   start: {

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-19996' },
   ],
   covers: ['flapping follower'],
+  internals: ['partitionEpoch'],
   config: {
     ...kafkaCluster({
       lagMs: 3_000,

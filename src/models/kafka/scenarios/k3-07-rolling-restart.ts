@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     },
   ],
   covers: ['rolling restart'],
+  internals: ['partitionEpoch', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'moved',
   start: {
@@ -72,7 +73,7 @@ export const scenario = defineScenario({
         text: 'Broker 1 was registered, copied “b”, was unfenced and is in the ISR again. It was the leader and stands first in the assignment, and it follows: coming back moves nothing.',
       },
       question: {
-        ask: 'Broker 1, the leader of old and first in the assignment, is back in the ISR. Who leads?',
+        ask: 'Broker 1, the former leader and first in the assignment, is about to rejoin the ISR. Who will lead then?',
         corrects: 'M41',
         about: { of: 'leader' },
         choices: [
@@ -115,13 +116,11 @@ export const scenario = defineScenario({
         text: 'All three have been restarted, and every write was acknowledged. Three times out of the ISR and three times in: partition epoch 6. The leader changed twice: leader epoch 2.',
       },
       question: {
-        ask: 'Each broker has been out of the ISR and back. Leaders were broker 1, then 2, then 1 again. What is the leader epoch at the end?',
-        corrects: 'M43',
-        about: { of: 'leaderEpoch' },
+        ask: 'Broker 3 is about to rejoin the ISR, the last step of the rolling restart. What will the partition epoch be?',
+        about: { of: 'partitionEpoch' },
         choices: [
-          { answer: 2 },
-          { answer: 6, ifOnly: 'it rose with each change of the ISR, as the partition epoch does' },
-          { answer: 3, ifOnly: 'each restart of a broker raised it' },
+          { answer: 6 },
+          { answer: 5, ifOnly: 'it rose only when a leader is elected, as the leader epoch does' },
         ],
       },
     },

@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-101' },
   ],
   covers: ['acks=1 loss'],
+  internals: ['metadataLog', 'partitionEpoch'],
   config: kafkaCluster({ kafka: { metadataMs: [5, 9, 40] } }),
   opensAt: 'crash',
   start: {
@@ -80,7 +81,7 @@ export const scenario = defineScenario({
         text: 'The controller fences broker 1 and makes broker 2 leader: the first in assignment order that is in the ISR and alive. Leader epoch and partition epoch rise to 1. No broker knows it yet.',
       },
       question: {
-        ask: 'The session of broker 1 is over. Brokers 2 and 3 are in the ISR with equal logs. Who leads?',
+        ask: 'The session of broker 1 is about to expire. Brokers 2 and 3 are in the ISR with equal logs. Who will lead?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [

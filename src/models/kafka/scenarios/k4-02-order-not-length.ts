@@ -86,7 +86,7 @@ export const scenario = defineScenario({
         text: 'The controller elects broker 2: the first in assignment order that is in the ISR and alive. It knows no log ends, and it needs none: whoever is in the ISR holds everything that was committed.',
       },
       question: {
-        ask: 'ISR {2, 3}; broker 2 has “a”, broker 3 has “a” and “b”. Who leads?',
+        ask: 'The controller is about to fence broker 1. Broker 2 has “a”, and broker 3 has “a” and “b”. Who will lead?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [

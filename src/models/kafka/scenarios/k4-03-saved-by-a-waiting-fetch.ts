@@ -14,6 +14,7 @@ export const scenario = defineScenario({
     'Both followers are frozen, the leader acknowledges two records with acks=1 and dies. One of the two survives: a fetch had been waiting for it.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/acks1-saved-by-parked-fetch' }],
+  internals: ['fetchTimers'],
   config: kafkaCluster(),
   opensAt: 'crash',
   start: {

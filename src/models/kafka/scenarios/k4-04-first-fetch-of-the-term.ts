@@ -22,6 +22,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/leader-crash' },
     { of: 'proposal', id: 'KIP-320' },
   ],
+  internals: ['metadataLog'],
   config: kafkaCluster({ kafka: { metadataMs: [5, 40, 9] } }),
   opensAt: 'committed',
   start: {

@@ -23,6 +23,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-207' },
   ],
   covers: ['lower high watermark after failover'],
+  internals: ['partitionEpoch', 'epochCache'],
   config: kafkaCluster(),
   opensAt: 'frozen',
   start: {
@@ -85,7 +86,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 leads in epoch 1, which starts at offset 2, and is alone in the ISR. Below min.insync.replicas no high watermark moves, so it stays at the 1 that broker 2 remembers.',
       },
       question: {
-        ask: 'Broker 2 leads, holds “a” and “b”, and is the whole ISR. min.insync.replicas is 2. What is the high watermark?',
+        ask: 'Broker 2, which holds “a” and “b”, is about to become leader and the only member of the ISR. min.insync.replicas is 2. What will the high watermark be?',
         corrects: 'M32',
         about: { of: 'highWatermark' },
         choices: [

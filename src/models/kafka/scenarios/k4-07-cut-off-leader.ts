@@ -23,6 +23,7 @@ export const scenario = defineScenario({
     },
   ],
   covers: ['zombie leader'],
+  internals: ['sessions'],
   config: kafkaCluster(),
   opensAt: 'waits',
   start: { label: 'start', text: 'Broker 1 leads in epoch 0, with brokers 2 and 3 in the ISR.' },

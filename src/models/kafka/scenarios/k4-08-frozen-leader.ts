@@ -11,6 +11,7 @@ export const scenario = defineScenario({
     'Two requests wait at a frozen leader while another one is elected. When it goes on, it acknowledges one of them at an offset that already holds another record.',
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/zombie-leader-acks1' }],
+  internals: ['metadataLog'],
   config: kafkaCluster(),
   opensAt: 'send c',
   start: { label: 'start', text: 'Broker 1 leads in epoch 0, with brokers 2 and 3 in the ISR.' },

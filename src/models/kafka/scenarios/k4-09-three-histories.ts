@@ -22,6 +22,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KIP-101' },
   ],
+  internals: ['savedState'],
   config: kafkaCluster(),
   opensAt: 'crash 1',
   start: {

@@ -25,6 +25,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'generations/1.1.1/unknown-epoch' },
     { of: 'proposal', id: 'KIP-279' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: base.kafka ? { ...base, kafka: { ...base.kafka, uncleanLeaderElection: true } } : base,
   opensAt: '2 leads',
   start: {

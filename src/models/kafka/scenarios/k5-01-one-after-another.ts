@@ -14,6 +14,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/elr-election' },
     { of: 'proposal', id: 'KIP-966' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster(),
   opensAt: 'stop 2',
   start: {

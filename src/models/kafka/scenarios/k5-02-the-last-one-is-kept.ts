@@ -18,6 +18,7 @@ export const scenario = defineScenario({
       href: 'https://github.com/confluentinc/librdkafka/issues/1812',
     },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('eligibleLeaderReplicas'),
   opensAt: 'ISR {1}',
   start: {
@@ -77,7 +78,7 @@ export const scenario = defineScenario({
         text: 'Brokers 2 and 3 are up, and both hold “a”. Nobody leads: neither is in the ISR {1}, and no log is ever looked at to find out who may.',
       },
       question: {
-        ask: 'ISR {1}. Brokers 2 and 3 are back, broker 1 is not. Two of three brokers are alive. Who leads?',
+        ask: 'The ISR is {1}. Brokers 2 and 3 are coming back, and broker 1 is not. Who will lead once two of the three brokers are alive?',
         corrects: 'M37',
         about: { of: 'leader' },
         choices: [

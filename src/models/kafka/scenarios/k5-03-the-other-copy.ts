@@ -28,6 +28,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-966' },
   ],
   covers: ['last replica standing'],
+  internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'b',
   start: { label: 'start', text: 'Three brokers in the ISR, min.insync.replicas 2.' },

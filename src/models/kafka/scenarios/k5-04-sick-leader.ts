@@ -26,6 +26,7 @@ export const scenario = defineScenario({
     },
     { of: 'recording', run: 'named/elr-at-fencing' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({ lagMs: 10_000 }),
   opensAt: 'waits',
   start: {

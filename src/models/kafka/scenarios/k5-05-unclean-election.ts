@@ -54,7 +54,7 @@ export const scenario = defineScenario({
         text: '“b” is on brokers 1 and 3. The ISR is still {1, 2, 3}, so its producer waits: acks=all asks for the whole ISR, whatever min.insync.replicas is.',
       },
       question: {
-        ask: 'min.insync.replicas is 1. “b” is on brokers 1 and 3, and broker 2 is still in the ISR. Has its producer, with acks=all, the answer?',
+        ask: 'min.insync.replicas is 1. “b” is about to reach brokers 1 and 3, but not broker 2, which is still in the ISR. What will the status of its acks=all request be?',
         corrects: 'M03',
         about: { of: 'request', sentAt: 'send b' },
         choices: [

@@ -14,6 +14,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/unclean-by-config' },
     { of: 'recording', run: 'named/unclean-command-elr' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({ minIsr: 1 }),
   opensAt: 'nobody',
   start: {

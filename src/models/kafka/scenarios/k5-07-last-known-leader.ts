@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-966' },
     { of: 'proposal', id: 'KAFKA-19522' },
   ],
+  internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'nobody',
   start: {
@@ -80,7 +81,7 @@ export const scenario = defineScenario({
         text: 'Broker 3 stopped cleanly and has “a” too. It never was in the ELR: two of three brokers are alive, and nobody leads.',
       },
       question: {
-        ask: 'ELR {1}. Brokers 2 and 3 are alive, and both hold everything that was committed. Who leads?',
+        ask: 'The ELR is {1}. Broker 3 is coming back, and like broker 2 it holds every committed record. Who will lead?',
         corrects: 'M37',
         about: { of: 'leader' },
         choices: [

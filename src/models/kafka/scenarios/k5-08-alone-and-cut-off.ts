@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/sole-member-paused' },
   ],
   covers: ['zombie leader alone in the ISR'],
+  internals: ['eligibleLeaderReplicas', 'sessions'],
   config: kafkaCluster({ minIsr: 1 }),
   opensAt: 'cut off',
   start: {

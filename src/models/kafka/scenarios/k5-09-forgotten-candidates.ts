@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KIP-966' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster(),
   opensAt: '3 is back',
   start: { label: 'start', text: 'Three brokers in the ISR, min.insync.replicas 2.' },
@@ -79,7 +80,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 comes back from a clean stop with everything that was ever committed. Before the change it would have been elected.',
       },
       question: {
-        ask: 'Brokers 2 and 3 are alive with every committed record, and min.insync.replicas is 1. Who leads?',
+        ask: 'Brokers 2 and 3 will both be alive with every committed record, and min.insync.replicas is 1. Who will lead?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [

@@ -16,6 +16,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-966' },
   ],
   covers: ['log deleted after a clean shutdown'],
+  internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'nobody',
   start: {

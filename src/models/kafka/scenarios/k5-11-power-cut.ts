@@ -26,6 +26,7 @@ export const scenario = defineScenario({
     },
     { of: 'recording', run: 'named/last-known-leader-dead' },
   ],
+  internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'b',
   start: {

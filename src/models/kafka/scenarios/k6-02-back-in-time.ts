@@ -73,7 +73,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 goes on. Its fetch from offset 1 is at the high watermark, so the leader asks the controller for the ISR {1, 2}; its next one shows that it has “b”. Two brokers have “b”, and the high watermark is 1: until the controller answers, one broker counts for min.insync.replicas.',
       },
       question: {
-        ask: 'Broker 2 has “b”, and the leader has asked for the ISR {1, 2}. The controller has not answered. What is the high watermark?',
+        ask: 'Broker 2 is about to fetch “b”, and the leader will ask for the ISR {1, 2}. What will the high watermark be before the controller responds?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [

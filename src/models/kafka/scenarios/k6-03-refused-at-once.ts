@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/below-min' },
     { of: 'recording', run: 'named/refused-requests' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster(),
   opensAt: 'two left',
   start: {

@@ -22,6 +22,7 @@ export const scenario = defineScenario({
       href: 'https://aphyr.com/posts/293-jepsen-kafka',
     },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({ minIsr: 1 }),
   opensAt: 'both sent',
   start: {

@@ -18,6 +18,7 @@ export const scenario = defineScenario({
     },
     { of: 'recording', run: 'named/below-min' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster({ minIsr: 3 }),
   opensAt: 'stopped',
   start: {

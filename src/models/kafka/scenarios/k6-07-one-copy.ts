@@ -15,6 +15,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-98' },
   ],
   covers: ['duplicate across failover'],
+  internals: ['producerState'],
   config: kafkaCluster(),
   opensAt: 'copied',
   start: {

@@ -15,6 +15,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-98' },
     { of: 'proposal', id: 'KIP-360' },
   ],
+  internals: ['partitionEpoch', 'producerState'],
   config: kafkaCluster(),
   opensAt: 'six',
   start: {

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/idempotence-below-min' },
     { of: 'proposal', id: 'KIP-98' },
   ],
+  internals: ['producerState'],
   config: kafkaCluster(),
   opensAt: 'sent',
   start: {
@@ -109,7 +110,7 @@ export const scenario = defineScenario({
         text: 'Broker 2 goes on, is unfenced, fetches “b” and is in the ISR: {1, 2}. The high watermark moves to 2. “b” is committed, after two errors.',
       },
       question: {
-        ask: 'The producer of “b” has had two errors. Broker 2 is back in the ISR. What is the high watermark?',
+        ask: 'The producer of “b” has had two errors. Broker 2 is about to rejoin the ISR. What will the high watermark be?',
         corrects: 'M06',
         about: { of: 'highWatermark' },
         choices: [

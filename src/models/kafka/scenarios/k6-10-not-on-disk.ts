@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/elr-unclean-restart' },
     { of: 'proposal', id: 'KIP-966' },
   ],
+  internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'acked',
   start: {

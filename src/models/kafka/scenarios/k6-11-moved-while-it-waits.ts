@@ -15,6 +15,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/rolling-restart' },
     { of: 'proposal', id: 'KIP-951' },
   ],
+  internals: ['metadataLog', 'producerState'],
   config: kafkaCluster(),
   opensAt: 'waits',
   start: {

@@ -23,6 +23,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-279' },
   ],
   covers: ['fast elections'],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('epochInReply'),
   opensAt: 'x0',
   start: {

@@ -21,6 +21,7 @@ export const scenario = defineScenario({
     },
     { of: 'proposal', id: 'KAFKA-7128' },
   ],
+  internals: ['epochCache'],
   config: olderKafka('epochStartCheck', { kafka: { metadataMs: [5, 14, 9] } }),
   opensAt: 'committed',
   start: {

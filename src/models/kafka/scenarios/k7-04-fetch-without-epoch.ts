@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-320' },
   ],
   covers: ['fetch without leader epoch'],
+  internals: ['sessions'],
   config: olderKafka('fetchEpochCheck'),
   opensAt: 'copied',
   start: {

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-903' },
   ],
   covers: ['stale broker epoch'],
+  internals: ['brokerEpochs'],
   config: olderKafka('brokerEpochCheck'),
   opensAt: 'crash',
   start: {

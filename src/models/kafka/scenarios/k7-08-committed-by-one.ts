@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KAFKA-15583' },
     { of: 'proposal', id: 'KIP-966' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('strictMinIsr', { brokers: [1, 2] }),
   opensAt: 'alone',
   start: {

@@ -20,6 +20,7 @@ export const scenario = defineScenario({
     { of: 'proposal', id: 'KIP-966' },
   ],
   covers: ['last replica standing'],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('eligibleLeaderReplicas'),
   opensAt: 'alone',
   start: {

@@ -19,6 +19,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'generations/4.0.2/last-known-leader-dead' },
     { of: 'proposal', id: 'KAFKA-19522' },
   ],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('lastKnownLeaderAlive', { brokers: [1, 2], minIsr: 1 }),
   opensAt: 'nobody',
   start: {

@@ -10,6 +10,7 @@ export const scenario = defineScenario({
   summary: 'Two brokers freeze in turn, and end in one ISR with different records.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-279' }],
+  internals: ['epochCache'],
   config: olderKafka('epochInReply', { brokers: [1, 2] }),
   opensAt: 'first pause',
   start: {

@@ -11,6 +11,7 @@ export const scenario = defineScenario({
     'A broker whose heartbeats are lost goes on fetching, and returns to the ISR while it is fenced.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-841' }],
+  internals: ['partitionEpoch'],
   config: olderKafka('eligibilityCheck'),
   opensAt: 'cut',
   start: {
@@ -32,11 +33,11 @@ export const scenario = defineScenario({
         text: 'Broker 1 is fenced and follows broker 2. It lacks nothing, so a second later it is back in the ISR: a member that cannot be elected.',
       },
       question: {
-        ask: 'Broker 1 is fenced, and fetches from the new leader. What is the ISR then?',
-        about: { of: 'isr' },
+        ask: 'The controller will fence broker 1, which then fetches from the new leader. Every change of leader or ISR raises the partition epoch. What will it be after 11 s?',
+        about: { of: 'partitionEpoch' },
         choices: [
-          { answer: [2, 3], ifOnly: 'leader and controller turned fenced brokers away' },
-          { answer: [1, 2, 3] },
+          { answer: 1, ifOnly: 'the leader and the controller kept fenced brokers out of the ISR' },
+          { answer: 2 },
         ],
       },
     },

@@ -10,6 +10,7 @@ export const scenario = defineScenario({
   summary: 'A fetch from before a crash speaks for a log that is gone.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-903' }],
+  internals: ['brokerEpochs'],
   config: olderKafka('brokerEpochCheck', { brokers: [1, 2] }),
   opensAt: 'slow',
   start: {
@@ -41,11 +42,11 @@ export const scenario = defineScenario({
         text: 'The old fetch arrives and brings the empty broker 2 back into the ISR. “a” is acknowledged with acks=all, and only the leader has it.',
       },
       question: {
-        ask: 'Broker 2 leaves the ISR and registers anew. Then its old fetch arrives. What is the ISR then?',
-        about: { of: 'isr' },
+        ask: 'Broker 2 will leave the ISR and register again with an empty log. Then its old fetch arrives. What will the high watermark be?',
+        about: { of: 'highWatermark' },
         choices: [
-          { answer: [1, 2] },
-          { answer: [1], ifOnly: 'the leader saw that the fetch is from an earlier start' },
+          { answer: 1 },
+          { answer: 0, ifOnly: 'the leader saw that the fetch came from a previous broker epoch' },
         ],
       },
     },

@@ -10,6 +10,7 @@ export const scenario = defineScenario({
   summary: 'The only follower freezes, and the high watermark moves without it.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-15583' }],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('strictMinIsr', { brokers: [1, 2] }),
   opensAt: 'frozen',
   start: {

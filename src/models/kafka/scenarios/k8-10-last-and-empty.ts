@@ -10,6 +10,7 @@ export const scenario = defineScenario({
   summary: 'The broker that lost its log is the last to be fenced, so only it may lead.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-966' }],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('eligibleLeaderReplicas', { brokers: [1, 2] }),
   opensAt: 'committed',
   start: {

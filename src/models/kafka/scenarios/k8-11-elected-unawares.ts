@@ -10,6 +10,7 @@ export const scenario = defineScenario({
   summary: 'A broker that hears nothing from the controller becomes leader by registering.',
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-19522' }],
+  internals: ['eligibleLeaderReplicas'],
   config: olderKafka('lastKnownLeaderAlive', { brokers: [1, 2] }),
   opensAt: 'restart',
   start: {
@@ -35,11 +36,11 @@ export const scenario = defineScenario({
         text: 'Their crashes cost both their places in ISR and ELR. So broker 1, the last known leader, is elected as it registers. It is fenced, knows of no partition, and refuses every fetch.',
       },
       question: {
-        ask: 'Both register again, and broker 1, which led last, stays fenced. Who leads?',
-        about: { of: 'leader' },
+        ask: 'Fencing broker 1 will leave the partition without a leader, in leader epoch 1. Broker 1, which led last, then registers but stays fenced. What will the leader epoch be?',
+        about: { of: 'leaderEpoch' },
         choices: [
-          { answer: 1 },
-          { answer: 'none', ifOnly: 'the last known leader had to be unfenced first' },
+          { answer: 2 },
+          { answer: 1, ifOnly: 'the last known leader had to be unfenced before it is elected' },
         ],
       },
     },

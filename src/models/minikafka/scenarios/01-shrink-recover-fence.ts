@@ -9,6 +9,7 @@ export const scenario = defineScenario({
   summary:
     'A follower falls out of the ISR and comes back, leadership moves, and a late request of the old epoch is harmless.',
   modelId: 'minikafka',
+  internals: ['savedState'],
   config: {
     brokers: [1, 2],
     minInsyncReplicas: 2,

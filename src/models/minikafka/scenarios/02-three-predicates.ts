@@ -8,6 +8,7 @@ export const scenario = defineScenario({
   title: 'Three tests for the ISR',
   summary: 'A follower must be near, timely and covering; each test is shown at its very edge.',
   modelId: 'minikafka',
+  internals: ['fetchTimers'],
   config: {
     brokers: [1, 2],
     minInsyncReplicas: 1,

@@ -76,11 +76,14 @@ export const scenario = defineScenario({
         text: '“b” is answered, and the older “a” is not: broker 3 belongs to its set and has nothing. Requests need not end in the order in which they were sent.',
       },
       question: {
-        ask: 'Only broker 2 fetches again. Where does the log of broker 3 end then?',
-        about: { of: 'logEndOffset', broker: 3 },
+        ask: 'Only broker 2 fetches again. What will the status of the request for “b” be?',
+        about: { of: 'request', sentAt: 'younger' },
         choices: [
-          { answer: 0 },
-          { answer: 2, ifOnly: 'broker 3 had fetched as well; a whole round would do that' },
+          { answer: 'acknowledged' },
+          {
+            answer: 'pending',
+            ifOnly: 'requests had to complete in order, so that “b” waited for “a”',
+          },
         ],
       },
     },

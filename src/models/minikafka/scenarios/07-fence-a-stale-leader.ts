@@ -8,6 +8,7 @@ export const scenario = defineScenario({
   title: 'Fence a stale leader',
   summary: 'Requests that carry another leader epoch, older or newer, are turned away at the door.',
   modelId: 'minikafka',
+  internals: ['savedState'],
   config: {
     brokers: [1, 2, 3],
     minInsyncReplicas: 2,

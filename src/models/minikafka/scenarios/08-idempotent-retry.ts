@@ -12,6 +12,7 @@ export const scenario = defineScenario({
   summary:
     'A sequence number makes the retry after an unknown outcome harmless, and tells what it does not tell.',
   modelId: 'minikafka',
+  internals: ['producerState'],
   config: {
     brokers: [1, 2],
     minInsyncReplicas: 2,

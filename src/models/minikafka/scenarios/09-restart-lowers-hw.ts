@@ -9,6 +9,7 @@ export const scenario = defineScenario({
   summary:
     'The high watermark is not stored; after a restart it starts from the shortest log of all.',
   modelId: 'minikafka',
+  internals: ['savedState'],
   config: {
     brokers: [1, 2],
     minInsyncReplicas: 1,

@@ -98,11 +98,14 @@ export const scenario = defineScenario({
         text: 'Broker 3 is in the ISR, so it may lead, and it does not have “z”. A member of the ISR took over in good order, and a record acknowledged with acks=all is lost.',
       },
       question: {
-        ask: 'Broker 3 is promoted. Where does the log of the new leader end?',
-        about: { of: 'logEndOffset', broker: 3 },
+        ask: 'Broker 3 is in the ISR and is about to be promoted. What will become of “z”, which was acknowledged with acks=all?',
+        about: { of: 'request', sentAt: 'capture' },
         choices: [
-          { answer: 2 },
-          { answer: 3, ifOnly: 'only a broker with every acknowledged record might lead' },
+          { answer: 'lost' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'only a broker with every acknowledged record could become leader',
+          },
         ],
       },
     },

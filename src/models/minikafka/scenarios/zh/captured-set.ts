@@ -39,8 +39,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '后来居上',
       text: '“b”得到应答，更早的“a”却没有：broker 3 属于它的集合，而 broker 3 什么都没有。请求不一定按发送的次序结束。',
       question: {
-        ask: '又只有 broker 2 拉取。之后 broker 3 的日志末端在哪里？',
-        ifOnly: [null, 'broker 3 也拉取过；完整的一轮会这样'],
+        ask: '又只有 broker 2 拉取。之后“b”的请求是什么状态？',
+        ifOnly: [null, '请求必须按次序结束，“b”要等“a”'],
       },
     },
     'no time-out': {
