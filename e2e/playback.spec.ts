@@ -16,7 +16,8 @@ async function watchScheduling(page: Page): Promise<void> {
       ['setInterval', 'clearInterval'],
     ] as const;
     for (const [start, cancel] of pairs) {
-      const schedule = window[start].bind(window) as (run: unknown, ms?: number) => number;
+      const schedule: (run: (time: unknown) => void, ms?: number) => number =
+        window[start].bind(window);
       const unschedule = window[cancel].bind(window) as (id: number) => void;
       Object.assign(window, {
         [start]: (callback: (time: unknown) => void, ms?: number) => {

@@ -121,6 +121,7 @@ class PhaseBuilder {
   }
 
   private advanceTo(untilMs: Ms): void {
+    if (untilMs <= this.nowMs) return;
     const messages = [...this.inFlight.values()];
     const stops = messages.map((message) => stopMsOf(message, this.frame.before.view));
     while (this.nowMs < untilMs) {
