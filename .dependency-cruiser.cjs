@@ -70,7 +70,7 @@ const TABLE = [
     name: 'layout',
     path: '^src/app/features/[^/]+/layout/',
     may: [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3, MOTION],
-    types: [PROTOCOL, '^src/app/run/moment[.]ts$', '/encoder/protocol[.]ts$'],
+    types: [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$', '/encoder/protocol[.]ts$'],
   },
   {
     name: 'video-encoder',

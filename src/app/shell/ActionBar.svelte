@@ -17,10 +17,6 @@
       <tools.module.FirstVisit
         beats={run.beats.length}
         frames={run.frames}
-        modelId={run.modelId}
-        onmarks={() => {
-          dialogs.open({ kind: 'marks' });
-        }}
         ontour={onboarding.startTour}
         onplay={() => {
           player.end('start');

@@ -1,7 +1,6 @@
 import type { Component } from 'svelte';
 import type { WindowProps } from '../features/present/window-props';
 import { Chunk } from '../ui/chunk.svelte';
-import { stageOf } from '../features/stage/model-stages';
 import type { RunContext } from '../run/context';
 
 /** The views that replace the main layout while the window is presenting. */
@@ -26,5 +25,5 @@ export const tools = new Chunk(() => import('./tools'));
 /** Whether the run's first frame has been drawn, or has failed to load. */
 export function firstFrameSettled({ session, view }: RunContext): boolean {
   if (session.run === null) return false;
-  return (view.current === 'space-time' ? spaceTimeView : stageOf(session.run.modelId)).settled;
+  return view.current === 'space-time' ? spaceTimeView.settled : session.moment !== null;
 }

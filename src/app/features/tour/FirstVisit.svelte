@@ -1,16 +1,13 @@
 <script lang="ts">
   import { tour as t } from './messages/tour';
-  import Legend from '../stage/Legend.svelte';
 
   interface Props {
     readonly beats: number;
     readonly frames: number;
-    readonly modelId: string;
     readonly onplay: () => void;
-    readonly onmarks: () => void;
     readonly ontour: () => void;
   }
-  const { beats, frames, modelId, onplay, onmarks, ontour }: Props = $props();
+  const { beats, frames, onplay, ontour }: Props = $props();
 </script>
 
 <section class="hint" aria-label={t().howToStart}>
@@ -30,7 +27,6 @@
   </dl>
   <button type="button" class="tour" onclick={ontour}>{t().tourOfThePage}</button>
 </section>
-<div class="legend"><Legend {modelId} {onmarks} /></div>
 
 <style>
   .hint {
@@ -83,8 +79,7 @@
   }
   @media (width < 1024px) {
     /* The strip stays above the thumb: what it hides must be little. */
-    dl,
-    .legend {
+    dl {
       display: none;
     }
     .hint {

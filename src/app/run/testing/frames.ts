@@ -4,7 +4,6 @@ import type { LogRecord } from '../../../core/log';
 import type { ClusterView, LogWindow } from '../../../core/view';
 import type { FrameData } from '../../../worker/protocol';
 import type { Moment } from '../moment';
-import { stageLayout, type StageLayout } from '../../features/stage/layout/layout';
 
 /** A picture of a cluster: logs by broker (`'a0 b1'` is value a in epoch 0, then b in epoch 1), and the rest. */
 export interface StageSnapshot {
@@ -121,9 +120,4 @@ export function momentFrom(picture: StageSnapshot, before?: StageSnapshot, progr
     frame: frameFrom(picture),
     progress,
   };
-}
-
-/** The stage beside the open list at 1280x720. */
-export function desktopSizeOf(brokers: readonly BrokerId[]): StageLayout {
-  return stageLayout({ width: 704, height: 390, brokers, scale: 1, phone: false });
 }

@@ -1,14 +1,8 @@
 import type { ControllerView } from '../../../core/controller-view';
-import type {
-  BrokerInternals,
-  LinkView,
-  MessageView,
-  PartitionView,
-} from '../../../core/view';
+import type { BrokerInternals, LinkView, MessageView, PartitionView } from '../../../core/view';
 import { NO_METERS } from '../../../core/testing/cluster';
 import type { FrameData } from '../../../worker/protocol';
 import type { Moment } from '../moment';
-import { kafkaLayout, type KafkaLayout } from '../../features/stage/layout/kafka/layout';
 import { momentFrom, type StageSnapshot } from './frames';
 
 type Broker = FrameData['view']['brokers'][number];
@@ -118,9 +112,4 @@ export function kafkaMoment(picture: KafkaSnapshot, before?: KafkaSnapshot, prog
     frame: frameFrom(picture),
     progress,
   };
-}
-
-/** The stage at 1280x720 without the list of scenarios. */
-export function kafkaDesktop(brokers: readonly number[]): KafkaLayout {
-  return kafkaLayout({ width: 944, height: 398, brokers, phone: false });
 }

@@ -6,6 +6,8 @@ const HUES = 6;
 /** How a leader epoch looks. Hues repeat after six epochs; `round` then changes border and hatch, never silently. */
 export interface EpochLook {
   readonly label: string;
+  /** The name of its colour in theme.css. */
+  readonly hue: string;
   /** CSS colours. */
   readonly fill: string;
   readonly onFill: string;
@@ -17,6 +19,7 @@ export function epochLook(epoch: LeaderEpoch): EpochLook {
   const hue = epoch % HUES;
   return {
     label: `e${epoch}`,
+    hue: `e${hue}`,
     fill: `var(--e${hue})`,
     onFill: `var(--on-e${hue})`,
     round: Math.floor(epoch / HUES),

@@ -8,6 +8,8 @@ export interface Font {
   readonly size: number;
   readonly mono?: boolean;
   readonly bold?: boolean;
+  /** Use the widths of Inter, the bundled font, for a shape that has to fit its text closely. */
+  readonly snug?: boolean;
 }
 
 const MONO = 0.602;
@@ -19,17 +21,35 @@ const CLASSES: readonly (readonly [string, number])[] = [
   ['ABCDEFGHKLNOPQRSTUVXYZ&', 0.75],
 ];
 
-const WIDTHS = new Map(
-  CLASSES.flatMap(([characters, width]) => Array.from(characters, (one) => [one, width] as const)),
-);
+const INTER_CLASSES: typeof CLASSES = [
+  ["ijlI'|.,:;!’· ", 0.27],
+  ['/\\()-[]ftr', 0.37],
+  ['1“”', 0.44],
+  ['aceksvxyz', 0.56],
+  ['mMwW@%…→←✓✗', 0.9],
+  ['ABCDGHKNOQRUVXY&', 0.72],
+  ['023456789EPSTZ=<>+', 0.64],
+];
+
+function widthsOf(classes: typeof CLASSES): ReadonlyMap<string, number> {
+  return new Map(
+    classes.flatMap(([characters, width]) =>
+      Array.from(characters, (one) => [one, width] as const),
+    ),
+  );
+}
+
+const WIDEST = { widths: widthsOf(CLASSES), other: 0.63, bolder: 1.11 };
+const INTER = { widths: widthsOf(INTER_CLASSES), other: 0.6, bolder: 1.04 };
 
 /** Width of a line of text, in the unit of the font's size. */
-export function textWidth(text: string, { size, mono = false, bold = false }: Font): number {
+export function textWidth(text: string, { size, mono, bold, snug }: Font): number {
+  const { widths, other, bolder } = snug === true ? INTER : WIDEST;
   let sum = 0;
   for (const character of text) {
-    sum += isWide(character) ? 1 : mono ? MONO : (WIDTHS.get(character) ?? 0.63);
+    sum += isWide(character) ? 1 : mono === true ? MONO : (widths.get(character) ?? other);
   }
-  return sum * size * (bold && !mono ? 1.11 : 1);
+  return sum * size * (bold === true && mono !== true ? bolder : 1);
 }
 
 /** The text, or its beginning and an ellipsis when it is wider than `room`. At least one character is kept. */

@@ -3,7 +3,6 @@ import { messages } from '../../../i18n/messages';
 /** Texts that several features share, and the errors for chunks that could not be loaded. */
 export const common = messages('common', {
   chunkLoadFailed: 'This part of the page could not be loaded. Check the network and try again.',
-  theStageCouldNot: 'The stage could not be loaded.',
   restOnceYouPredict: 'The rest is told once you have predicted (under Why).',
   cancel: 'Cancel',
   close: 'Close',

@@ -3,7 +3,6 @@ import type { common as english } from './common';
 
 export const common: Translation<typeof english> = {
   chunkLoadFailed: '页面的这一部分没能加载。请检查网络后重试。',
-  theStageCouldNot: '舞台没能加载。',
   restOnceYouPredict: '先在“原因”里作出预测，再看后面的内容。',
   cancel: '取消',
   close: '关闭',

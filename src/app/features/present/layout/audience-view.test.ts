@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaLayout } from '../../stage/layout/kafka/layout';
+import { stageLayout } from '../../stage/layout/layout';
 import { brokerZoom, presentationScale, zoomTo } from './audience-view';
 import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 
@@ -28,7 +28,7 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
   const room = { width: 400, height: 600, seen: 300, scale: 1, phone: true };
   for (const broker of [1, 2, 3]) {
     const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], hasController: true, broker });
-    const { lanes } = kafkaLayout({ ...room, brokers: [1, 2, 3] });
+    const { lanes } = stageLayout({ ...room, brokers: [1, 2, 3] });
     const lane = lanes.find(({ brokerId }) => brokerId === broker)?.box;
     if (lane === undefined) throw new Error('no lane');
     expect(lane.y * zoom.times + zoom.y).toBeGreaterThanOrEqual(0);

@@ -1,5 +1,4 @@
 import type { BrokerId } from '../../../../core/ids';
-import { kafkaLayout } from '../../stage/layout/kafka/layout';
 import { stageLayout, stageScale } from '../../stage/layout/layout';
 import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 
@@ -57,13 +56,21 @@ export function brokerZoom(given: {
   readonly phone?: boolean;
   readonly broker: BrokerId | null;
 }): Zoom {
-  const { width, height, broker, hasController } = given;
+  const { width, height, broker } = given;
   if (broker === null || width === 0 || height === 0) return WHOLE;
   const size = { ...given, phone: given.phone ?? false };
-  const layout = hasController ? kafkaLayout(size) : stageLayout(size);
+  const layout = stageLayout(size);
   const lane = layout.lanes.find(({ brokerId }) => brokerId === broker);
   if (lane === undefined) return WHOLE;
-  return zoomTo(grow(lane.box, layout.pad + layout.pillHeight / 2), {
+  const box = grow(lane.box, 24);
+  const { scale } = layout;
+  const pixels = {
+    x: box.x * scale,
+    y: box.y * scale,
+    width: box.width * scale,
+    height: box.height * scale,
+  };
+  return zoomTo(pixels, {
     width,
     height,
     ...(given.seen === undefined ? {} : { seen: given.seen }),

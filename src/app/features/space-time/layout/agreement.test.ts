@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { scenarioIds } from '../../../../worker/testing/opened';
 import type { FrameData, SpaceTime } from '../../../../worker/protocol';
 import { isShown } from './message-words';
-import { trafficOf } from '../../stage/layout/kafka/traffic';
+import { isDelayed } from '../../../../engine/is-delayed';
 import { arrowState, isDelayedAt } from './arrows';
 import { frameSpacing, spaceTimeLayout } from './layout';
 import { pageAround } from './pages';
@@ -65,13 +65,10 @@ function staged({ view }: FrameData) {
   };
 }
 
-/** Ids of the messages that the stage draws at a frame. */
-function stagedMessages(frame: FrameData): readonly number[] {
-  return frame.view.messages
-    .filter((message) => {
-      const view = { ...frame.view, messages: [message] };
-      return trafficOf({ before: null, frame: { ...frame, view }, progress: 1 }).length > 0;
-    })
+/** Ids of the messages that a frame's own view has to show. */
+function stagedMessages({ view }: FrameData): readonly number[] {
+  return view.messages
+    .filter((message) => isShown(message, isDelayed(message, view.nowMs)))
     .map(({ id }) => id)
     .sort((one, other) => one - other);
 }

@@ -1,7 +1,7 @@
 import type { MessageView } from '../../../../core/view';
 import { shortLabelText } from '../../../../models/kafka/narration/message-label';
 import { messageLabels } from '../../../../models/kafka/messages/message-label';
-import { kafkaStage as t } from '../../stage/messages/kafka-stage';
+import { arrowWords as t } from '../messages/arrow-words';
 
 type Saying = Pick<MessageView, 'saying'>;
 
@@ -9,7 +9,7 @@ type Saying = Pick<MessageView, 'saying'>;
  * Whether a message is left out as long as nothing holds it up: a heartbeat or its answer, which come and go all the
  * time, with nothing in it that one would look at.
  */
-export function isBackgroundTraffic({ saying }: Saying): boolean {
+function isBackgroundTraffic({ saying }: Saying): boolean {
   return saying.says === 'alive' || saying.says === 'ok';
 }
 
@@ -18,7 +18,7 @@ export function isShown(message: Saying, heldUp: boolean): boolean {
   return heldUp || !isBackgroundTraffic(message);
 }
 
-/** Names of kinds as the stage writes them; others are written as Kafka spells them. */
+/** Names of kinds as the arrows show them; others are written as Kafka spells them. */
 const kindNames = (): Readonly<Record<string, string>> => ({
   Produce: t().produce,
   ProduceReply: t().ack,
@@ -48,9 +48,9 @@ export function messageWords({
   const short = shortLabelText(saying);
   switch (saying.says) {
     case 'error':
-      return [`✗ ${short}`, t().refused, '✗'];
+      return [`✗ ${short}`, t().rejected, '✗'];
     case 'records':
-      return [t().produce2(short), t().produce, t().write];
+      return [t().produceRecords(short), t().produce, t().write];
     case 'appended':
       return [t().offset(short), `✓ ${short}`];
     case 'fetchFrom': {

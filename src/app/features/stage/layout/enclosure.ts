@@ -1,141 +1,102 @@
-import type { BrokerId } from '../../../../core/ids';
-import type { Moment } from '../../../run/moment';
-import type { StageLayout } from './layout';
-import { between, bottomOf, grow, phase, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-
-/** The ISR as one outline, and the one it had before this frame while it fades. */
-export interface EnclosureMark {
-  /** Empty when the ISR has no member. */
-  readonly path: string;
-  readonly opacity: number;
-  readonly oldPath: string | null;
-  readonly oldOpacity: number;
-  /** Dotted outlines of lanes that left in this frame. */
-  readonly left: readonly string[];
-  readonly members: readonly BrokerId[];
-}
-
-/** How far the outline passes to the right of a lane between two members: inner and outer edge. */
-const SPINE = { desk: [4, 14], phone: [3, 10] } as const;
-
 /**
- * The outline of the ISR. Members that stand together share one part; around a lane between two members it steps
- * to the right, so that {1,3} of three is still one shape.
+ * The outline around the in-sync replicas. Lanes never change places, so a broker between two members is left out by
+ * a notch, and a spine on the left keeps the outline in one piece.
+ *
+ *   ╭──────────╮
+ *   │ broker 1 │
+ *   │╭─────────╯
+ *   ││ broker 2
+ *   │╰─────────╮
+ *   │ broker 3 │
+ *   ╰──────────╯
  */
-export function enclosurePath(members: readonly BrokerId[], layout: StageLayout): string {
-  return outline(groupsOf(members, layout), layout);
+import { interpolateNumber, pathRound } from 'd3';
+import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import type { StageLayout } from './layout';
+import type { View } from './replicas';
+import type { Slide } from './watermarks';
+
+/** The space between a member's lane and the outline. */
+export function enclosurePadding({ gap }: StageLayout): number {
+  return gap >= 34 ? 11 : 5;
 }
 
-/** Boxes of lanes that stand together, from top to bottom. */
-function groupsOf(members: readonly BrokerId[], layout: StageLayout): readonly Box[] {
-  const groups: Box[] = [];
-  let lastIndex = -2;
-  for (const lane of layout.lanes) {
-    if (!members.includes(lane.brokerId)) continue;
-    const top = groups.at(-1);
-    if (lane.index === lastIndex + 1 && top !== undefined) {
-      groups[groups.length - 1] = { ...top, height: bottomOf(lane.box) + layout.pad - top.y };
-    } else {
-      groups.push({
-        x: lane.box.x - layout.pad,
-        y: lane.box.y - layout.pad,
-        width: lane.box.width + 2 * layout.pad,
-        height: lane.box.height + 2 * layout.pad,
-      });
-    }
-    lastIndex = lane.index;
-  }
-  return groups;
+interface Extent {
+  readonly top: number;
+  readonly bottom: number;
+  /** For each lane between top and bottom: 1 for a member, 0 for a notch. */
+  readonly reach: readonly (number | undefined)[];
 }
 
-function outline(groups: readonly Box[], layout: StageLayout): string {
-  const [first] = groups;
-  const last = groups.at(-1);
-  if (first === undefined || last === undefined) return '';
-  const k = layout.scale;
-  const apart = groups.length > 1;
-  const laneRight = rightOf(first) - layout.pad;
-  const [innerSpine, outerSpine] = layout.spine ?? SPINE[layout.phone ? 'phone' : 'desk'];
-  const right = apart ? laneRight + outerSpine * k : rightOf(first);
-  const inner = laneRight + innerSpine * k;
-  const points: Point[] = [
-    { x: first.x, y: first.y },
-    { x: right, y: first.y },
-    { x: right, y: bottomOf(last) },
-    { x: last.x, y: bottomOf(last) },
-  ];
-  for (let index = groups.length - 1; index > 0; index -= 1) {
-    const below = groups[index];
-    const above = groups[index - 1];
-    if (below === undefined || above === undefined) continue;
-    points.push(
-      { x: below.x, y: below.y },
-      { x: inner, y: below.y },
-      { x: inner, y: bottomOf(above) },
-      { x: above.x, y: bottomOf(above) },
-    );
-  }
-  return roundedPath(points, 10 * k + layout.pad / 2);
-}
-
-/** A closed path through points whose sides are level or upright, with rounded corners. */
-function roundedPath(points: readonly Point[], radius: number): string {
-  const parts = points.map((corner, index) => {
-    const before = points[(index + points.length - 1) % points.length] ?? corner;
-    const after = points[(index + 1) % points.length] ?? corner;
-    const entry = towards(corner, before, radius);
-    const exit = towards(corner, after, radius);
-    return `${index === 0 ? 'M' : 'L'}${entry.x},${entry.y}Q${corner.x},${corner.y} ${exit.x},${exit.y}`;
-  });
-  return points.length === 0 ? '' : `${parts.join('')}Z`;
-}
-
-function towards(from: Point, to: Point, distance: number): Point {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const part = length === 0 ? 0 : Math.min(distance, length / 2) / length;
-  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
-}
-
-/** The dotted outline of a lane that left; close to the lane when the ISR's outline steps around it. */
-function leftPath(
-  id: BrokerId,
-  { members, layout }: { members: readonly BrokerId[]; layout: StageLayout },
-): string {
-  const index = layout.lanes.findIndex(({ brokerId }) => brokerId === id);
-  const lane = layout.lanes[index];
-  if (lane === undefined) return '';
-  const above = layout.lanes.slice(0, index).some(({ brokerId }) => members.includes(brokerId));
-  const below = layout.lanes.slice(index).some(({ brokerId }) => members.includes(brokerId));
-  const pad = above && below ? 3 * layout.scale : layout.pad;
-  return outline([grow(lane.box, pad)], layout);
-}
-
-/** The ISR's outline at a moment. Two sets that both stand together glide, others fade into each other. */
-export function enclosure({ before, frame, progress }: Moment, layout: StageLayout): EnclosureMark {
-  const members = frame.view.partition.isr;
-  const old = before?.view.partition.isr ?? members;
-  const t = phase(progress, { from: 0, to: 1 });
-  const { type } = frame.event;
-  const isChange = type === 'IsrChanged' || type === 'PartitionChanged';
-  const gone = isChange ? old.filter((id) => !members.includes(id)) : [];
-  const left = gone.map((id) => leftPath(id, { members, layout }));
-  const same = old.length === members.length && old.every((id) => members.includes(id));
-  const still = { left, members, oldPath: null, oldOpacity: 0 };
-  if (same || t >= 1) return { ...still, path: enclosurePath(members, layout), opacity: 1 };
-  const oldGroups = groupsOf(old, layout);
-  const groups = groupsOf(members, layout);
-  const [from] = oldGroups;
-  const [to] = groups;
-  if (oldGroups.length === 1 && groups.length === 1 && from !== undefined && to !== undefined) {
-    const y = between({ from: from.y, to: to.y }, t);
-    const end = between({ from: bottomOf(from), to: bottomOf(to) }, t);
-    return { ...still, path: outline([{ ...to, y, height: end - y }], layout), opacity: 1 };
-  }
+function extentOf({ partition, open }: View, layout: StageLayout): Extent | null {
+  const members = layout.lanes.filter(({ brokerId }) => open && partition.isr.includes(brokerId));
+  const [first] = members;
+  const last = members.at(-1);
+  if (first === undefined || last === undefined) return null;
+  const padding = enclosurePadding(layout);
   return {
-    ...still,
-    path: outline(groups, layout),
-    opacity: t,
-    oldPath: outline(oldGroups, layout),
-    oldOpacity: 1 - t,
+    top: first.box.y - padding,
+    bottom: bottomOf(last.box) + padding,
+    reach: layout.lanes.map((lane) =>
+      lane.index < first.index || lane.index > last.index
+        ? undefined
+        : Number(members.includes(lane)),
+    ),
   };
+}
+
+function collapsed({ top, bottom, reach }: Extent): Extent {
+  return { top: (top + bottom) / 2, bottom: (top + bottom) / 2, reach };
+}
+
+/** The outline's corners, clockwise from the top left; none while the ISR is empty. */
+export function enclosureCorners(slide: Omit<Slide, 'columns'>): readonly Point[] {
+  const { layout, change } = slide;
+  const before = extentOf(slide.from, layout);
+  const after = extentOf(slide.to, layout);
+  const either = before ?? after;
+  if (either === null) return [];
+  const from = before ?? collapsed(either);
+  const to = after ?? collapsed(either);
+  const top = interpolateNumber(from.top, to.top)(change);
+  const bottom = interpolateNumber(from.bottom, to.bottom)(change);
+  if (bottom - top < 1) return [];
+
+  const padding = enclosurePadding(layout);
+  const left = layout.cluster.x - 11;
+  const edge = interpolateNumber(left + 6, rightOf(layout.cluster) + padding);
+  const edges = layout.lanes.map(({ index }) => {
+    const [was, is] = [from.reach[index], to.reach[index]];
+    return edge(interpolateNumber(was ?? is ?? 1, is ?? was ?? 1)(change));
+  });
+  const corners: Point[] = [{ x: left, y: top }];
+  let y = top;
+  layout.lanes.forEach(({ box, index }) => {
+    const x = edges[index] ?? left;
+    const nextX = edges[index + 1];
+    if (x === nextX) return;
+    // The gap between two lanes belongs to the narrower of them.
+    const reach = box.height / 2 + (x > (nextX ?? 0) ? padding : layout.gap - padding);
+    const end = nextX === undefined ? bottom : Math.min(bottom, middleOf(box) + reach);
+    if (end - y < 0.5) return;
+    corners.push({ x, y }, { x, y: end });
+    y = end;
+  });
+  return [...corners, { x: left, y: bottom }];
+}
+
+/** A closed path through corners, rounded as far as their distances allow. */
+export function roundedPath(corners: readonly Point[], radius: number): string {
+  const path = pathRound(1);
+  corners.forEach((corner, index) => {
+    const previous = corners.at(index - 1) ?? corner;
+    const next = corners[(index + 1) % corners.length] ?? corner;
+    const room = Math.min(
+      ...[previous, next].map(({ x, y }) => Math.hypot(x - corner.x, y - corner.y) / 2),
+    );
+    if (index === 0) path.moveTo((previous.x + corner.x) / 2, (previous.y + corner.y) / 2);
+    path.arcTo(corner.x, corner.y, next.x, next.y, Math.min(radius, room));
+  });
+  path.closePath();
+  return path.toString();
 }

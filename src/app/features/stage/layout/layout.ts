@@ -1,257 +1,257 @@
+/**
+ * Divides the stage into regions. They depend on its size and the brokers, never on the frame, so nothing jumps.
+ *
+ *   wide                                                        stacked (phones, small embeds)
+ *                 min.insync.replicas  offset 0  1  2           [Producer] [Consumer]
+ *   [Producer]   [ head | log               | details ]  [Controller]    offset 0  1
+ *   [Consumer]   [ head | log               | details ]         [ head | log        ]
+ *                [ head | log               | details ]         [ Controller        ]
+ *
+ * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
+ */
+import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
-import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
+import type { Internal } from '../../../../core/internals';
+import { clamp, type Box } from '../../../ui/layout/geometry';
 
-/** What the places on the stage depend on; nothing of the frame does, so nothing jumps between frames. */
 export interface StageSize {
+  /** In pixels. */
   readonly width: number;
   readonly height: number;
-  /** Ascending, one lane each. */
   readonly brokers: readonly BrokerId[];
-  /** 1 on the desk, 1.6 when presenting: type, strokes and gaps grow with it. */
-  readonly scale: number;
-  readonly phone: boolean;
+  /** The scale to use if everything fits; by default it follows from the size. */
+  readonly scale?: number | undefined;
+  readonly phone?: boolean;
+  readonly hasController?: boolean;
+  readonly internals?: readonly Internal[];
 }
 
-/** One broker's row. `cellTop` to `cellTop + cellHeight` is where its records stand. */
-export interface LaneLayout {
+/** One broker's row. */
+export interface Lane {
   readonly brokerId: BrokerId;
   readonly index: number;
   readonly box: Box;
-  readonly cellTop: number;
-  readonly cellHeight: number;
-  readonly circle: { readonly x: number; readonly y: number; readonly r: number };
-  readonly nameX: number;
-  /** Baseline of the offsets under the cells; null when they are written once, above the first lane. */
-  readonly offsetsY: number | null;
+  /** The top of its cells. */
+  readonly cellY: number;
+  /** Where its internals are listed; null if none are shown. */
+  readonly details: Box | null;
 }
 
-/** Every place on the stage, in pixels. */
 export interface StageLayout {
+  /** Pixels per unit. */
+  readonly scale: number;
   readonly width: number;
   readonly height: number;
-  readonly scale: number;
-  readonly phone: boolean;
-  /** Low lanes: role and epoch share a line, offsets are written once. */
-  readonly compact: boolean;
-  /** Little height for the boxes at the right: they leave out what the Why panel says too. */
-  readonly low: boolean;
-  readonly font: number;
-  readonly titleFont: number;
-  /** Height of a label in a box. */
-  readonly pillHeight: number;
-  readonly lanes: readonly LaneLayout[];
-  /** Distance of the ISR's outline from its lanes. */
-  readonly pad: number;
-  /** Unscaled inner and outer edge of the ISR's outline beside a lane between two members, where room is short. */
-  readonly spine?: readonly [number, number];
-  /** Room between two lanes. */
+  readonly stacked: boolean;
+  readonly internals: readonly Internal[];
+  readonly lanes: readonly Lane[];
+  /** The box around all lanes, and the space between two of them. */
+  readonly cluster: Box;
   readonly gap: number;
-  /** Where cells may stand, from the first offset of the window on. */
+  /** A broker's name and role: beside a numbered badge, in three lines, or in two. */
+  readonly head: 'badge' | 'three-lines' | 'two-lines';
   readonly log: { readonly x: number; readonly width: number };
-  /** Cells get narrow to show so many offsets, the next free one included; without it they never do. */
-  readonly wishedColumns?: number;
-  /** Right part of every lane that stays free for fetches. */
-  readonly channel: { readonly x: number; readonly width: number };
-  readonly client: Box;
-  readonly flagY: number;
-  /** Baseline of the offsets above the first lane; null when every lane has its own. */
-  readonly offsetsY: number | null;
-  readonly miniMap: Box;
-  readonly metadata: Box;
-  readonly promises: Box;
+  readonly cellSize: number;
+  readonly pinRadius: number;
+  /** The middle of the row of offsets. */
+  readonly rulerY: number;
+  readonly producer: Box;
+  readonly consumer: Box;
+  /** The most room that the controller's card may take; null if there is none. */
+  readonly controller: Box | null;
 }
 
-/** Smallest height of a lane, unscaled, that shows all three lines of its name and its offsets. */
-const FULL_LANE = 72;
-const CELL_GAP = 4;
-/** Lowest lane, and the room between two of them. */
-const LOW_LANE = 44;
-const LOW_GAP = 16;
-/** Height, unscaled, below which the boxes at the right are short of room. */
-const LOW_STAGE = 350;
+const WIDE_MIN_WIDTH = 860;
+const STACKED_MIN_WIDTH = 350;
+const HEAD_WIDTH = { badge: 206, 'three-lines': 126, 'two-lines': 172 };
+/** The least height of a lane and of the gap under it, which holds pins and labels. */
+const WIDE_ROW = { lane: 34, gap: 19 };
+const STACKED_ROW = { lane: 54, gap: 22 };
+const STACKED_TOP = 112;
+/** The page puts its Basic and Internals switch into the bottom right corner. */
+const SWITCH_HEIGHT = 52;
 
-/** Room between two cells. */
-export function cellGap(scale: number): number {
-  return CELL_GAP * scale;
+/** The internals that add lines to a lane. The others appear on the cards. */
+const LANE_INTERNALS: readonly Internal[] = [
+  'metadataLog',
+  'partitionEpoch',
+  'brokerEpochs',
+  'fetchTimers',
+  'epochCache',
+  'savedState',
+];
+
+type Contents = Required<Pick<StageSize, 'hasController' | 'internals'>> & { count: number };
+
+function hasDetails({ hasController, internals }: Contents): boolean {
+  return internals.some((name) =>
+    hasController ? LANE_INTERNALS.includes(name) : name === 'fetchTimers',
+  );
 }
 
-/** Height that the stage wants on a phone, where the page scrolls: lanes keep their height there. */
-export function phoneStageHeight(brokers: number): number {
-  const { top, lane, gap } = phoneLane(brokers);
-  return top + brokers * lane + (brokers - 1) * gap + PHONE_BOTTOM;
+/** MiniKafka has no controller, but the internals that it saves take that card's place. */
+function hasThirdCard({ hasController, internals }: Contents): boolean {
+  return hasController || internals.includes('savedState') || internals.includes('producerState');
 }
 
-/** A scale for the room there is: 1 at 1280x720, up to 1.5 on a large screen. */
-export function stageScale({ width, height, phone }: Omit<StageSize, 'brokers' | 'scale'>): number {
-  if (phone) return 1;
-  return clamp(Math.min(width / 1100, height / 520), { min: 1, max: 1.5 });
+function rowsHeight(count: number, { lane, gap }: typeof WIDE_ROW): number {
+  return count * lane + (count - 1) * gap;
 }
 
-const PHONE_BOTTOM = 76;
-
-function phoneLane(brokers: number): Rows {
-  if (brokers <= 2) return { top: 90, lane: 88, gap: 36 };
-  return brokers === 3 ? { top: 90, lane: 73, gap: 22 } : { top: 98, lane: 52, gap: 17 };
+/** The height of the stacked layout's bottom card, and that of the details under each log. */
+function stackedExtras(contents: Contents): { card: number; details: number } {
+  const { length } = contents.internals;
+  return {
+    card: hasThirdCard(contents) ? 46 + 18 * Math.min(length, 5) : 0,
+    details: hasDetails(contents) ? 16 + 17 * Math.min(length, 4) : 0,
+  };
 }
 
-/** Places everything for one size. Widths and heights may be anything; nothing gets a negative size. */
+function stackedHeight(contents: Contents): number {
+  const { card, details } = stackedExtras(contents);
+  const row = { ...STACKED_ROW, lane: STACKED_ROW.lane + details };
+  return STACKED_TOP + rowsHeight(contents.count, row) + 24 + card;
+}
+
+/** The height in pixels that the stage needs on a phone. */
+export function phoneStageHeight(brokers: number, internals: readonly Internal[] = []): number {
+  return stackedHeight({ count: Math.max(1, brokers), hasController: true, internals });
+}
+
+/** The scale for a size in pixels: 1 on a laptop, up to 1.5 on a large screen. */
+export function stageScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>): number {
+  if (size.phone === true) return 1;
+  return clamp(Math.min(size.width / 1300, size.height / 520), { min: 1, max: 1.5 });
+}
+
+/** The regions for one size. If they do not fit at the requested scale, the whole picture shrinks. */
 export function stageLayout(size: StageSize): StageLayout {
-  return size.phone ? phoneLayout(size) : deskLayout({ ...size, scale: fittingScale(size) });
-}
+  const { brokers, hasController = true, internals = [] } = size;
+  const width = Math.max(1, size.width);
+  const height = Math.max(1, size.height);
+  const contents = { count: Math.max(1, brokers.length), hasController, internals };
+  const wanted = size.scale ?? stageScale(size);
+  const wideHeight = Math.max(250, 64 + rowsHeight(contents.count, WIDE_ROW));
+  const wideScale = Math.min(wanted, width / WIDE_MIN_WIDTH, height / wideHeight);
+  const stackedScale = Math.min(
+    wanted,
+    width / STACKED_MIN_WIDTH,
+    height / stackedHeight(contents),
+  );
+  const stacked = stackedScale > wideScale;
+  const scale = stacked ? stackedScale : wideScale;
+  const area = { width: width / scale, height: height / scale };
+  const regions = (stacked ? stackedRegions : wideRegions)(area, contents);
+  const { cluster, gap } = regions;
 
-/** The wished scale, or the largest at which the lowest lanes of all brokers fit. */
-function fittingScale({ height, brokers, scale }: StageSize): number {
-  const count = Math.max(1, brokers.length);
-  const least = 92 + LOW_GAP * (count - 1) + LOW_LANE * count;
-  return Math.min(scale, Math.max(height, 1) / least);
-}
-
-interface Rows {
-  readonly top: number;
-  readonly lane: number;
-  readonly gap: number;
-}
-
-/** Rows of full lanes, or of low ones where full ones do not fit. */
-function deskRows(size: StageSize): Rows {
-  const count = size.brokers.length;
-  const full = rowsWith(size, { top: 76, gap: count > 2 ? 25 : 42 });
-  return full.lane < FULL_LANE * size.scale ? rowsWith(size, { top: 78, gap: LOW_GAP }) : full;
-}
-
-function rowsWith(
-  { height, brokers, scale: k }: StageSize,
-  wish: { top: number; gap: number },
-): Rows {
-  const count = Math.max(1, brokers.length);
-  const top = wish.top * k;
-  const gap = wish.gap * k;
-  const room = height - top - 14 * k - gap * (count - 1);
-  const lane = clamp(room / count, { min: LOW_LANE * k, max: 150 * k });
-  const spare = Math.max(0, room - lane * count);
-  const more = count > 1 ? Math.min(spare / (count - 1), 30 * k) : 0;
-  const left = spare - more * (count - 1);
-  return { top: top + Math.min(left / 3, 60 * k), lane, gap: gap + more };
-}
-
-function deskLayout(size: StageSize): StageLayout {
-  const { width, height, scale: k } = size;
-  const wide = width / k;
-  const clientWidth = clamp(132 + (wide - 704) * 0.2, { min: 126, max: 190 }) * k;
-  const rightWidth = clamp(122 + (wide - 704) * 0.2, { min: 122, max: 200 }) * k;
-  const rows = deskRows(size);
-  const pad = (rows.gap < 20 * k ? 5 : 8) * k;
-  const x = clientWidth + pad;
-  const rightX = width - rightWidth - 8 * k;
-  const laneWidth = Math.max(rightX - 22 * k - x, 200 * k);
-  const base = makeBase(size, { rows, pad, x, laneWidth, nameRoom: 136 * k, channel: 84 * k });
-  const y = rows.top - pad;
-  const low = height < LOW_STAGE * k;
-  const metadataHeight = (low ? 86 : 106) * k;
-  return {
-    ...base,
-    low,
-    client: { x: 8 * k, y: 4 * k, width: clientWidth - 8 * k, height: height - 8 * k },
-    flagY: rows.top - (base.compact ? 54 : 52) * k,
-    offsetsY: base.compact ? rows.top - pad - 13 * k : null,
-    miniMap: { x: base.log.x, y: rows.top - 68 * k, width: base.log.width, height: 7 * k },
-    metadata: { x: rightX, y, width: rightWidth, height: metadataHeight },
-    promises: {
-      x: rightX,
-      y: y + metadataHeight + 12 * k,
-      width: rightWidth,
-      height: Math.max(height - 8 * k - (y + metadataHeight + 12 * k), 60 * k),
-    },
-  };
-}
-
-function phoneLayout(size: StageSize): StageLayout {
-  const { width, brokers, scale: k } = size;
-  const { top, lane, gap } = phoneLane(brokers.length);
-  const rows = { top: top * k, lane: lane * k, gap: gap * k };
-  const compact = lane < FULL_LANE;
-  const pad = (compact ? 5 : 6) * k;
-  const x = 34 * k;
-  const laneWidth = width - x - 12 * k;
-  const base = makeBase(size, { rows, pad, x, laneWidth, nameRoom: 132 * k, channel: 62 * k });
-  const last = base.lanes.at(-1);
-  const bottom = last === undefined ? rows.top : bottomOf(last.box);
-  return {
-    ...base,
-    low: false,
-    client: { x: 8 * k, y: 8 * k, width: width - 16 * k, height: 32 * k },
-    flagY: (compact ? 52 : 54) * k,
-    offsetsY: compact ? rows.top - pad - 11 * k : null,
-    miniMap: { x: base.log.x, y: 43 * k, width: base.log.width, height: 5 * k },
-    metadata: { x: 14 * k, y: bottom + pad + 12 * k, width: width - 28 * k, height: 24 * k },
-    promises: { x: 14 * k, y: bottom + pad + 42 * k, width: width - 28 * k, height: 20 * k },
-  };
-}
-
-interface Columns {
-  readonly rows: Rows;
-  readonly pad: number;
-  readonly x: number;
-  readonly laneWidth: number;
-  readonly nameRoom: number;
-  readonly channel: number;
-}
-
-type Base = Omit<
-  StageLayout,
-  'client' | 'low' | 'flagY' | 'offsetsY' | 'miniMap' | 'metadata' | 'promises'
->;
-
-function makeBase(size: StageSize, columns: Columns): Base {
-  const { width, height, scale: k, phone, brokers } = size;
-  const { rows, pad, x, laneWidth, nameRoom, channel } = columns;
-  const compact = rows.lane < FULL_LANE * k;
-  const lanes = brokers.map((brokerId, index) =>
-    makeLane({
+  const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height]).paddingInner(
+    (gap * contents.count) / (cluster.height + gap),
+  );
+  const laneHeight = (cluster.height + gap) / contents.count - gap;
+  const detailsHeight = stacked ? stackedExtras(contents).details : 0;
+  const logHeight = laneHeight - detailsHeight;
+  const detailsWidth =
+    stacked || !hasDetails(contents)
+      ? 0
+      : clamp(cluster.width * (internals.length > 3 ? 0.42 : 0.32), { min: 170, max: 400 });
+  const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 540;
+  const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
+  const logX = cluster.x + HEAD_WIDTH[head];
+  const log = { x: logX, width: cluster.x + cluster.width - detailsWidth - 14 - logX };
+  const cellSize = Math.round(
+    clamp(Math.min(logHeight * 0.47 + 10, logHeight - 6, log.width / 5 - 6), { min: 28, max: 54 }),
+  );
+  const lanes = brokers.map((brokerId, index): Lane => {
+    const y = brokers.length === 1 ? cluster.y : (rows(brokerId) ?? cluster.y);
+    const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
+    const spare = logHeight - cellSize;
+    const details = stacked
+      ? { x: box.x + 10, y: y + logHeight + 13, width: box.width - 20, height: detailsHeight - 16 }
+      : { x: log.x + log.width + 10, y, width: detailsWidth - 8, height: laneHeight };
+    return {
       brokerId,
       index,
-      k,
-      box: { x, y: rows.top + index * (rows.lane + rows.gap), width: laneWidth, height: rows.lane },
-    }),
+      box,
+      // Cells sit above the middle where that leaves room for the pins.
+      cellY: y + spare / 2 - clamp((spare - 24) / 4, { min: 0, max: 8 }),
+      details: hasDetails(contents) ? details : null,
+    };
+  });
+  const pinRadius = cellSize >= 46 ? 12 : 9;
+  return { ...area, ...regions, scale, stacked, internals, lanes, head, log, cellSize, pinRadius };
+}
+
+type Area = Pick<Box, 'width' | 'height'>;
+type Regions = Pick<
+  StageLayout,
+  'cluster' | 'gap' | 'rulerY' | 'producer' | 'consumer' | 'controller'
+>;
+
+function wideRegions({ width, height }: Area, contents: Contents): Regions {
+  const { count, internals } = contents;
+  const roomy = width >= 1200;
+  const margin = roomy ? 24 : 10;
+  const gutter = roomy ? (internals.length > 3 ? 40 : 60) : 28;
+  const clientWidth = roomy && internals.length <= 3 ? 200 : 164;
+  const cardWidth = (roomy ? 192 : 164) + (internals.length > 0 ? 36 : 0);
+  const x = margin + clientWidth + gutter;
+  const right = width - margin - (hasThirdCard(contents) || roomy ? cardWidth + gutter : 8);
+
+  const tight = height < 100 + count * 64;
+  const top = tight ? 46 : 60;
+  const available = height - top - (tight ? 18 : 22);
+  const gap = clamp((available / count) * 0.4 - 16, { min: WIDE_ROW.gap, max: 46 });
+  const laneHeight = Math.min(124, (available + gap) / count - gap);
+  const cardsY = top - 12;
+  const cardsHeight = height - cardsY - 10;
+  const consumerHeight = clamp(cardsHeight * 0.33, { min: 84, max: 136 });
+  const producerHeight = Math.min(
+    internals.length > 3 ? 290 : 216,
+    cardsHeight - consumerHeight - 16,
   );
-  const logX = x + nameRoom;
-  const channelX = x + laneWidth - channel;
   return {
-    width,
-    height,
-    scale: k,
-    phone,
-    compact,
-    font: 12 * k,
-    titleFont: (compact ? 12.5 : 14) * k,
-    pillHeight: (compact ? 16 : 18.6) * k,
-    lanes,
-    pad,
-    gap: rows.gap,
-    log: { x: logX, width: Math.max(channelX - logX, 40 * k) },
-    channel: { x: channelX, width: channel },
+    cluster: { x, y: top, width: right - x, height: rowsHeight(count, { lane: laneHeight, gap }) },
+    gap,
+    rulerY: tight ? 18 : 22,
+    producer: { x: margin, y: cardsY, width: clientWidth, height: producerHeight },
+    consumer: {
+      x: margin,
+      y: cardsY + producerHeight + 16,
+      width: clientWidth,
+      height: consumerHeight,
+    },
+    controller: hasThirdCard(contents)
+      ? {
+          x: right + gutter,
+          y: cardsY,
+          width: cardWidth,
+          height: height - cardsY - (height > 400 ? SWITCH_HEIGHT : 10),
+        }
+      : null,
   };
 }
 
-function makeLane(given: { brokerId: BrokerId; index: number; k: number; box: Box }): LaneLayout {
-  const { brokerId, index, k, box } = given;
-  const height = box.height / k;
-  const compact = height < FULL_LANE;
-  const cellHeight = compact
-    ? height - 10
-    : clamp(height * (height < 100 ? 0.48 : 0.45), { min: 36, max: 68 });
-  const cellTop = compact ? 5 : (height - cellHeight - 18) * (height < 90 ? 0.6 : 0.45);
-  const r = compact ? (height < 54 ? 10 : 12) : height < 90 ? 15 : 17;
-  const nameX = compact ? 48 : 51;
-  const y = compact ? (height < 54 ? r + 7 : r + 6) : cellTop + cellHeight / 2 - 2;
+function stackedRegions({ width, height }: Area, contents: Contents): Regions {
+  const { count } = contents;
+  const { card, details } = stackedExtras(contents);
+  const available = height - STACKED_TOP - 24 - card;
+  const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 44 });
+  const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
+  const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
+  const producerWidth = (width - 20) * 0.6;
   return {
-    brokerId,
-    index,
-    box,
-    cellTop: box.y + cellTop * k,
-    cellHeight: cellHeight * k,
-    circle: { x: box.x + (compact ? 23 : 26) * k, y: box.y + y * k, r: r * k },
-    nameX: box.x + nameX * k,
-    offsetsY: compact ? null : box.y + (cellTop + cellHeight + 16) * k,
+    cluster: { x: 14, y: STACKED_TOP, width: width - 26, height: clusterHeight },
+    gap,
+    rulerY: STACKED_TOP - 30,
+    producer: { x: 6, y: 2, width: producerWidth, height: 60 },
+    consumer: { x: producerWidth + 14, y: 2, width: width - producerWidth - 20, height: 60 },
+    controller:
+      card === 0
+        ? null
+        : { x: 6, y: STACKED_TOP + clusterHeight + 22, width: width - 12, height: card },
   };
+}
+
+export function laneOf({ lanes }: StageLayout, brokerId: unknown): Lane | undefined {
+  return lanes.find((lane) => lane.brokerId === brokerId);
 }

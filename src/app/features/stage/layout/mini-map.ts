@@ -1,47 +1,58 @@
 import { scaleLinear } from 'd3';
 import type { Offset } from '../../../../core/ids';
-import type { Moment } from '../../../run/moment';
-import { drawnEnd, type LogGrid } from './columns';
-import type { StageLayout } from './layout';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
-import { stage as t } from '../messages/stage';
+import { descriptions as t } from '../messages/descriptions';
+import type { Columns } from './columns';
+import type { StageLayout } from './layout';
+import type { View } from './replicas';
 
-/** The whole log as a bar, with the part that is shown. */
-export interface MiniMapMark {
-  readonly whole: Box;
-  readonly window: Box;
+/** The whole log as a bar above the offsets, with the part that is shown. */
+export interface MiniMap {
+  readonly bar: Box;
+  readonly thumb: Box;
   readonly highWatermarkX: number;
-  readonly text: string;
-  /** First offset of the window, and what it is when the window stands at the end. */
+  /** The window's first offset, and what that is when the window shows the end of the logs. */
   readonly first: Offset;
   readonly latest: Offset;
-  /** How many records the window shows. */
-  readonly records: number;
+  /** How far Page Up and Page Down move. */
+  readonly page: number;
+  readonly description: string;
 }
 
-/** Room, unscaled, of the arrow at each end of the bar, and the least width of the window on it. */
-const ARROW = 16;
-const GRIP = 10;
+const SMALLEST_THUMB = 14;
 
-/** The mini-map; null while the window shows all records. */
-export function miniMap({ frame }: Moment, layout: StageLayout, grid: LogGrid): MiniMapMark | null {
-  const { first, end } = grid;
-  const movedBack = grid.beyond < end;
-  if (first === 0 && !movedBack) return null;
-  const { miniMap: place, scale: k } = layout;
-  const whole = { ...place, x: place.x + ARROW * k, width: place.width - 2 * ARROW * k };
-  const all = Math.max(end, drawnEnd(frame));
-  const x = scaleLinear([0, all], [whole.x, rightOf(whole)]);
-  const width = Math.max(x(end) - x(grid.from), GRIP * k);
-  const last = first - 1;
-  const earlier = layout.phone ? `« 0–${last}` : last === 0 ? t().offset4 : t().offsets(last);
+/** Null while every record is in the window. */
+export function miniMapOf(view: View, columns: Columns, layout: StageLayout): MiniMap | null {
+  const { first, end, total } = columns;
+  if (first === 0 && end >= total) return null;
+  const bar = { x: layout.log.x, y: layout.rulerY - 16, width: layout.log.width, height: 6 };
+  const x = scaleLinear([0, total], [bar.x, rightOf(bar)]).clamp(true);
+  const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
-    whole,
-    window: { ...whole, x: Math.min(x(grid.from), rightOf(whole) - width), width },
-    highWatermarkX: x(frame.view.partition.highWatermark),
-    text: movedBack ? t().shownOf(first, grid.beyond - 1, all - 1) : earlier,
+    bar,
+    thumb: { ...bar, x: Math.min(x(first), rightOf(bar) - width), width },
+    highWatermarkX: x(view.partition.highWatermark),
     first,
-    latest: first + all - end,
-    records: end - first - 1,
+    latest: first + Math.max(0, total - end),
+    page: Math.max(1, Math.min(end, total) - first - 1),
+    description: t().window(first, Math.min(end, total - 1) - 1, total - 1),
   };
+}
+
+/** Where a key moves the window's first offset, not clamped; undefined for other keys. */
+export function firstAfterKey({ first, latest, page }: MiniMap, key: string): Offset | undefined {
+  return {
+    ArrowLeft: first - 1,
+    ArrowRight: first + 1,
+    PageUp: first - page,
+    PageDown: first + page,
+    Home: 0,
+    End: latest,
+  }[key];
+}
+
+/** The first offset of the window that is centred on `x`, not clamped. */
+export function firstAround({ bar, thumb, latest }: MiniMap, x: number): Offset {
+  const travel = Math.max(1, bar.width - thumb.width);
+  return Math.round(((x - bar.x - thumb.width / 2) / travel) * latest);
 }

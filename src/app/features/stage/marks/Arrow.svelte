@@ -1,36 +1,20 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { arrowHead, polyline } from '../layout/arrow';
-  import type { Point } from '../../../ui/layout/geometry';
+  import type { Tone } from '../layout/labels';
+  import type { Arrow } from '../layout/routes';
 
-  interface Props {
-    readonly points: readonly Point[];
-    /** A colour token, for example `--bad`. */
-    readonly colour: string;
-    readonly width: number;
-    readonly dash?: string | null;
-    readonly hollow?: boolean;
-  }
-  const { points, colour, width, dash = null, hollow = false }: Props = $props();
-
-  const head = $derived(arrowHead(points, width));
+  const { arrow, tone, solid = false }: { arrow: Arrow; tone: Tone; solid?: boolean } = $props();
 </script>
 
-{#if head !== null}
+<g pointer-events="none">
   <path
-    d={polyline(points, head.shorten)}
+    d={arrow.line}
     fill="none"
-    stroke="var({colour})"
-    stroke-width={width}
-    stroke-dasharray={dash}
-    stroke-linejoin="round"
+    stroke="var(--{tone})"
+    stroke-width="2.4"
+    stroke-linecap={solid ? 'butt' : 'round'}
+    stroke-dasharray={solid ? undefined : '0.5 6'}
   />
-  <path
-    d={head.path}
-    fill="var({hollow ? '--surface' : colour})"
-    stroke="var({colour})"
-    stroke-width={width * 0.7}
-    stroke-linejoin="round"
-  />
-{/if}
+  <path d={arrow.head} fill="var(--{tone})" stroke="var(--{tone})" />
+</g>

@@ -1,54 +1,93 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { StageLayout } from '../layout/layout';
-  import type { MiniMapMark } from '../layout/mini-map';
-  import WindowControl from './WindowControl.svelte';
+  import { onDestroy } from 'svelte';
+  import { grow } from '../../../ui/layout/geometry';
+  import { firstAfterKey, firstAround, type MiniMap } from '../layout/mini-map';
+  import { descriptions as t } from '../messages/descriptions';
+  import { getStage } from './context';
 
   interface Props {
-    readonly mark: MiniMapMark;
-    readonly layout: StageLayout;
-    /** Id of the stage. */
-    readonly stage: string;
+    readonly map: MiniMap;
+    /** Makes the mini-map a scroll bar. */
     readonly onwindow: ((offset?: number) => void) | undefined;
   }
-  const { mark, layout, stage, onwindow }: Props = $props();
+  const { map, onwindow }: Props = $props();
 
-  const k = $derived(layout.scale);
-  const { whole, window } = $derived(mark);
+  type Pointing = PointerEvent & { currentTarget: SVGRectElement };
+
+  const { id } = getStage();
+  const area = $derived(grow(map.bar, 10));
+
+  // Without the mini-map nothing could move a held window again. Svelte reports outdated state during a teardown.
+  onDestroy(() => {
+    if (onwindow !== undefined) queueMicrotask(onwindow);
+  });
+
+  function moveTo(first: number): void {
+    onwindow?.(first < map.latest ? Math.max(0, first) : undefined);
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    const first = firstAfterKey(map, event.key);
+    if (first === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    moveTo(first);
+  }
+
+  function onpointermove({ clientX, currentTarget, pointerId }: Pointing): void {
+    if (!currentTarget.hasPointerCapture(pointerId)) return;
+    const { left, width } = currentTarget.getBoundingClientRect();
+    moveTo(firstAround(map, area.x + ((clientX - left) / width) * area.width));
+  }
+
+  function onpointerdown(event: Pointing): void {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    onpointermove(event);
+  }
 </script>
 
-<text
-  x={layout.log.x - 7 * k}
-  y={whole.y + whole.height / 2 + 11 * k * 0.36}
-  text-anchor="end"
-  font-size={11 * k}
-  class="mono"
-  fill="var(--ink2)">{mark.text}</text
->
-<rect
-  x={whole.x}
-  y={whole.y}
-  width={whole.width}
-  height={whole.height}
-  rx={whole.height / 2}
-  fill="var(--line2)"
-/>
-<rect
-  x={window.x}
-  y={window.y}
-  width={window.width}
-  height={window.height}
-  rx={whole.height / 2}
-  fill="var(--surface)"
-  stroke="var(--ink2)"
-  stroke-width={1.4 * k}
-/>
-<path
-  d="M{mark.highWatermarkX},{whole.y - 2 * k}v{whole.height + 4 * k}"
-  stroke="var(--accent)"
-  stroke-width={2.4 * k}
-/>
-{#if onwindow !== undefined}
-  <WindowControl {mark} {layout} {stage} {onwindow} />
-{/if}
+<g data-testid="mini-map">
+  <title>{map.description}</title>
+  <rect {...map.bar} rx="3" fill="var(--line2)" />
+  <rect {...map.thumb} rx="3" fill="var(--ink2)" />
+  <path d="M{map.highWatermarkX} {map.bar.y - 2}v10" stroke="var(--accent)" stroke-width="2.5" />
+  {#if onwindow !== undefined}
+    <rect
+      class="area"
+      {...area}
+      role="scrollbar"
+      tabindex="0"
+      aria-label={t().windowName}
+      aria-controls={id}
+      aria-orientation="horizontal"
+      aria-valuemin="0"
+      aria-valuemax={map.latest}
+      aria-valuenow={map.first}
+      aria-valuetext={map.description}
+      {onkeydown}
+      {onpointerdown}
+      {onpointermove}
+    />
+    <rect class="ring" {...grow(map.bar, 2)} rx="5" />
+  {/if}
+</g>
+
+<style>
+  .area {
+    fill: transparent;
+    cursor: pointer;
+    outline: none;
+    touch-action: pan-y;
+  }
+  .ring {
+    fill: none;
+    stroke-width: 2;
+    pointer-events: none;
+  }
+  .area:focus-visible + .ring {
+    stroke: var(--focus, var(--accent));
+  }
+</style>

@@ -1,57 +1,40 @@
 <svelte:options namespace="svg" />
 
-<script lang="ts" module>
-  import { MediaQuery } from 'svelte/reactivity';
-
-  const smallScreen = new MediaQuery('width < 1024px');
-</script>
-
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Selection } from '../../../../core/model';
   import { grow, type Box } from '../../../ui/layout/geometry';
-  import { touchArea, type TouchSpace } from '../layout/touch';
+  import { getStage } from './context';
+  import { walk } from './focus';
 
   interface Props {
-    /** A sentence. */
-    readonly label: string;
+    readonly selection: Selection;
+    /** The accessible name and the tooltip. */
+    readonly description: string;
+    readonly testId: string;
+    /** The box around which the focus ring is drawn. */
     readonly box: Box;
-    readonly rx: number;
-    readonly scale: number;
-    readonly selected: boolean;
-    /** On a small screen the mark takes so much as a finger needs from this side; null: it is large enough. */
-    readonly touch?: TouchSpace | null;
-    readonly onselect: () => void;
-    /** -1: reached by pointer or by arrows from its lane. */
+    /** -1 for a mark that the arrow keys reach from the first mark of its group. */
     readonly tabindex?: 0 | -1;
-    /** Returns true when it used the key. */
-    readonly onkey?: (key: string, target: SVGGElement) => boolean;
     readonly children: Snippet;
   }
-  const {
-    label,
-    box,
-    rx,
-    scale,
-    selected,
-    touch = null,
-    onselect,
-    tabindex = 0,
-    onkey,
-    children,
-  }: Props = $props();
+  const { selection, description, testId, box, tabindex = 0, children }: Props = $props();
 
-  /** Pointer or focus have been here. Most marks never need their ring, and it would move with every frame. */
+  const stage = getStage();
+  const selected = $derived(
+    Object.entries(selection).every(
+      ([name, value]) => Reflect.get(stage.selection, name) === value,
+    ),
+  );
+  /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
   let visited = $state(false);
 
-  function visit(): void {
-    visited = true;
-  }
-
-  function press(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
+  function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const pressed = event.key === 'Enter' || event.key === ' ';
-    if (!pressed && onkey?.(event.key, event.currentTarget) !== true) return;
-    if (pressed) onselect();
+    if (event.key === 'Enter' || event.key === ' ') {
+      const { x, y, width, height } = event.currentTarget.getBoundingClientRect();
+      stage.select(selection, { x: x + Math.min(width / 2, 120), y: y + height / 2 });
+    } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
   }
@@ -60,55 +43,38 @@
 <g
   role="button"
   {tabindex}
-  aria-label={label}
+  aria-label={description}
   aria-pressed={selected}
-  class="selectable"
-  class:selected
-  onclick={onselect}
-  onkeydown={press}
-  onpointerover={visit}
-  onfocusin={visit}
+  data-testid={testId}
+  onclick={({ clientX, clientY }) => {
+    stage.select(selection, { x: clientX, y: clientY });
+  }}
+  {onkeydown}
+  onpointerover={() => (visited = true)}
+  onfocusin={() => (visited = true)}
 >
-  {#if touch !== null && smallScreen.current}{@const { x, y, width, height } = touchArea(
-      box,
-      touch,
-    )}<rect class="touch" {x} {y} {width} {height} />{/if}
+  <title>{description}</title>
   {@render children()}
-  {#if selected || visited}{@const ring = grow(box, 2.5 * scale)}
-    <rect
-      class="ring"
-      x={ring.x}
-      y={ring.y}
-      width={ring.width}
-      height={ring.height}
-      rx={rx + 2 * scale}
-      stroke-width={2.2 * scale}
-    />{/if}
+  {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
 </g>
 
 <style>
-  .selectable {
+  g {
     cursor: pointer;
     outline: none;
   }
   .ring {
     fill: none;
-    stroke: none;
+    stroke-width: 2.2;
     pointer-events: none;
   }
-  .touch {
-    fill: none;
-    pointer-events: all;
-  }
-  .selectable:hover > .ring {
+  g:hover > .ring {
     stroke: var(--line2);
   }
-  .selected > .ring {
+  g[aria-pressed='true'] > .ring {
     stroke: var(--ink);
   }
-  .selectable:focus-visible > .ring {
+  g:focus-visible > .ring {
     stroke: var(--focus, var(--accent));
-    stroke-dasharray: none;
-    paint-order: stroke;
   }
 </style>

@@ -1,0 +1,155 @@
+import type { Selection } from '../../../../core/model';
+import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { wrapError, wrapWords } from '../../../ui/layout/text';
+import {
+  fitted,
+  flow,
+  fontOf,
+  LINE_HEIGHT,
+  textBox,
+  widthOf,
+  type Line,
+  type Text,
+} from './labels';
+
+/** A name on the left and its value on the right. They take a line each if they do not fit on one. */
+export interface Row {
+  readonly key: string;
+  readonly name: Line;
+  readonly value?: Line;
+  /** More lines under the row, shown if the card has room for them. */
+  readonly notes?: readonly Line[];
+  /** How full the bar under the row is, from 0 to 1. */
+  readonly bar?: number;
+  readonly tooltip: string;
+  readonly selection?: Selection;
+}
+
+export interface CardContent {
+  readonly name: 'producer' | 'consumer' | 'controller' | 'saved-state';
+  readonly title: string;
+  /** Follows the title: a setting, or a state such as "crashed". */
+  readonly subtitle: Line | null;
+  readonly description: string;
+  readonly selection: Selection;
+  readonly rows: readonly Row[];
+  /** The keys of the rows to keep first if not all fit; by default the top ones. */
+  readonly priority?: readonly string[];
+}
+
+export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'> {
+  readonly box: Box;
+  readonly texts: readonly Text[];
+}
+
+export interface Card extends Pick<CardContent, 'name' | 'description' | 'selection'> {
+  readonly box: Box;
+  readonly heading: readonly Text[];
+  readonly rows: readonly PlacedRow[];
+}
+
+/** A card with its rows under one another. With `shrink`, it is only as tall as they are. */
+export function listCard(content: CardContent, box: Box, shrink = false): Card {
+  const { name, description, selection, subtitle } = content;
+  const isSmall = box.height < 100;
+  const padding = box.width >= 190 && !isSmall ? 15 : 10;
+  const inner = { x: box.x + padding, width: box.width - 2 * padding };
+  const title: Text = {
+    text: content.title,
+    bold: true,
+    size: isSmall ? 15 : 17,
+    x: inner.x,
+    y: box.y + (isSmall ? 13 : 22),
+  };
+  const heading = [title];
+  let y = title.y + (isSmall ? 9 : 15);
+  if (subtitle !== null) {
+    if (widthOf(title) + widthOf(subtitle) + 8 <= inner.width) {
+      heading.push({ ...subtitle, x: inner.x + inner.width, y: title.y + 1, anchor: 'end' });
+    } else if (!isSmall) {
+      heading.push({ ...fitted(subtitle, inner.width), x: inner.x, y: y + 5 });
+      y += 20;
+    }
+  }
+
+  let room = bottomOf(box) - y - (isSmall ? 2 : 6);
+  const kept = new Map<Row, Text[][]>();
+  const byPriority = content.priority?.flatMap((key) => content.rows.filter((r) => r.key === key));
+  for (const row of byPriority ?? content.rows) {
+    const { main, notes } = linesOf(row, inner);
+    const barHeight = row.bar === undefined ? 0 : 5;
+    const heightOf = (lines: Text[][]): number => lines.length * LINE_HEIGHT + barHeight;
+    const lines = [[...main, ...notes], main].find((each) => heightOf(each) <= room);
+    if (lines === undefined) break;
+    kept.set(row, lines);
+    room -= heightOf(lines) + (isSmall ? 0 : 2);
+  }
+  const spacing = isSmall ? 0 : 2 + Math.max(0, Math.min(7, room / Math.max(1, kept.size)));
+  const rows = content.rows.flatMap((row): PlacedRow[] => {
+    const lines = kept.get(row);
+    if (lines === undefined) return [];
+    const top = y + spacing / 2;
+    const height = lines.length * LINE_HEIGHT + (row.bar === undefined ? 0 : 5);
+    y += height + spacing;
+    const texts = lines.flatMap((line, index) =>
+      line.map((text) => ({ ...text, y: top + (index + 0.5) * LINE_HEIGHT })),
+    );
+    return [{ ...row, box: { ...inner, y: top, height }, texts }];
+  });
+  const height = shrink ? Math.min(box.height, y + 10 - box.y) : box.height;
+  return { name, description, selection, box: { ...box, height }, heading, rows };
+}
+
+function linesOf(
+  { name, value, notes = [] }: Row,
+  { x, width }: { x: number; width: number },
+): { main: Text[][]; notes: Text[][] } {
+  const left = (line: Line): Text => ({ ...fitted(line, width), x, y: 0 });
+  const right = (line: Line): Text => ({ ...left(line), x: x + width, anchor: 'end' });
+  const wrapped = (line: Line): Line[] => {
+    const place = { room: width, font: fontOf(line) };
+    const isErrorName = /^[A-Z_]+$/.test(line.text);
+    const parts = isErrorName
+      ? wrapError(line.text, place)
+      : wrapWords(line.text.split(' '), place);
+    return parts.map((text) => ({ ...line, text }));
+  };
+  const below = notes.flatMap(wrapped).map((line) => [right(line)]);
+  const room = width - (value === undefined ? 0 : widthOf(value) + 8);
+  // Record values are shortened; words are wrapped.
+  const names = name.mono === true ? [fitted(name, Math.max(room, 26))] : wrapped(name);
+  const main = names.map((line) => [left(line)]);
+  if (value === undefined) return { main, notes: below };
+  if (widthOf(names.at(-1) ?? name) <= room) main.at(-1)?.push(right(value));
+  else main.push([right(value)]);
+  return { main, notes: below };
+}
+
+/** A wide, low card in which the rows follow the title like phrases in a paragraph. */
+export function stripCard(content: CardContent, box: Box): Card {
+  const { name, description, selection, subtitle, title } = content;
+  const phrases: (Line & { row?: Row })[] = [
+    { text: title, bold: true },
+    ...(subtitle === null ? [] : [subtitle]),
+    ...content.rows.map((row) => ({
+      row,
+      text: row.value === undefined ? row.name.text : `${row.name.text} ${row.value.text}`,
+      tone: row.value?.tone ?? row.name.tone ?? 'ink',
+    })),
+  ];
+  const x = box.x + 10;
+  const texts = flow(phrases, { ...box, x, width: rightOf(box) - 10 - x });
+  return {
+    name,
+    description,
+    selection,
+    box,
+    heading: texts.filter(({ row }) => row === undefined),
+    // These rows are too small to tap, so the whole card is one target.
+    rows: texts.flatMap(({ row, ...text }) =>
+      row === undefined
+        ? []
+        : [{ key: row.key, tooltip: row.tooltip, box: textBox(text), texts: [text] }],
+    ),
+  };
+}

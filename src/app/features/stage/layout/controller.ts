@@ -1,0 +1,172 @@
+/** What the controller's card says, or MiniKafka's saved state in its place. */
+import type { ControllerView, MetadataRecord } from '../../../../core/controller-view';
+import type { BrokerId, Ms } from '../../../../core/ids';
+import type { Internal } from '../../../../core/internals';
+import { series } from '../../../../i18n/words';
+import { cards as t } from '../messages/cards';
+import { stage } from '../messages/stage';
+import type { CardContent, Row } from './cards';
+import { plainRow } from './clients';
+import { describeController } from './describe';
+import { seconds, type View } from './replicas';
+
+/** Heartbeats come four or five times per session, so a third of a session without one means that one was missed. */
+const SILENT_SHARE = 1 / 3;
+
+/** How long the controller has not heard from a broker; null if the broker has no session. */
+function silenceMs(controller: ControllerView, brokerId: BrokerId, nowMs: Ms): Ms | null {
+  const broker = controller.brokers.find((each) => each.brokerId === brokerId);
+  if (broker === undefined || broker.fenced || broker.sessionEndsMs === null) return null;
+  return Math.max(0, controller.sessionTimeoutMs - (broker.sessionEndsMs - nowMs));
+}
+
+/** The brokers that have missed a heartbeat. */
+export function silentBrokers({ controller, nowMs }: View): readonly BrokerId[] {
+  if (controller?.state !== 'running') return [];
+  const limit = controller.sessionTimeoutMs * SILENT_SHARE;
+  return controller.brokers
+    .map(({ brokerId }) => brokerId)
+    .filter((brokerId) => (silenceMs(controller, brokerId, nowMs) ?? 0) >= limit);
+}
+
+export function controllerContent(view: View, internals: readonly Internal[]): CardContent {
+  const { controller, partition } = view;
+  const producers = internals.includes('producerState') ? producerRows(view) : [];
+  if (controller === null) return savedState(view, producers);
+  const { leader, eligibleLeaderReplicas: eligible } = partition;
+  const { none, off } = stage();
+  const rows = [
+    plainRow('leader', t().leader, leader === null ? none : t().broker(leader), {
+      tone: leader === null ? 'bad' : 'ink',
+      tooltip: t().leaderTooltip,
+    }),
+    plainRow('leader-epoch', t().leaderEpoch, partition.leaderEpoch, {
+      tooltip: t().leaderEpochTooltip,
+    }),
+    plainRow('isr', 'ISR', series(partition.isr) || none, { tooltip: t().isrTooltip }),
+  ];
+  if (partition.recovering === true)
+    rows.push(plainRow('recovering', t().leaderState, t().recovering, { tone: 'warn' }));
+  if (internals.includes('partitionEpoch'))
+    rows.push(
+      plainRow('partition-epoch', t().partitionEpoch, partition.partitionEpoch ?? 0, {
+        tooltip: t().partitionEpochTooltip,
+      }),
+    );
+  if (internals.includes('eligibleLeaderReplicas'))
+    rows.push(
+      plainRow('elr', t().eligible, eligible === null ? off : series(eligible) || none, {
+        tooltip: t().eligibleTooltip,
+      }),
+      plainRow('last-leader', t().lastKnownLeader, partition.lastKnownLeader ?? none),
+    );
+  rows.push(...sessionRows(view, controller, internals));
+  const log = internals.includes('metadataLog') ? metadataRows(controller) : [];
+  const { state } = controller;
+  return {
+    name: 'controller',
+    title: t().controller,
+    subtitle:
+      state === 'running'
+        ? null
+        : { text: stage()[state], bold: true, tone: state === 'crashed' ? 'bad' : 'warn' },
+    description: describeController(view),
+    selection: { kind: 'controller' },
+    rows: [...rows, ...producers, ...log],
+  };
+}
+
+function sessionRows(
+  view: View,
+  controller: ControllerView,
+  internals: readonly Internal[],
+): readonly Row[] {
+  const { sessionTimeoutMs } = controller;
+  const silent = silentBrokers(view);
+  const showsSessions = internals.includes('sessions');
+  const showsEpochs = internals.includes('brokerEpochs');
+  return controller.brokers.flatMap(({ brokerId, brokerEpoch, fenced, shuttingDown }): Row[] => {
+    const key = `session-${brokerId}`;
+    const silence = silenceMs(controller, brokerId, view.nowMs);
+    const name = showsEpochs
+      ? t().brokerWithEpoch(brokerId, brokerEpoch)
+      : stage().broker(brokerId);
+    const tooltip = t().sessionTooltip(brokerId, brokerEpoch, seconds(sessionTimeoutMs));
+    if (silence !== null && silent.includes(brokerId)) {
+      const text = t().noHeartbeat(name, seconds(silence), seconds(sessionTimeoutMs));
+      const bar = Math.min(1, silence / sessionTimeoutMs);
+      return [{ key, name: { text, tone: 'warn', bold: true }, bar, tooltip }];
+    }
+    if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
+    if (!showsSessions && !showsEpochs) return [];
+    const left =
+      silence === null ? t().noSession : t().timeLeft(seconds(sessionTimeoutMs - silence));
+    const value = shuttingDown ? t().shuttingDown : showsSessions ? left : t().active;
+    return [plainRow(key, name, value, { tooltip })];
+  });
+}
+
+/** The newest records first, so that a short card drops the oldest. */
+function metadataRows({ records, registration }: ControllerView): readonly Row[] {
+  return [
+    { key: 'log', name: { text: t().metadataLog, bold: true }, tooltip: t().metadataLogTooltip },
+    ...records
+      .toReversed()
+      .slice(0, 8)
+      .map((record): Row => {
+        const { offset } = record;
+        const text = metadataText(record);
+        const tone = offset === registration?.offset ? 'accent' : 'ink2';
+        return {
+          key: `record-${offset}`,
+          name: { text: `${offset}: ${text}`, tone },
+          tooltip: t().metadataRecord(offset, text),
+          selection: { kind: 'metadata', offset },
+        };
+      }),
+  ];
+}
+
+function metadataText({ change }: MetadataRecord): string {
+  switch (change.kind) {
+    case 'partition': {
+      const { leader, isr } = change.registration;
+      return t().partitionRecord(leader ?? stage().none, series(isr) || stage().none);
+    }
+    case 'broker':
+      return t()[`${change.change}Record`](change.broker);
+    case 'config':
+      return `${change.name}=${change.value}`;
+  }
+}
+
+function producerRows({ producers, saved }: View): readonly Row[] {
+  return producers.slice(-3).map(({ producerId, producerEpoch, fenceEpoch, lastSequence }) => {
+    const name = saved.producerNames.find((each) => each.producerId === producerId)?.name;
+    const epoch = stage().epoch(Math.max(producerEpoch ?? 0, fenceEpoch));
+    return {
+      ...plainRow(`producer-${producerId}`, t().producerId(producerId), epoch),
+      notes: [
+        ...(name === undefined ? [] : [name]),
+        ...(lastSequence === null ? [] : [t().lastSequence(lastSequence)]),
+      ].map((text) => ({ text, tone: 'ink2' })),
+    };
+  });
+}
+
+function savedState({ saved, partition }: View, producers: readonly Row[]): CardContent {
+  const isSaved = saved.leader === partition.leader && saved.leaderEpoch === partition.leaderEpoch;
+  const more = { tone: isSaved ? 'ink' : 'warn', tooltip: t().savedTooltip } as const;
+  return {
+    name: 'saved-state',
+    title: t().savedState,
+    subtitle: { text: t().survivesRestart, tone: 'ink2' },
+    description: t().savedSummary(saved.leader, saved.leaderEpoch),
+    selection: { kind: 'frame' },
+    rows: [
+      plainRow('leader', t().leader, t().broker(saved.leader), more),
+      plainRow('leader-epoch', t().leaderEpoch, saved.leaderEpoch, more),
+      ...producers,
+    ],
+  };
+}

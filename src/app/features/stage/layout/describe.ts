@@ -1,0 +1,57 @@
+/** The picture in sentences, for screen readers and tooltips. */
+import { effectiveMinIsrOf } from '../../../../core/view';
+import { ended, paragraph, series } from '../../../../i18n/words';
+import { processStates } from '../../../../models/common/messages/process-state';
+import type { FrameData } from '../../../../worker/protocol';
+import { descriptions as t } from '../messages/descriptions';
+import { stage } from '../messages/stage';
+import type { Line } from './labels';
+import { epochKnownBy, isDown, roleOf, type Broker, type View } from './replicas';
+
+function describeLeader({ partition: { leader, leaderEpoch } }: View): string {
+  return leader === null ? t().noLeader : t().leader(leader, leaderEpoch);
+}
+
+export function describeIsr(view: View): string {
+  return t().isr(series(view.partition.isr) || stage().none, effectiveMinIsrOf(view));
+}
+
+export function describeFrame({ view, sentence }: FrameData): string {
+  const ends = view.brokers.map(({ brokerId, log }) => t().logEnd(brokerId, log.endOffset));
+  return paragraph([
+    sentence,
+    describeLeader(view),
+    describeIsr(view),
+    t().highWatermark(view.partition.highWatermark),
+    t().logEnds(series(ends)),
+  ]);
+}
+
+export function describeBroker(view: View, broker: Broker, details: readonly Line[]): string {
+  const { brokerId, state, log, highWatermark } = broker;
+  const epoch = epochKnownBy(view, broker);
+  const facts = [
+    stage().broker(brokerId),
+    processStates()[state],
+    ...(isDown(broker) ? [] : [stage()[roleOf(view, broker)].toLowerCase()]),
+    view.partition.isr.includes(brokerId) ? t().inIsr : t().notInIsr,
+    ...(epoch === null || isDown(broker) ? [] : [stage().epoch(epoch)]),
+    t().offsets(log.endOffset, highWatermark),
+  ];
+  return paragraph([series(facts), ...details.map(({ text }) => text)].map(ended));
+}
+
+export function describeController(view: View): string {
+  const { partitionEpoch, eligibleLeaderReplicas, lastKnownLeader, recovering } = view.partition;
+  const { none, off } = stage();
+  return paragraph([
+    t().controller(processStates()[view.controller?.state ?? 'running']),
+    describeLeader(view),
+    t().registration(
+      partitionEpoch ?? 0,
+      eligibleLeaderReplicas === null ? off : series(eligibleLeaderReplicas) || none,
+      lastKnownLeader ?? none,
+    ),
+    ...(recovering === true ? [t().recovering] : []),
+  ]);
+}

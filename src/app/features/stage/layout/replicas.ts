@@ -1,0 +1,141 @@
+/** What a view says about each replica, in the same terms for both models. No geometry. */
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../../core/ids';
+import {
+  brokerOf,
+  type BrokerView,
+  type ClusterView,
+  type LogWindow,
+  type ParkedFetchView,
+} from '../../../../core/view';
+
+export type View = ClusterView<LogWindow>;
+export type Broker = BrokerView<LogWindow>;
+
+export type Role =
+  | 'leader'
+  /** The controller has elected it, and it has not heard yet. */
+  | 'elected'
+  /** It acts as the leader, but the controller has replaced it. */
+  | 'deposed'
+  | 'follower'
+  | 'starting'
+  | 'noReplica'
+  | 'crashed'
+  | 'stopped';
+
+export function roleOf({ partition }: View, { brokerId, state, internals }: Broker): Role {
+  if (state === 'crashed' || state === 'stopped') return state;
+  const isRegistered = partition.leader === brokerId;
+  if (internals === null) return isRegistered ? 'leader' : 'follower';
+  if (internals.role === 'leader') return isRegistered ? 'leader' : 'deposed';
+  if (internals.applied === null || internals.metadataOffset === 0) return 'starting';
+  if (isRegistered) return 'elected';
+  return partition.replicas.includes(brokerId) ? 'follower' : 'noReplica';
+}
+
+export function isDown({ state }: Broker): boolean {
+  return state === 'crashed' || state === 'stopped';
+}
+
+/** The leader epoch that a broker knows; null if it knows none. */
+export function epochKnownBy(view: View, broker: Broker): LeaderEpoch | null {
+  if (!view.capabilities.controller) return view.partition.leaderEpoch;
+  const epoch = broker.believes?.leaderEpoch ?? -1;
+  return epoch < 0 ? null : epoch;
+}
+
+/** The registered leader, if it is up and knows that it leads. */
+export function actingLeader(view: View): Broker | undefined {
+  const broker = brokerOf(view, view.partition.leader);
+  return broker !== undefined && roleOf(view, broker) === 'leader' ? broker : undefined;
+}
+
+/** The leader's view of a follower. */
+export interface Follower {
+  readonly brokerId: BrokerId;
+  /** Its last fetch offset; null if it has not fetched from this leader. */
+  readonly offset: Offset | null;
+  /** Whether the high watermark waits for it: it is in the ISR, or its removal or return is pending. */
+  readonly counts: boolean;
+  readonly isBehind: boolean;
+  /** The time from which its lag is counted; null if it is unknown. */
+  readonly lagSinceMs: Ms | null;
+  readonly waitingFetch: ParkedFetchView | null;
+}
+
+/** The acting leader's followers. Without a network, the leader sees their logs directly. */
+export function followersOf(view: View): readonly Follower[] {
+  const leader = actingLeader(view);
+  if (leader === undefined) return [];
+  const { internals } = leader;
+  const isr = view.partition.maximalIsr ?? view.partition.isr;
+  return view.brokers
+    .filter(({ brokerId }) => brokerId !== leader.brokerId)
+    .filter(({ brokerId }) => view.partition.replicas.includes(brokerId))
+    .map(({ brokerId, log, lastFetchMs }) => {
+      const known = internals?.followers.find((each) => each.brokerId === brokerId);
+      const offset = internals === null ? log.endOffset : (known?.logEndOffset ?? null);
+      const caughtUpMs = known?.lastCaughtUpMs ?? 0;
+      return {
+        brokerId,
+        offset,
+        counts: isr.includes(brokerId),
+        isBehind: offset === null || offset < leader.log.endOffset,
+        lagSinceMs: internals === null ? lastFetchMs : caughtUpMs > 0 ? caughtUpMs : null,
+        waitingFetch: internals?.parked.find(({ follower }) => follower === brokerId) ?? null,
+      };
+    });
+}
+
+/** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
+const NOTICEABLE_LAG_MS = 1000;
+
+/** How long a follower has lagged at `nowMs`; null if it does not lag noticeably. */
+export function lagMsOf(view: View, follower: Follower, nowMs: Ms): Ms | null {
+  const { lagSinceMs, isBehind } = follower;
+  // Kafka never removes a follower that has the whole log. MiniKafka looks at the time alone.
+  if (lagSinceMs === null || (view.capabilities.network && !isBehind)) return null;
+  const lagMs = nowMs - lagSinceMs;
+  const threshold = Math.min(NOTICEABLE_LAG_MS, view.settings.replicaLagTimeMaxMs / 2);
+  return lagMs > 0 && lagMs >= threshold ? lagMs : null;
+}
+
+/**
+ * The followers that hold the high watermark back: the slowest of those that count. While all of them are equally
+ * far and none lags, a new record is simply on its way, and nobody is singled out.
+ */
+export function slowestFollowers(view: View): readonly BrokerId[] {
+  const leader = actingLeader(view);
+  if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
+  const counting = followersOf(view).filter(({ counts }) => counts);
+  const slowest = counting.filter(({ offset }) => (offset ?? 0) <= leader.highWatermark);
+  return slowest
+    .filter((each) => slowest.length < counting.length || lagMsOf(view, each, view.nowMs) !== null)
+    .map(({ brokerId }) => brokerId);
+}
+
+/** An ISR change that the leader and the controller have not both taken in. */
+export interface PendingChange {
+  readonly brokerId: BrokerId;
+  /** `removed`: the controller has removed it, and the leader has not heard yet. */
+  readonly change: 'removing' | 'adding' | 'removed';
+}
+
+export function pendingChanges(view: View): readonly PendingChange[] {
+  const internals = actingLeader(view)?.internals;
+  if (internals === undefined || internals === null) return [];
+  const { isr } = view.partition;
+  const proposed = internals.proposal?.isr;
+  return view.partition.replicas.flatMap((brokerId): PendingChange[] => {
+    const isMember = isr.includes(brokerId);
+    if (!isMember && internals.isr.includes(brokerId)) return [{ brokerId, change: 'removed' }];
+    if (proposed === undefined || proposed.includes(brokerId) === isMember) return [];
+    return [{ brokerId, change: isMember ? 'removing' : 'adding' }];
+  });
+}
+
+/** Seconds as people read them: `6.2`, and `14` from ten on. */
+export function seconds(ms: Ms): string {
+  const value = Math.max(0, ms) / 1000;
+  return `${Number(value.toFixed(value >= 10 ? 0 : value >= 0.1 ? 1 : 3))}`;
+}

@@ -1,0 +1,155 @@
+import { interpolateNumber } from 'd3';
+import type { BrokerId, Offset } from '../../../../core/ids';
+import { brokerOf } from '../../../../core/view';
+import { clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { descriptions as d } from '../messages/descriptions';
+import { stage as t } from '../messages/stage';
+import { boundaryX, type Columns } from './columns';
+import { labelSize, type Label } from './labels';
+import { laneOf, type StageLayout } from './layout';
+import { actingLeader, followersOf, isDown, slowestFollowers, type View } from './replicas';
+
+/** A replica's high watermark: a pole with a flag on the leader, a thin tick elsewhere. */
+export interface Watermark {
+  readonly brokerId: BrokerId;
+  /** Fractional while it slides. */
+  readonly offset: number;
+  readonly x: number;
+  readonly top: number;
+  readonly bottom: number;
+  readonly flag: Label | null;
+  readonly tooltip: string;
+}
+
+/** The leader's view of a follower, under the leader's log. */
+export interface Pin {
+  readonly follower: BrokerId;
+  readonly leader: BrokerId;
+  readonly offset: Offset;
+  readonly state: 'in-sync' | 'slowest' | 'outside';
+  /** Its fetch waits at the leader for data. */
+  readonly hollow: boolean;
+  /** The point at its offset, and its head, which makes way for other pins. */
+  readonly tip: Point;
+  readonly box: Box;
+  readonly description: string;
+}
+
+/** Two states of the cluster and how far the picture is from one to the other. */
+export interface Slide {
+  readonly from: View;
+  readonly to: View;
+  readonly change: number;
+  readonly layout: StageLayout;
+  readonly columns: Columns;
+}
+
+export function labelPadding({ gap }: StageLayout): number {
+  return gap >= 34 ? 9 : 2;
+}
+
+export function watermarksOf({ from, to, change, layout, columns }: Slide): readonly Watermark[] {
+  const leader = actingLeader(to);
+  return to.brokers.flatMap((broker) => {
+    const { brokerId, highWatermark } = broker;
+    const lane = laneOf(layout, brokerId);
+    if (lane === undefined || isDown(broker) || !to.partition.replicas.includes(brokerId))
+      return [];
+    const previous = brokerOf(from, brokerId)?.highWatermark ?? highWatermark;
+    const offset = interpolateNumber(previous, highWatermark)(change);
+    const x = boundaryX(columns, offset);
+    const bottom = lane.cellY + columns.cellHeight + 2;
+    const common = { brokerId, offset, x, bottom };
+    if (broker !== leader) {
+      const tooltip = d().replicaWatermark(brokerId, highWatermark);
+      return { ...common, top: lane.cellY - 3, flag: null, tooltip };
+    }
+    const words = t().highWatermark(change < 0.5 ? previous : highWatermark);
+    const text =
+      highWatermark < columns.first - 1
+        ? `← ${words}`
+        : highWatermark > columns.end
+          ? `${words} →`
+          : words;
+    const lines = [{ text, bold: true }];
+    const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
+    // The flag leaves the space above the broker's name to the ISR's label.
+    const limits = { min: columns.x - 12, max: rightOf(lane.box) - size.width };
+    const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 3);
+    const tooltip = d().leaderWatermark(highWatermark);
+    const box = { x: clamp(x - size.width / 2, limits), y, ...size };
+    return {
+      ...common,
+      top: y + size.height - 1,
+      flag: { key: 'flag', testId: 'flag', box, lines, tone: 'accent', look: 'flag', tooltip },
+      tooltip,
+    };
+  });
+}
+
+export function pinsOf({ from, to, change, layout, columns }: Slide): readonly Pin[] {
+  const pins = restingPins(to, layout, columns);
+  if (change === 1) return pins;
+  const earlier = restingPins(from, layout, columns);
+  return pins.map((pin) => {
+    const was = earlier.find((each) => each.follower === pin.follower);
+    if (was?.leader !== pin.leader) return pin;
+    return {
+      ...pin,
+      tip: { ...pin.tip, x: interpolateNumber(was.tip.x, pin.tip.x)(change) },
+      box: { ...pin.box, x: interpolateNumber(was.box.x, pin.box.x)(change) },
+    };
+  });
+}
+
+function restingPins(view: View, layout: StageLayout, columns: Columns): readonly Pin[] {
+  const lane = laneOf(layout, view.partition.leader);
+  if (lane === undefined) return [];
+  const slowest = slowestFollowers(view);
+  const followers = followersOf(view)
+    .flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
+    .sort((one, other) => one.offset - other.offset);
+  const height = 2 * layout.pinRadius;
+  const digits = Math.max(...followers.map(({ brokerId }) => `${brokerId}`.length));
+  const width = Math.max(height, digits * 9 + 6);
+  const tips = followers.map(({ offset }) => boundaryX(columns, offset));
+  const heads = spread(tips, { distance: width + 2, max: layout.width - width / 2 - 2 });
+  const y = lane.cellY + columns.cellHeight;
+  return followers.map(({ brokerId, offset, counts, waitingFetch }, index) => {
+    const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
+    const meaning = { slowest: d().pinSlowest, outside: d().pinOutside, 'in-sync': '' }[state];
+    const waiting = waitingFetch === null ? '' : d().pinWaiting(waitingFetch.leaderEpoch);
+    return {
+      follower: brokerId,
+      leader: lane.brokerId,
+      offset,
+      state,
+      hollow: waitingFetch !== null,
+      tip: { x: tips[index] ?? 0, y: y + 1 },
+      box: { x: (heads[index] ?? 0) - width / 2, y: y + (height > 20 ? 9 : 3), width, height },
+      description: [d().pin(brokerId, offset), waiting, meaning].filter(Boolean).join(' '),
+    };
+  });
+}
+
+/** Moves ascending positions at least `distance` apart. Each crowd stays centred on where its members want to be. */
+function spread(
+  wanted: readonly number[],
+  { distance, max }: { distance: number; max: number },
+): readonly number[] {
+  const crowds: { count: number; sum: number }[] = [];
+  const startOf = ({ count, sum }: (typeof crowds)[number]): number =>
+    Math.min(sum / count - ((count - 1) * distance) / 2, max - (count - 1) * distance);
+  for (const position of wanted) {
+    let crowd = { count: 1, sum: position };
+    for (let last = crowds.at(-1); last !== undefined; last = crowds.at(-1)) {
+      if (startOf(last) + last.count * distance <= startOf(crowd)) break;
+      crowds.pop();
+      crowd = { count: last.count + crowd.count, sum: last.sum + crowd.sum };
+    }
+    crowds.push(crowd);
+  }
+  return crowds.flatMap((crowd) =>
+    Array.from({ length: crowd.count }, (_, index) => startOf(crowd) + index * distance),
+  );
+}

@@ -1,0 +1,54 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import { bottomOf } from '../../../ui/layout/geometry';
+  import type { Card, PlacedRow } from '../layout/cards';
+  import Selectable from './Selectable.svelte';
+  import Texts from './Texts.svelte';
+
+  const { card }: { card: Card } = $props();
+</script>
+
+{#snippet contents({ texts, box, bar }: PlacedRow)}
+  <rect {...box} fill="transparent" />
+  <Texts {texts} />
+  {#if bar !== undefined}
+    <rect x={box.x} y={bottomOf(box) - 4} width={box.width} height="4" rx="2" fill="var(--line)" />
+    <rect
+      x={box.x}
+      y={bottomOf(box) - 4}
+      width={box.width * bar}
+      height="4"
+      rx="2"
+      fill="var(--warn)"
+    />
+  {/if}
+{/snippet}
+
+<g data-walk>
+  <Selectable
+    selection={card.selection}
+    description={card.description}
+    testId="{card.name}-card"
+    box={card.box}
+  >
+    <rect {...card.box} rx="12" fill="var(--surface)" stroke="var(--line2)" />
+    <Texts texts={card.heading} />
+    {#each card.rows.filter(({ selection }) => selection === undefined) as row (row.key)}
+      <g data-testid="row-{row.key}"><title>{row.tooltip}</title>{@render contents(row)}</g>
+    {/each}
+  </Selectable>
+  {#each card.rows as row (row.key)}
+    {#if row.selection !== undefined}
+      <Selectable
+        selection={row.selection}
+        description={row.tooltip}
+        testId="{row.selection.kind}-row"
+        box={row.box}
+        tabindex={-1}
+      >
+        {@render contents(row)}
+      </Selectable>
+    {/if}
+  {/each}
+</g>

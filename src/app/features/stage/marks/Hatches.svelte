@@ -1,0 +1,21 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import { getStage } from './context';
+
+  const { id } = getStage();
+  const HUES = ['e0', 'e1', 'e2', 'e3', 'e4', 'e5', 'ink3'];
+</script>
+
+{#each HUES as hue (hue)}
+  <pattern
+    id="{id}-{hue}"
+    width="8"
+    height="8"
+    patternUnits="userSpaceOnUse"
+    patternTransform="rotate(45)"
+  >
+    <rect width="8" height="8" fill="var(--surface)" />
+    <rect width="2.5" height="8" fill="var(--hatch, var(--{hue}))" opacity="0.28" />
+  </pattern>
+{/each}

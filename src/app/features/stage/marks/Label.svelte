@@ -1,0 +1,56 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import { LINE_HEIGHT, RING_WIDTH, SMALLEST_TYPE, type Label } from '../layout/labels';
+
+  /** With `titled` false, the tooltip is left to the mark around it. */
+  const { label, titled = true }: { label: Label; titled?: boolean } = $props();
+
+  const TINTS = {
+    ink: 'surface',
+    ink2: 'bg',
+    accent: 'isr',
+    ok: 'ok-bg',
+    warn: 'warn-bg',
+    bad: 'bad-bg',
+  };
+
+  const { box, lines, tone, look, ring } = $derived(label);
+  const { width, height } = $derived(box);
+  const rx = $derived(look === 'message' ? Math.min(14, height / 2) : 6);
+  const fill = $derived(look === 'flag' ? tone : look === 'tag' ? 'surface' : TINTS[tone]);
+  const middle = $derived((width + (ring === undefined ? 0 : RING_WIDTH)) / 2);
+  const baseline = $derived((height - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
+</script>
+
+<g transform="translate({box.x} {box.y})" data-testid={label.testId}>
+  {#if titled}<title>{label.tooltip}</title>{/if}
+  {#if look === 'message'}<rect y="3" {width} {height} {rx} fill="#000" opacity="0.16" />{/if}
+  {#if look !== 'plain'}
+    <rect
+      {width}
+      {height}
+      {rx}
+      fill="var(--{fill})"
+      stroke="var(--{tone})"
+      stroke-width={look === 'note' ? 1 : 1.5}
+    />
+  {/if}
+  {#if ring !== undefined}
+    {@const r = height > 30 ? 10 : 6}
+    <g transform="translate(18 {height / 2}) rotate(-90)" fill="none" stroke-width={r * 0.45}>
+      <circle {r} stroke="var(--ring, var(--line2))" />
+      <circle {r} stroke="var(--{tone})" pathLength="1" stroke-dasharray="{ring} 1" />
+    </g>
+  {/if}
+  {#each lines as line, index (index)}
+    <text
+      x={middle}
+      y={baseline + index * LINE_HEIGHT}
+      font-size={SMALLEST_TYPE}
+      font-weight={line.bold === true ? 600 : undefined}
+      text-anchor="middle"
+      fill="var(--{look === 'flag' ? 'on-accent' : (line.tone ?? 'ink')})">{line.text}</text
+    >
+  {/each}
+</g>

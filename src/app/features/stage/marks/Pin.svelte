@@ -1,0 +1,46 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { Selection } from '../../../../core/model';
+  import { grow } from '../../../ui/layout/geometry';
+  import type { Pin } from '../layout/watermarks';
+  import Selectable from './Selectable.svelte';
+
+  /** `lit`: the pin's fetch is being answered. */
+  const { pin, lit }: { pin: Pin; lit: boolean } = $props();
+
+  const COLORS = { 'in-sync': 'var(--accent)', slowest: 'var(--warn)', outside: 'var(--ink2)' };
+
+  const { box, tip, state: status, hollow, follower } = $derived(pin);
+  const color = $derived(COLORS[status]);
+  const x = $derived(box.x + box.width / 2);
+  const y = $derived(box.y + box.height / 2);
+  const selection: Selection = $derived(
+    hollow
+      ? { kind: 'parkedFetch', broker: pin.leader, follower }
+      : { kind: 'isr', broker: follower },
+  );
+</script>
+
+<Selectable {selection} description={pin.description} testId="pin-{follower}" {box}>
+  {#if lit}<rect {...grow(box, 6)} rx={box.height} fill="var(--accent)" opacity="0.3" />{/if}
+  <path d="M{tip.x} {tip.y}L{x - 7} {y - 3}h14z" fill={color} />
+  <!-- Shape repeats colour: the slowest pin is square, and one outside the ISR has a dashed rim. -->
+  <rect
+    {...box}
+    rx={status === 'slowest' ? 3 : box.height / 2}
+    fill={hollow ? 'var(--surface)' : color}
+    stroke={color}
+    stroke-width="2"
+    stroke-dasharray={status === 'outside' ? '3 3' : undefined}
+    data-state={status}
+  />
+  <text
+    {x}
+    y={y + 5}
+    font-size="14"
+    font-weight="700"
+    text-anchor="middle"
+    fill={hollow ? color : 'var(--surface)'}>{follower}</text
+  >
+</Selectable>

@@ -1,0 +1,32 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { Watermark } from '../layout/watermarks';
+  import Label from './Label.svelte';
+  import Selectable from './Selectable.svelte';
+
+  const { watermark }: { watermark: Watermark } = $props();
+
+  const { x, top, bottom, flag, tooltip } = $derived(watermark);
+</script>
+
+{#if flag === null}
+  <path
+    d="M{x} {top}V{bottom + 1}"
+    stroke="var(--ink2)"
+    stroke-width="2"
+    data-testid="watermark-tick"
+  >
+    <title>{tooltip}</title>
+  </path>
+{:else}
+  <Selectable
+    selection={{ kind: 'highWatermark' }}
+    description={tooltip}
+    testId="high-watermark"
+    box={flag.box}
+  >
+    <path d="M{x} {top}V{bottom}" stroke="var(--accent)" stroke-width="4" />
+    <Label label={flag} titled={false} />
+  </Selectable>
+{/if}

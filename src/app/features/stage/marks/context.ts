@@ -1,0 +1,14 @@
+import { createContext } from 'svelte';
+import type { Selection } from '../../../../core/model';
+import type { Point } from '../../../ui/layout/geometry';
+
+/** What every mark of one stage shares. */
+export interface StageContext {
+  /** The id of the stage's element, which also keeps its patterns apart from another stage's. */
+  readonly id: string;
+  readonly selection: Selection;
+  /** `anchor` is a point of the viewport. */
+  readonly select: (selection: Selection, anchor: Point) => void;
+}
+
+export const [getStage, setStage] = createContext<StageContext>();

@@ -1,0 +1,50 @@
+import { messages } from '../../../../i18n/messages';
+
+/** The notes on the stage about the ISR, lag and what has just changed. */
+export const annotations = messages('annotations', {
+  inSyncReplicas: (members: string) => `In-sync replicas (ISR): ${members}`,
+  isr: (members: string) => `ISR: ${members}`,
+  notSaved: 'not saved',
+  minIsr: (minimum: number) => `Min ISR ${minimum}`,
+  minIsrTooltip: (minimum: number) =>
+    `min.insync.replicas: a write with acks=all is rejected while the ISR has fewer members than ${minimum}.`,
+  lagging: (seconds: string) => `Lagging for ${seconds} s`,
+  noFetchFor: (seconds: string) => `No fetch for ${seconds} s`,
+  lagLimit: (seconds: string) => `the limit is ${seconds} s`,
+  lagOfLimit: (seconds: string, limit: string) => `Lag ${seconds} of ${limit} s`,
+  seconds: (seconds: string) => `${seconds} s`,
+  lagTooltip: (broker: number, limit: string) =>
+    `Broker ${broker} cannot stay in the ISR once it has lagged for more than replica.lag.time.max.ms, which is ${limit} s.`,
+  behind: (count: number, limit: number) => `${count} behind, the limit is ${limit}`,
+  behindShort: (count: number) => `${count} behind`,
+  behindTooltip: 'This follower lacks more records than the offset lag limit allows.',
+  removed: (broker: number) => `Broker ${broker} removed from the ISR`,
+  removedShort: 'Removed from the ISR',
+  added: (broker: number) => `Broker ${broker} added to the ISR`,
+  addedShort: 'Added to the ISR',
+  removing: (broker: number) => `Removing broker ${broker}`,
+  adding: (broker: number) => `Adding broker ${broker}`,
+  waitingForController: 'waiting for the controller',
+  leaderStillWaits: 'the leader has not heard yet',
+  elected: (epoch: number) => `Elected leader in epoch ${epoch}`,
+  electedUnclean: (epoch: number) => `Unclean election, epoch ${epoch}`,
+  promotionRejected: 'Cannot become the leader',
+  truncated: 'Truncated',
+  truncatedTo: (offset: number) => `Truncated to offset ${offset}`,
+  truncatedRecords: (values: string) => `${values} removed from the log`,
+  lostFromDisk: 'Lost from the disk',
+  fetched: (count: number, leader: number) =>
+    `Fetched ${count} ${count === 1 ? 'record' : 'records'} from broker ${leader}`,
+  fetchedShort: (count: number) => `Fetched ${count}`,
+  notFetched: 'Did not get to fetch',
+  notOnLeader: (values: string) => `The leader lacks ${values}`,
+  wasAcknowledged: 'despite the acknowledgement',
+  diverges: (offset: number) => `Diverges from the leader at offset ${offset}`,
+  divergesShort: (offset: number) => `Diverges at ${offset}`,
+  advanced: (from: number, to: number) => `High watermark advanced from ${from} to ${to}`,
+  holdsBack: (brokers: string, count: number) =>
+    `${count === 1 ? `Broker ${brokers} holds` : `Brokers ${brokers} hold`} the high watermark back`,
+  waitsFor: (brokers: string) => `Held back by ${brokers}`,
+  tooFewReplicas: 'The ISR is too small to commit records',
+  tooFewReplicasShort: 'ISR too small',
+});

@@ -1,0 +1,80 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The producer’s, the consumer’s and the controller’s cards. */
+export const cards = messages('cards', {
+  producer: 'Producer',
+  nothingSent: 'No records yet',
+  waitingForIsr: 'waiting for ISR',
+  awaitingResponse: 'in flight',
+  acknowledged: '✓ acknowledged',
+  duplicate: '✓ duplicate',
+  notOnLeader: '✓ not on leader',
+  rejected: '✗ rejected',
+  fenced: '✗ fenced',
+  outcomeUnknown: '? unknown',
+  noResponse: 'no response',
+  lost: '✗ acked, then lost',
+  toBroker: (broker: number) => `to broker ${broker}`,
+  atOffset: (offset: number) => `offset ${offset}`,
+  sequence: (sequence: number) => `sequence ${sequence}`,
+  needsWatermark: (offset: number) => `needs high watermark ${offset}`,
+  timeLeft: (seconds: string) => `${seconds} s left`,
+  produceRequest: (values: string, acks: string, outcome: string) =>
+    `Produce request ${values}, acks=${acks}: ${outcome}`,
+  producerSummary: (sent: number, acknowledged: number, lost: number) =>
+    `Producer. Requests sent: ${sent}, acknowledged: ${acknowledged}, lost: ${lost}.`,
+  consumer: 'Consumer',
+  canRead: 'Can read',
+  canReadTooltip:
+    'A consumer reads only committed records, which are those below the high watermark.',
+  hasRead: 'Has read',
+  nothing: 'nothing',
+  offsets: (last: number) => `0 to ${last}`,
+  request: 'Request',
+  latestOffset: 'Latest offset',
+  epochEndsAt: 'Epoch ends at',
+  consumerSummary: (readable: string) => `Consumer. Readable offsets: ${readable}.`,
+  controller: 'Controller',
+  leader: 'Leader',
+  broker: (id: number) => `broker ${id}`,
+  leaderTooltip: 'The leader that the controller has elected.',
+  leaderEpoch: 'Leader epoch',
+  leaderEpochTooltip:
+    'The leader epoch increases with every election. Requests with an older epoch are rejected.',
+  isrTooltip: 'The in-sync replicas, as the controller has committed them.',
+  leaderState: 'Leader state',
+  recovering: 'recovering',
+  partitionEpoch: 'Partition epoch',
+  partitionEpochTooltip:
+    'The partition epoch increases with every change of the leader or the ISR.',
+  eligible: 'Eligible leader replicas (ELR)',
+  eligibleTooltip: 'Replicas outside the ISR that have every committed record and may be elected.',
+  lastKnownLeader: 'Last known leader',
+  brokerWithEpoch: (id: number, epoch: number) => `Broker ${id}, epoch ${epoch}`,
+  sessionTooltip: (id: number, epoch: number, seconds: string) =>
+    `Broker ${id} is registered with broker epoch ${epoch}. The controller fences it after ${seconds} s without a heartbeat.`,
+  noHeartbeat: (broker: string, seconds: string, limit: string) =>
+    `${broker}: no heartbeat for ${seconds} of ${limit} s`,
+  isFenced: 'fenced',
+  noSession: 'no session',
+  shuttingDown: 'shutting down',
+  active: 'active',
+  metadataLog: 'Metadata log',
+  metadataLogTooltip:
+    'The controller’s newest decisions, the latest first. Each broker applies them in order.',
+  metadataRecord: (offset: number, text: string) => `Metadata record ${offset}: ${text}`,
+  partitionRecord: (leader: Value, isr: string) => `leader ${leader}, ISR ${isr}`,
+  registeredRecord: (id: number) => `broker ${id} registered`,
+  fencedRecord: (id: number) => `broker ${id} fenced`,
+  unfencedRecord: (id: number) => `broker ${id} unfenced`,
+  shuttingDownRecord: (id: number) => `broker ${id} shutting down`,
+  unregisteredRecord: (id: number) => `broker ${id} unregistered`,
+  producerId: (id: number) => `Producer id ${id}`,
+  lastSequence: (sequence: number) => `last sequence ${sequence}`,
+  savedState: 'Saved state',
+  survivesRestart: 'survives a restart',
+  savedTooltip:
+    'A restart keeps this and the logs. The ISR and the high watermark are computed again.',
+  savedSummary: (leader: number, epoch: number) =>
+    `Saved state: broker ${leader} is the leader in epoch ${epoch}.`,
+});

@@ -1,0 +1,39 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** Accessible names and tooltips of the stage. */
+export const descriptions = messages('descriptions', {
+  noLeader: 'No broker leads.',
+  leader: (broker: number, epoch: number) => `Broker ${broker} leads in epoch ${epoch}.`,
+  isr: (members: string, minimum: number) =>
+    `In-sync replicas: ${members}; at least ${minimum} needed for acks=all.`,
+  enclosure:
+    'The in-sync replicas (ISR): the replicas that must have a record before it is committed.',
+  highWatermark: (offset: number) => `High watermark ${offset}.`,
+  logEnd: (broker: number, offset: number) => `broker ${broker} at ${offset}`,
+  logEnds: (list: string) => `Log ends: ${list}.`,
+  inIsr: 'in the ISR',
+  notInIsr: 'not in the ISR',
+  offsets: (end: number, highWatermark: number) =>
+    `log end offset ${end}, high watermark ${highWatermark}`,
+  record: (value: string, offset: number, broker: number, epoch: number, state: string) =>
+    `Record ${value} at offset ${offset} of broker ${broker}, epoch ${epoch}, ${state}.`,
+  belowHighWatermark: 'below its high watermark',
+  aboveHighWatermark: 'not below its high watermark',
+  justTruncated: 'truncated',
+  leaderWatermark: (offset: number) => `High watermark ${offset}: records below it are committed.`,
+  replicaWatermark: (broker: number, offset: number) =>
+    `The high watermark that broker ${broker} knows is ${offset}.`,
+  pin: (follower: number, offset: number) =>
+    `The leader knows that broker ${follower} has the records before offset ${offset}.`,
+  pinWaiting: (epoch: number) => `Its fetch in leader epoch ${epoch} waits for new records.`,
+  pinSlowest: 'This follower holds the high watermark back.',
+  pinOutside: 'This follower is not in the ISR.',
+  controller: (state: string) => `The controller is ${state}.`,
+  registration: (epoch: number, eligible: string, lastLeader: Value) =>
+    `Partition epoch ${epoch}. Eligible leader replicas: ${eligible}. Last known leader: ${lastLeader}.`,
+  recovering: 'The partition is recovering.',
+  messagesInFlight: 'Messages in flight',
+  windowName: 'Window of the logs',
+  window: (first: number, last: number, count: number) =>
+    `Offsets ${first} to ${last} of ${count} records`,
+});

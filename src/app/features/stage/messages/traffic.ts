@@ -1,0 +1,41 @@
+import { messages } from '../../../../i18n/messages';
+
+/** Messages, rejections and network faults on the stage. */
+export const traffic = messages('traffic', {
+  fetch: (offset: number) => `Fetch offset ${offset}`,
+  fetchResponse: 'Fetch response',
+  emptyFetchResponse: 'No new records',
+  recordCount: (count: number) => `${count} records`,
+  leaderEpoch: (epoch: number) => `leader epoch ${epoch}`,
+  highWatermark: (offset: number) => `high watermark ${offset}`,
+  diverges: (offset: number) => `logs diverge at offset ${offset}`,
+  produce: 'Produce',
+  produceValues: (values: string) => `Produce ${values}`,
+  acknowledged: '✓ Acknowledged',
+  appended: (values: string, offset: number) => `✓ ${values} at offset ${offset}`,
+  alterPartition: (members: string) => `AlterPartition: ISR ${members}`,
+  isrAccepted: (members: string) => `✓ Accepted: ISR ${members}`,
+  read: (offset: number) => `Read from offset ${offset}`,
+  clientRequest: 'Consumer request',
+  metadata: (offset: number) => `Metadata record ${offset}`,
+  connectionLost: '✗ Connection lost',
+  response: 'Response',
+  responseTo: (api: string) => `${api} response`,
+  lost: '✗ lost',
+  held: 'held up',
+  heldMany: (count: number) => `${count} held up`,
+  message: (kind: string, from: string, to: string, content: string) =>
+    `${kind} from ${from} to ${to}: ${content}`,
+  rejectedInEpoch: (epoch: number) => `Rejected: the epoch is now ${epoch}`,
+  rejectedUnknownEpoch: (epoch: number) => `Rejected: it knows only epoch ${epoch}`,
+  rejectedBy: (receiver: string) => `Rejected by ${receiver}`,
+  rejection: (receiver: string, requester: string, request: string, error: string) =>
+    `${receiver} rejects a request from ${requester} (${request}) with ${error}.`,
+  connected: 'Connected',
+  disconnected: 'Disconnected',
+  messagesHeld: 'Messages held',
+  delayed: (seconds: string) => `Delayed by ${seconds} s`,
+  oneWay: (fault: string) => `${fault} one way`,
+  link: (one: string, other: string, state: string) => `Link between ${one} and ${other}: ${state}`,
+  oneWayLink: (from: string, to: string, state: string) => `Link from ${from} to ${to}: ${state}`,
+});

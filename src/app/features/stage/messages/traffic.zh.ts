@@ -1,0 +1,41 @@
+import type { traffic as english } from './traffic';
+import type { Translation } from '../../../../i18n/messages';
+
+/** Chinese of traffic.ts. */
+export const traffic: Translation<typeof english> = {
+  fetch: (offset) => `拉取偏移量 ${offset}`,
+  fetchResponse: '拉取响应',
+  emptyFetchResponse: '没有新记录',
+  recordCount: (count) => `${count} 条记录`,
+  leaderEpoch: (epoch) => `leader epoch ${epoch}`,
+  highWatermark: (offset) => `高水位 ${offset}`,
+  diverges: (offset) => `日志在偏移量 ${offset} 分叉`,
+  produce: '生产请求',
+  produceValues: (values) => `生产 ${values}`,
+  acknowledged: '✓ 已确认',
+  appended: (values, offset) => `✓ ${values} 位于偏移量 ${offset}`,
+  alterPartition: (members) => `AlterPartition 请求：ISR ${members}`,
+  isrAccepted: (members) => `✓ 已接受：ISR ${members}`,
+  read: (offset) => `从偏移量 ${offset} 读取`,
+  clientRequest: '消费者请求',
+  metadata: (offset) => `元数据记录 ${offset}`,
+  connectionLost: '✗ 连接中断',
+  response: '响应',
+  responseTo: (api) => `${api} 响应`,
+  lost: '✗ 已丢失',
+  held: '被扣留',
+  heldMany: (count) => `${count} 条被扣留`,
+  message: (kind, from, to, content) => `从 ${from} 到 ${to} 的 ${kind}：${content}`,
+  rejectedInEpoch: (epoch) => `被拒绝：当前 epoch 是 ${epoch}`,
+  rejectedUnknownEpoch: (epoch) => `被拒绝：它只知道 epoch ${epoch}`,
+  rejectedBy: (receiver) => `被 ${receiver} 拒绝`,
+  rejection: (receiver, requester, request, error) =>
+    `${receiver} 以 ${error} 拒绝了 ${requester} 的请求（${request}）。`,
+  connected: '已连接',
+  disconnected: '已断开',
+  messagesHeld: '消息被扣留',
+  delayed: (seconds) => `延迟 ${seconds} s`,
+  oneWay: (fault) => `${fault}（单向）`,
+  link: (one, other, state) => `${one} 与 ${other} 之间的链路：${state}`,
+  oneWayLink: (from, to, state) => `从 ${from} 到 ${to} 的链路：${state}`,
+};
