@@ -39,15 +39,30 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** The sentence of the frame or of the selection, in the Why panel. */
+  /** The sentence of the frame or of the selection: the Why panel's heading if it is open, or else what is announced. */
   get sentence(): Locator {
-    return this.page.getByTestId('why').locator('h2');
+    return this.why.locator('h2').or(this.page.getByTestId('spoken-sentence')).first();
+  }
+
+  /** The caption with its buttons, and with a question or an exercise if there is one. */
+  get caption(): Locator {
+    return this.page.getByTestId('caption');
+  }
+
+  /** The step's narration, or else the frame's sentence. */
+  get captionText(): Locator {
+    return this.page.getByTestId('caption-text');
+  }
+
+  get inspector(): Locator {
+    return this.page.getByTestId('inspector');
   }
 
   get stage(): Locator {
     return this.page.getByTestId('stage');
   }
 
+  /** The Why panel. `tab('Why')` opens it. */
   get why(): Locator {
     return this.page.getByTestId('why');
   }
@@ -62,11 +77,49 @@ export class SimulatorPage {
 
   /** Number of the frame at the playhead. */
   async frame(): Promise<number> {
-    return Number(await this.timeline.getAttribute('aria-valuenow'));
+    return Number(await this.page.locator('[role="slider"]').getAttribute('aria-valuenow'));
   }
 
+  /** Shows a panel of the inspector, which it opens first if necessary. */
   async tab(name: string): Promise<void> {
+    if (!(await this.inspector.isVisible())) await this.page.locator('#why-button').click();
     await this.page.getByRole('tab', { name }).click();
+    await this.idle();
+  }
+
+  /** Presses a button or follows a link in the top bar's ⋯ menu. */
+  async more(name: string | RegExp): Promise<void> {
+    const menu = this.page.getByTestId('more-menu');
+    if (!(await menu.isVisible())) await this.page.getByTestId('more').click();
+    await menu.getByRole('button', { name }).or(menu.getByRole('link', { name })).click();
+    await this.idle();
+  }
+
+  /** Goes to the library of scenarios, exercises and own runs, and returns it. */
+  async library(): Promise<Locator> {
+    const library = this.page.getByTestId('scenarios');
+    if (!(await library.isVisible())) await this.page.locator('header a[href="#/library"]').click();
+    await expect(library).toBeVisible();
+    await this.idle();
+    return library;
+  }
+
+  /** Goes from the library back to the open run. */
+  async leaveLibrary(): Promise<void> {
+    await this.page.locator('header a.title').click();
+    await expect(this.stage).toBeVisible();
+    await this.idle();
+  }
+
+  /** Starts or reopens free play with the top bar's Sandbox button. */
+  async sandbox(): Promise<void> {
+    await this.page.locator('header nav button').click();
+    await expect(this.page.getByTestId('sandbox-bar')).toBeVisible();
+    await this.idle();
+  }
+
+  async showDetail(level: 'Basic' | 'Internals'): Promise<void> {
+    await this.page.getByRole('button', { name: level, exact: true }).click();
     await this.idle();
   }
 

@@ -62,7 +62,7 @@ export function createRunContext(options: RunOptions): RunContext {
     selector: new Selector(session, player, onselect),
     predictions: new Predictions(session, narrative, asksQuestions),
     view: new ViewSetting(),
-    detail: new Detail(() => []),
+    detail: new Detail(() => session.run?.internals ?? []),
     runs: new RunActions(session, player, ui, onopen),
     notify,
     clearInputFailure,

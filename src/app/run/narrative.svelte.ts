@@ -1,3 +1,4 @@
+import type { RecordValue } from '../../core/log';
 import { lastUpTo } from '../../engine/last-up-to';
 import { reachedStep } from '../../engine/reached-step';
 import type { InvariantInfo, StepInfo } from '../../worker/protocol';
@@ -25,6 +26,20 @@ export class Narrative {
   /** The invariants that are first violated at exactly this frame. */
   readonly violations: readonly InvariantInfo[] = $derived.by(
     () => this.session.run?.invariants.filter(({ broken }) => broken?.frame === this.index) ?? [],
+  );
+  /** The invariants that were violated at or before this frame. */
+  readonly violatedSoFar: readonly InvariantInfo[] = $derived.by(
+    () =>
+      this.session.run?.invariants.filter(
+        ({ broken }) => broken !== null && broken.frame <= this.index,
+      ) ?? [],
+  );
+  /** The values of the most recent records that were acknowledged and then lost. */
+  readonly lostValues: readonly RecordValue[] = $derived.by(
+    () =>
+      this.session.throttled.current?.frame.ledger.promises.flatMap(({ status, values }) =>
+        status === 'lost' ? values : [],
+      ) ?? [],
   );
 
   constructor(private readonly session: Session) {}

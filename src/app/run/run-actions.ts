@@ -37,7 +37,9 @@ export class RunActions {
 
   readonly importFile = (file: File): void => {
     this.player.stop();
-    void importFile(this.session, file);
+    void importFile(this.session, file).then((isOpen) => {
+      if (isOpen) this.onopen?.();
+    });
   };
 
   readonly deleteRun = (runId: string): void => {

@@ -15,15 +15,17 @@ export async function exportRun(session: Session, runId: string | null): Promise
 }
 
 /** Imports a run file. A file that is too large or is not a run file is rejected with the reason. */
-export async function importFile(session: Session, file: File): Promise<void> {
+export async function importFile(session: Session, file: File): Promise<boolean> {
+  let isOpen = false;
   await session.attempt(async () => {
     if (file.size > RUN_FILE_BYTES_MAX) {
       const reason = t().hasBytesAtMost(file.name, file.size, RUN_FILE_BYTES_MAX);
       session.failure = { kind: 'input', field: 'file', reason, advice: t().nothingWasChanged };
       return;
     }
-    await session.open({ type: 'importRun', text: await file.text() });
+    isOpen = await session.open({ type: 'importRun', text: await file.text() });
   });
+  return isOpen;
 }
 
 /** Deletes a user's run. If it is the open run, the session leaves it first. */

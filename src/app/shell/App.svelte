@@ -11,7 +11,7 @@
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import { contentPage, presentationViews, tools } from './chunks';
+  import { contentPage, libraryPage, presentationViews, tools } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -21,7 +21,7 @@
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const app = createAppState(startSimulator(), () => reducedMotion.matches);
-  const { router, layout, presentation, onboarding, progress, exercise } = app;
+  const { router, inspector, presentation, tour, progress, exercise } = app;
   const { session, player } = setRunContext(app.run);
   const { toast, dialogs, theme } = setUiContext(app.ui);
   const addressBar = new AddressBar(router);
@@ -77,6 +77,10 @@
     performKeyAction(app, { do: 'escape' });
   }
 
+  function beforeLink({ target }: MouseEvent): void {
+    if (target instanceof Element && target.closest('a[href^="#"]') !== null) addressBar.flush();
+  }
+
   function keydown(event: KeyboardEvent): void {
     const action = actionOf(pressOf(event));
     if (action === null) return;
@@ -85,14 +89,13 @@
     event.preventDefault();
     if (event.repeat && action.do !== 'step' && action.do !== 'beat') return;
     toast.dismiss();
-    onboarding.endFirstVisit();
     performKeyAction(app, action);
   }
 </script>
 
 <svelte:window
   onkeydown={keydown}
-  onclick={onboarding.endFirstVisit}
+  onclickcapture={beforeLink}
   onhashchange={({ newURL }: HashChangeEvent) => addressBar.follow(new URL(newURL).hash)}
 />
 
@@ -102,7 +105,15 @@
   class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
-  {#if router.content !== null}
+  {#if router.content?.page === 'library'}
+    <TopBar {router} {presentation} ontour={tour.start} />
+    <Banners {updates} />
+    <ChunkOutlet chunk={libraryPage}>
+      {#snippet children({ default: LibraryPage })}
+        <LibraryPage {progress} />
+      {/snippet}
+    </ChunkOutlet>
+  {:else if router.content !== null}
     {@const route = router.content}
     <ChunkOutlet chunk={contentPage}>
       {#snippet children({ default: ContentPage })}
@@ -116,14 +127,14 @@
       {/snippet}
     </ChunkOutlet>
   {:else}
-    <TopBar {layout} {router} {presentation} />
+    <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
-    <MainLayout {layout} {onboarding} {progress} {exercise} />
+    <MainLayout {inspector} {tour} {exercise} />
   {/if}
   {#if dialogs.current !== null}
     <ChunkOutlet chunk={tools}>
       {#snippet children({ DialogHost })}
-        <DialogHost {exercise} ontour={showsMainLayout ? onboarding.startTour : null} />
+        <DialogHost {exercise} ontour={showsMainLayout ? tour.start : null} />
       {/snippet}
     </ChunkOutlet>
   {/if}
@@ -135,24 +146,15 @@
   .page {
     display: flex;
     flex-direction: column;
-    height: 100vh;
+    height: 100dvh;
     overflow: hidden;
   }
-  @media (width < 1024px) {
+  /* A low window, such as one at 200 % zoom, scrolls as a whole. */
+  @media (height < 560px) {
     .page:not(.presenting, .reading) {
       height: auto;
-      min-height: 100vh;
+      min-height: 100dvh;
       overflow: visible;
-    }
-  }
-  /* A tablet: rows of its own, and where the desk says so two parts in one. */
-  @media (700px <= width < 1024px) {
-    .page:not(.presenting, .reading) {
-      flex-flow: row wrap;
-      align-content: flex-start;
-    }
-    .page:not(.presenting, .reading) > :global(*) {
-      flex: 0 0 100%;
     }
   }
 </style>

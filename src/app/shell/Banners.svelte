@@ -90,6 +90,6 @@
     overflow-wrap: anywhere;
   }
   code {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
   }
 </style>

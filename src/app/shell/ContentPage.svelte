@@ -22,7 +22,10 @@
     readonly id: string | null;
     readonly onpresent: (from: PlaylistPosition) => void;
   }
-  const PAGES: Record<ContentRoute['page'], Component<PageProps> | Component> = {
+  const PAGES: Record<
+    Exclude<ContentRoute['page'], 'library'>,
+    Component<PageProps> | Component
+  > = {
     kips: Kips,
     questions: Questions,
     glossary: Glossary,
@@ -44,7 +47,7 @@
   // Derived separately, so that stepping through a comparison does not count as navigation.
   const name = $derived(route.page);
   const id = $derived(route.id);
-  const Content = $derived(PAGES[name]);
+  const Content = $derived(name === 'library' ? null : PAGES[name]);
 </script>
 
 <header>
@@ -54,7 +57,7 @@
     <span class="run">{run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`}</span
     >
   </a>
-  <nav aria-label={t().learn}>
+  <nav aria-label={t().referencePages}>
     {#each contentPages() as { page: listed, title } (listed)}
       <a href={`#/${listed}`} aria-current={name === listed ? 'page' : undefined}>{title}</a>
     {/each}

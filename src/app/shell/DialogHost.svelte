@@ -36,7 +36,7 @@
 </script>
 
 {#if dialog?.kind === 'marks' && session.run !== null}
-  <Dialog title={common().readingTheMarks} onclose={dialogs.close}>
+  <Dialog title={common().legend} onclose={dialogs.close}>
     <MarkList modelId={session.run.modelId} />
   </Dialog>
 {:else if dialog?.kind === 'keys'}

@@ -71,7 +71,7 @@
     {t().stepThroughAComparison}
   </p>
   {#if modelId !== null}
-    <h3>{common().readingTheMarks}</h3>
+    <h3>{common().legend}</h3>
     <MarkList {modelId} />
   {/if}
 </Dialog>

@@ -13,7 +13,8 @@
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests ? t().frame(narrative.index, throttled.current?.frame.sentence ?? '') : ''}
+  {rests ? t().frameNumber(narrative.index) : ''}
+  <span data-testid="spoken-sentence">{rests ? throttled.current?.frame.sentence : ''}</span>
   <span lang={run && foreign(run.language)}>
     {rests ? narrative.narration : ''}
     {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}

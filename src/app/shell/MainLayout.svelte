@@ -1,61 +1,58 @@
 <script lang="ts">
-  import { shell as t } from './messages/shell';
-  import { common } from '../ui/messages/common';
-  import { milliseconds } from '../../i18n/words';
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import Caption from '../features/caption/Caption.svelte';
+  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
-  import TimelineFooter from './TimelineFooter.svelte';
-  import MainView from './MainView.svelte';
-  import ActionBar from './ActionBar.svelte';
-  import { observeSize } from '../ui/observe-size';
-  import PhoneFooter from './PhoneFooter.svelte';
+  import RunTimeline from '../features/timeline/RunTimeline.svelte';
+  import type { TourState } from '../features/tour/tour-state.svelte';
   import { getRunContext } from '../run/context';
-  import { getUiContext } from '../ui/context';
-  import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
-  import type { LessonProgress } from '../features/library/progress.svelte';
-  import type { Onboarding } from '../features/tour/onboarding.svelte';
+  import { common } from '../ui/messages/common';
+  import { observeSize } from '../ui/observe-size';
+  import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
   import { firstFrameSettled, tools } from './chunks';
-  import type { Layout } from './layout.svelte';
+  import type { Inspector } from './inspector.svelte';
+  import MainView from './MainView.svelte';
+  import { shell as t } from './messages/shell';
 
   interface Props {
-    readonly layout: Layout;
-    readonly onboarding: Onboarding;
-    readonly progress: LessonProgress;
+    readonly inspector: Inspector;
+    readonly tour: TourState;
     readonly exercise: ActiveExercise;
   }
-  const { layout, onboarding, progress, exercise }: Props = $props();
+  const { inspector, tour, exercise }: Props = $props();
   const context = getRunContext();
-  const { session, runs, view } = context;
-  const { dialogs } = getUiContext();
-  const { run, moment, catalogue } = $derived(session);
+  const { session, view, detail, predictions } = context;
+  const { run, moment } = $derived(session);
+
+  /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
+  const stacked = new MediaQuery('width < 1024px');
+  const phone = new MediaQuery('width < 700px');
+  /** The height of the stage on a tablet, and of the space-time view wherever the parts are stacked, in px. */
+  const STACKED_STAGE_HEIGHT = 460;
+
   const inSpaceTime = $derived(view.current === 'space-time');
   /** The frames that the space-time view shows. */
   let shown = $state.raw<{ readonly from: number; readonly to: number } | null>(null);
   let width = $state(704);
   let height = $state(390);
-  let footWidth = $state(1280);
-  const phone = $derived(footWidth < 1024);
-  /** An upright tablet uses the phone's flow, but has space for the full stage. */
-  const tablet = $derived(phone && footWidth >= 700);
-  const smallStage = $derived(phone && !tablet);
-  /** The height of the stage on a tablet, in px. */
-  const TABLET_STAGE = 440;
-  const hasClock = $derived(run?.commandTypes.includes('runUntil') ?? false);
-  const brokerCount = $derived(run?.config.brokers.length ?? 2);
-  const label = $derived(
-    moment === null
-      ? ''
-      : t().frameOfT(moment.frame.index, session.lastFrame, milliseconds(moment.frame.view.nowMs)),
+  const stackedHeight = $derived(
+    phone.current && !inSpaceTime
+      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals)
+      : STACKED_STAGE_HEIGHT,
   );
 
-  const PHONE_SPACE_TIME = 476;
-
-  const stageHeight = $derived.by(() => {
-    if (!phone) return null;
-    if (inSpaceTime) return `${PHONE_SPACE_TIME}px`;
-    return `${tablet ? TABLET_STAGE : phoneStageHeight(brokerCount)}px`;
-  });
-
+  /** The task stays visible in its scenario, in branches of that scenario, and in a run that started empty. */
+  const task = $derived(
+    session.catalogue?.exercises.find(
+      ({ id, scenarioId }) =>
+        id === exercise.id && (run?.scenarioId === scenarioId || run?.scenarioId === null),
+    ) ?? null,
+  );
+  const hasPrompt = $derived(
+    tools.module !== null && (predictions.question !== null || task !== null),
+  );
   const drawn = $derived(firstFrameSettled(context));
 
   function loadTools(): void {
@@ -65,58 +62,75 @@
   /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = { width, height, phone: smallStage };
+    const room = { width, height, phone: phone.current };
     void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 </script>
 
-{#snippet ahead()}
-  {#if tools.module !== null}
-    <tools.module.UpcomingBar />
+{#snippet prompt(context: Snippet)}
+  {#if tools.module !== null && run !== null}
+    {#if predictions.question !== null}
+      <tools.module.Prediction
+        question={predictions.question}
+        language={run.language}
+        {context}
+        nextButtonId="next-button"
+      />
+    {:else if task !== null}
+      <tools.module.ExerciseTask exercise={task} {context} onstop={exercise.stop} />
+    {/if}
   {/if}
 {/snippet}
 
-<main {@attach loadTools} class:without-list={!layout.listShown}>
-  {#if catalogue !== null}
-    <nav class:sheet={layout.sheetShown} aria-label={t().scenarios}>
-      {#if tools.module !== null}
-        <tools.module.ScenarioList
-          {catalogue}
-          {run}
-          index={session.index}
-          progressOf={(id: string) => progress.progressOf(id)}
-          onscenario={runs.openScenario}
-          onrun={runs.openRun}
-          onexercise={(exerciseId: string) => {
-            dialogs.open({ kind: 'exercise', exerciseId });
-          }}
-          onimport={runs.importFile}
-          onexport={runs.exportRun}
-          ondelete={(runId: string) => {
-            dialogs.open({ kind: 'confirm-delete', runId });
-          }}
-          onhide={() => {
-            if (layout.sheetShown) layout.sheetShown = false;
-            else layout.listShown = false;
-          }}
-        />
-      {/if}
-    </nav>
+{#snippet sandbox()}
+  {#if tools.module !== null && run?.isOwn === true}
+    <div class="sandbox"><tools.module.SandboxBar {run} /></div>
   {/if}
-  <section class="middle" aria-label={t().stage}>
-    <div
-      class="stage"
-      style:height={stageHeight}
-      data-testid="stage"
-      {@attach observeSize(resized)}
-    >
+{/snippet}
+
+{#snippet viewSwitch()}
+  <div class="switch" class:space-time={inSpaceTime}>
+    {#if inSpaceTime}
+      <SegmentedSwitch
+        label={t().view}
+        options={[
+          { value: 'stage', name: t().stage },
+          { value: 'space-time', name: t().spaceTime },
+        ]}
+        bind:value={view.current}
+      />
+    {:else}
+      <SegmentedSwitch
+        label={t().detailLevel}
+        options={[
+          { value: 'basic', name: t().basicLevel },
+          { value: 'internals', name: t().internalsLevel },
+        ]}
+        bind:value={detail.level}
+      />
+    {/if}
+  </div>
+{/snippet}
+
+{#snippet ahead()}
+  {#if tools.module !== null}<tools.module.UpcomingBar />{/if}
+{/snippet}
+
+<main class:inspecting={inspector.isOpen} {@attach loadTools}>
+  <div class="top">
+    {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
+    {#if tools.module !== null}<tools.module.BranchNotice />{/if}
+    {#if !stacked.current}{@render sandbox()}{/if}
+  </div>
+  <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">
+    <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
       {#if moment !== null && run !== null}
         <MainView
           {run}
           {moment}
           {width}
           {height}
-          phone={smallStage}
+          phone={phone.current}
           onshown={(next: typeof shown) => {
             shown = next;
           }}
@@ -125,34 +139,43 @@
         <p class="loading" role="status">{t().openingTheCluster}</p>
       {/if}
     </div>
-    <ActionBar {onboarding} />
+    {#if !stacked.current}{@render viewSwitch()}{/if}
   </section>
-  <aside aria-label={t().whyAndMore}>
-    {#if tools.failed}
-      <p role="alert">{common().chunkLoadFailed}</p>
-    {:else if tools.module !== null && session.throttled.current !== null && run !== null}
-      <tools.module.SidePanel {layout} {exercise} {run} moment={session.throttled.current} />
-    {/if}
-  </aside>
-</main>
-{#if onboarding.tourStep !== null && tools.module !== null}
-  <tools.module.Tour {onboarding} />
-{/if}
-<footer aria-label={t().timeline} bind:clientWidth={footWidth}>
-  {#if run !== null && session.overview !== null}
-    <TimelineFooter
-      {run}
-      overview={session.overview}
-      width={footWidth}
-      {phone}
-      {label}
-      {shown}
-      ahead={hasClock && !phone ? ahead : undefined}
-    />
+  <div class="below">
+    <div class="caption">
+      <Caption
+        prompt={hasPrompt ? prompt : undefined}
+        collapsed={inspector.isOpen}
+        onwhy={() => {
+          inspector.enter('why');
+        }}
+        oninvariants={() => {
+          inspector.enter('invariants');
+        }}
+      />
+    </div>
+    {#if stacked.current}{@render sandbox()}{/if}
+    <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
+      <RunTimeline
+        detailed={detail.level === 'internals'}
+        phone={stacked.current}
+        shown={inSpaceTime ? shown : null}
+        ahead={run?.commandTypes.includes('runUntil') === true ? ahead : undefined}
+      />
+    </section>
+    {#if stacked.current}{@render viewSwitch()}{/if}
+  </div>
+  {#if inspector.isOpen}
+    <section class="inspector" aria-label={t().inspector} data-testid="inspector">
+      {#if tools.module !== null && session.throttled.current !== null && run !== null}
+        <tools.module.InspectorPanel {inspector} {run} moment={session.throttled.current} />
+      {/if}
+    </section>
   {/if}
-</footer>
-{#if phone && run !== null}
-  <PhoneFooter {layout} stays={inSpaceTime} />
+</main>
+{#if tools.module !== null}
+  <tools.module.ActionMenu />
+  {#if tour.step !== null}<tools.module.Tour {tour} />{/if}
 {/if}
 
 <style>
@@ -160,120 +183,166 @@
     flex: 1;
     min-height: 0;
     display: grid;
-    grid-template-columns: 240px 1fr 336px;
   }
-  main.without-list {
-    grid-template-columns: 1fr 336px;
-  }
-  nav {
-    background: var(--surface);
-    border-right: 1px solid var(--line);
-    overflow-y: auto;
-    min-height: 0;
-  }
-  .without-list nav {
-    display: none;
-  }
-  /* A change in one part does not lay out or repaint the others. */
-  nav,
-  aside,
-  footer,
-  .stage {
-    contain: layout paint;
-  }
-  /* The parts that change with every frame get opaque layers, so that the rest is not repainted. */
-  @media screen and (width >= 1024px) {
-    .stage {
-      background: var(--bg);
-    }
-    aside,
-    footer,
-    .stage {
-      will-change: transform;
-    }
-  }
-  .middle {
-    display: flex;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
+  .picture {
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / 100%;
   }
   .stage {
-    flex: 1;
-    min-height: 0;
-    overflow: hidden;
+    contain: strict;
+    background: var(--bg);
   }
   .loading {
     padding: 40px;
     color: var(--ink2);
   }
-  aside {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-    border-left: 1px solid var(--line);
-    background: var(--surface);
+  .problem {
+    margin: 0;
+    padding: 6px 16px;
+    background: var(--bad-bg);
   }
-  footer {
+  .sandbox {
+    padding: 6px 24px;
+    background: var(--surface);
+    border-bottom: 1px solid var(--line);
+  }
+  .caption {
+    display: grid;
+    grid-template: 100% / 100%;
+  }
+  .timeline {
     position: relative;
+    min-width: 0;
     background: var(--surface);
     border-top: 1px solid var(--line);
   }
-  @media (width < 1264px) {
-    main,
-    main.without-list {
-      grid-template-columns: 1fr 336px;
+  .inspector {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    background: var(--surface);
+  }
+
+  @media (width >= 1024px) {
+    main {
+      --caption-height: 120px;
+      grid-template:
+        'top top' auto
+        'picture inspector' minmax(240px, 1fr)
+        'caption inspector' var(--caption-height)
+        'timeline timeline' auto
+        / minmax(0, 1fr) auto;
     }
-    nav,
-    .without-list nav {
+    /* A narrower caption needs more lines. */
+    main.inspecting {
+      --caption-height: 148px;
+    }
+    .top {
+      grid-area: top;
+    }
+    .picture {
+      grid-area: picture;
+    }
+    .below {
+      display: contents;
+    }
+    .caption {
+      grid-area: caption;
+    }
+    .timeline {
+      grid-area: timeline;
+    }
+    .inspector {
+      grid-area: inspector;
+      width: 372px;
+      border-left: 1px solid var(--line);
+    }
+    .switch {
+      position: absolute;
+      right: 24px;
+      bottom: 12px;
+    }
+    /* The parts that change with every frame get opaque layers, so that the rest is not repainted. */
+    .caption,
+    .inspector {
+      contain: layout paint;
+    }
+    .stage,
+    .caption,
+    .timeline,
+    .inspector {
+      will-change: transform;
+    }
+  }
+  @media (1024px <= width < 1240px) {
+    main {
+      --caption-height: 148px;
+    }
+  }
+
+  /* The stage stays in place, and what is below it scrolls. The inspector is a sheet above the caption's buttons. */
+  @media (width < 1024px) {
+    main {
+      grid-template: auto auto minmax(0, 1fr) / 100%;
+    }
+    .picture {
+      /* A stage that would leave no room for the caption or the sheet scrolls, since shrinking would make it unreadable. */
+      grid-template-rows: var(--stacked-height);
+      max-height: calc(100dvh - 230px);
+      overflow-y: auto;
+    }
+    .inspecting .picture {
+      max-height: max(100dvh - 400px, 200px);
+    }
+    .below {
+      position: relative;
+      display: flex;
+      flex-direction: column;
+      overflow-y: auto;
+      background: var(--surface);
+      /* Keeps a focused answer clear of the caption's buttons. */
+      scroll-padding-bottom: 110px;
+    }
+    .caption {
+      flex: none;
+      grid-template-rows: auto;
+    }
+    /* The buttons keep their place from caption to caption, with the play button's row below them. */
+    main:not(.inspecting) .caption {
+      min-height: calc(100% - 60px);
+    }
+    .sandbox {
+      padding-inline: 14px;
+      border-top: 1px solid var(--line);
+      border-bottom: 0;
+    }
+    .switch {
+      align-self: flex-end;
+      padding: 6px 14px;
+    }
+    .inspector {
+      grid-row: 3;
+      border-top: 1px solid var(--line2);
+      border-radius: 14px 14px 0 0;
+      box-shadow: 0 -4px 14px rgb(10 16 24 / 14%);
+    }
+    .inspecting .below {
+      grid-row: 4;
+    }
+    .inspecting :is(.sandbox, .timeline, .switch) {
       display: none;
     }
   }
-  /* The phone: stage, sentence, timeline, the rest, and the transport under the thumb. */
-  @media (width < 1024px) {
-    nav,
-    aside,
-    footer {
-      contain: none;
+  /* A window this low, such as one at 200 % zoom, scrolls as a whole. */
+  @media (width < 1024px) and (height < 560px) {
+    main {
+      grid-template-rows: none;
     }
-    main,
-    .middle {
-      display: contents;
-    }
-    .stage {
-      order: 1;
-      flex: none;
-    }
-    footer {
-      order: 3;
-      height: auto;
-      border-top: 0;
-    }
-    aside {
-      order: 4;
-      border-left: 0;
-      border-top: 1px solid var(--line);
-    }
-  }
-  /* On a tablet, the side panel and the action bar share a row. */
-  @media (700px <= width < 1024px) {
-    .stage,
-    footer {
-      flex: 0 0 100%;
-    }
-    aside {
-      flex: 1 1 0;
-      border-right: 1px solid var(--line);
-    }
-  }
-  @media (width < 1264px) {
-    nav.sheet,
-    .without-list nav.sheet {
-      display: block;
-      position: fixed;
-      inset: var(--bar-height) 0 0;
-      z-index: 5;
-      max-width: 360px;
+    .picture,
+    .inspecting .picture {
+      max-height: none;
     }
   }
 </style>

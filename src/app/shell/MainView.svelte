@@ -16,7 +16,7 @@
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
   const { run, moment, width, height, phone, onshown }: Props = $props();
-  const { session, selector, view } = getRunContext();
+  const { session, selector, view, detail } = getRunContext();
 </script>
 
 {#if view.current === 'space-time'}
@@ -34,6 +34,7 @@
     {width}
     {height}
     {phone}
+    internals={detail.internals}
     selection={selector.highlighted}
     onselect={selector.activate}
     onwindow={session.holdWindow}

@@ -45,11 +45,10 @@
     font-size: 13px;
     overflow-wrap: anywhere;
   }
-  /* At the foot of the side panel, above the timeline: clear of the stage and of banners. */
   @media (width >= 1024px) {
     .message {
-      inset: auto 8px 188px auto;
-      max-width: 320px;
+      inset: 7px 264px auto auto;
+      max-width: 560px;
     }
   }
   button {

@@ -1,3 +1,5 @@
+import { modelOf } from '../../models/index';
+import { sandboxBar } from '../features/sandbox/messages/sandbox-bar';
 import type { RunContext } from '../run/context';
 import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
@@ -36,6 +38,21 @@ export async function share(
     copied ? t().theAddressOfThis(note) : t().copyThisAddress(url, note),
     isOwn ? null : { label: t().embed, run: embed },
   );
+}
+
+/** Opens the user's newest run that started empty, or starts one with the Kafka model. */
+export function openSandbox({ session, runs }: RunContext): void {
+  const { run, catalogue } = session;
+  if (catalogue === null) return;
+  const newest = catalogue.runs.find(
+    ({ scenarioId, problem }) => scenarioId === null && problem === null,
+  );
+  if (run?.scenarioId === null) runs.openRun(run.runId, session.index);
+  else if (newest !== undefined) runs.openRun(newest.runId);
+  else {
+    const { id, name, defaultConfig } = modelOf('kafka');
+    runs.create(id, defaultConfig, { scenarioId: null, title: sandboxBar().newRunTitle(name) });
+  }
 }
 
 export function openVideoExport({ session, player }: RunContext, { dialogs }: UiContext): void {

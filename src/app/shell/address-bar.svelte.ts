@@ -27,6 +27,15 @@ export class AddressBar {
     );
   }
 
+  /** Writes the current hash at once. Called before a link is followed, so that Back returns to this very frame. */
+  flush(): void {
+    const { hash } = this.router;
+    if (hash === null || hash === this.written) return;
+    clearTimeout(this.timer);
+    history.replaceState(history.state, '', hash);
+    this.written = hash;
+  }
+
   async follow(hash: string): Promise<void> {
     clearTimeout(this.timer);
     this.written = hash;

@@ -1,11 +1,11 @@
 import { ActiveExercise } from '../features/lesson/active-exercise.svelte';
 import { LessonProgress } from '../features/library/progress.svelte';
 import { PresentationMode } from '../features/present/mode.svelte';
-import { Onboarding } from '../features/tour/onboarding.svelte';
+import { TourState } from '../features/tour/tour-state.svelte';
 import { createRunContext } from '../run/context';
 import type { Simulator } from '../run/simulator';
 import { createUiContext } from '../ui/context';
-import { Layout } from './layout.svelte';
+import { Inspector } from './inspector.svelte';
 import { Router } from './router.svelte';
 
 export type AppState = ReturnType<typeof createAppState>;
@@ -13,9 +13,8 @@ export type AppState = ReturnType<typeof createAppState>;
 /** Creates the state classes of the main window and connects them. Each component receives only those it uses. */
 export function createAppState(simulator: Simulator, reducedMotion: () => boolean) {
   const ui = createUiContext();
-  const layout = new Layout();
+  const inspector = new Inspector();
   const presentation = new PresentationMode();
-  const onboarding = new Onboarding();
   const run = createRunContext({
     simulator,
     ui,
@@ -23,19 +22,20 @@ export function createAppState(simulator: Simulator, reducedMotion: () => boolea
     // In a presentation, the speaker asks the questions.
     asksQuestions: () => !presentation.active,
     onselect: () => {
-      layout.panel = 'why';
+      if (!presentation.active) inspector.show('why');
     },
     onopen: () => {
-      layout.sheetShown = false;
+      if (router.content !== null) router.leaveContent();
     },
   });
+  const router: Router = new Router(run, ui);
   return {
     ui,
     run,
-    layout,
+    inspector,
     presentation,
-    onboarding,
-    router: new Router(run, ui, onboarding),
+    router,
+    tour: new TourState(),
     progress: new LessonProgress(),
     exercise: new ActiveExercise(),
   };

@@ -14,11 +14,12 @@ export const presentationViews: Record<
 };
 
 export const contentPage = new Chunk(() => import('./ContentPage.svelte'));
+export const libraryPage = new Chunk(() => import('./LibraryPage.svelte'));
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
 /**
- * The only split that is not a route, a model, a language or video export. The panels, the scenario list, the action
- * bar and the dialogs would take a Kafka lesson over the size budget, so they load as soon as its first frame is drawn.
+ * The only split that is not a route, a model, a language or video export. The inspector, the questions, the sandbox's
+ * controls and the dialogs would take a Kafka lesson over the size budget, so they load as soon as its first frame is drawn.
  */
 export const tools = new Chunk(() => import('./tools'));
 

@@ -4,7 +4,7 @@ import type { AppState } from './app-state';
 
 /** Performs the action of a keyboard shortcut. */
 export function performKeyAction(app: AppState, action: KeyAction): void {
-  const { run, ui, layout, presentation } = app;
+  const { run, ui, inspector, presentation } = app;
   const { player, commands, view } = run;
   switch (action.do) {
     case 'step':
@@ -40,12 +40,11 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       return;
     case 'why':
       presentation.stop();
-      layout.panel = 'why';
-      document.getElementById('side-panel')?.focus();
+      inspector.enter('why');
       return;
     case 'notes':
       presentation.stop();
-      layout.panel = 'notes';
+      inspector.show('notes');
       return;
     case 'view':
       // A presentation only shows the stage.
@@ -76,11 +75,11 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
 }
 
 /** Closes the frontmost thing, one per key press. */
-function escape({ run: { session }, ui, layout, presentation, onboarding }: AppState): void {
+function escape({ run: { session }, ui, inspector, presentation, tour, router }: AppState): void {
   if (ui.dialogs.current !== null) ui.dialogs.close();
-  else if (onboarding.tourStep !== null) onboarding.tourStep = null;
+  else if (tour.step !== null) tour.step = null;
   else if (session.selection.kind !== 'frame') void session.select({ kind: 'frame' });
-  else if (layout.sheetShown) layout.sheetShown = false;
   else if (presentation.active) presentation.stop();
-  else session.failure = null;
+  else if (session.failure !== null) session.failure = null;
+  else if (router.content === null) inspector.close();
 }

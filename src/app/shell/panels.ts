@@ -3,6 +3,7 @@ import type { RunInfo } from '../../worker/protocol';
 import ClientPanel from '../features/client-view/ClientPanel.svelte';
 import ConfigTab from '../features/configuration/ConfigTab.svelte';
 import EventsPanel from '../features/events/EventsPanel.svelte';
+import InvariantsPanel from '../features/invariants/InvariantsPanel.svelte';
 import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
 import NotesPanel from '../features/notes/NotesPanel.svelte';
 import NextPanel from '../features/upcoming/NextPanel.svelte';
@@ -19,7 +20,7 @@ interface Panel<Id extends string = string> {
   readonly appliesTo?: (run: RunInfo) => boolean;
 }
 
-/** The tabs of the side panel, in order. An embed shows the first one. */
+/** The tabs of the inspector, in order. */
 const PANELS = [
   { id: 'why', title: () => t().whyTab, component: WhyTab },
   { id: 'next', title: () => t().nextTab, component: NextPanel },
@@ -27,6 +28,7 @@ const PANELS = [
   { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
   { id: 'client', title: () => t().clientTab, component: ClientPanel },
   { id: 'config', title: () => t().configTab, component: ConfigTab },
+  { id: 'invariants', title: () => t().invariantsTab, component: InvariantsPanel },
   { id: 'notes', title: () => t().notesTab, component: NotesPanel },
 ] as const satisfies readonly Panel[];
 

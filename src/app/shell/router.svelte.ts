@@ -1,4 +1,3 @@
-import type { Onboarding } from '../features/tour/onboarding.svelte';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
@@ -22,7 +21,6 @@ export class Router {
   constructor(
     private readonly run: Pick<RunContext, 'session' | 'player' | 'view'>,
     private readonly ui: UiContext,
-    private readonly onboarding: Onboarding,
   ) {}
 
   /** Opens the first URL. An invalid one is explained, and the last run or the first scenario opens instead. */
@@ -32,7 +30,6 @@ export class Router {
     const route = parseRoute(place);
     this.run.view.current = view;
     if (route.kind === 'learn') this.content = route.place;
-    else if (route.kind !== 'none') this.onboarding.firstVisit = false;
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
     await session.start(requestOf(route) ?? { type: 'openLast' });
     this.explainError(route);

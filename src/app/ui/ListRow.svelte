@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A line of the list at the left: scenario, exercise or run. */
+  /** A row of the library: scenario, exercise or run. */
   const {
     title,
     lang,
@@ -9,7 +9,7 @@
     onclick,
     children,
   }: {
-    title: string;
+    title?: string;
     /** The language of title and words; undefined: the page’s. */
     lang?: string | undefined;
     /** What is open; it is scrolled into view. */
@@ -44,18 +44,19 @@
 <style>
   .row {
     display: grid;
-    grid-template-columns: 14px 36px minmax(0, 1fr);
+    grid-template-columns: 14px 52px minmax(0, 1fr);
     gap: 2px 4px;
     align-items: center;
     width: 100%;
     min-height: var(--row-height);
-    padding: 3px 8px 3px 14px;
+    padding: 7px 14px;
     border: 0;
     border-radius: 0;
     background: none;
     text-align: left;
-    color: var(--ink2);
-    font-size: 12px;
+    font-size: 15px;
+    font-weight: 500;
+    outline-offset: -2px;
     /* Error names are longer than the list is wide. */
     overflow-wrap: anywhere;
   }

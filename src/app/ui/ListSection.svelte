@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A part of the list at the left that can be folded, with a count beside its name. */
+  /** A part of the library that can be folded, with a count beside its name. */
   const {
     title,
     count,
@@ -16,20 +16,20 @@
 </details>
 
 <style>
-  details {
+  details:not(:first-child) {
     border-top: 1px solid var(--line);
   }
   summary {
-    padding: 7px 14px;
+    padding: 12px 14px 8px;
     cursor: pointer;
-    font-size: 13px;
-    color: var(--ink2);
+    font-size: 16px;
+    font-weight: 600;
   }
   .count {
     float: right;
     padding-left: 8px;
     white-space: nowrap;
-    font: 11px/1.7 var(--mono);
+    font: 13px/1.7 var(--mono);
     font-weight: 400;
   }
 </style>

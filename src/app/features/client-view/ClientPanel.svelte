@@ -162,13 +162,13 @@
     font-size: 13px;
   }
   .quiet {
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   pre {
     margin: 0 0 4px;
     padding: 8px;
-    font: 12px/1.5 var(--mono);
+    font: 13px/1.5 var(--mono);
     overflow-x: auto;
     tab-size: 4;
     background: var(--bg);
@@ -186,7 +186,7 @@
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 12px;
+    font-size: 13px;
     margin-top: 4px;
   }
   th,
@@ -199,14 +199,14 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 11px;
+    font-size: 13px;
   }
   dl {
     margin: 0;
     display: flex;
     flex-direction: column;
     gap: 6px;
-    font-size: 12px;
+    font-size: 13px;
   }
   dt {
     font-weight: 600;

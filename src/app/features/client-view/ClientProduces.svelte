@@ -40,7 +40,7 @@
   li {
     padding: 6px 0;
     border-top: 1px solid var(--line);
-    font-size: 12px;
+    font-size: 13px;
   }
   p {
     margin: 0 0 2px;
@@ -54,10 +54,10 @@
   }
   .quiet {
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   code {
-    font: 600 12px var(--mono);
+    font: 600 13px var(--mono);
     color: var(--bad);
     overflow-wrap: anywhere;
   }

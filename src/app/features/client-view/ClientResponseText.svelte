@@ -10,7 +10,7 @@
 
 <style>
   code {
-    font: 600 11px var(--mono);
+    font: 600 13px var(--mono);
     color: var(--bad);
   }
 </style>

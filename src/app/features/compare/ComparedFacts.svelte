@@ -79,7 +79,7 @@
     color: var(--ink2);
   }
   thead th {
-    font: 700 12px var(--mono);
+    font: 700 13px var(--mono);
     color: var(--ink2);
   }
   .line {
@@ -105,7 +105,7 @@
     th,
     td {
       padding: 4px 6px;
-      font-size: 12px;
+      font-size: 13px;
     }
     th:first-child {
       width: 6.6em;

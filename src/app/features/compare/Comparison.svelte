@@ -148,7 +148,7 @@
     color: var(--ink2);
   }
   .mono {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     overflow-wrap: anywhere;
   }
   @media (width < 900px) {

@@ -121,7 +121,7 @@
     background: var(--bad);
   }
   .label {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     color: var(--ink2);
     min-width: 24em;
   }

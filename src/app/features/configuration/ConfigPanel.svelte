@@ -130,7 +130,7 @@
   label small {
     grid-column: 1 / -1;
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   .check {
     grid-template-columns: auto 1fr;
@@ -141,7 +141,7 @@
   }
   h3 {
     margin: 6px 0 0;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 600;
     color: var(--ink2);
   }

@@ -232,7 +232,7 @@
   legend,
   span {
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   label {
     font-size: 13px;
@@ -261,7 +261,7 @@
   }
   small {
     color: var(--bad);
-    font-size: 12px;
+    font-size: 13px;
   }
   fieldset small {
     flex-basis: 100%;

@@ -33,7 +33,7 @@
 <style>
   span {
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   label {
     display: flex;
@@ -47,7 +47,7 @@
     border-radius: 7px;
     background: var(--bg);
     color: var(--ink);
-    font: 12px/1.45 var(--mono);
+    font: 13px/1.45 var(--mono);
     resize: vertical;
     overflow-wrap: anywhere;
   }

@@ -111,11 +111,11 @@
   }
   .time {
     margin: 4px 0 0 44px;
-    font: 11px/1.4 var(--mono);
+    font: 13px/1.4 var(--mono);
     color: var(--ink2);
   }
   .number {
-    font: 11px/1.6 var(--mono);
+    font: 13px/1.6 var(--mono);
     color: var(--ink2);
     text-align: right;
   }
@@ -124,7 +124,7 @@
   }
   code {
     display: block;
-    font: 600 11px/1.5 var(--mono);
+    font: 600 13px/1.5 var(--mono);
     color: var(--bad);
   }
   a {
@@ -132,7 +132,7 @@
   }
   .quiet {
     margin: 0 0 6px;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
 </style>

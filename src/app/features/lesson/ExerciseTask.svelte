@@ -1,74 +1,59 @@
 <script lang="ts">
-  import { list as t } from '../library/messages/list';
+  import type { Snippet } from 'svelte';
   import type { ExerciseSummary } from '../../../worker/protocol';
+  import { getUiContext } from '../../ui/context';
+  import { lesson as t } from './messages/lesson';
 
-  /** The exercise that one works on, in view while its run is open. */
-  const { exercise, onstop }: { exercise: ExerciseSummary; onstop: () => void } = $props();
+  /** The exercise that the user is working on, shown in the caption. */
+  interface Props {
+    readonly exercise: ExerciseSummary;
+    /** What the current frame shows. */
+    readonly context: Snippet;
+    readonly onstop: () => void;
+  }
+  const { exercise, context, onstop }: Props = $props();
+  const { dialogs } = getUiContext();
   const solved = $derived(exercise.solvedBy !== null);
 </script>
 
-<details class="task" open data-testid="task">
-  <summary>
-    <b>{t().exercise(exercise.number, exercise.title)}</b>
-    {#if solved}<span class="solved">{t().solved2}</span>{/if}
-  </summary>
+<div data-testid="task">
+  <div class="head">
+    <h2>{t().exercise(exercise.number, exercise.title)}</h2>
+    {#if solved}<b class="solved">{t().solvedBadge}</b>{/if}
+    <button
+      type="button"
+      onclick={() => {
+        dialogs.open({ kind: 'exercise', exerciseId: exercise.id });
+      }}>{t().hintAndAnswer}</button
+    >
+    <button type="button" onclick={onstop}>{solved ? t().finishExercise : t().leaveExercise}</button
+    >
+  </div>
   <p>{exercise.task}</p>
-  <details>
-    <summary>{t().aHint}</summary>
-    <p>{exercise.hint}</p>
-  </details>
-  {#if solved}
-    <details>
-      <summary>{t().referenceAnswer}</summary>
-      <p>{exercise.answer}</p>
-    </details>
-  {/if}
-  <button type="button" onclick={onstop}>{solved ? t().done : t().putItAside}</button>
-</details>
+</div>
+{@render context()}
 
 <style>
-  .task {
-    flex: none;
-    max-height: 45%;
-    overflow: auto;
-    padding: 8px 16px;
-    border-bottom: 1px solid var(--line);
-    background: var(--isr);
-    font-size: 13px;
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
   }
-  .task > summary {
-    line-height: 1.4;
-  }
-  summary {
-    cursor: pointer;
-  }
-  details details {
-    margin: 4px 0;
-  }
-  details details summary {
-    color: var(--ink2);
+  h2 {
+    margin: 0;
+    font-size: 17px;
+    font-weight: 600;
   }
   p {
-    margin: 4px 0;
+    margin: 2px 0 0;
+    font-size: 15px;
+    line-height: 1.3;
   }
   .solved {
     color: var(--ok);
-    font-weight: 600;
-    white-space: nowrap;
   }
   button {
-    margin-top: 4px;
-    padding: 2px 9px;
-    font-size: 12px;
-  }
-  @media (width < 1024px) {
-    .task {
-      max-height: none;
-    }
-    summary,
-    button {
-      min-height: 44px;
-      align-content: center;
-    }
+    padding-block: 2px;
   }
 </style>

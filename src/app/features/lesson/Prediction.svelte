@@ -1,158 +1,151 @@
 <script lang="ts">
-  import { misconceptions } from '../../../lessons/misconceptions';
-  import { lesson as t } from './messages/lesson';
+  import { tick, type Snippet } from 'svelte';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
-  import { tick } from 'svelte';
+  import { misconceptions } from '../../../lessons/misconceptions';
   import type { QuestionInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { lesson as t } from './messages/lesson';
 
-  const {
-    question,
-    language,
-    chosen,
-    onchoose,
-    onforget,
-    onreveal,
-  }: {
-    question: QuestionInfo;
-    /** The language of its words. */
-    language: Language;
-    chosen: number | null;
-    onchoose: (choice: number) => void;
-    onforget: () => void;
-    onreveal: () => void;
-  } = $props();
+  interface Props {
+    readonly question: QuestionInfo;
+    /** The language of the question. */
+    readonly language: Language;
+    /** What has happened so far. It is shown above the question, and makes way for the verdict. */
+    readonly context?: Snippet;
+    /** The id of the button that plays on. Without one, the verdict has a button of its own. */
+    readonly nextButtonId?: string;
+  }
+  const { question, language, context, nextButtonId }: Props = $props();
+  const { player, predictions } = getRunContext();
+  const chosen = $derived(predictions.choice);
   const isRight = $derived(chosen === question.right);
   const because = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
-
-  let choices = $state<HTMLElement>();
-  let after = $state<HTMLElement>();
-
-  /** What was pressed is then disabled or gone: the focus goes on to what can be pressed next. */
-  async function choose(choice: number): Promise<void> {
-    onchoose(choice);
-    await tick();
-    after?.querySelector('button')?.focus({ preventScroll: true });
-  }
-
-  async function forget(): Promise<void> {
-    onforget();
-    await tick();
-    choices?.querySelector('button')?.focus({ preventScroll: true });
-  }
-
-  /** On a laptop the verdict may stand below the edge of the panel. */
-  function reveal(node: HTMLElement): void {
-    node.scrollIntoView({ block: 'nearest' });
-  }
   const belief = $derived(question.corrects === null ? null : misconceptions[question.corrects]);
+  let card = $state<HTMLElement>();
+
+  /** The pressed button disappears, so the focus moves on to the one that is needed next. */
+  async function focusNext(id?: string): Promise<void> {
+    await tick();
+    const button = id === undefined ? card?.querySelector('button') : document.getElementById(id);
+    button?.focus({ preventScroll: true });
+    card?.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
-<section id="prediction" class="card" aria-labelledby="prediction-title">
-  <h3 id="prediction-title">{t().predictBeforeYouGo}</h3>
-  <p lang={foreign(language)}>{question.ask}</p>
-  <div class="choices" bind:this={choices}>
-    {#each question.choices as choice, index (index)}
-      <button
-        type="button"
-        class:right={chosen !== null && index === question.right}
-        class:wrong={chosen === index && !isRight}
-        aria-pressed={chosen === index}
-        disabled={chosen !== null}
-        onclick={() => {
-          void choose(index);
-        }}
-      >
-        {#if chosen !== null && index === question.right}<span aria-hidden="true">✓ </span>{/if}
-        {#if chosen === index && !isRight}<span aria-hidden="true">✗ </span>{/if}
-        {choice.label}
-      </button>
-    {/each}
-  </div>
-  <div role="status" class="verdict" {@attach chosen === null ? null : reveal}>
+<section id="prediction" aria-label={t().predictionRegion} bind:this={card}>
+  {#if chosen === null}
+    {@render context?.()}
+    <div class="question">
+      <h2>
+        <span class="lead">{t().predictLead}</span>
+        <span lang={foreign(language)}>{question.ask}</span>
+      </h2>
+      <div class="choices">
+        {#each question.choices as choice, index (index)}
+          <button
+            type="button"
+            onclick={() => {
+              predictions.choose(index);
+              void focusNext(nextButtonId);
+            }}>{choice.label}</button
+          >
+        {/each}
+      </div>
+    </div>
+  {/if}
+  <div role="status">
     {#if chosen !== null}
-      <p>
-        {#if isRight}<b class="ok">{t().right}</b>{:else}<b class="bad">{t().notSo}</b>
-          {t().theModelSays(question.choices[question.right]?.label ?? '')}{/if}
-        {#if !isRight && because !== null}{t().itWouldBeSo(
-            because,
-            because.endsWith('.') ? '' : '.',
-          )}{/if}
+      <p class="verdict">
+        <b class={isRight ? 'right' : 'wrong'}>{isRight ? t().right : t().notSo}</b>
+        <b>{t().theModelSays(question.choices[question.right]?.label ?? '')}</b>
+        {#if !isRight && because !== null}
+          {t().itWouldBeSo(because, because.endsWith('.') ? '' : '.')}
+        {/if}
+        {#if nextButtonId === undefined}
+          <button
+            type="button"
+            class="primary"
+            onclick={() => {
+              player.seek(question.answeredAt);
+            }}>{t().seeItHappen}</button
+          >
+        {/if}
+        <button
+          type="button"
+          onclick={() => {
+            predictions.reset();
+            void focusNext();
+          }}>{t().askAgain}</button
+        >
       </p>
       {#if belief !== null}
         <p class="belief">
-          <span><b>{t().oftenBelieved}</b> “{belief.claim}”</span>
-          <span><b>{t().inKafka}</b> {belief.right}</span>
+          <b>{t().oftenBelieved}</b> “{belief.claim}” <b>{t().inKafka}</b>
+          {belief.right}
         </p>
       {/if}
-      <p class="after" bind:this={after}>
-        <button type="button" class="primary" onclick={onreveal}>{t().seeItHappen}</button>
-        <button type="button" onclick={forget}>{t().askAgain}</button>
-      </p>
     {/if}
   </div>
 </section>
 
 <style>
-  .card {
-    border: 1px solid var(--line2);
-    border-radius: 8px;
-    padding: 7px 12px 8px;
+  .question {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 14px;
+    margin-top: 4px;
   }
-  h3 {
-    margin: 0 0 4px;
-    font-size: 14px;
-  }
-  p {
+  h2 {
     margin: 0;
-    color: var(--ink2);
-    font-size: 13px;
+    font-size: 17px;
+    font-weight: 600;
+    line-height: 1.3;
+  }
+  .lead {
+    color: var(--accent);
   }
   .choices {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
-    margin-top: 6px;
+    gap: 6px 8px;
   }
   .choices button {
-    flex: 1 1 auto;
-    font-family: var(--mono);
-    color: var(--ink);
+    min-width: 64px;
+    border-color: var(--accent);
+    font-size: 15px;
+    font-weight: 600;
   }
-  .choices button:disabled {
-    opacity: 1;
-    cursor: default;
+  p {
+    margin: 0;
+    line-height: 1.35;
+  }
+  .verdict {
+    font-size: 16px;
+  }
+  .verdict button {
+    margin-left: 6px;
+    padding-block: 2px;
   }
   .right {
-    border-color: var(--ok);
-    background: var(--ok-bg);
-  }
-  .wrong {
-    border-color: var(--bad);
-    background: var(--bad-bg);
-  }
-  .verdict p {
-    margin-top: 8px;
-  }
-  .belief {
-    display: flex;
-    flex-direction: column;
-    gap: 4px;
-    border-left: 3px solid var(--line2);
-    padding-left: 10px;
-    overflow-wrap: anywhere;
-  }
-  .belief b {
-    color: var(--ink);
-  }
-  .after {
-    display: flex;
-    gap: 8px;
-  }
-  .ok {
     color: var(--ok);
   }
-  .bad {
+  .wrong {
     color: var(--bad);
+  }
+  .belief {
+    margin-top: 4px;
+    color: var(--ink2);
+    font-size: 15px;
+  }
+  @media (width < 1024px) {
+    h2 {
+      font-size: 16px;
+    }
+    .choices,
+    .choices button {
+      flex: 1 1 auto;
+    }
   }
 </style>

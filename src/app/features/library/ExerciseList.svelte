@@ -45,6 +45,6 @@
     padding: 0 0 6px;
   }
   .number {
-    font: 11px var(--mono);
+    font: 13px var(--mono);
   }
 </style>

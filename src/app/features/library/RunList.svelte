@@ -21,7 +21,7 @@
   } = $props();
 </script>
 
-<ListSection title={t().myRuns} count={String(runs.length)} open={runs.length > 0}>
+<ListSection title={t().myRuns} count={String(runs.length)} open>
   <ol>
     {#each runs as own (own.runId)}
       <li class="own">
@@ -105,7 +105,7 @@
   .file input {
     display: block;
     max-width: 100%;
-    font-size: 12px;
+    font-size: 13px;
     margin-top: 2px;
   }
 </style>

@@ -4,11 +4,9 @@
   import { list as t } from './messages/list';
   import { reachedStep } from '../../../engine/reached-step';
   import type { Catalogue, RunInfo } from '../../../worker/protocol';
-  import { contentPages } from '../../ui/routes/content-pages';
   import type { Progress } from './progress.svelte';
   import ExerciseList from './ExerciseList.svelte';
   import ListRow from '../../ui/ListRow.svelte';
-  import RunList from './RunList.svelte';
 
   const {
     catalogue,
@@ -16,24 +14,14 @@
     index,
     progressOf,
     onscenario,
-    onrun,
     onexercise,
-    onimport,
-    onexport,
-    ondelete,
-    onhide,
   }: {
     catalogue: Catalogue;
     run: RunInfo | null;
     index: number;
     progressOf: (scenarioId: string) => Progress;
     onscenario: (scenarioId: string) => void;
-    onrun: (runId: string) => void;
     onexercise: (exerciseId: string) => void;
-    onimport: (file: File) => void;
-    onexport: (runId: string) => void;
-    ondelete: (runId: string) => void;
-    onhide: () => void;
   } = $props();
 
   const WORDS: Readonly<Record<Progress, string>> = $derived({
@@ -48,112 +36,110 @@
     return series(names);
   }
 
-
   const passed = $derived(run === null ? 0 : (reachedStep(run.beats, index) ?? -1) + 1);
 </script>
 
-<div class="list" data-testid="scenarios">
+<div class="list">
   {#each catalogue.chapters as chapter (chapter.title)}
     {@const done = chapter.scenarios.filter((s) => progressOf(s.id) === 'finished').length}
     {@const exercises = catalogue.exercises.filter(({ scenarioId }) =>
       chapter.scenarios.some(({ id }) => id === scenarioId),
     )}
-    <h2>
-      <span
-        >{chapter.title}
-        <span class="model" data-testid="model">{modelsOf(chapter.scenarios)}</span></span
-      >
-      <span class="count" aria-label={t().ofFinished(done, chapter.scenarios.length)}
-        >{t().of(done, chapter.scenarios.length)}</span
-      >
-    </h2>
-    <progress max={chapter.scenarios.length} value={done} aria-label={t().progressIn(chapter.title)}
-    ></progress>
-    <ol class:open={chapter.scenarios.some(({ id }) => id === run?.scenarioId)}>
-      {#each chapter.scenarios as scenario (scenario.id)}
-        {@const beats = run?.scenarioId === scenario.id && !run.isOwn ? run.beats : null}
-        {@const progress = progressOf(scenario.id)}
-        <li>
-          <ListRow
-            current={beats !== null}
-            title={`${scenario.summary} (${modelsOf([scenario])})`}
-            lang={foreign(scenario.language)}
-            onclick={() => {
-              onscenario(scenario.id);
-            }}
-          >
-            <svg class={progress} width="10" height="10" aria-hidden="true">
-              <circle cx="5" cy="5" r="4" />
-              <path
-                d={progress === 'finished'
-                  ? 'M5 1a4 4 0 0 1 0 8a4 4 0 0 1 0-8'
-                  : 'M5 1a4 4 0 0 0 0 8z'}
-              />
-            </svg>
-            <span class="number">{scenario.number}</span>
-            <span
-              >{scenario.title}<span class="visually-hidden" lang={languageTag()}
-                >, {WORDS[progress]}</span
-              ></span
+    <section>
+      <h2>
+        <span
+          >{chapter.title}
+          <span class="model" data-testid="model">{modelsOf(chapter.scenarios)}</span></span
+        >
+        <span class="count" aria-label={t().ofFinished(done, chapter.scenarios.length)}
+          >{t().of(done, chapter.scenarios.length)}</span
+        >
+      </h2>
+      <progress
+        max={chapter.scenarios.length}
+        value={done}
+        aria-label={t().progressIn(chapter.title)}
+      ></progress>
+      <ol>
+        {#each chapter.scenarios as scenario (scenario.id)}
+          {@const beats = run?.scenarioId === scenario.id && !run.isOwn ? run.beats : null}
+          {@const progress = progressOf(scenario.id)}
+          <li>
+            <ListRow
+              current={beats !== null}
+              lang={foreign(scenario.language)}
+              onclick={() => {
+                onscenario(scenario.id);
+              }}
             >
-            {#if beats !== null}
-              <span class="pips">
-                {#each beats as beat, place (beat.step)}
-                  <i class:on={place < passed}></i>
-                {/each}
-                <span class="passed">{t().of(passed, beats.length)}</span>
-              </span>
-            {/if}
-          </ListRow>
-        </li>
-      {/each}
-    </ol>
-    {#if exercises.length > 0}<ExerciseList {exercises} {onexercise} />{/if}
+              <svg class={progress} width="10" height="10" aria-hidden="true">
+                <circle cx="5" cy="5" r="4" />
+                <path
+                  d={progress === 'finished'
+                    ? 'M5 1a4 4 0 0 1 0 8a4 4 0 0 1 0-8'
+                    : 'M5 1a4 4 0 0 0 0 8z'}
+                />
+              </svg>
+              <span class="number">{scenario.number}</span>
+              <span
+                >{scenario.title}<span class="visually-hidden" lang={languageTag()}
+                  >, {WORDS[progress]}</span
+                ></span
+              >
+              <span class="summary">{scenario.summary}</span>
+              {#if beats !== null}
+                <span class="pips">
+                  {#each beats as beat, place (beat.step)}
+                    <i class:on={place < passed}></i>
+                  {/each}
+                  <span class="passed">{t().of(passed, beats.length)}</span>
+                </span>
+              {/if}
+            </ListRow>
+          </li>
+        {/each}
+      </ol>
+      {#if exercises.length > 0}<ExerciseList {exercises} {onexercise} />{/if}
+    </section>
   {/each}
-  <p class="read">
-    {t().toRead}
-    {#each contentPages() as { page, title } (page)}
-      <a href={`#/${page}`}>{title}</a>
-    {/each}
-  </p>
-  <RunList
-    runs={catalogue.runs}
-    openId={run?.runId ?? null}
-    {onrun}
-    {onimport}
-    {onexport}
-    {ondelete}
-  />
-  <p class="foot">
-    <span>{t().progressStaysInThis}</span>
-    <button type="button" class="hide" onclick={onhide}>{t().hide}</button>
-  </p>
+  <p class="foot">{t().progressStaysInThis}</p>
 </div>
 
 <style>
   .list {
-    display: flex;
-    flex-direction: column;
-    min-height: 100%;
-    font-size: 12px;
-    padding-top: 10px;
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 16px;
+  }
+  section {
+    padding-top: 14px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow: clip;
   }
   h2 {
     display: flex;
     justify-content: space-between;
     margin: 0;
     padding: 0 14px;
-    font-size: 13px;
+    font-size: 18px;
+  }
+  .summary {
+    grid-column: 3;
+    color: var(--ink2);
+    font-size: 14px;
+    font-weight: 400;
   }
   .model {
     display: block;
-    font: 11px/1.4 var(--mono);
+    font: 13px/1.4 var(--mono);
     color: var(--ink2);
   }
   .count {
     padding-left: 8px;
     white-space: nowrap;
-    font: 11px/1.7 var(--mono);
+    font: 13px/1.7 var(--mono);
     color: var(--ink2);
     font-weight: 400;
   }
@@ -181,20 +167,9 @@
     list-style: none;
     margin: 0;
     padding: 0 0 6px;
-    /* Chapters out of view cost nothing while one scrubs. */
-    content-visibility: auto;
-    contain-intrinsic-size: auto 400px;
-  }
-  /* What is open must be found when the list comes up. */
-  ol.open {
-    content-visibility: visible;
   }
   .number {
-    font: 11px var(--mono);
-  }
-  /* Without a clip: each one is a piece that the browser sorts into its layers at every frame. */
-  svg {
-    overflow: visible;
+    font: 13px var(--mono);
   }
   svg circle {
     fill: none;
@@ -218,7 +193,7 @@
     flex-wrap: wrap;
     gap: 3px;
     align-items: center;
-    font: 11px/1.3 var(--mono);
+    font: 13px/1.3 var(--mono);
     color: var(--ink2);
   }
   .pips i {
@@ -233,35 +208,8 @@
   .pips i.on {
     background: var(--accent);
   }
-  .read {
-    display: flex;
-    align-items: baseline;
-    flex-wrap: wrap;
-    gap: 2px 10px;
-    margin: 0;
-    padding: 8px 14px;
-    border-top: 1px solid var(--line);
-    color: var(--ink2);
-  }
-  .read a {
-    color: var(--accent);
-    padding-block: 3px;
-  }
   .foot {
-    margin: auto 0 0;
-    padding: 6px 14px 8px;
-    border-top: 1px solid var(--line);
-    display: flex;
-    justify-content: space-between;
-    align-items: center;
-    font-size: 11px;
+    margin: 0;
     color: var(--ink2);
-  }
-  .hide {
-    border: 0;
-    background: none;
-    font-size: 11px;
-    color: var(--ink2);
-    padding: 2px 4px;
   }
 </style>

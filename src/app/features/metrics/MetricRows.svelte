@@ -66,7 +66,7 @@
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 12px;
+    font-size: 13px;
     margin-top: 4px;
   }
   th,
@@ -86,7 +86,7 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 11px;
+    font-size: 13px;
   }
   thead th:nth-child(n + 2):nth-child(-n + 4) {
     text-align: right;
@@ -101,7 +101,7 @@
     padding: 5px 0 0;
   }
   summary {
-    font: 600 11px/1.4 var(--mono);
+    font: 600 13px/1.4 var(--mono);
     overflow-wrap: anywhere;
     cursor: pointer;
     min-height: 24px;
@@ -122,7 +122,7 @@
   td button {
     min-height: 24px;
     padding: 0 6px;
-    font: 11px var(--mono);
+    font: 13px var(--mono);
     color: var(--accent);
     border-color: transparent;
     background: none;

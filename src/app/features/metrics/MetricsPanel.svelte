@@ -150,7 +150,7 @@
     border-left: 3px solid var(--accent);
     background: var(--isr);
     border-radius: 4px;
-    font-size: 12px;
+    font-size: 13px;
   }
   .news {
     margin: 0;
@@ -158,7 +158,7 @@
   }
   .quiet {
     margin: 0;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   h2 {
@@ -171,7 +171,7 @@
     align-items: baseline;
     gap: 4px;
     text-align: left;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 600;
     padding: 4px 8px 4px 4px;
   }
@@ -180,11 +180,11 @@
   }
   .mono {
     font-family: var(--mono);
-    font-size: 11px;
+    font-size: 13px;
   }
   .count {
     font-weight: 400;
-    font-size: 11px;
+    font-size: 13px;
     color: var(--ink2);
     white-space: nowrap;
   }

@@ -217,7 +217,7 @@
   }
   small {
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   .rail {
     --u: max(0.6px, min(100vw / 1280, 100vh / 720) * 0.6);

@@ -30,7 +30,7 @@
   }
   h2 {
     margin: 0 0 6px;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 400;
     color: var(--ink2);
     white-space: nowrap;
@@ -62,7 +62,7 @@
     font-weight: 700;
   }
   div :global(small) {
-    font: 11px/1.25 var(--mono);
+    font: 13px/1.25 var(--mono);
     max-height: 3.75em;
     overflow: hidden;
     overflow-wrap: anywhere;
@@ -70,7 +70,7 @@
   .faint :global(button) {
     border-style: dashed;
     border-color: var(--ink3);
-    font-size: 12px;
+    font-size: 13px;
   }
   .faint :global(small) {
     color: var(--ink2);

@@ -51,7 +51,7 @@
   }
   .begins {
     padding: 4px 14px 0;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   button {
@@ -72,7 +72,7 @@
   }
   span {
     font-family: var(--mono);
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   .name {

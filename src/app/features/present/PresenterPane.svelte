@@ -46,7 +46,7 @@
     border-radius: 4px;
     background: var(--accent);
     color: var(--on-accent);
-    font-size: 11px;
+    font-size: 13px;
   }
   h2 :global(.to-come) {
     background: none;

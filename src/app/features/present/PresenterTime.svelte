@@ -73,7 +73,7 @@
   small {
     display: block;
     margin-top: 3px;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
 </style>

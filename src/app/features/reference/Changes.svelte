@@ -14,7 +14,7 @@
 
 <style>
   .id {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     white-space: nowrap;
     color: var(--ink2);
   }

@@ -125,7 +125,7 @@
     margin: 0;
   }
   code {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     overflow-wrap: anywhere;
   }
   table {
@@ -144,7 +144,7 @@
     overflow-wrap: break-word;
   }
   thead th {
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   @media (width < 760px) {
@@ -153,7 +153,7 @@
     td {
       min-width: 6.4em;
       padding: 6px;
-      font-size: 12px;
+      font-size: 13px;
       overflow-wrap: anywhere;
     }
     .contents {

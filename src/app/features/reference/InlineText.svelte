@@ -14,7 +14,7 @@
 
 <style>
   code {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

@@ -137,7 +137,7 @@
     font-size: 13px;
   }
   dt {
-    font: 600 12px var(--mono);
+    font: 600 13px var(--mono);
     color: var(--ink2);
   }
   dd {
@@ -158,7 +158,7 @@
     border-bottom: 1px solid var(--line);
   }
   thead th {
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   tbody th {
@@ -169,7 +169,7 @@
   }
   .version {
     display: block;
-    font: 11px var(--mono);
+    font: 13px var(--mono);
     color: var(--ink2);
   }
   @media (width < 760px) {

@@ -84,7 +84,7 @@
     font-size: 13px;
   }
   .contents span {
-    font: 11px var(--mono);
+    font: 13px var(--mono);
     color: var(--ink2);
   }
   a {
@@ -126,7 +126,7 @@
     color: var(--ink2);
   }
   .who {
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   .verdict {
@@ -134,7 +134,7 @@
     padding: 0 8px;
     border: 1px solid currentcolor;
     border-radius: 9px;
-    font-size: 12px;
+    font-size: 13px;
     white-space: nowrap;
     color: var(--ink);
   }

@@ -78,11 +78,11 @@
     background: var(--surface);
   }
   .sources {
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
   }
   code {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     color: var(--ink2);
     overflow-wrap: anywhere;
   }

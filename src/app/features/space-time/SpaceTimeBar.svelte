@@ -86,7 +86,7 @@
   p {
     min-width: 0;
     margin: 0;
-    font-size: 11px;
+    font-size: 13px;
     color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;

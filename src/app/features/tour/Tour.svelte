@@ -2,13 +2,13 @@
   import { tour as t } from './messages/tour';
   import { rememberFocus } from '../../ui/keep-focus';
   import { tourSteps } from './tour-steps';
-  import type { Onboarding } from './onboarding.svelte';
+  import type { TourState } from './tour-state.svelte';
 
   /** The tour: a card beside the part it tells of. The page goes on working; Escape ends it. */
-  const { onboarding }: { onboarding: Onboarding } = $props();
+  const { tour }: { tour: TourState } = $props();
 
   /** Which stop, from 0. */
-  const at = $derived(onboarding.tourStep ?? 0);
+  const at = $derived(tour.step ?? 0);
   const step = $derived(tourSteps()[at]);
   const isLast = $derived(at === tourSteps().length - 1);
   const CARD = { width: 320, height: 200, gap: 12 };
@@ -29,12 +29,7 @@
   });
 
   function find(part: string): Element | null {
-    return (
-      part
-        .split(', ')
-        .flatMap((one) => [...document.querySelectorAll(one)])
-        .find((element) => element.getClientRects().length > 0) ?? null
-    );
+    return document.querySelector(part);
   }
 
   /** Follows the part wherever it goes. */
@@ -63,12 +58,12 @@
     node.focus();
     return () => {
       giveBack();
-      if (document.activeElement === document.body) document.getElementById('side-panel')?.focus();
+      if (document.activeElement === document.body) document.getElementById('next-button')?.focus();
     };
   }
 
   function end(): void {
-    onboarding.tourStep = null;
+    tour.step = null;
   }
 </script>
 
@@ -107,7 +102,7 @@
         type="button"
         aria-disabled={at === 0}
         onclick={() => {
-          if (at > 0) onboarding.tourStep = at - 1;
+          if (at > 0) tour.step = at - 1;
         }}>{t().back}</button
       >
       <button
@@ -115,7 +110,7 @@
         class="primary"
         onclick={() => {
           if (isLast) end();
-          else onboarding.tourStep = at + 1;
+          else tour.step = at + 1;
         }}>{isLast ? t().done : t().next}</button
       >
     </p>
@@ -156,7 +151,7 @@
     justify-content: space-between;
   }
   .head span {
-    font: 12px var(--mono);
+    font: 13px var(--mono);
     color: var(--ink2);
   }
   .ways {

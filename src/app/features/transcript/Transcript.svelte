@@ -133,10 +133,10 @@
   a {
     color: var(--accent);
     text-align: right;
-    font: 12px/1.8 var(--mono);
+    font: 13px/1.8 var(--mono);
   }
   .time {
-    font: 12px/1.8 var(--mono);
+    font: 13px/1.8 var(--mono);
     color: var(--ink2);
     text-align: right;
     white-space: nowrap;

@@ -18,7 +18,7 @@
 <style>
   p {
     margin: 0;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;

@@ -97,7 +97,7 @@
   }
   h3 {
     margin: 10px 0 4px;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 600;
     color: var(--ink2);
   }
@@ -116,7 +116,7 @@
     font-size: 13px;
   }
   .when {
-    font: 12px/1.5 var(--mono);
+    font: 13px/1.5 var(--mono);
     color: var(--ink2);
     text-align: right;
     white-space: nowrap;

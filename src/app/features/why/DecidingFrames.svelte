@@ -44,7 +44,7 @@
     width: 100%;
     margin-top: 8px;
     text-align: left;
-    font-size: 12px;
+    font-size: 13px;
     color: var(--ink2);
     overflow-wrap: anywhere;
   }

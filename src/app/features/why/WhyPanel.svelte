@@ -1,19 +1,12 @@
 <script lang="ts">
   import { nodeNamed } from '../../../i18n/words';
   import { why as t } from './messages/why';
-  import type {
-    Answer,
-    StepInfo,
-    FrameData,
-    InvariantInfo,
-    QuestionInfo,
-  } from '../../../worker/protocol';
+  import type { Answer, StepInfo, FrameData, InvariantInfo } from '../../../worker/protocol';
   import type { Selection } from '../../../core/model';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
   import { endsClock } from './layout/clock-step';
   import { termOf } from '../glossary/term-lookup.svelte';
-  import Prediction from '../lesson/Prediction.svelte';
   import Terms from '../glossary/Terms.svelte';
   import TermEntry from '../glossary/TermEntry.svelte';
   import DecidingRule from './DecidingRule.svelte';
@@ -25,28 +18,18 @@
     selection,
     selectedAnswer,
     broken,
-    question,
-    chosen,
     onseek,
     onclear,
-    onchoose,
-    onforget,
-    onreveal,
   }: {
     frame: FrameData;
     beat: StepInfo | null;
-    /** The language of narration and question. */
+    /** The language of the narration. */
     language: Language;
     selection: Selection;
     selectedAnswer: Answer | null;
     broken: readonly InvariantInfo[];
-    question: QuestionInfo | null;
-    chosen: number | null;
     onseek: (frame: number) => void;
     onclear: () => void;
-    onchoose: (choice: number) => void;
-    onforget: () => void;
-    onreveal: () => void;
   } = $props();
 
   const isFrame = $derived(selection.kind === 'frame');
@@ -178,9 +161,6 @@
       }}>{t().ofThisStepOne(before === 1 ? t().theEvent : t().events(before))}</button
     >
   {/if}
-  {#if question !== null}
-    <Prediction {question} {language} {chosen} {onchoose} {onforget} {onreveal} />
-  {/if}
 </div>
 
 <style>
@@ -194,12 +174,12 @@
   }
   h2 {
     margin: 0;
-    font-size: 15px;
+    font-size: 16px;
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
   h2.clock {
-    font: 400 12px/1.4 var(--mono);
+    font: 400 13px/1.4 var(--mono);
     color: var(--ink2);
   }
   .clock ~ .narration {
@@ -207,11 +187,10 @@
   }
   .steps {
     align-self: flex-start;
-    font-size: 12px;
+    font-size: 13px;
   }
   p {
     margin: 0;
-    font-size: 13px;
     color: var(--ink2);
   }
   .narration {
@@ -235,7 +214,7 @@
     padding: 8px 10px;
   }
   .name {
-    font: 600 12px var(--mono);
+    font: 600 13px var(--mono);
     color: var(--bad);
     overflow-wrap: anywhere;
   }
@@ -244,7 +223,7 @@
     grid-template-columns: minmax(7em, auto) 1fr;
     gap: 3px 12px;
     margin: 0;
-    font-size: 12px;
+    font-size: 13px;
   }
   dt {
     color: var(--ink2);
@@ -266,7 +245,7 @@
   .quiet {
     color: var(--ink2);
     font-weight: 400;
-    font-size: 12px;
+    font-size: 13px;
   }
   .broken {
     display: flex;

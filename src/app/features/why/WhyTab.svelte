@@ -1,11 +1,16 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
+  import Prediction from '../lesson/Prediction.svelte';
   import DecidingFrames from './DecidingFrames.svelte';
   import { clockStepFrom } from './layout/clock-step';
   import WhyPanel from './WhyPanel.svelte';
 
-  const { run, moment }: PanelProps = $props();
+  interface Props extends PanelProps {
+    /** Whether the panel also asks the lesson's questions, for a page whose caption does not. */
+    readonly asksQuestions?: boolean;
+  }
+  const { run, moment, asksQuestions = false }: Props = $props();
   const { session, player, narrative, predictions } = getRunContext();
   const { frame } = $derived(moment);
   const stepFrom = $derived(clockStepFrom(frame, narrative.step));
@@ -18,16 +23,12 @@
   selection={session.selection}
   selectedAnswer={session.selectedAnswer}
   broken={narrative.violations}
-  question={predictions.question}
-  chosen={predictions.choice}
   onseek={player.seek}
   onclear={() => void session.select({ kind: 'frame' })}
-  onchoose={predictions.choose}
-  onforget={predictions.reset}
-  onreveal={() => {
-    if (predictions.question !== null) player.seek(predictions.question.answeredAt);
-  }}
 />
+{#if asksQuestions && predictions.question !== null}
+  <Prediction question={predictions.question} language={run.language} />
+{/if}
 {#if stepFrom !== null && session.selection.kind === 'frame' && !player.dragging}
   <DecidingFrames from={stepFrom} {frame} />
 {/if}

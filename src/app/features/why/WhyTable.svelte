@@ -84,7 +84,7 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   td {
     font-family: var(--mono);

@@ -179,10 +179,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
         {#if tools.module !== null}
-          {@const [first] = tools.module.panelsFor(run)}
-          {#if first !== undefined}
-            <first.component {run} moment={session.throttled.current ?? moment} />
-          {/if}
+          <tools.module.WhyTab {run} moment={session.throttled.current ?? moment} asksQuestions />
         {:else if tools.failed}
           <p role="alert">{common().chunkLoadFailed}</p>
         {/if}

@@ -37,14 +37,14 @@
     padding: 2px 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
-    font-size: 12px;
+    font-size: 13px;
   }
   h1 {
     flex: 1 1 130px;
     margin: 0;
     min-width: 0;
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 400;
     overflow-wrap: anywhere;
   }

@@ -81,7 +81,7 @@
   .time {
     margin-right: 6px;
     color: var(--ink2);
-    font: 12px var(--mono);
+    font: 13px var(--mono);
   }
   .told {
     font-size: 14px;

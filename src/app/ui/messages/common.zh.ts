@@ -3,8 +3,8 @@ import type { common as english } from './common';
 
 export const common: Translation<typeof english> = {
   chunkLoadFailed: '页面的这一部分没能加载。请检查网络后重试。',
-  restOnceYouPredict: '先在“原因”里作出预测，再看后面的内容。',
+  restOnceYouPredict: '先回答舞台下方的问题，再看后面的内容。',
   cancel: '取消',
   close: '关闭',
-  readingTheMarks: '图例',
+  legend: '图例',
 };

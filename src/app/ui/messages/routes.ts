@@ -13,4 +13,5 @@ export const routes = messages('routes', {
   playlists: 'Playlists',
   glossary: 'Glossary',
   transcript: 'Transcript',
+  library: 'Scenarios',
 });

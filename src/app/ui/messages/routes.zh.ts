@@ -13,4 +13,5 @@ export const routes: Translation<typeof english> = {
   playlists: '播放列表',
   glossary: '词汇表',
   transcript: '文字稿',
+  library: '场景',
 };

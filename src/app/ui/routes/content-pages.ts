@@ -9,12 +9,13 @@ export const contentPages = () =>
     { page: 'glossary', title: t().glossary },
     { page: 'transcript', title: t().transcript },
     { page: 'fidelity', title: t().checkedAgainst },
+    { page: 'rules', title: t().rules },
     { page: 'playlists', title: t().playlists },
   ] as const satisfies readonly { readonly page: ContentRoute['page']; readonly title: string }[];
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
-  // The rules page is reached from Why, not from the menu.
-  if (name === 'rules') return t().rules;
+  // The library has its own entry in the top bar.
+  if (name === 'library') return t().library;
   return contentPages().find(({ page }) => page === name)?.title ?? '';
 }

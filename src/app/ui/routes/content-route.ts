@@ -4,14 +4,21 @@
  */
 export interface ContentRoute {
   readonly page:
-    'kips' | 'questions' | 'fidelity' | 'glossary' | 'transcript' | 'playlists' | 'rules';
+    | 'library'
+    | 'kips'
+    | 'questions'
+    | 'fidelity'
+    | 'glossary'
+    | 'transcript'
+    | 'playlists'
+    | 'rules';
   readonly id: string | null;
   readonly at: number | null;
 }
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(name);
+  return /^(library|kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(name);
 }
 
 /** The hash that names a place: `#/kips`, `#/kips/lost-record/35`. */

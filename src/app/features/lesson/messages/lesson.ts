@@ -8,7 +8,6 @@ export const lesson = messages('lesson', {
   aHint: 'A hint',
   referenceAnswer: 'Reference answer',
   openItsScenario: 'Open its scenario',
-  predictBeforeYouGo: 'Predict before you go on',
   right: 'Right.',
   notSo: 'Not so.',
   theModelSays: (label: Value) => `The model says ${label}.`,
@@ -17,4 +16,10 @@ export const lesson = messages('lesson', {
   inKafka: 'In Kafka 4.4:',
   seeItHappen: 'See it happen',
   askAgain: 'Ask again',
+  predictionRegion: 'Predict before you go on',
+  predictLead: 'Predict:',
+  solvedBadge: '✓ solved',
+  hintAndAnswer: 'Hint and answer',
+  finishExercise: 'Done',
+  leaveExercise: 'Leave the exercise',
 });

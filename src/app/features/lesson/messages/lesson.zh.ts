@@ -8,7 +8,6 @@ export const lesson: Translation<typeof english> = {
   aHint: '提示',
   referenceAnswer: '参考答案',
   openItsScenario: '打开对应的场景',
-  predictBeforeYouGo: '先预测，再继续',
   right: '答对了。',
   notSo: '不对。',
   theModelSays: (label) => `模型的答案是：${label}。`,
@@ -18,4 +17,10 @@ export const lesson: Translation<typeof english> = {
   inKafka: '在 Kafka 4.4 中：',
   seeItHappen: '看它发生',
   askAgain: '再问一次',
+  predictionRegion: '先预测，再继续',
+  predictLead: '预测：',
+  solvedBadge: '✓ 已解出',
+  hintAndAnswer: '提示与答案',
+  finishExercise: '完成',
+  leaveExercise: '退出练习',
 };

@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** The list of scenarios, exercises, runs and pages to read. */
+/** The list of scenarios, exercises and runs. */
 export const list = messages('list', {
   begun: 'begun',
   finished: 'finished',
@@ -8,24 +8,16 @@ export const list = messages('list', {
   ofFinished: (done: Value, count: Value) => `${done} of ${count} finished`,
   of: (done: Value, count: Value) => `${done} of ${count}`,
   progressIn: (title: Value) => `Progress in ${title}`,
-  toRead: 'To read:',
   progressStaysInThis: 'Progress stays in this browser',
-  hide: '‹ hide',
   exercises: 'Exercises',
   notSolvedYet: 'not solved yet',
   solved: 'solved',
-  exercise: (number: Value, title: Value) => `Exercise ${number}: ${title}`,
-  solved2: '✓ solved',
-  aHint: 'A hint',
-  referenceAnswer: 'Reference answer',
-  done: 'Done',
-  putItAside: 'Put it aside',
   myRuns: 'My runs',
   steps: (steps: Value) => `${steps} steps`,
   saveAsAFile: (title: Value) => `Save ${title} as a file`,
   saveAsAFile2: 'Save as a file',
   delete: (title: Value) => `Delete ${title}`,
   delete2: 'Delete',
-  giveACommandIt: 'Give a command: it starts a run of your own.',
+  giveACommandIt: 'Open the sandbox, or act on a lesson’s stage, to start a run of your own.',
   openARunFile: 'Open a run file',
 });

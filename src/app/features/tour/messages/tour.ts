@@ -2,33 +2,25 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** The tour of the page. */
 export const tour = messages('tour', {
-  theStage: 'The stage',
-  oneLaneForEach:
-    'One lane for each broker, with its log. Lanes inside the blue outline are in the ISR; solid records are below the high watermark. Press anything to ask about it.',
-  eachFrameIsOne:
-    'Each frame is one event. ← and → step, Space plays, Shift with an arrow goes to the next beat. Going back changes nothing.',
-  everyFrameSaysWhich:
-    'Every frame says which rule decided it and which numbers were compared. Words with a dotted line open their entry in the glossary. The tabs beside Why show what comes next, all events, metrics and settings.',
-  yourMove: 'Your move',
-  giveACommandAt:
-    'Give a command at any frame: it starts a branch, and the scenario stays as it is. Undo takes it back.',
-  moreToSee: 'More to see',
-  theOtherScenariosExercises:
-    'The other scenarios, exercises and your own runs are listed here; pages to read are under Learn. ? shows all keys and marks, and this tour.',
   tourOf: (value: Value, count: Value, title: Value) => `Tour, ${value} of ${count}: ${title}`,
   of: (value: Value, count: Value) => `${value} of ${count}`,
   endTheTour: 'End the tour',
   back: 'Back',
   done: 'Done',
   next: 'Next',
-  time: 'Time',
-  why: 'Why',
-  howToStart: 'How to start',
-  playFromTheStart: 'Play from the start',
-  beatsFrames: (beats: Value, frames: Value) => `${beats} beats, ${frames} frames`,
-  oneFrameBackOr: 'one frame back or on',
-  space: 'Space',
-  playOnFromHere: 'play on from here',
-  allKeysAndMarks: 'all keys and marks',
-  tourOfThePage: 'Tour of the page',
+  stageTitle: 'The stage',
+  stageText:
+    'Each row is a broker with its log. Brokers inside the blue outline are in the ISR. Click a broker, a link or a message to act on it. Acting starts a branch, and the lesson stays as it is.',
+  captionTitle: 'The caption',
+  captionText:
+    'The caption says what is happening. Next plays to the next step of the lesson. At some steps it first asks you to predict the outcome.',
+  inspectorTitle: 'The inspector',
+  inspectorText:
+    'The inspector shows the rule behind each event and the numbers that it compared. It also has the events, metrics, configuration and invariants.',
+  timelineTitle: 'The timeline',
+  timelineText:
+    'Drag the playhead to any moment. Space plays and pauses, and ← and → move by one event. Going back changes nothing.',
+  libraryTitle: 'More to explore',
+  libraryText:
+    'Scenarios lists all lessons, the exercises and your own runs. The sandbox gives you a cluster of your own. The menu at the top right has everything else.',
 });

@@ -225,7 +225,7 @@
   .selects span {
     padding: 0;
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 600;
   }
   .choice {
@@ -246,7 +246,7 @@
   small {
     margin-left: 4px;
     color: var(--ink2);
-    font-size: 12px;
+    font-size: 13px;
   }
   .number {
     width: 76px;

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { captionText } from './caption-text';
+
+test.each([
+  ['Broker 2 has “b”.', 'Broker 3 does not. The producer waits.'],
+  ['min.insync.replicas is 2 after 9.1 s.', 'The write succeeds.'],
+  ['The leader appends “Hi. Bye!” at offset 0.', 'Nobody has fetched it.'],
+  ['One sentence is only a headline.', ''],
+  ['An unclosed “ keeps the text. It stays whole.', ''],
+])('the headline is the first sentence: %s', (headline, explanation) => {
+  expect(captionText(`${headline} ${explanation}`.trim())).toEqual({ headline, explanation });
+});
+
+test('a Chinese sentence ends without a space', () => {
+  expect(captionText('高水位是 1。生产者在等待。')).toEqual({
+    headline: '高水位是 1。',
+    explanation: '生产者在等待。',
+  });
+});

@@ -1,0 +1,14 @@
+export interface CaptionText {
+  readonly headline: string;
+  /** Empty if the text is one sentence. */
+  readonly explanation: string;
+}
+
+/** Quoted record values are skipped whole, since they may contain anything. A dot inside a name or number ends nothing. */
+const FIRST_SENTENCE = /^(?:“[^”]*”|[^“])*?(?:[.!?](?=\s)|[。！？])/;
+
+/** Splits a narration or a frame's sentence after its first sentence. */
+export function captionText(text: string): CaptionText {
+  const headline = FIRST_SENTENCE.exec(text)?.[0] ?? text;
+  return { headline, explanation: text.slice(headline.length).trim() };
+}

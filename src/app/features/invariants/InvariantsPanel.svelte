@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { quoted } from '../../../i18n/words';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
+  import { invariants as t } from './messages/invariants';
+
+  /** Lost records first, then the violated invariants, then the rest. Nothing here is green: a record can be lost while all hold. */
+  const { run }: Pick<PanelProps, 'run'> = $props();
+  const { player, narrative } = getRunContext();
+  const { lostValues, violatedSoFar } = $derived(narrative);
+  const others = $derived(run.invariants.filter((invariant) => !violatedSoFar.includes(invariant)));
+</script>
+
+<div data-testid="invariants">
+  {#if lostValues.length > 0}
+    <div class="failure">
+      <h2>{t().recordsLost(quoted(lostValues))}</h2>
+      {#if violatedSoFar.length === 0}<p>{t().lossWithoutViolation}</p>{/if}
+    </div>
+  {/if}
+  {#if violatedSoFar.length > 0}
+    <h2>{t().violatedHeading}</h2>
+    {#each violatedSoFar as { id, claim, broken } (id)}
+      {#if broken !== null}
+        <div class="failure">
+          <b>{claim}</b>
+          <p>{broken.finding}</p>
+          {#if broken.expected}<p>{t().expectedViolation}</p>{/if}
+          <button
+            type="button"
+            onclick={() => {
+              player.seek(broken.frame);
+            }}>{t().goToViolation(broken.frame)}</button
+          >
+        </div>
+      {/if}
+    {/each}
+  {/if}
+  <h2>{t().checkedHeading}</h2>
+  <ul>
+    {#each others as { id, claim } (id)}<li>{claim}</li>{/each}
+  </ul>
+</div>
+
+<style>
+  div {
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    margin: 0 0 6px;
+    font-size: 15px;
+  }
+  p {
+    margin: 4px 0;
+  }
+  .failure {
+    margin-bottom: 14px;
+    padding: 10px 12px;
+    border-left: 3px solid var(--bad);
+    border-radius: 6px;
+    background: var(--bad-bg);
+  }
+  ul {
+    display: grid;
+    gap: 6px;
+    margin: 0;
+    padding-left: 18px;
+    color: var(--ink2);
+  }
+</style>

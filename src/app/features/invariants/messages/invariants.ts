@@ -1,0 +1,12 @@
+import { messages } from '../../../../i18n/messages';
+
+/** The inspector's Invariants panel. */
+export const invariants = messages('invariants-panel', {
+  recordsLost: (values: string) => `Acknowledged, then lost: ${values}`,
+  lossWithoutViolation:
+    'This loss violates no invariant. The invariants cover only what this cluster promises with these settings and this acks value.',
+  violatedHeading: 'Violated',
+  expectedViolation: 'This scenario sets out to show the violation.',
+  goToViolation: (frame: number) => `Go to frame ${frame}`,
+  checkedHeading: 'Not violated up to this frame',
+});

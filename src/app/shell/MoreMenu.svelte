@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import { getRunContext } from '../run/context';
+  import { getUiContext } from '../ui/context';
+  import { contentPages } from '../ui/routes/content-pages';
+  import { common } from '../ui/messages/common';
+  import { openSandbox, openVideoExport, switchLanguage } from './actions';
+  import { shell as t } from './messages/shell';
+
+  interface Item {
+    readonly name: string;
+    readonly key?: string;
+    readonly perform: () => void;
+  }
+  interface Props {
+    /** Whether a run is on screen. Without one, the menu has only settings and pages. */
+    readonly showsRun: boolean;
+    /** The top bar's buttons, which move into the menu on a phone. */
+    readonly runActions: readonly Item[];
+    readonly ontour: () => void;
+  }
+  const { showsRun, runActions, ontour }: Props = $props();
+  const context = getRunContext();
+  const ui = getUiContext();
+  const { commands, view } = context;
+  const { dialogs, theme } = ui;
+  const phone = new MediaQuery('width < 700px');
+
+  let isOpen = $state(false);
+  let root = $state<HTMLElement>();
+  let toggle = $state<HTMLElement>();
+
+  const runItems: readonly Item[] = $derived([
+    ...(phone.current
+      ? [...runActions, { name: t().sandbox, perform: openSandbox.bind(null, context) }]
+      : []),
+    {
+      name: view.current === 'stage' ? t().showSpaceTime : t().showStage,
+      key: 's',
+      perform: view.toggle,
+    },
+    { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
+    { name: t().branchHere, key: 'b', perform: commands.branch },
+    { name: t().exportVideo, key: 'v', perform: openVideoExport.bind(null, context, ui) },
+    { name: common().legend, perform: dialogs.open.bind(null, { kind: 'marks' }) },
+    { name: t().tour, perform: ontour },
+  ]);
+
+  /** Closes the menu first, so that a dialog returns the focus to the menu's button. */
+  function close(): void {
+    isOpen = false;
+    toggle?.focus();
+  }
+
+  function closeIfOutside(target: EventTarget | null): void {
+    if (target instanceof Node && root?.contains(target) === false) isOpen = false;
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    if (!isOpen) return;
+    const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.key === 'Escape') close();
+    else if (move !== undefined) {
+      const stops = [...(root?.querySelectorAll<HTMLElement>('button, a') ?? [])];
+      const from = stops.findIndex((stop) => stop === document.activeElement);
+      stops.at((from + move) % stops.length)?.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+{#snippet item({ name, key, perform }: Item)}
+  <button
+    type="button"
+    aria-keyshortcuts={key}
+    onclick={() => {
+      close();
+      perform();
+    }}
+  >
+    {name}
+    {#if key !== undefined}<kbd aria-hidden="true">{key}</kbd>{/if}
+  </button>
+{/snippet}
+
+<svelte:document
+  onpointerdown={({ target }) => {
+    closeIfOutside(target);
+  }}
+  onfocusin={({ target }) => {
+    closeIfOutside(target);
+  }}
+/>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div bind:this={root} onkeydown={keydown}>
+  <button
+    type="button"
+    class="toggle"
+    aria-label={t().moreActions}
+    aria-expanded={isOpen}
+    data-testid="more"
+    bind:this={toggle}
+    onclick={() => {
+      isOpen = !isOpen;
+      // Safari does not focus a button that is clicked.
+      toggle?.focus();
+    }}
+  >
+    <svg width="16" height="4" aria-hidden="true">
+      {#each [2, 8, 14] as cx (cx)}<circle {cx} cy="2" r="1.6" fill="currentcolor" />{/each}
+    </svg>
+  </button>
+  {#if isOpen}
+    <div class="menu" data-testid="more-menu">
+      {#if showsRun}
+        <div class="group">
+          {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}
+        </div>
+      {/if}
+      <div class="group">
+        {#each contentPages() as { page, title } (page)}
+          <a href={`#/${page}`} onclick={close}>{title}</a>
+        {/each}
+      </div>
+      <div class="group">
+        <button type="button" onclick={theme.next}>{t().theme(theme.current)}</button>
+        <button type="button" onclick={() => switchLanguage(context)}>
+          {t().languageItem}
+          <span lang={t().otherLanguageTag}>{t().otherLanguageName}</span></button
+        >
+        {@render item({
+          name: t().keys,
+          key: '?',
+          perform: dialogs.open.bind(null, { kind: 'keys' }),
+        })}
+      </div>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .toggle {
+    display: grid;
+    place-items: center;
+    width: 44px;
+    height: 34px;
+  }
+  .menu {
+    position: absolute;
+    top: calc(100% - 2px);
+    right: 8px;
+    width: min(280px, 100vw - 16px);
+    max-height: calc(100dvh - 60px);
+    overflow-y: auto;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+    box-shadow: 0 6px 24px rgb(10 16 24 / 22%);
+  }
+  .group {
+    padding: 6px;
+  }
+  .group + .group {
+    border-top: 1px solid var(--line);
+  }
+  .group > :is(button, a) {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    width: 100%;
+    min-height: var(--row-height);
+    padding: 4px 10px;
+    border: 0;
+    border-radius: 6px;
+    color: var(--ink);
+    font-size: 14px;
+    text-decoration: none;
+    outline-offset: -2px;
+  }
+  .group > :is(button, a):hover {
+    background: var(--isr);
+  }
+</style>

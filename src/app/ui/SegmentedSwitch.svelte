@@ -1,0 +1,51 @@
+<script lang="ts" generics="Value extends string">
+  interface Props {
+    readonly label: string;
+    readonly options: readonly { readonly value: Value; readonly name: string }[];
+    value: Value;
+  }
+  let { label, options, value = $bindable() }: Props = $props();
+</script>
+
+<div role="group" aria-label={label}>
+  {#each options as option (option.value)}
+    <button
+      type="button"
+      aria-pressed={value === option.value}
+      onclick={() => {
+        value = option.value;
+      }}>{option.name}</button
+    >
+  {/each}
+</div>
+
+<style>
+  div {
+    display: flex;
+  }
+  button {
+    min-height: 32px;
+    padding: 2px 16px;
+    font-size: 14px;
+    white-space: nowrap;
+  }
+  button:not(:first-child) {
+    margin-left: -1px;
+    border-start-start-radius: 0;
+    border-end-start-radius: 0;
+  }
+  button:not(:last-child) {
+    border-start-end-radius: 0;
+    border-end-end-radius: 0;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--surface);
+  }
+  @media (width < 1024px) {
+    button {
+      min-height: 44px;
+    }
+  }
+</style>
