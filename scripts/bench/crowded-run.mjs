@@ -1,4 +1,4 @@
-/** Five brokers with 200 records each, and 40 produce requests that are held on their way. */
+/** Builds a run file with five brokers, 200 records in each log, and 40 produce requests held in flight. */
 export function crowdedRun({ format, modelId, config }) {
   const brokers = [1, 2, 3, 4, 5];
   const produce = (values) => ({ type: 'produce', acks: '1', values });
@@ -17,7 +17,7 @@ export function crowdedRun({ format, modelId, config }) {
       ...Array.from({ length: 10 }, (_, batch) => produce(values(batch))),
       { type: 'advanceClock', ms: 2_000 },
       { type: 'setLink', from: 'client', to: 1, state: 'held' },
-      // The two frames before the last are measured: they have 40 and 41.
+      // The benchmark steps between the two frames before the last, which have 40 and 41 requests.
       ...Array.from({ length: 42 }, (_, at) => produce([`late${at}`])),
     ],
   };

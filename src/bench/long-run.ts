@@ -2,15 +2,15 @@ import type { Command } from '../core/command';
 import { kafkaDefaults } from '../models/kafka/defaults';
 import type { ClusterConfig } from '../core/model';
 
-/** A run without end, as steady as a real one: what is measured. */
+/** An endless, steady sequence of commands for benchmarks and for tests that need a long run. */
 export interface Workload {
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Command of step `index` + 1. */
+  /** Returns the command of step `index` + 1. */
   readonly command: (index: number) => Command;
 }
 
-/** Three brokers, as most lessons have them: three requests, then a round in which the followers catch up. */
+/** Three brokers. Repeats three produce requests and a fetch round in which the followers catch up. */
 export const MINIKAFKA_LOAD: Workload = {
   modelId: 'minikafka',
   config: {
@@ -28,7 +28,7 @@ export const MINIKAFKA_LOAD: Workload = {
   },
 };
 
-/** Steady produce and fetch at a cluster of so many brokers: a request, then the time in which it is replicated. */
+/** Alternates a produce request with enough virtual time to replicate it. */
 export function kafkaLoad(brokers: readonly number[]): Workload {
   return {
     modelId: 'kafka',

@@ -2,19 +2,33 @@
 import { kafka } from '../models/kafka/model';
 import { miniKafka } from '../models/minikafka/model';
 import { kafkaLoad, MINIKAFKA_LOAD } from './long-run';
-import { longRunFile, measureModel } from './model-bench';
+import { longRunFile, measureModel, type Lengths } from './model-bench';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-// Measured where the models run for people: in a worker.
-self.onmessage = ({ data }: MessageEvent<{ events: number; fileFrames: number }>) => {
-  const now = (): number => performance.now();
-  const three = kafkaLoad([1, 2, 3]);
-  self.postMessage({
-    miniKafka: measureModel(miniKafka, MINIKAFKA_LOAD, data.events, now),
-    kafka3: measureModel(kafka, three, data.events, now),
-    kafka5: measureModel(kafka, kafkaLoad([1, 2, 3, 4, 5]), data.events, now),
-    miniKafkaFile: longRunFile(miniKafka, MINIKAFKA_LOAD, data.fileFrames),
-    kafkaFile: longRunFile(kafka, three, data.fileFrames),
-  });
+const threeBrokers = kafkaLoad([1, 2, 3]);
+
+// scripts/bench/models.mjs sends the requests. The models are timed in a worker because the page runs them in one.
+self.onmessage = ({ data }: MessageEvent<{ type: 'runFiles' | 'measure'; lengths: Lengths }>) => {
+  self.postMessage(data.type === 'runFiles' ? runFiles(data.lengths) : measure(data.lengths));
 };
+
+function runFiles(lengths: Lengths) {
+  return {
+    kafka: lengths.map((frames) => longRunFile(kafka, threeBrokers, frames)),
+    miniKafka: lengths.map((frames) => longRunFile(miniKafka, MINIKAFKA_LOAD, frames)),
+  };
+}
+
+function measure(lengths: Lengths) {
+  const now = (): number => performance.now();
+  const results = {
+    'Kafka with 3 brokers': measureModel(kafka, threeBrokers, lengths, now),
+    'Kafka with 5 brokers': measureModel(kafka, kafkaLoad([1, 2, 3, 4, 5]), lengths, now),
+    MiniKafka: measureModel(miniKafka, MINIKAFKA_LOAD, lengths, now),
+  };
+  return Object.entries(results).flatMap(([name, { rules, complete }]) => [
+    { name: `Rules alone, ${name}`, times: rules },
+    { name: `Complete run, ${name}`, times: complete },
+  ]);
+}
