@@ -158,6 +158,7 @@ export class Figures {
     const runs = [];
     for (const url of this.urls) {
       await this.withPages([url + SCENARIO], async ([page]) => {
+        await act(page, 'showLibrary');
         await page.getByLabel('Open a run file').setInputFiles(file);
         await page.waitForURL(/#\/run\//);
         await idle(page);
@@ -172,7 +173,7 @@ export class Figures {
     for (const url of urls) {
       const page = await openWindow(this.context);
       await page.goto(url);
-      await page.getByTestId('scenarios').waitFor();
+      await page.getByTestId('stage').waitFor();
       await idle(page);
       pages.push(page);
     }
@@ -187,7 +188,7 @@ function idle(page) {
 
 /** The page falls back to another run if it cannot restore one, which would make the figures meaningless. */
 async function assertLength(page, frames) {
-  const last = Number(await page.locator('footer [role="slider"]').getAttribute('aria-valuemax'));
+  const last = await act(page, 'lastFrame');
   if (last < frames - 1 || last > frames * 1.1) {
     throw new Error(`Expected a run of about ${frames} frames, but the page shows ${last + 1}.`);
   }

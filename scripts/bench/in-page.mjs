@@ -10,7 +10,9 @@ export function installTools() {
   // A page load is measured from here.
   start();
 
-  const slider = () => document.querySelector('footer [role="slider"]');
+  // Not the mini-map of a long log, which is a slider too. `--against` a build with a footer needs the second place.
+  const slider = () =>
+    document.querySelector(':is([data-testid="timeline-area"], footer) [role="slider"]');
   const hasStage = () => document.querySelector('[data-testid="stage"] [role="button"]') !== null;
   const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
   const ANY_CHANGE = { subtree: true, childList: true, attributes: true, characterData: true };
@@ -88,6 +90,15 @@ export function installTools() {
       await pause(30);
     },
 
+    lastFrame: () => Number(slider().ariaValueMax),
+
+    /** Shows the list of scenarios and runs, where that is a page of its own. */
+    async showLibrary() {
+      document.querySelector('header a[href="#/library"]')?.click();
+      await until(() => document.querySelector('[data-testid="scenarios"] button') !== null);
+      await settle();
+    },
+
     /** Ends the sample that began with the page load, once the stage is painted. */
     async load(key) {
       await until(hasStage);
@@ -140,14 +151,15 @@ export function installTools() {
       await settle();
     },
 
-    /** Opens the scenario at a fraction of the list. */
+    /** Opens the scenario at a fraction of the list. Only a scenario's row has a progress circle. */
     async openScenario(key, fraction) {
-      const rows = document.querySelectorAll(
-        '[data-testid="scenarios"] > ol button.row:not([aria-current])',
-      );
-      const title = () => document.querySelector('[data-testid="title"]').textContent;
+      const title = () => document.querySelector('[data-testid="title"]')?.textContent;
       const before = title();
-      const shown = until(() => title() !== before && hasStage());
+      await window.bench.showLibrary();
+      const rows = [
+        ...document.querySelectorAll('[data-testid="scenarios"] button.row:not([aria-current])'),
+      ].filter((row) => row.querySelector('svg circle') !== null);
+      const shown = until(() => hasStage() && title() !== before);
       await timeUntilPainted(key, () => rows[Math.floor(fraction * rows.length)].click(), shown);
       await until(() => document.querySelector('[data-idle="true"]') !== null);
       await settle();
