@@ -57,7 +57,7 @@ async function filmOne({ site, stage, plan, options, out, signal, id, name }) {
   const script = await stage.open(id);
   const whole = plan.shotsOf(script, options.pace);
   const shots = plan.beginningOf(whole, (options.seconds ?? Infinity) * 1_000);
-  const pictures = plan.picturesOf(shots, options.fps);
+  const pictures = plan.stillsOf(shots, options.fps);
   const total = pictures.reduce((sum, { count }) => sum + count, 0);
   const file = `${out}/${id}.${options.format}`;
   const progress = progressOf(name, total);
@@ -116,7 +116,7 @@ async function filmOne({ site, stage, plan, options, out, signal, id, name }) {
     modelTitle,
     width: options.width,
     height: options.height,
-    length: plan.clock(plan.filmMs(shots)),
+    length: plan.clock(plan.videoMs(shots)),
     chapters: chapters.map(({ fromMs, text }) => ({ seconds: fromMs / 1_000, label: text })),
   };
   return { entry, work };
