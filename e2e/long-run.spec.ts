@@ -25,7 +25,7 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   await expect(simulator.title).toHaveText('Long', { timeout: 20_000 });
   await simulator.timeline.click({ position: { x: 500, y: 20 } });
   await simulator.idle();
-  const beside = page.getByRole('group', { name: 'Tracks' }).locator('.value.high');
+  const beside = page.getByTestId('timeline-watermark');
   // A whole round of requests and fetches: the high watermark moves once.
   for (let step = 0; step < 12; step += 1) {
     await simulator.press('ArrowLeft');

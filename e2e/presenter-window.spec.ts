@@ -58,7 +58,7 @@ test('between two steps, the timeline, the notes and the presentation name the s
 }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower/10');
-  await expect(simulator.timeline).toHaveAttribute('aria-valuetext', /after beat start/);
+  await expect(simulator.timeline).toHaveAttribute('aria-valuetext', /after step start/);
   await simulator.tab('Notes');
   await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText('start');
   await page.keyboard.press('p');

@@ -103,7 +103,7 @@ test('on a portrait tablet the stage is complete, with Why and the commands side
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(wide).toBe(768);
   // The transport stays under the thumb.
-  await expect(page.getByRole('region', { name: 'Transport' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('group', { name: 'Playback' })).toBeInViewport({ ratio: 1 });
 });
 
 test('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async ({

@@ -52,7 +52,9 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
   await expect(simulator.sentence).toContainText('the ISR is now {1, 2}, before {1, 2, 3}.');
   // The timeline skips more than half a minute of idle time and marks the gap.
-  await expect(page.getByRole('img', { name: /^\d+ s pass before frame/ }).first()).toBeAttached();
+  await expect(
+    page.getByRole('img', { name: /^\d+ s of idle time skipped before frame/ }).first(),
+  ).toBeAttached();
   // The menu of the broker says beforehand what a crash does.
   await selectBroker(simulator, 1);
   const menu = page.getByTestId('menu');

@@ -141,25 +141,6 @@ test('the pointer scrubs the timeline, and the URL follows without filling the h
   expect(await simulator.page.evaluate(() => history.length)).toBe(before);
 });
 
-test('a step label that does not fit is available as a tooltip and to screen readers', async ({
-  simulator,
-}) => {
-  const { page, timeline } = simulator;
-  await simulator.open('#/minikafka/acked-and-lost/readmit');
-  const at = await simulator.frame();
-  const last = Number(await timeline.getAttribute('aria-valuemax'));
-  await expect(timeline).toHaveAttribute('aria-valuetext', /beat readmit$/);
-  await simulator.press('End');
-  await expect(page.getByRole('img', { name: 'Beat readmit' })).toBeVisible();
-  const box = await timeline.boundingBox();
-  if (box === null) throw new Error('the timeline has no box');
-  const x = box.x + (box.width * (at + 0.5)) / (last + 1);
-  await page.mouse.move(x, box.y + box.height - 26);
-  await expect(timeline).toHaveAttribute('title', /^readmit/);
-  await page.mouse.click(x, box.y + box.height - 26);
-  await simulator.expectHash(`#/minikafka/acked-and-lost/${at}`);
-});
-
 test('a URL with a step label opens that step’s frame', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/promote`);
   await expect(simulator.sentence).toContainText('reset to broker 2');

@@ -138,11 +138,11 @@ test('an open prediction leaves what comes blank, in space-time and on the timel
   expect(shown).not.toContain(`Frame ${asked + 1},`);
   expect(shown).not.toContain('AlterPartition');
   const tracks = page.getByRole('group', { name: 'Tracks' });
-  const marksWhileAsked = await tracks.locator('path').count();
+  const marksWhileAsked = await tracks.getByRole('img').count();
   await page.locator('.choices').getByRole('button', { name: '3', exact: true }).click();
   await expect(words(simulator)).toContainText(`Frame ${asked + 1},`);
   await expect(words(simulator)).toContainText('AlterPartition');
-  expect(await tracks.locator('path').count()).toBeGreaterThan(marksWhileAsked);
+  expect(await tracks.getByRole('img').count()).toBeGreaterThan(marksWhileAsked);
 });
 
 test('axe finds nothing, on a desktop or on a phone', async ({ simulator }) => {

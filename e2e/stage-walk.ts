@@ -77,7 +77,7 @@ export async function walkStage(
         const stage = find('[data-testid="stage"]');
         snapshots.push({
           frame,
-          step: /, beat (.*)$/.exec(timeline('aria-valuetext'))?.[1] ?? null,
+          step: /, step (.*)$/.exec(timeline('aria-valuetext'))?.[1] ?? null,
           description: [...stage.querySelectorAll('svg.stage, svg.stage [aria-label]')]
             .map((part) => part.getAttribute('aria-label'))
             .join('\n'),

@@ -46,14 +46,14 @@ test('two runs of different models share a worker and are driven independently',
   expect(page.workers()).toHaveLength(1);
   const [miniAtStart, kafkaAtStart] = [await drawing(mini), await drawing(kafka)];
 
-  await mini.getByRole('button', { name: 'One frame on' }).click({ clickCount: 3 });
+  await mini.getByRole('button', { name: 'Next frame' }).click({ clickCount: 3 });
   await expect(playhead(mini)).toHaveAttribute('aria-valuenow', '3');
   await expect(playhead(kafka)).toHaveAttribute('aria-valuenow', '0');
   const miniMoved = await drawing(mini);
   expect(miniMoved).not.toBe(miniAtStart);
   expect(await drawing(kafka)).toBe(kafkaAtStart);
 
-  await kafka.getByRole('button', { name: 'One frame on' }).click();
+  await kafka.getByRole('button', { name: 'Next frame' }).click();
   await expect(playhead(kafka)).toHaveAttribute('aria-valuenow', '1');
   await kafka
     .getByRole('button', { name: /^Broker 1/i })
@@ -84,7 +84,8 @@ test('each run has its own element ids and refers only to those', async ({
   expect(ids).toEqual([...new Set(ids)]);
 
   for (const run of runs) {
-    await run.getByRole('button', { name: 'To the end' }).click();
+    const box = await playhead(run).boundingBox();
+    await playhead(run).click({ position: { x: (box?.width ?? 0) - 2, y: 30 } });
     await expect(playhead(run)).not.toHaveAttribute('aria-valuenow', '0');
     const html = await run.innerHTML();
     const references = [...html.matchAll(/(?:url\(#|aria-(?:controls|\w+by)=")([^")]+)/g)];

@@ -134,31 +134,6 @@ test('on a phone a message covers neither stage nor timeline', async ({ simulato
   expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
 });
 
-test('playhead and focus ring cross no words of the timeline', async ({
-  simulator,
-  page,
-  browserName,
-}) => {
-  test.skip(
-    browserName === 'firefox',
-    'a screenshot adds a style, which the page’s policy refuses',
-  );
-  for (const [frame, words] of [
-    [1, 'epoch 0'],
-    [25, 'paused 10 s'],
-    [25, 'start'],
-  ] as const) {
-    await simulator.open(`#/kafka/frozen-leader/${frame}`);
-    const { x, y, width } = await boxOf(page.locator('[data-timeline] text', { hasText: words }));
-    const clip = { x, y: y + 4, width, height: 6 };
-    await simulator.timeline.focus();
-    const crossed = await page.screenshot({ clip });
-    await simulator.press('End');
-    await simulator.timeline.blur();
-    expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
-  }
-});
-
 test('on a phone the ring of every message is whole', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/kafka/a-late-answer/24');

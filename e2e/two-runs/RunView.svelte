@@ -6,12 +6,12 @@
 
   const { context }: { context: RunContext } = $props();
   const { session, selector, commands } = setRunContext(untrack(() => context));
-  const { run, moment, overview } = $derived(session);
+  const { run, moment } = $derived(session);
   const WIDTH = 900;
 </script>
 
 <section data-testid="run" data-run={run?.runId} data-selected={session.selection.kind}>
-  {#if run !== null && moment !== null && overview !== null}
+  {#if run !== null && moment !== null}
     <Stage
       {moment}
       width={WIDTH}
@@ -20,9 +20,7 @@
       onselect={selector.select}
       onwindow={session.holdWindow}
     />
-    <div style:position="relative" style:height="180px">
-      <RunTimeline {run} {overview} width={WIDTH} phone={false} label="" />
-    </div>
+    <RunTimeline width={WIDTH} detailed />
     <button
       type="button"
       onclick={() => {

@@ -25,10 +25,11 @@
 {#each layout.bands as row, index (index)}
   <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
     <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
-    {#each bands[index] ?? [] as segment (segment.from)}
+    {#each bands[index] ?? [] as segment, at (segment.from)}
       {@const look = segment.state === 'leader' ? epochLook(segment.leaderEpoch ?? 0) : null}
       <div
         class="segment {segment.state}"
+        class:continued={look === null && bands[index]?.[at + 1]?.state === segment.state}
         class:in-isr={segment.role !== 'out-of-sync'}
         role="img"
         aria-label={segment.description}
@@ -112,6 +113,16 @@
     --fill: var(--bad-bg);
     border-color: var(--bad);
     color: var(--bad);
+  }
+  /* An outage stays one bar when the broker loses its role in the middle of it. */
+  .continued {
+    border-right: 0;
+    border-radius: 4px 0 0 4px;
+  }
+  .continued + .segment {
+    border-left-style: dotted;
+    border-top-left-radius: 0;
+    border-bottom-left-radius: 0;
   }
   /* Two slanted strokes, as on a broken axis. */
   .idle {

@@ -14,7 +14,7 @@
     readonly phone?: boolean;
     /** The frames that the space-time view shows; `to` is exclusive. */
     readonly shown?: { readonly from: number; readonly to: number } | null;
-    /** A line about what happens next, shown under a detailed timeline. */
+    /** A row about what happens next, shown under a detailed timeline. */
     readonly ahead?: Snippet | undefined;
     /** By default the timeline fills the width of its parent. */
     readonly width?: number;
@@ -73,7 +73,7 @@
   }
   .ahead {
     grid-column: 1 / -1;
-    height: 24px;
-    padding: 0 24px;
+    min-height: 32px;
+    padding: 0 24px 4px;
   }
 </style>

@@ -34,7 +34,8 @@ export interface Layout {
   readonly stepsY: number;
 }
 
-const TOP = 13;
+/** The room above the bands. A detailed timeline has a line of its own there for the lengths of idle time. */
+const TOP = { basic: 13, detailed: 28 };
 /** Up to three brokers share this height, so that most runs have the same timeline height. */
 const BANDS_HEIGHT = 57;
 const OFFSETS_HEIGHT = 40;
@@ -52,8 +53,9 @@ export function layoutOf(options: {
   const count = names.length;
   const pitch = count <= 2 ? 26 : count === 3 ? 19 : count === 4 ? 17 : 15;
   const gap = count <= 3 ? 3 : 1;
-  const first = TOP + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
-  const bandsEnd = TOP + Math.max(BANDS_HEIGHT, count * pitch) - gap;
+  const top = detailed ? TOP.detailed : TOP.basic;
+  const first = top + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
+  const bandsEnd = top + Math.max(BANDS_HEIGHT, count * pitch) - gap;
   const offsets = { top: bandsEnd + 4, bottom: bandsEnd + 4 + OFFSETS_HEIGHT };
   const events = { top: offsets.bottom, bottom: offsets.bottom + EVENTS_HEIGHT };
   const ticksTop = (detailed ? events.bottom : bandsEnd) + 3;

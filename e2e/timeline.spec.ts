@@ -1,0 +1,174 @@
+import type { Locator, Page } from '@playwright/test';
+import { violationsInBothThemes } from './axe';
+import { expect, test } from './simulator-page';
+
+const timelineOf = (page: Page): Locator => page.locator('[data-timeline]');
+
+async function boxOf(part: Locator): Promise<DOMRect> {
+  return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
+}
+
+/** The labels that are cut, leave the timeline, overlap another label or have type under 13 px. */
+async function unreadableLabels(page: Page): Promise<string[]> {
+  return await timelineOf(page).evaluate((timeline) => {
+    const labels = [...timeline.querySelectorAll('.name, .label, .step')].flatMap((element) => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      const box = range.getBoundingClientRect();
+      return box.width === 0 ? [] : [{ element, box }];
+    });
+    if (labels.length === 0) throw new Error('the timeline has no labels');
+    const intersect = (one: DOMRect, other: DOMRect): boolean =>
+      Math.min(one.right, other.right) - Math.max(one.left, other.left) > 0 &&
+      Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 2;
+    return labels
+      .filter(({ element, box }) => {
+        const room = (element.closest('.segment') ?? timeline).getBoundingClientRect();
+        return (
+          box.left < room.left ||
+          box.right > room.right ||
+          element.textContent.includes('…') ||
+          parseFloat(getComputedStyle(element).fontSize) < 13 ||
+          labels.some((other) => other.element !== element && intersect(box, other.box))
+        );
+      })
+      .map(({ element }) => element.textContent);
+  });
+}
+
+test('the timeline is slim and has three controls and few words', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await simulator.open('#/kafka/slow-follower/0');
+  const timeline = timelineOf(page);
+  await expect(page.getByTestId('clock')).toHaveText('0.000 s');
+  for (const key of ['Home', 'End']) {
+    await simulator.press(key);
+    expect((await boxOf(timeline)).height).toBeLessThanOrEqual(105);
+    await expect(timeline.locator('button, select, [tabindex]')).toHaveCount(3);
+    expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(35);
+  }
+  await expect(page.getByTestId('clock')).toHaveText('33.060 s');
+});
+
+test('every label is whole and readable, from a desktop to a phone', async ({
+  simulator,
+  page,
+}) => {
+  for (const scenario of ['slow-follower', 'frozen-leader']) {
+    await simulator.open(`#/kafka/${scenario}/0`);
+    await simulator.press('End');
+    for (const width of [1366, 768, 390]) {
+      await page.setViewportSize({ width, height: 768 });
+      await expect.poll(() => unreadableLabels(page)).toEqual([]);
+    }
+  }
+});
+
+test('nothing beyond an unanswered question is shown, from frame 0 on', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/minikafka/shrink-recover-fence/0');
+  const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
+  const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Shrink' });
+  await expect(page.getByTestId('timeline-hidden')).toBeVisible();
+  await expect(outOfSync.or(shrink)).toHaveCount(0);
+  await simulator.press('Shift+ArrowRight');
+  await expect(outOfSync.or(shrink)).toHaveCount(0);
+  await page.locator('.choices').getByRole('button').first().click();
+  await expect(shrink).toBeVisible();
+  await simulator.press('Home');
+  await expect(outOfSync).toBeVisible();
+});
+
+test('an embed without questions shows the whole run', async ({ page }) => {
+  await page.goto('./?embed=1&frame=0#/kafka/slow-follower');
+  await expect(timelineOf(page).getByText('out of sync')).toBeVisible();
+  await expect(page.getByTestId('timeline-hidden')).toHaveCount(0);
+});
+
+test('a step is reached by its label, or by its tick if the label has no room', async ({
+  simulator,
+  page,
+}) => {
+  const { timeline } = simulator;
+  await simulator.open('#/kafka/slow-follower/granted');
+  const frame = await simulator.frame();
+  await expect(timeline).toHaveAttribute('aria-valuetext', /, step granted$/);
+  await simulator.press('End');
+  const steps = page.getByTestId('timeline-step');
+  await expect(steps.filter({ hasText: 'Granted' })).toHaveCount(0);
+  const box = await boxOf(timeline);
+  const x = box.x + (box.width * (frame + 0.5)) / ((await simulator.frame()) + 1);
+  await page.mouse.move(x, box.bottom - 31);
+  await expect(page.getByTestId('timeline-tooltip')).toHaveText(`Granted (frame ${frame})`);
+  await page.mouse.click(x, box.bottom - 31);
+  await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
+  const healthy = await boxOf(steps.filter({ hasText: 'Healthy' }));
+  await page.mouse.click(healthy.x + 50, healthy.y + 8);
+  await expect(timeline).toHaveAttribute('aria-valuetext', /, step healthy$/);
+});
+
+test('the speed list follows the keys, and the clock names the pace while playing', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.enableAnimation();
+  await simulator.open('#/kafka/slow-follower/0');
+  const speed = timelineOf(page).getByLabel('Speed');
+  await simulator.press('3');
+  await expect(speed).toHaveValue('3');
+  await speed.selectOption({ label: '0.5×' });
+  await page.getByRole('button', { name: 'Play (Space)' }).click();
+  await expect(page.getByTestId('pace')).toHaveText(/slow motion|fast-forward/);
+  await page.getByRole('button', { name: 'Pause (Space)' }).click();
+  await expect(page.getByTestId('pace')).toBeEmpty();
+});
+
+test('branch controls appear with the first branch and switch between the runs', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/frozen-leader/25');
+  const list = page.getByLabel('Branches of this run');
+  await expect(list).toHaveCount(0);
+  await simulator.press('b');
+  await expect(simulator.title).toContainText('Branch 1');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  const original = page.getByRole('button', { name: /^Open “Original run”/ });
+  const divergesAfter = /\d+$/.exec((await original.getAttribute('aria-label')) ?? '')?.[0] ?? '';
+  await original.click();
+  await expect(simulator.title).not.toContainText('Branch 1');
+  await list.selectOption({ index: 1 });
+  await expect(simulator.title).toContainText('Branch 1');
+  await expect(simulator.timeline).toHaveAttribute('aria-valuenow', divergesAfter);
+});
+
+test('a violated invariant has a button that goes to its frame', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/two-rounds/76');
+  const violation = page.getByRole('button', { name: /^Frame \d+ violates/ }).first();
+  const frame = /\d+/.exec((await violation.getAttribute('aria-label')) ?? '')?.[0] ?? '';
+  await violation.click();
+  await expect(simulator.timeline).toHaveAttribute('aria-valuenow', frame);
+});
+
+test('the playhead and the focus ring cross no words', async ({ simulator, page, browserName }) => {
+  test.skip(
+    browserName === 'firefox',
+    'a screenshot adds a style, which the page’s policy rejects',
+  );
+  for (const [frame, words] of [
+    [2, 'leader, epoch 0'],
+    [19, 'paused'],
+    [25, 'Start'],
+  ] as const) {
+    await simulator.open(`#/kafka/frozen-leader/${frame}`);
+    const { x, y, width } = await boxOf(timelineOf(page).getByText(words).last());
+    const clip = { x, y: y + 3, width, height: 6 };
+    await simulator.timeline.focus();
+    const crossed = await page.screenshot({ clip });
+    await simulator.press('End');
+    await simulator.timeline.blur();
+    expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
+  }
+});
