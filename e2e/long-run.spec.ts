@@ -16,6 +16,9 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
     config,
     commands,
   };
+  await page.addInitScript(() => {
+    localStorage.setItem('isrscope.detail', 'internals');
+  });
   await simulator.open();
   await page.getByLabel('Open a run file').setInputFiles({
     name: 'long.json',
@@ -29,8 +32,9 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   // A whole round of requests and fetches: the high watermark moves once.
   for (let step = 0; step < 12; step += 1) {
     await simulator.press('ArrowLeft');
+    const offset = (await beside.innerText()).replace('HW ', '');
     await expect(simulator.stage.getByRole('button', { name: /^High watermark/ })).toHaveText(
-      `HW ${(await beside.textContent()) ?? ''}`,
+      new RegExp(` ${offset}$`),
     );
   }
 });

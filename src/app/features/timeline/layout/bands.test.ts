@@ -53,6 +53,14 @@ describe('bandOf', () => {
     });
   });
 
+  it('tells a clean shutdown from a crash', async () => {
+    const { tab, frames } = await openScenario('rolling-restart');
+    const { overview } = await tab.ask({ type: 'overview', columns: frames });
+    const states = band(overview, 1).map(({ state }) => state);
+    expect(states).toContain('stopped');
+    expect(states).not.toContain('crashed');
+  });
+
   it.each([
     ['leader-crash', ['leader', 'crashed', 'out-of-sync', 'in-sync']],
     ['frozen-leader', ['leader', 'paused', 'deposed', 'out-of-sync', 'in-sync']],
