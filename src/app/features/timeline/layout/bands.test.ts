@@ -53,6 +53,20 @@ describe('bandOf', () => {
     });
   });
 
+  it('thins a follower that keeps leaving the ISR in 100,000 frames, but keeps a short crash', () => {
+    const isrBands = Array.from({ length: 500 }, (_, at) => ({
+      broker: 2,
+      from: at * 100,
+      to: at * 100 + 50,
+    }));
+    const crashes = [{ broker: 2, from: 20_060, to: 20_090 }];
+    const long = { ...chapterOverview, frames: 100_000, leaderBands: [], isrBands, crashes };
+    const segments = band(long, 2, 1100);
+    expect(segments.length).toBeLessThan(100);
+    expect(segments.filter(({ state }) => state === 'crashed')).toMatchObject([{ from: 20_060 }]);
+    expect(segments.at(-1)).toMatchObject({ from: 49_950, to: 100_000, label: 'out of sync' });
+  });
+
   it('tells a clean shutdown from a crash', async () => {
     const { tab, frames } = await openScenario('rolling-restart');
     const { overview } = await tab.ask({ type: 'overview', columns: frames });

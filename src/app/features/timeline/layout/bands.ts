@@ -28,6 +28,9 @@ export interface Segment {
 
 /** The px of a segment that its label cannot use. */
 const PADDING = 12;
+/** A band with more segments than this is thinned, so that few of them are narrower than `DENSE_WIDTH` px. */
+const DENSE_SEGMENTS = 100;
+const DENSE_WIDTH = 8;
 
 /** One broker's band, without gaps from frame 0 to `until` (exclusive). */
 export function bandOf(
@@ -59,7 +62,10 @@ export function bandOf(
     return deposed(frame) === null ? role : 'deposed';
   };
 
-  const starts = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
+  const all = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
+  const isFollowing = (frame: FrameIndex): boolean =>
+    leading(frame) === null && stateAt(frame, 'in-sync') === 'in-sync';
+  const starts = all.length > DENSE_SEGMENTS ? thinned(all, scale, isFollowing) : all;
   let previousLabel: string | null = null;
   return starts.map((from, index) => {
     const to = starts[index + 1] ?? until;
@@ -77,6 +83,25 @@ export function bandOf(
     previousLabel = fitting;
     const description = t().bandDescription(broker, from, full);
     return { from, to, state, role, leaderEpoch, x, width, label, description };
+  });
+}
+
+/**
+ * A follower that keeps leaving and rejoining the ISR has more segments than there are pixels. This merges the narrow
+ * ones that are `optional` into the segment before. Outages, leadership and wide segments keep their exact start.
+ */
+function thinned(
+  starts: readonly FrameIndex[],
+  scale: FrameScale,
+  optional: (frame: FrameIndex) => boolean,
+): readonly FrameIndex[] {
+  const least = DENSE_WIDTH / scale.column;
+  let last = -Infinity;
+  return starts.filter((frame, index) => {
+    const isNarrow = (starts[index + 1] ?? scale.frames) - frame < least;
+    if (isNarrow && frame - last < least && optional(frame)) return false;
+    last = frame;
+    return true;
   });
 }
 

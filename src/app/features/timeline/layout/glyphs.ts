@@ -15,7 +15,7 @@ const CROSS = 'M-4,-4L4,4M4,-4L-4,4';
 const CIRCLE = 'M5,0A5,5,0,1,1,-5,0A5,5,0,1,1,5,0Z';
 const FETCH = 'M3.6,-2.6A4.5,4.5,0,1,0,4.4,1.4M4.4,-5.6V-2.2H1';
 
-/** Every kind’s glyph; its words are a message of the same name. */
+/** The glyph of every kind of event. Its description is the message of the same name. */
 export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   truncated: {
     path: 'M-5.8,-3.6H-0.8V3.6H-5.8ZM1.6,-3.2L5.8,3.2M5.8,-3.2L1.6,3.2',

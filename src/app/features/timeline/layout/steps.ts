@@ -99,16 +99,17 @@ export function chooseLabels(
   scale: FrameScale,
 ): readonly MarkerLabel[] {
   const candidates = markers.filter(({ kind }) => kind !== 'command');
-  // If some must go, spread the lesson's steps over the whole width instead of labelling only the first ones.
+  // If some must go, spread lesson steps and repeated events over the width instead of labelling only the first ones.
   const spacing =
     candidates.length > MOST_LABELS ? (scale.right - scale.left) / (MOST_LABELS + 2) : 0;
+  const crowds = (label: MarkerLabel, other: MarkerLabel): boolean => {
+    const isSpread = label.kind === 'step' ? !label.hasQuestion : label.name === other.name;
+    return overlap(label, other) || (isSpread && Math.abs(other.x - label.x) < spacing);
+  };
   const chosen: MarkerLabel[] = [];
   for (const marker of candidates.toSorted((one, other) => one.rank - other.rank)) {
     const label = labelOf(marker, scale);
-    const least = marker.kind === 'step' && !marker.hasQuestion ? spacing : 0;
-    if (label === null) continue;
-    if (chosen.some((other) => overlap(label, other) || Math.abs(other.x - label.x) < least))
-      continue;
+    if (label === null || chosen.some((other) => crowds(label, other))) continue;
     chosen.push(label);
     if (chosen.length === MOST_LABELS) break;
   }
