@@ -18,12 +18,11 @@
     readonly ahead?: Snippet | undefined;
     /** By default the timeline fills the width of its parent. */
     readonly width?: number;
-    /** These default to the run in context, and to its frame number and time. */
+    /** These default to the run in context. */
     readonly run?: RunInfo;
     readonly overview?: Overview;
-    readonly label?: string;
   }
-  const { detailed = false, phone = false, shown = null, ahead, label, ...given }: Props = $props();
+  const { detailed = false, phone = false, shown = null, ahead, ...given }: Props = $props();
   const { session } = getRunContext();
 
   /** In a timeline narrower than this, the controls are above the tracks instead of beside them. */
@@ -54,7 +53,6 @@
       {detailed}
       {stacked}
       touch={phone}
-      {label}
       {shown}
     />
     {#if detailed && ahead !== undefined}<div class="ahead">{@render ahead()}</div>{/if}

@@ -27,10 +27,9 @@
     readonly detailed: boolean;
     readonly stacked: boolean;
     readonly touch: boolean;
-    readonly label: string | undefined;
     readonly shown: { readonly from: number; readonly to: number } | null;
   }
-  const { run, overview: whole, width, detailed, stacked, touch, label, shown }: Props = $props();
+  const { run, overview: whole, width, detailed, stacked, touch, shown }: Props = $props();
   const { session, player, predictions } = getRunContext();
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
@@ -53,7 +52,7 @@
   const frameMs = $derived(session.moment?.frame.view.nowMs ?? whole.startMs);
   const valueText = $derived.by(() => {
     const time = clockText(frameMs - whole.startMs, true);
-    const position = label ?? t().position(index, run.frames - 1, time);
+    const position = t().position(index, run.frames - 1, time);
     const step = run.beats[reachedStep(run.beats, index) ?? -1];
     if (step === undefined) return position;
     return (step.frame < index ? t().positionAfterStep : t().positionAtStep)(position, step.name);

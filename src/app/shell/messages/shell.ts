@@ -21,8 +21,6 @@ export const shell = messages('shell', {
   otherLanguageTag: 'zh-CN',
   switchTo: 'ZH: 切换到中文',
   languageNotLoaded: 'The language could not be loaded. Check the network and try again.',
-  frameOfT: (index: Value, lastFrame: Value, milliseconds: Value) =>
-    `frame ${index} of ${lastFrame} · t = ${milliseconds}`,
   saveTheRunAs: 'Save the run as a file',
   aNewerVersionOf: 'A newer version of isrscope is ready. This one goes on until you change.',
   anotherTabUsesA: 'Another tab uses a newer version of isrscope. Reload this one to use it too.',

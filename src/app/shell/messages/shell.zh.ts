@@ -20,7 +20,6 @@ export const shell: Translation<typeof english> = {
   otherLanguageTag: 'en',
   switchTo: 'EN: Switch to English',
   languageNotLoaded: '语言没能加载。请检查网络后重试。',
-  frameOfT: (index, lastFrame, time) => `第 ${index} / ${lastFrame} 帧 · t = ${time}`,
   saveTheRunAs: '把运行存为文件',
   aNewerVersionOf: 'isrscope 有新版本可用。在你切换之前，当前版本继续工作。',
   anotherTabUsesA: '另一个标签页在用较新的 isrscope。重新加载本页即可使用它。',

@@ -8,7 +8,6 @@ export const embed: Translation<typeof english> = {
   embeddedScenario: '嵌入的场景',
   sentence: '解说句',
   why: '原因',
-  frameOf: (index, last) => `第 ${index} / ${last} 帧`,
   play: '播放（空格）',
   pause: '暂停（空格）',
   problem: (field, reason) => `${field}：${reason}`,
