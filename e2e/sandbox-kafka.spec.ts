@@ -1,14 +1,6 @@
 import { violationsInBothThemes } from './axe';
+import { choose, menuItem, newKafkaSandbox, openMenuOf, runUntil } from './sandbox-controls';
 import { expect, test, type SimulatorPage } from './simulator-page';
-
-/** Starts an empty cluster of three brokers. */
-async function freePlay(simulator: SimulatorPage): Promise<void> {
-  await simulator.open('#/kafka/dead-follower/start');
-  const strip = simulator.page.getByTestId('sandbox-bar');
-  await strip.getByRole('button', { name: 'Apache Kafka' }).click();
-  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
-  await simulator.idle();
-}
 
 /** Gives a command and goes to its last frame. */
 async function give(
@@ -20,35 +12,18 @@ async function give(
   await simulator.press('End');
 }
 
-/** Lets the clock run with the button beside it, and goes to its last frame. */
-async function until(simulator: SimulatorPage, what: string): Promise<void> {
-  const buttons = simulator.page.getByTestId('run-until');
-  await buttons.getByRole('button', { name: `Run until ${what}` }).click();
-  await simulator.idle();
-  await simulator.press('End');
-}
-
-/** Selects a broker on the stage, as the keyboard does. */
-async function selectBroker(simulator: SimulatorPage, broker: number): Promise<void> {
-  await simulator.stage
-    .getByRole('button', { name: new RegExp(`^Broker ${broker}, `) })
-    .first()
-    .focus();
-  await simulator.press('Enter');
-}
-
 const said = (simulator: SimulatorPage) => simulator.page.getByTestId('said');
 
 test('an incident is played by hand from an empty cluster', async ({ simulator }) => {
   test.setTimeout(120_000);
   const { page } = simulator;
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-  await until(simulator, 'settled');
+  await runUntil(simulator, 'The cluster settles');
   await expect(said(simulator)).toContainText('HW 0 → 1');
   await give(simulator, 'network fault', { From: '3', To: '1', State: 'cut' });
   await give(simulator, 'produce', { Records: 'b', acks: 'all' });
-  await until(simulator, 'ISR changes');
+  await runUntil(simulator, 'The ISR changes');
   await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
   await expect(simulator.sentence).toContainText('the ISR is now {1, 2}, before {1, 2, 3}.');
   // The timeline skips more than half a minute of idle time and marks the gap.
@@ -56,22 +31,16 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
     page.getByRole('img', { name: /^\d+ s of idle time skipped before frame/ }).first(),
   ).toBeAttached();
   // The menu of the broker says beforehand what a crash does.
-  await selectBroker(simulator, 1);
-  const menu = page.getByTestId('menu');
-  await menu.getByRole('button', { name: 'crash', exact: true }).hover();
-  await expect(said(simulator)).toContainText('Would: broker 1 running → crashed.');
-  await menu.getByRole('button', { name: 'crash', exact: true }).click();
-  await simulator.idle();
-  await simulator.press('Escape');
-  await until(simulator, 'leader changes');
+  await openMenuOf(simulator, 'broker-1');
+  await expect(page.getByTestId('action-preview')).toContainText('broker 1 running → crashed');
+  await choose(simulator, 'Crash broker 1');
+  await runUntil(simulator, 'The leader changes');
   await expect(said(simulator)).toContainText('leader 1 → 2 · leader epoch 0 → 1');
   await expect(said(simulator)).toContainText('ISR {1, 2} → {2}');
-  await selectBroker(simulator, 3);
-  await menu.getByRole('button', { name: 'heal 3 → 1' }).click();
-  await simulator.idle();
-  await simulator.press('Escape');
+  await openMenuOf(simulator, 'broker-3');
+  await choose(simulator, 'Restore all connections');
   await give(simulator, 'start', { Process: '1' });
-  await until(simulator, 'settled');
+  await runUntil(simulator, 'The cluster settles');
   await expect(simulator.sentence).toContainText('nothing but routine would follow');
   await expect(said(simulator)).toContainText('ISR {2} → {1, 2, 3}');
   await expect(said(simulator)).toContainText('HW 1 → 2');
@@ -79,7 +48,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
 
 test('undo and redo survive a reload, and a new command starts a branch', async ({ simulator }) => {
   const { page } = simulator;
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await give(simulator, 'crash', { Process: '3' });
   const last = await simulator.frame();
@@ -96,16 +65,14 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   await page.getByRole('button', { name: 'Undo: crash' }).click();
   await simulator.idle();
   await give(simulator, 'pause', { Process: '2' });
-  await expect(simulator.title).toContainText('Branch 1 of Free play');
+  await expect(simulator.title).toContainText('Branch 1 of Sandbox');
   await expect(page.getByRole('button', { name: 'Redo', exact: true })).toHaveAttribute(
     'aria-disabled',
     'true',
   );
   // The old future is there still.
-  await page
-    .getByRole('button', { name: /^Sandbox, Apache Kafka/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'Back to the original run' }).click();
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.idle();
   await simulator.press('End');
   expect(await simulator.frame()).toBe(last);
@@ -115,15 +82,11 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   simulator,
 }) => {
   const { page } = simulator;
-  await freePlay(simulator);
-  await selectBroker(simulator, 2);
-  // From the stage on by Tab to the last command of the menu.
-  const produce = page.getByTestId('menu').getByRole('button', { name: 'produce to it…' });
-  for (let stop = 0; stop < 80; stop += 1) {
-    await page.keyboard.press('Tab');
-    if (await produce.evaluate((node) => node === document.activeElement)) break;
-  }
-  await expect(said(simulator)).toContainText('NOT_LEADER_OR_FOLLOWER');
+  await newKafkaSandbox(simulator);
+  await openMenuOf(simulator, 'broker-2');
+  await page.keyboard.press('End');
+  await page.keyboard.press('ArrowUp');
+  await expect(menuItem(simulator, 'Produce to this broker…')).toBeFocused();
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByLabel('To broker')).toHaveValue('2');
@@ -146,7 +109,7 @@ test('the Next tab lists upcoming events, and background traffic can be shown', 
   simulator,
 }) => {
   const { page } = simulator;
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await simulator.tab('Next');
   const next = page.getByTestId('next');
@@ -169,15 +132,16 @@ test('the Next tab lists upcoming events, and background traffic can be shown', 
 test('axe finds nothing in the sandbox', async ({ simulator }) => {
   test.setTimeout(120_000);
   const { page } = simulator;
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-  await until(simulator, 'settled');
+  await runUntil(simulator, 'The cluster settles');
   await simulator.tab('Next');
   expect(await violationsInBothThemes(page), 'next').toEqual([]);
-  await selectBroker(simulator, 1);
-  expect(await violationsInBothThemes(page), 'menu').toEqual([]);
+  await page.getByRole('button', { name: 'Run until' }).click();
+  expect(await violationsInBothThemes(page, { within: 'dialog' }), 'menu').toEqual([]);
+  await page.keyboard.press('Escape');
   await page.keyboard.press('u');
-  await expect(page.getByRole('dialog')).toContainText('What the model would say');
+  await expect(page.getByRole('dialog')).toContainText('What will happen');
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'run until').toEqual([]);
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
@@ -185,17 +149,16 @@ test('axe finds nothing in the sandbox', async ({ simulator }) => {
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'keys').toEqual([]);
 });
 
-test('on a phone menus, undo and run until are as high as a finger and nothing is cut off', async ({
+test('on a phone the sandbox’s buttons are as high as a finger and nothing is cut off', async ({
   simulator,
 }) => {
   const { page } = simulator;
   await page.setViewportSize({ width: 390, height: 844 });
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-  await until(simulator, 'settled');
+  await runUntil(simulator, 'The cluster settles');
   await expect(said(simulator)).toContainText('HW 0 → 1');
   await expect(page.getByText(/t = \d+,\d+ ms/).first()).toBeVisible();
-  await selectBroker(simulator, 2);
   await simulator.tab('Next');
   const small = await page.locator('button:visible').evaluateAll((buttons) =>
     buttons
@@ -210,32 +173,57 @@ test('on a phone menus, undo and run until are as high as a finger and nothing i
   expect(overflow).toBeLessThanOrEqual(0);
 });
 
-test('a button says when its command comes after a later frame', async ({ simulator }) => {
-  await simulator.open('#/kafka/frozen-leader/4');
-  await selectBroker(simulator, 1);
-  const menu = simulator.page.getByTestId('menu');
-  await menu.getByRole('button', { name: 'crash', exact: true }).hover();
-  await expect(said(simulator)).toContainText('Would, after frame 5:');
-});
-
-test('commands given during a replay continue the run, and their results are shown under a resting pointer', async ({
-  simulator,
-  page,
-}) => {
+test('commands given during a replay continue the run', async ({ simulator, page }) => {
   await simulator.enableAnimation();
-  await freePlay(simulator);
+  await newKafkaSandbox(simulator);
   await give(simulator, 'produce');
   const run = page.getByRole('button', { name: 'Run 1 s' });
   await run.click();
-  await expect(said(simulator)).toContainText('Playing: HW 0 → 1');
+  await expect(said(simulator)).toContainText('HW 0 → 1');
   await simulator.command('crash');
-  await expect(said(simulator)).toContainText(/Did: .*running → crashed/);
+  await expect(said(simulator)).toContainText('running → crashed');
   await run.click();
-  await expect(said(simulator)).toContainText(/Did: .*to 102,000 ms/);
+  await expect(said(simulator)).toContainText('to 102,000 ms');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
-  await page.mouse.move(0, 0);
-  await run.hover();
-  await expect(said(simulator)).toContainText(/Would: .*to 103,000 ms/);
-  await simulator.press('Home');
-  await expect(said(simulator)).toContainText(/Would: .*to 101,000 ms/);
+  await page.getByRole('button', { name: 'Run until' }).click();
+  await menuItem(simulator, '100 ms from now').hover();
+  await expect(page.getByTestId('action-preview')).toContainText('to 102,100 ms');
+});
+
+test('after a form or a menu of the bar closes, the focus returns to its button', async ({
+  simulator,
+  page,
+}) => {
+  await newKafkaSandbox(simulator);
+  const produce = page.getByRole('button', { name: 'Produce…' });
+  await produce.press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).press('Enter');
+  await expect(said(simulator)).toContainText('A producer sends');
+  await expect(produce).toBeFocused();
+  await produce.press('Enter');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(produce).toBeFocused();
+  const until = page.getByRole('button', { name: 'Run until' });
+  await until.press('Enter');
+  await menuItem(simulator, 'The high watermark moves').press('Enter');
+  await expect(said(simulator)).toContainText('HW 0 → 1');
+  await expect(until).toBeFocused();
+});
+
+test('a long command result can be expanded', async ({ simulator, page }) => {
+  await newKafkaSandbox(simulator);
+  await simulator.press('r');
+  await expect(said(simulator)).toContainText('Last command:');
+  const isWhole = (): Promise<boolean> =>
+    said(simulator).evaluate((node) => node.scrollHeight <= node.clientHeight + 1);
+  // Narrow enough that two lines are too few.
+  await said(simulator).evaluate((node) => {
+    node.style.maxWidth = '90px';
+  });
+  expect(await isWhole()).toBe(false);
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await expect.poll(isWhole).toBe(true);
+  await page.getByRole('button', { name: 'Show less' }).click();
+  await expect.poll(isWhole).toBe(false);
 });

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { getRunContext } from '../../run/context';
   import CommandMenu from './CommandMenu.svelte';
   import { callItem, menuOf } from './menu';
@@ -10,6 +11,8 @@
   const CLEARANCE = 10;
   const target = $derived(selector.menuTarget);
   const frame = $derived(session.moment?.frame);
+
+  onDestroy(selector.closeMenu);
 </script>
 
 {#if target !== null && frame !== undefined}

@@ -1,3 +1,13 @@
+<script module lang="ts">
+  /** After an item is chosen, the rest of a double click must not reach whatever the menu covered. */
+  function ignoreRepeatedClick(event: MouseEvent): void {
+    if (event.detail > 1) {
+      event.preventDefault();
+      event.stopPropagation();
+    } else removeEventListener('click', ignoreRepeatedClick, true);
+  }
+</script>
+
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { innerHeight, innerWidth } from 'svelte/reactivity/window';
@@ -72,9 +82,11 @@
     itemElement(level, index)?.focus();
   }
 
-  /** The width of the open panels, at the height of one item. */
-  function rowOf(level: number, index: number): Box {
-    const boxes = panels.slice(0, level + 1).flatMap((open) => open?.getBoundingClientRect() ?? []);
+  /** The width of the first `panelCount` panels, at the height of one item. */
+  function rowOf(level: number, index: number, panelCount: number): Box {
+    const boxes = panels
+      .slice(0, panelCount)
+      .flatMap((open) => open?.getBoundingClientRect() ?? []);
     const { top, bottom } = itemElement(level, index)?.getBoundingClientRect() ?? anchor;
     const left = Math.min(...boxes.map((box) => box.left)) - 4;
     return { left, right: Math.max(...boxes.map((box) => box.right)) + 4, top, bottom };
@@ -93,7 +105,7 @@
   /** Attachment that keeps the preview beside the focused item while its text arrives. */
   function followActiveItem(preview: HTMLElement): (() => void) | undefined {
     if (docked || active === null) return undefined;
-    const row = rowOf(active.level, active.index);
+    const row = rowOf(active.level, active.index, levels.length);
     const observer = new ResizeObserver(() => {
       place(preview, row);
     });
@@ -122,6 +134,7 @@
       return;
     }
     close();
+    addEventListener('click', ignoreRepeatedClick, true);
     if (action.kind === 'call') action.call();
     else if (action.kind === 'form') commands.choose(action.type, action.values);
     else {
@@ -199,7 +212,7 @@
       }}
       {@attach (panel) => {
         if (level === 0) place(panel, anchor, beside);
-        else if (expanded !== null) place(panel, rowOf(0, expanded));
+        else if (expanded !== null) place(panel, rowOf(0, expanded, 1));
       }}
     >
       {#if level === 0}<div class="title" aria-hidden="true">{title}</div>{/if}
@@ -312,7 +325,9 @@
     padding: 10px 12px;
   }
   .preview:not(:has(:global(*))) {
-    visibility: hidden;
+    /* Not hidden, since a live region must be present before its text arrives. */
+    opacity: 0;
+    pointer-events: none;
   }
   .docked {
     inset: auto 8px 8px;
