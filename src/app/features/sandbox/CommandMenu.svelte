@@ -93,8 +93,8 @@
   }
 
   function place(popup: HTMLElement, next: Box, isBeside = true): void {
-    // A popup cannot be measured while its dialog is closed.
-    if (!layer.open) layer.showModal();
+    // A popup cannot be measured while its dialog is closed. The first one is placed before `layer` is bound.
+    popup.closest<HTMLDialogElement>('dialog:not([open])')?.showModal();
     const size = { width: popup.offsetWidth, height: popup.scrollHeight + 2 };
     const at = placePopup({ size, anchor: next, bounds: viewport, beside: isBeside });
     popup.style.left = `${at.left}px`;
