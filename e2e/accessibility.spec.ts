@@ -13,12 +13,18 @@ test.describe('axe', () => {
 
   test('finds nothing on any tab, in the dialogs and while presenting', async ({ simulator }) => {
     await simulator.open(`${EXPERIMENT}/fence`);
+    await simulator.tab('Why');
     expect(await violationsInBothThemes(simulator.page), 'Why').toEqual([]);
-    for (const tab of ['Events', 'Metrics', 'Client', 'Config', 'Notes']) {
+    for (const tab of ['Events', 'Metrics', 'Client', 'Config', 'Invariants', 'Notes']) {
       await simulator.tab(tab);
-      expect(await violationsInBothThemes(simulator.page, { within: 'aside' }), tab).toEqual([]);
+      expect(
+        await violationsInBothThemes(simulator.page, { within: '[data-testid="inspector"]' }),
+        tab,
+      ).toEqual([]);
     }
-    await simulator.page.keyboard.press('?');
+    await simulator.page.getByTestId('more').click();
+    expect(await violationsInBothThemes(simulator.page, { within: 'header' }), 'menu').toEqual([]);
+    await simulator.more('Keys');
     await expect(simulator.page.getByRole('dialog')).toBeVisible();
     expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'keys').toEqual([]);
     await simulator.page.keyboard.press('Escape');
@@ -36,14 +42,17 @@ test.describe('axe', () => {
     expect(await violationsInBothThemes(simulator.page), 'present').toEqual([]);
   });
 
+  test('finds nothing in the library', async ({ simulator }) => {
+    await simulator.open('#/library');
+    await simulator.library();
+    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
+  });
+
   test('finds nothing on a phone and on a broken invariant', async ({ simulator }) => {
     await simulator.page.setViewportSize({ width: 390, height: 844 });
     await simulator.open('#/minikafka/acked-and-lost');
     await simulator.press('End');
-    // Scroll to the end, where the sticky footer covers no button.
-    await simulator.page.evaluate(() => {
-      scrollTo(0, document.documentElement.scrollHeight);
-    });
+    await expect(simulator.page.getByTestId('caption-alert')).toBeVisible();
     expect(await violationsInBothThemes(simulator.page)).toEqual([]);
   });
 });
@@ -51,7 +60,10 @@ test.describe('axe', () => {
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
-  // From the top of the page to the list, by Tab, with a visible ring on each stop.
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'Scenarios', level: 1 })).toBeFocused();
+  // Through the library by Tab, with a visible ring on each stop.
   for (let stop = 0; stop < 60; stop += 1) {
     await page.keyboard.press('Tab');
     const at = await page.evaluate(() => {
@@ -120,7 +132,8 @@ test('at 200 % zoom and on a phone nothing is cut off sideways', async ({ simula
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
     expect(overflow, `at ${viewport.width}`).toBeLessThanOrEqual(0);
-    await expect(simulator.sentence).toBeAttached();
+    await simulator.caption.getByRole('button', { name: 'Next' }).scrollIntoViewIfNeeded();
+    await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport();
   }
 });
 
@@ -165,25 +178,23 @@ test('on a phone the marks of the stage are large enough for a finger', async ({
 test('forced colours keep the stage readable', async ({ simulator }) => {
   await simulator.page.emulateMedia({ forcedColors: 'active' });
   await simulator.open(`${EXPERIMENT}/fence`);
-  await expect(simulator.stage).toContainText('HW 1');
+  await expect(simulator.stage).toContainText('High watermark 1');
   expect(await violations(simulator.page)).toEqual([]);
 });
 
-test('forced colours tell the marks of the legend, the open tab and the labels apart', async ({
+test('forced colours tell the open tab, the detail level and the labels apart', async ({
   simulator,
 }) => {
   const { page } = simulator;
   await page.emulateMedia({ forcedColors: 'active' });
   await simulator.open('#/kafka/slow-follower/38');
-  const looks = await page.locator('.legend i').evaluateAll((swatches) =>
-    swatches.map((swatch) => {
-      const { backgroundColor, backgroundImage, borderTopStyle, borderRadius } =
-        getComputedStyle(swatch);
-      return [backgroundColor, backgroundImage, borderTopStyle, borderRadius].join(' ');
-    }),
-  );
-  expect(looks.length).toBe(5);
-  expect(new Set(looks).size).toBe(5);
+  await simulator.tab('Why');
+  await page.mouse.move(0, 0);
+  const levels = await page
+    .getByRole('group', { name: 'Level of detail' })
+    .getByRole('button')
+    .evaluateAll((buttons) => buttons.map((button) => getComputedStyle(button).backgroundColor));
+  expect(new Set(levels).size).toBe(2);
   const underline = (open: boolean) =>
     page
       .getByRole('tab', { selected: open })
@@ -197,6 +208,6 @@ test('forced colours tell the marks of the legend, the open tab and the labels a
     .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));
   expect(fills.length).toBeGreaterThan(0);
   expect(fills.filter((fill) => /rgba|\/ 0/.test(fill))).toEqual([]);
-  const half = page.getByTestId('scenarios').locator('[aria-current] svg.begun path');
+  const half = (await simulator.library()).locator('[aria-current] svg.begun path');
   await expect(half).not.toHaveCSS('fill', 'none');
 });

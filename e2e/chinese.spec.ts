@@ -10,20 +10,24 @@ async function open(simulator: SimulatorPage, hash: string): Promise<void> {
   await expect(simulator.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
 }
 
-test('MiniKafka: the list, the stage, the timeline, every tab and the space-time view', async ({
+test('MiniKafka: the stage, the timeline, every tab, the space-time view, the menu and the library', async ({
   simulator,
 }) => {
   const { page } = simulator;
   await open(simulator, '#/minikafka/shrink-recover-fence/5');
   const words = (): Promise<readonly string[]> => untranslatedTexts(page);
   expect(await words(), 'first').toEqual([]);
-  for (const tab of ['接下来', '事件', '指标', '客户端', '配置', '备注']) {
+  for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '备注']) {
     await simulator.tab(tab);
     expect(await words(), tab).toEqual([]);
   }
   await simulator.press('s');
   await expect(page.getByTestId('space-time')).toBeVisible();
   expect(await words(), 'space-time').toEqual([]);
+  await page.getByTestId('more').click();
+  expect(await words(), 'menu').toEqual([]);
+  await simulator.library();
+  expect(await words(), 'library').toEqual([]);
 });
 
 test('the first five scenarios, with their notes', async ({ simulator }) => {
@@ -128,10 +132,6 @@ for (const [size, details] of [
       await page.emulateMedia({ colorScheme: 'dark' });
       await page.setViewportSize(size);
       await open(simulator, '#/minikafka/shrink-recover-fence/5');
-      // Scroll to the end, where the sticky footer covers no button.
-      await page.evaluate(() => {
-        scrollTo(0, document.documentElement.scrollHeight);
-      });
       expect(await violations(page)).toEqual([]);
       // Nothing is wider than the page.
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);

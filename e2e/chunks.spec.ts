@@ -8,14 +8,14 @@ test('the first frame waits neither for fonts nor for the tools', async ({ page 
   await page.goto(`./${LESSON}`, { waitUntil: 'commit' });
   await expect(page.getByTestId('stage').getByRole('button').first()).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Timeline' })).toBeVisible();
-  await expect(page.getByRole('tablist')).toHaveCount(0);
+  await expect(page.getByTestId('caption-text')).toBeVisible();
 });
 
 for (const [chunk, url] of [
   ['ContentPage', '#/glossary'],
+  ['LibraryPage', '#/library'],
   ['Presenter', `?presenter${LESSON}`],
   ['SpaceTimeView', `${LESSON}?view=space-time`],
-  ['KafkaStage', LESSON],
   ['tools', LESSON],
   ['start', `?embed=1${LESSON}`],
 ] as const) {

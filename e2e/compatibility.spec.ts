@@ -25,9 +25,9 @@ test('the runs, progress and playlist that the release stored open', async ({
   await simulator.open();
   await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
   // This visit has not opened the scenario, so its progress mark comes from localStorage.
-  const visited = page
-    .getByTestId('scenarios')
-    .getByRole('button', { name: /A follower falls behind/ });
+  const visited = (await simulator.library()).getByRole('button', {
+    name: /A follower falls behind/,
+  });
   await expect(visited.locator('.begun')).toHaveCount(1);
 
   for (const { address, title, frames, end } of expected.runs) {
@@ -71,10 +71,10 @@ test('the preferences that the release stored apply', async ({ simulator, page }
   await simulator.open();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await page.getByRole('button', { name: 'Switch to English' }).click();
+  await simulator.more('English');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   await simulator.idle();
-  await expect(page.getByRole('button', { name: /Play from the start/ })).toBeHidden();
+  await page.keyboard.press('Escape');
 
   await page.keyboard.press('v');
   const dialog = page.getByRole('dialog');

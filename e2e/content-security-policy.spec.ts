@@ -108,6 +108,7 @@ test('the policy blocks nothing that the page itself does', async ({ simulator }
     '#/minikafka/shrink-recover-fence/refuse',
     '#/kafka/slow-follower/38',
     '#/kips/lost-record',
+    '#/library',
     '#/questions',
     '#/fidelity',
     '#/rules/HW-2',
@@ -115,7 +116,16 @@ test('the policy blocks nothing that the page itself does', async ({ simulator }
     await simulator.open(hash);
   }
   await simulator.open('#/kafka/slow-follower/38');
-  for (const tab of ['Why', 'Next', 'Events', 'Metrics', 'Client', 'Config', 'Notes']) {
+  for (const tab of [
+    'Why',
+    'Upcoming',
+    'Invariants',
+    'Events',
+    'Metrics',
+    'Client',
+    'Config',
+    'Notes',
+  ]) {
     await simulator.tab(tab);
   }
   await simulator.press('s');

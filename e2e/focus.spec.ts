@@ -10,10 +10,12 @@ const strip = (page: Page) => page.getByTestId('sandbox-bar');
 test('after a command form closes, the focus returns to its button', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
-  const produce = strip(page).getByRole('button', { name: 'produce', exact: true });
+  await simulator.press('b');
+  const produce = strip(page).getByRole('button', { name: 'Produce…' });
   await produce.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).press('Enter');
-  await expect(simulator.title).toContainText('Branch');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await simulator.idle();
   await expect(produce).toBeFocused();
   // A form that is closed without a command gives it back too.
   await produce.press('Enter');
@@ -22,31 +24,28 @@ test('after a command form closes, the focus returns to its button', async ({ si
   await expect(produce).toBeFocused();
 });
 
-test('after a menu command closes the menu, the focus moves to the command bar', async ({
+test('after a menu command closes the menu, the focus returns to the broker', async ({
   simulator,
 }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
-  await simulator.stage
-    .getByRole('button', { name: /^Broker 2/ })
-    .first()
-    .press('Enter');
-  await page.getByTestId('menu').getByRole('button', { name: 'crash', exact: true }).press('Enter');
+  const broker = simulator.stage.getByTestId('broker-2');
+  await broker.press('Enter');
+  await page.getByRole('menuitem', { name: 'Crash broker 2' }).press('Enter');
   await expect(simulator.title).toContainText('Branch');
   await simulator.idle();
   await expect(page.getByTestId('menu')).toBeHidden();
-  await expect(strip(page)).toBeFocused();
-  await page.keyboard.press('Tab');
-  await expect(strip(page).getByRole('button').first()).toBeFocused();
+  await expect(broker).toBeFocused();
 });
 
 test('after “run until”, the focus stays on its button', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
-  await simulator.press('End');
-  const until = page.getByRole('button', { name: 'Run until HW moves' });
+  await simulator.press('b');
+  const until = strip(page).getByRole('button', { name: 'Run until' });
   await until.press('Enter');
-  await expect(simulator.title).toContainText('Branch');
+  await page.getByRole('menuitem', { name: 'The high watermark moves' }).press('Enter');
+  await expect.poll(() => simulator.frame()).toBeGreaterThan(38);
   await simulator.idle();
   await expect(until).toBeFocused();
 });
@@ -56,6 +55,7 @@ test('after the events of a step are expanded, the focus is in the panel', async
 }) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/healthy`);
+  await simulator.tab('Why');
   const events = page.getByRole('button', { name: /of this step, one by one$/ });
   await events.press('Enter');
   await simulator.idle();
@@ -63,17 +63,39 @@ test('after the events of a step are expanded, the focus is in the panel', async
   await expect(page.getByRole('tabpanel')).toBeFocused();
 });
 
-test('with a broker selected the clock can run, and its menu is there', async ({ simulator }) => {
+test('the inspector takes the focus when asked for, and returns it when closed', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
-  await simulator.press('End');
-  await simulator.stage
-    .getByRole('button', { name: /^Broker 2/ })
-    .first()
-    .press('Enter');
-  await expect(page.getByTestId('menu')).toBeVisible();
-  for (const name of ['Run 1 s', 'next event', 'run until…', 'Run until ISR changes'])
-    await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+  const why = simulator.caption.getByRole('button', { name: 'Why?' });
+  await why.press('Enter');
+  await expect(page.getByRole('tabpanel')).toBeFocused();
+  await page.getByRole('button', { name: 'Close the inspector' }).press('Enter');
+  await expect(why).toBeFocused();
+  await simulator.press('w');
+  await expect(page.getByRole('tabpanel')).toBeFocused();
+  await simulator.press('Escape');
+  await expect(simulator.inspector).toBeHidden();
+  await expect(why).toBeFocused();
+});
+
+test('the ⋯ menu works by keyboard, and a dialog returns the focus to its button', async ({
+  simulator,
+}) => {
+  const { page } = simulator;
+  await simulator.open(`${SLOW}/38`);
+  const more = page.getByRole('button', { name: 'More actions' });
+  await more.press('Enter');
+  await simulator.press('ArrowDown');
+  await expect(page.getByRole('button', { name: 'Space-time view' })).toBeFocused();
+  await simulator.press('Escape');
+  await expect(more).toHaveAttribute('aria-expanded', 'false');
+  await expect(more).toBeFocused();
+  await simulator.more('Legend');
+  await expect(page.getByRole('dialog', { name: 'Legend' })).toBeVisible();
+  await simulator.press('Escape');
+  await expect(more).toBeFocused();
 });
 
 test('a long command result can be expanded', async ({ simulator }) => {
@@ -86,15 +108,15 @@ test('a long command result can be expanded', async ({ simulator }) => {
   const said = page.getByTestId('said');
   const isWhole = (): Promise<boolean> =>
     said.evaluate((node) => node.scrollHeight <= node.clientHeight + 1);
-  await expect(said).toContainText('Did:');
+  await expect(said).toContainText('Last command:');
   // Narrow enough that two lines are too few.
   await said.evaluate((node) => {
     node.style.maxWidth = '90px';
   });
   expect(await isWhole()).toBe(false);
-  await page.getByRole('button', { name: 'all of it' }).click();
+  await page.getByRole('button', { name: 'Show all' }).click();
   await expect.poll(isWhole).toBe(true);
-  await page.getByRole('button', { name: 'less' }).click();
+  await page.getByRole('button', { name: 'Show less' }).click();
   await expect.poll(isWhole).toBe(false);
 });
 
@@ -106,7 +128,7 @@ test('a mark of the stage has a ring under the pointer, with the focus and when 
   const lane = (broker: number) =>
     simulator.stage.getByRole('button', { name: new RegExp(`^Broker ${broker}`) }).first();
   const ringOf = (broker: number) => lane(broker).locator('> .ring');
-  await lane(1).hover({ position: { x: 20, y: 80 } });
+  await lane(1).hover({ position: { x: 20, y: 20 } });
   await expect(ringOf(1)).toHaveCSS('stroke', /^rgb/);
   await page.mouse.move(0, 0);
   await expect(ringOf(1)).toHaveCSS('stroke', 'none');

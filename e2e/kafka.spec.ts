@@ -30,13 +30,10 @@ async function goToEnd(simulator: SimulatorPage): Promise<void> {
   );
 }
 
-/** Starts an empty run of Kafka from the strip under the stage. */
+/** Starts an empty run of Kafka from the top bar. */
 async function freePlay(simulator: SimulatorPage): Promise<void> {
   await simulator.open('#/kafka/dead-follower/start');
-  await simulator.page
-    .getByTestId('sandbox-bar')
-    .getByRole('button', { name: 'Apache Kafka' })
-    .click();
+  await simulator.sandbox();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.idle();
 }
@@ -120,19 +117,21 @@ test.describe('the scenarios of Kafka', () => {
 
   test('ask for predictions that the model answers', async ({ simulator }) => {
     await simulator.open('#/kafka/slow-follower/before');
-    const ask = simulator.page.getByRole('heading', { name: 'Predict before you go on' });
+    const ask = simulator.page.getByRole('region', { name: 'Predict before you go on' });
     await expect(ask).toBeVisible();
     await simulator.page
       .locator('.choices')
       .getByRole('button', { name: '3', exact: true })
       .click();
-    await expect(simulator.why).toContainText('a shrink counted from the moment it is asked for');
+    await expect(simulator.caption).toContainText(
+      'a shrink counted from the moment it is asked for',
+    );
   });
 });
 
 test('the list says which model a chapter is about', async ({ simulator }) => {
   await simulator.open('#/kafka/dead-follower/start');
-  const label = simulator.page.getByTestId('model');
+  const label = (await simulator.library()).getByTestId('model');
   await expect(label.first()).toHaveText('MiniKafka');
   const models = await label.allTextContents();
   expect(models.length).toBeGreaterThan(5);
@@ -158,7 +157,7 @@ test('a reload keeps in-flight messages and timers, and the run continues as bef
   await simulator.idle();
   expect(await seen()).toEqual(before);
   // The run continues: both followers get the record, and it is acknowledged.
-  await simulator.page.getByRole('button', { name: 'next event' }).click();
+  await simulator.press('e');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.press('r');
   await simulator.press('End');
@@ -209,7 +208,7 @@ test('commands given during playback continue the run at its end', async ({ simu
   await simulator.idle();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.press('End');
-  await expect(simulator.page.getByText(/t = 103,000 ms/)).toBeVisible();
+  await expect(simulator.page.getByTestId('clock')).toHaveText('3.000 s');
 });
 
 test('changed settings start a new run, and an invalid one is reported at its field', async ({
@@ -245,7 +244,7 @@ test('a prediction says when the choice would be right and which belief it corre
   simulator,
 }) => {
   await simulator.open('#/kafka/timed-out-and-read/shrunk');
-  const card = simulator.why.locator('section');
+  const card = simulator.page.locator('#prediction');
   await expect(card).not.toContainText('Often believed');
   await card.getByRole('button', { name: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' }).click();
   await expect(card).toContainText('Your answer would hold if the high watermark passed “b”');

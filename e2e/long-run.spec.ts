@@ -20,6 +20,8 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
     localStorage.setItem('isrscope.detail', 'internals');
   });
   await simulator.open();
+  await simulator.showDetail('Internals');
+  await simulator.library();
   await page.getByLabel('Open a run file').setInputFiles({
     name: 'long.json',
     mimeType: 'application/json',
@@ -33,8 +35,9 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   for (let step = 0; step < 12; step += 1) {
     await simulator.press('ArrowLeft');
     const offset = (await beside.innerText()).replace('HW ', '');
-    await expect(simulator.stage.getByRole('button', { name: /^High watermark/ })).toHaveText(
-      new RegExp(` ${offset}$`),
+    const [offset] = /\d+/.exec(await beside.innerText()) ?? [];
+    await expect(simulator.stage.getByTestId('high-watermark')).toHaveAccessibleName(
+      new RegExp(`^High watermark ${offset}:`),
     );
   }
 });
@@ -47,11 +50,12 @@ test('the sentence is throttled while the playhead is dragged, and updates on re
   const spoken = page.getByTestId('spoken');
   const dragTo = async (x: number): Promise<void> => {
     const from = await simulator.frame();
-    await page.mouse.move(x, 600);
+    await page.mouse.move(x, 650);
     await expect.poll(() => simulator.frame()).toBeGreaterThan(from);
   };
   await page.clock.install({ time: 0 });
   await simulator.open('#/kafka/slow-follower/0');
+  await simulator.tab('Why');
   await simulator.timeline.hover({ position: { x: 3, y: 20 } });
   await page.clock.pauseAt(3_600_000);
   const first = await simulator.sentence.innerText();
@@ -65,6 +69,6 @@ test('the sentence is throttled while the playhead is dragged, and updates on re
   await page.mouse.up();
   await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
   // The sentence shown during the drag belonged to that frame.
-  await page.mouse.click(500, 600);
+  await page.mouse.click(500, 650);
   await expect(spoken).toContainText(held);
 });

@@ -182,7 +182,9 @@ test('axe finds nothing in either panel, on a desktop or on a phone', async ({ s
     await page.setViewportSize(viewport);
     for (const tab of ['Metrics', 'Client']) {
       await at(simulator, 'leader-crash/36', tab);
-      expect(await violationsInBothThemes(page, { within: 'aside' })).toEqual([]);
+      expect(await violationsInBothThemes(page, { within: '[data-testid="inspector"]' })).toEqual(
+        [],
+      );
     }
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide).toBeLessThanOrEqual(viewport.width);

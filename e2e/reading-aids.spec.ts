@@ -9,6 +9,7 @@ test('the transcript has the sentence of every frame, in order, grouped by step'
 }) => {
   const { page } = simulator;
   await simulator.open(`${EXPERIMENT}/0`);
+  await simulator.tab('Why');
   const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
   const sentences: string[] = [];
   for (let frame = 0; frame <= last; frame += 1) {
@@ -53,6 +54,7 @@ test('the transcript can be copied as a text', async ({ simulator, browserName }
 test('a term opens its glossary entry in place, and returns the focus', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(`${EXPERIMENT}/refuse`);
+  await simulator.tab('Why');
   const term = simulator.why.getByRole('link', { name: 'ISR', exact: true }).first();
   await term.press('Enter');
   const entry = page.getByTestId('term');
@@ -77,7 +79,7 @@ test('the tour starts only on request, has five stops and ends with Escape', asy
   await simulator.open();
   const tour = page.getByTestId('tour');
   await expect(tour).toBeHidden();
-  await page.getByRole('button', { name: 'Tour of the page' }).press('Enter');
+  await simulator.more('Tour of the page');
   await expect(tour).toBeFocused();
   for (let stop = 1; stop <= 5; stop += 1) {
     await expect(tour).toContainText(`${stop} of 5`);

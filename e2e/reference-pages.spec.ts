@@ -34,7 +34,7 @@ test.describe('reference pages', () => {
 
       await simulator.open('#/kafka/slow-follower/proposed');
       const frame = await simulator.frame();
-      await simulator.page.getByTestId('scenarios').getByRole('link', { name: title }).click();
+      await simulator.more(title);
       await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(title);
       await expect(simulator.page.getByRole('heading', { level: 1 })).toBeFocused();
       expect(new URL(simulator.page.url()).hash).toBe(hash);
@@ -90,7 +90,7 @@ test.describe('a comparison', () => {
     await expect(stages).toHaveCount(2);
     await expect(before).toContainText('Broker 3 cuts its log from 2 to 1');
     await expect(after).toContainText('Broker 3 learns that broker 2 leads');
-    await expect(stages.nth(0).locator('svg.stage')).toContainText('cut: LEO 2');
+    await expect(stages.nth(0).locator('svg.stage')).toContainText('Truncated');
     await expect(page.getByTestId('instant')).toContainText('here they part');
     const differing = page.getByTestId('facts').locator('tr.differs');
     await expect(differing).toHaveCount(1);
@@ -142,7 +142,7 @@ test('a question’s link opens its step, and Back returns to the question', asy
   await link.click();
   await simulator.idle();
   await expect(simulator.title).toContainText('A follower falls behind');
-  await expect(page.locator('[data-testid="why"]')).toContainText('The answer arrives before');
+  await expect(simulator.captionText).toContainText('The controller’s response arrives');
   await page.goBack();
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
@@ -182,8 +182,6 @@ test('on a phone nothing is cut off sideways, and both stages are there', async 
   }
   await expect(sides(simulator).stages).toHaveCount(2);
   await simulator.open('#/kafka/slow-follower/proposed');
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('link', { name: 'Learn' }).click();
-  await page.getByRole('link', { name: 'Questions' }).click();
+  await simulator.more('Questions');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');
 });

@@ -1,117 +1,79 @@
-import type { Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { expect, FULL, test } from './simulator-page';
 
-/** Whether all are in one row of the page. */
-async function inOneRow(page: Page, selector: string): Promise<boolean> {
-  const tops = await page
-    .locator(selector)
-    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
-  return tops.length > 1 && new Set(tops.map(Math.round)).size === 1;
+async function boxOf(part: Locator): Promise<DOMRect> {
+  return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
 }
 
-// 1024 and 1264 are the narrowest windows without and with the scenario list.
+// 1024 px is the narrowest window with the inspector beside the stage.
 for (const [width, details] of [
   [1024, {}],
   [1100, FULL],
-  [1263, FULL],
-  [1264, {}],
   [1280, FULL],
 ] as const) {
   test(
-    `at ${width} px nothing on the stage overlaps, and commands and tabs are in one row`,
+    `at ${width} px the stage, the caption and the inspector fit side by side`,
     details,
-    async ({ page }) => {
+    async ({ simulator, page }) => {
       await page.setViewportSize({ width, height: 720 });
-      await page.goto('#/kafka/slow-follower/38');
-      const stage = page.getByTestId('stage');
-      await expect(page.locator('[data-idle]')).toBeVisible();
-      await expect(page.getByRole('button', { name: 'more…' })).toBeVisible();
-      const parked = await stage
-        .getByRole('button', { name: /^The fetch of broker 2/ })
-        .boundingBox();
-      const cell = await stage.getByText('c', { exact: true }).first().boundingBox();
-      const controller = await stage
-        .getByRole('button', { name: /^The controller is running/ })
-        .boundingBox();
-      if (parked === null || cell === null || controller === null) throw new Error('no stage');
-      expect(cell.x + cell.width).toBeLessThan(parked.x);
-      expect(parked.x + parked.width).toBeLessThan(controller.x);
-      expect(await inOneRow(page, 'aside [role="tab"]')).toBe(true);
-      await expect(page.getByRole('button', { name: 'more…' })).toBeInViewport({ ratio: 1 });
+      await simulator.open('#/kafka/slow-follower/38');
+      await simulator.tab('Why');
+      const [stage, caption, inspector] = [
+        await boxOf(simulator.stage),
+        await boxOf(simulator.caption),
+        await boxOf(simulator.inspector),
+      ];
+      expect(stage.bottom).toBeLessThanOrEqual(caption.top);
+      expect(Math.max(stage.right, caption.right)).toBeLessThanOrEqual(inspector.left);
+      const controls = page.getByRole('tab').or(simulator.caption.getByRole('button'));
+      for (const control of await controls.all())
+        await expect(control).toBeInViewport({ ratio: 1 });
+      await expect(simulator.timeline).toBeInViewport({ ratio: 1 });
     },
   );
 }
 
-test('under 1264 px the list lies over the stage, and its button says whether it is open', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1100, height: 720 });
-  await page.goto('#/kafka/slow-follower/38');
-  const button = page.getByRole('button', { name: 'Scenarios', exact: true });
-  await expect(button).toHaveAttribute('aria-expanded', 'false');
-  await button.click();
-  await expect(button).toHaveAttribute('aria-expanded', 'true');
-  await expect(page.getByRole('navigation', { name: 'Scenarios' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(button).toHaveAttribute('aria-expanded', 'false');
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await expect(page.getByRole('navigation', { name: 'Scenarios' })).toBeVisible();
-});
-
-test('on a phone the actions are in two full rows and scenarios are high enough for a thumb', async ({
+test('on a phone the menu has the top bar’s actions, and rows are high enough for a thumb', async ({
+  simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('#/kafka/slow-follower/38');
+  await simulator.open('#/kafka/slow-follower/38');
   await page.getByRole('button', { name: 'More actions' }).click();
-  const actions = await page
-    .locator('header .actions > *')
-    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect));
-  expect(actions.map(({ y }) => y === actions[0]?.y)).toEqual([
-    ...[true, true, true, true],
-    ...[false, false, false, false],
-  ]);
-  expect(Math.max(...actions.map(({ right }) => right))).toBeLessThanOrEqual(390);
-  expect(Math.min(...actions.map(({ height }) => height))).toBeGreaterThanOrEqual(44);
-  // The playhead lies over the tracks, not over the buttons below them.
-  const tops = await page
-    .getByRole('group', { name: /^(Tracks|Beats)$/ })
-    .evaluateAll((layers) => layers.map((layer) => layer.getBoundingClientRect().top));
-  expect(tops).toEqual([tops[0], tops[0]]);
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
-  const row = await page.getByRole('button', { name: /A dead follower/ }).boundingBox();
-  expect(row?.height).toBeGreaterThanOrEqual(44);
-  await page.getByRole('button', { name: /A dead follower/ }).click();
-  await expect(page.getByTestId('title')).toContainText('A dead follower');
+  for (const name of ['Share', 'Present', 'Sandbox']) {
+    const item = page.getByTestId('more-menu').getByRole('button', { name });
+    await expect(item).toBeInViewport({ ratio: 1 });
+    expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);
+  }
+  const row = (await simulator.library()).getByRole('button', { name: /A dead follower/ });
+  expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
+  await row.click();
+  await expect(simulator.title).toContainText('A dead follower');
 });
 
-test('on a portrait tablet the stage is complete, with Why and the commands side by side', async ({
+test('on a portrait tablet the stage, the caption and the timeline are all in view', async ({
+  simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 768, height: 1024 });
-  await page.goto('#/kafka/slow-follower/38');
-  await expect(page.locator('[data-idle]')).toBeVisible();
-  const stage = page.getByTestId('stage');
-  await expect(stage.getByRole('button', { name: /^The fetch of broker 2/ })).toBeInViewport();
-  const [panel, play] = await Promise.all([
-    page.locator('aside').boundingBox(),
-    page.getByTestId('sandbox-bar').boundingBox(),
-  ]);
-  if (panel === null || play === null) throw new Error('no parts');
-  expect(play.x).toBeGreaterThanOrEqual(panel.x + panel.width);
-  expect(Math.abs(play.y - panel.y)).toBeLessThan(20);
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-  expect(wide).toBe(768);
-  // The transport stays under the thumb.
-  await expect(page.getByRole('group', { name: 'Playback' })).toBeInViewport({ ratio: 1 });
+  await simulator.open('#/kafka/slow-follower/38');
+  for (const part of [
+    simulator.stage,
+    simulator.captionText,
+    page.getByRole('button', { name: 'Play (Space)' }),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await expect(simulator.timeline).toBeInViewport();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(768);
 });
 
 test('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async ({
+  simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('#/minikafka/shrink-recover-fence/4');
-  await page.getByRole('button', { name: 'fetch round' }).click();
+  await simulator.open('#/minikafka/shrink-recover-fence/4');
+  await simulator.press('b');
   const runs = page.getByLabel('Branches of this run');
   await runs.scrollIntoViewIfNeeded();
   await expect(runs).toBeInViewport({ ratio: 1 });
@@ -119,10 +81,12 @@ test('on a phone a branch has its list of runs in the row, and nothing scrolls s
 });
 
 test('what was compared for several brokers is seen whole in the narrow panel', async ({
+  simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('#/minikafka/min-insync/18');
+  await simulator.open('#/minikafka/min-insync/18');
+  await simulator.tab('Why');
   const table = page.getByRole('table', { name: /what it compared/ });
   await expect(table.getByRole('columnheader')).toHaveText(['broker 2', 'broker 3']);
   await expect(table.getByRole('cell')).toHaveCount(6);

@@ -5,6 +5,7 @@ test('Why links to the rule by name, and Back returns to the frame', async ({ si
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower/38');
   const frame = await simulator.frame();
+  await simulator.tab('Why');
   const why = page.getByTestId('why');
   await expect(why).not.toContainText('SH-3');
   await why.getByRole('link', { name: 'ISR shrink' }).click();

@@ -8,7 +8,8 @@ test('the first visit opens the first scenario at a frame worth seeing', async (
   await expect(simulator.sentence).toContainText(
     'acks=all needs 2 in-sync replicas, and the ISR has 1',
   );
-  await expect(simulator.page.getByRole('button', { name: /Play from the start/ })).toBeVisible();
+  await expect(simulator.page.locator('button.primary')).toHaveText(/^Next/);
+  await expect(simulator.inspector).toBeHidden();
 });
 
 test('while a prediction is open neither events nor notes tell what comes', async ({
@@ -22,7 +23,6 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
   await simulator.tab('Notes');
   const notes = page.getByTestId('notes');
   await expect(notes.getByRole('button')).toHaveCount(4);
-  await simulator.tab('Why');
   await page.getByRole('button', { name: '{1, 2}' }).click();
   await simulator.tab('Events');
   await expect(events.getByRole('button')).toHaveCount(11);
@@ -39,19 +39,21 @@ test('the first scenario plays to its end and shows its six facts in order', asy
   await simulator.tab('Events');
   await page.keyboard.press('5');
   const facts: [number, string][] = [
-    [0, 'ISR {1,2}'], // initial ISR: [1, 2]
-    [4, 'ISR {1}'], // after leader-only append: [1]
+    [0, 'In-sync replicas: 1, 2;'], // initial ISR: [1, 2]
+    [4, 'In-sync replicas: 1;'], // after leader-only append: [1]
     [5, 'NOT_ENOUGH_'], // acks=all precheck: NOT_ENOUGH_REPLICAS
-    [7, 'ISR {1,2}'], // after follower catch-up: [1, 2] HW: 1
-    [7, 'HW 1'],
-    [9, 'leader 2'], // promoted leader/epoch: 2 1
+    [7, 'In-sync replicas: 1, 2;'], // after follower catch-up: [1, 2] HW: 1
+    [7, 'High watermark 1'],
+    [9, 'Broker 2 leads'], // promoted leader/epoch: 2 1
     [9, 'epoch 1'],
     [10, 'FENCED_'], // stale request: FENCED_LEADER_EPOCH
   ];
   // What the stage says at each frame while it plays; a question stops it, Space goes on.
   const seen = new Map<number, string>();
+  const described = async (): Promise<string> =>
+    `${await stage.locator('svg.stage').getAttribute('aria-label')} ${await stage.textContent()}`;
   for (let at = await simulator.frame(); ; at = await simulator.frame()) {
-    seen.set(at, await stage.innerText());
+    seen.set(at, await described());
     if (at === 10) break;
     const play = page.getByRole('button', { name: 'Play (Space)' });
     // Playback may stop at the question just after the button was checked.
@@ -64,7 +66,7 @@ test('the first scenario plays to its end and shows its six facts in order', asy
     // A frame that passed too quickly or mid-animation is opened again, since the stage depends only on the frame.
     if (seen.get(frame)?.includes(words) !== true) {
       await simulator.open(`${EXPERIMENT}/${frame}`);
-      seen.set(frame, await stage.innerText());
+      seen.set(frame, await described());
     }
     expect(seen.get(frame), `frame ${frame}`).toContain(words);
   }
@@ -181,10 +183,7 @@ test('why answers for a broker, the high watermark and the ISR, and lets the sel
   simulator,
 }) => {
   await simulator.open(`${EXPERIMENT}/refuse`);
-  await simulator.stage
-    .getByRole('button', { name: /^Broker 2/ })
-    .first()
-    .click();
+  await simulator.inspect(simulator.stage.getByTestId('broker-2'));
   await expect(simulator.sentence).toContainText('Broker 2 is outside the ISR');
   await expect(simulator.why).toContainText('1 > 0');
   await expect(simulator.why).toContainText('Caused by frame 3');
@@ -197,24 +196,20 @@ test('why answers for a broker, the high watermark and the ISR, and lets the sel
 
 test('why says who holds the high watermark back', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/append`);
-  await simulator.stage
-    .getByRole('button', { name: /^High watermark/ })
-    .first()
-    .click();
+  await simulator.stage.getByTestId('high-watermark').press('Enter');
   await expect(simulator.sentence).toContainText('held at 0 by broker 2: LEO 0');
 });
 
 test('a prediction is judged by the model and shown', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/refuse`);
-  const card = simulator.why.locator('section');
+  const card = simulator.page.locator('#prediction');
   await card.getByRole('button', { name: '{1}', exact: true }).click();
   await expect(card).toContainText('The model says {1, 2}');
-  const see = card.getByRole('button', { name: 'See it happen' });
+  const see = simulator.caption.getByRole('button', { name: 'Next' });
   await expect(see).toBeFocused();
   await card.getByRole('button', { name: 'Ask again' }).click();
   await expect(card.getByRole('button').first()).toBeFocused();
   await card.getByRole('button', { name: '{1}', exact: true }).click();
   await see.click();
-  await simulator.idle();
-  await expect(simulator.stage).toContainText('ISR {1,2}');
+  await expect(simulator.stage.getByTestId('isr')).toHaveAccessibleName(/^In-sync replicas: 1, 2;/);
 });

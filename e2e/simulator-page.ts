@@ -118,6 +118,13 @@ export class SimulatorPage {
     await this.idle();
   }
 
+  /** Opens the action menu of a mark on the stage and chooses Inspect. */
+  async inspect(mark: Locator): Promise<void> {
+    await mark.press('Enter');
+    await this.page.getByRole('menuitem', { name: 'Inspect' }).click();
+    await this.idle();
+  }
+
   async showDetail(level: 'Basic' | 'Internals'): Promise<void> {
     await this.page.getByRole('button', { name: level, exact: true }).click();
     await this.idle();

@@ -38,7 +38,10 @@ async function metric(simulator: SimulatorPage, name: string): Promise<string> {
 test('a key and a button switch the view, and the URL carries it', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/leader-crash/21');
-  await expect(page.getByRole('button', { name: 'Stage' })).toHaveAttribute('aria-pressed', 'true');
+  await simulator.more('Space-time view');
+  await expect(diagram(simulator)).toBeVisible();
+  await page.keyboard.press('s');
+  await expect(diagram(simulator)).toBeHidden();
   await page.keyboard.press('s');
   await expect(diagram(simulator)).toBeVisible();
   await simulator.expectHash(`#/kafka/leader-crash/21${VIEW}`);
@@ -132,13 +135,14 @@ test('an open prediction leaves what comes blank, in space-time and on the timel
   const { page } = simulator;
   await openSpaceTime(simulator, 'kafka/slow-follower/before');
   const asked = await simulator.frame();
-  await expect(page.getByRole('heading', { name: 'Predict before you go on' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Predict before you go on' })).toBeVisible();
   const shown = await words(simulator).innerText();
   expect(shown).toContain(`Frame ${asked},`);
   expect(shown).not.toContain(`Frame ${asked + 1},`);
   expect(shown).not.toContain('AlterPartition');
-  const tracks = page.getByRole('group', { name: 'Tracks' });
-  const marksWhileAsked = await tracks.getByRole('img').count();
+  const hiddenFrom = async (): Promise<number> =>
+    (await page.getByTestId('timeline-hidden').boundingBox())?.x ?? 0;
+  const hiddenWhileAsked = await hiddenFrom();
   await page.locator('.choices').getByRole('button', { name: '3', exact: true }).click();
   await expect(words(simulator)).toContainText(`Frame ${asked + 1},`);
   await expect(words(simulator)).toContainText('AlterPartition');
@@ -177,9 +181,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
         ground: getComputedStyle(document.querySelector('.space-time-view') ?? document.body)
           .getPropertyValue('--bg')
           .trim(),
-        others: [...document.querySelectorAll('header, aside, footer, nav')].filter(
-          (element) => element.getClientRects().length > 0,
-        ).length,
+        others: [
+          ...document.querySelectorAll('header, [data-testid="caption"], [data-timeline], .switch'),
+        ].filter((element) => element.getClientRects().length > 0).length,
       }));
       expect(paper).toEqual({ body: 'rgb(255, 255, 255)', ground: '#fff', others: 0 });
       await expect(diagram(simulator)).toBeVisible();
@@ -238,7 +242,7 @@ test('on a phone time runs downwards, a tap goes there, and the sentence stays',
   await page.mouse.click(box.x + 118, box.y + 74);
   await simulator.idle();
   expect(await simulator.frame()).toBeLessThan(low);
-  await expect(page.locator('.spoken-for')).toBeInViewport();
+  await expect(simulator.captionText).toBeInViewport();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(wide).toBeLessThanOrEqual(390);
 });

@@ -13,21 +13,45 @@ async function cutOff(part: Locator): Promise<number> {
   return await part.evaluate((node) => node.scrollWidth - node.clientWidth);
 }
 
-test('narration and question are spoken, and in view on a phone', async ({ simulator, page }) => {
+for (const height of [844, 664]) {
+  test(`on a phone ${height} px high, the stage stays in view through a question`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 390, height });
+    await simulator.open(ASKED);
+    await expect(page.getByTestId('spoken')).toContainText(
+      /goes on where it stopped.*What does broker 1 answer/s,
+    );
+    await expect(simulator.captionText).toContainText('goes on where it stopped');
+    const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
+    await expect(choice).toBeInViewport({ ratio: 1 });
+    const stage = await boxOf(simulator.stage);
+    expect(stage.top).toBeGreaterThan(0);
+    const asked = await simulator.frame();
+    await choice.click();
+    await simulator.caption.getByRole('button', { name: 'Next' }).click();
+    await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
+    expect(await boxOf(simulator.stage)).toEqual(stage);
+    await expect(simulator.captionText).toBeInViewport();
+  });
+}
+
+test('on a phone the inspector is a sheet between the stage and the buttons', async ({
+  simulator,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open(ASKED);
-  await expect(page.getByTestId('spoken')).toContainText(
-    /goes on where it stopped.*What does broker 1 answer/s,
-  );
-  const told = page.getByRole('region', { name: 'About this frame' });
-  await expect(told.getByText('goes on where it stopped')).toBeInViewport({ ratio: 1 });
-  await expect(told.getByRole('button')).toBeInViewport({ ratio: 1 });
-  expect(await violations(page)).toEqual([]);
   await simulator.tab('Events');
-  await told.getByRole('button').click();
-  const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
-  await expect(choice).toBeFocused();
-  await expect(choice).toBeInViewport({ ratio: 1 });
+  await expect(simulator.inspector).toBeInViewport({ ratio: 1 });
+  await expect(simulator.stage).toBeInViewport({ ratio: 0.7 });
+  await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport({
+    ratio: 1,
+  });
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
+  await expect(page.locator('.choices')).toBeVisible();
 });
 
 test('the first visit shows its choices whole', async ({ simulator, page }) => {
@@ -37,36 +61,38 @@ test('the first visit shows its choices whole', async ({ simulator, page }) => {
 
 test('the list has a dot for each step', async ({ simulator, page }) => {
   await simulator.open('#/kafka/leader-crash/elected');
+  await simulator.library();
   await expect(page.locator('.pips')).toHaveText('9 of 19');
   await expect(page.locator('.pips i')).toHaveCount(19);
 });
 
 test('the next event is revealed only after the prediction', async ({ simulator, page }) => {
   await simulator.open(ASKED);
-  await simulator.tab('Next');
-  await expect(page.getByTestId('next')).toContainText('once you have predicted');
-  await expect(page.locator('footer')).not.toContainText('arrives at');
-  await simulator.tab('Why');
+  await simulator.showDetail('Internals');
+  await simulator.tab('Upcoming');
+  await expect(page.getByTestId('next')).toContainText('Answer the question');
+  await expect(page.getByTestId('timeline-area')).not.toContainText('arrives at');
   await page.getByRole('button', { name: 'acknowledged', exact: true }).click();
-  await expect(page.locator('footer')).toContainText('arrives at');
+  await expect(page.getByTestId('timeline-area')).toContainText('arrives at');
 });
 
-test('run until, the branches and the view switch share one row', async ({ simulator, page }) => {
+test('the sandbox bar takes one row, and the branches stay in view', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open(ASKED);
   for (const number of [1, 2, 3]) {
     await simulator.press('b');
     await expect(simulator.title).toContainText(`Branch ${number}`);
   }
-  const runs = await boxOf(page.getByLabel('Branches of this run'));
-  const views = await boxOf(page.getByRole('group', { name: 'View', exact: true }));
-  expect(runs.right).toBeLessThan(views.left);
-  expect((await boxOf(page.getByTestId('run-until'))).height).toBeLessThan(36);
-  expect(await cutOff(page.getByTestId('run-until'))).toBe(0);
+  await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
+  expect((await boxOf(page.getByTestId('sandbox-bar'))).height).toBeLessThan(48);
+  expect(await cutOff(page.getByTestId('sandbox-bar'))).toBe(0);
 });
 
 test('a click outside a message dismisses it', async ({ simulator, page }) => {
   await simulator.open(ASKED);
-  await page.getByRole('button', { name: 'Branch here' }).click();
+  await simulator.more('Branch here');
   const message = page.getByTestId('message');
   await message.getByText('A branch starts').click();
   await expect(message).not.toBeEmpty();
@@ -76,12 +102,12 @@ test('a click outside a message dismisses it', async ({ simulator, page }) => {
 
 test('a message leaves the stage in sight', async ({ simulator, page }) => {
   await simulator.open(ASKED);
-  await page.getByRole('button', { name: 'Branch here' }).click();
+  await simulator.more('Branch here');
   const message = page.getByTestId('message').locator('div');
   for (const width of [1280, 1024]) {
     await page.setViewportSize({ width, height: 720 });
     await expect
-      .poll(async () => (await boxOf(message)).left - (await boxOf(simulator.stage)).right)
+      .poll(async () => (await boxOf(simulator.stage)).top - (await boxOf(message)).bottom)
       .toBeGreaterThanOrEqual(0);
   }
 });
@@ -89,12 +115,12 @@ test('a message leaves the stage in sight', async ({ simulator, page }) => {
 test('on a phone the links to the reference pages form two even rows', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('#/questions');
-  const links = page.getByRole('navigation', { name: 'Learn' }).getByRole('link');
-  await expect(links).toHaveCount(6);
+  const links = page.getByRole('navigation', { name: 'Reference pages' }).getByRole('link');
+  await expect(links).toHaveCount(7);
   const tops = await links.evaluateAll((all) =>
     all.map((link) => link.getBoundingClientRect().top),
   );
-  expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(3);
+  expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(4);
 });
 
 test('describe has two lines, which scroll or wrap in the panel', async ({ simulator, page }) => {
@@ -111,7 +137,7 @@ test('describe has two lines, which scroll or wrap in the panel', async ({ simul
   expect(await simulator.frame()).toBe(76);
 });
 
-test('broken invariants do not truncate the title', async ({ simulator, page }) => {
+test('the top bar has room for the whole title', async ({ simulator, page }) => {
   await simulator.open('#/kafka/two-rounds/76');
   for (const width of [1280, 1200, 1024]) {
     await page.setViewportSize({ width, height: 720 });
@@ -121,7 +147,7 @@ test('broken invariants do not truncate the title', async ({ simulator, page }) 
 
 test('the notes keep the current step in view', async ({ page, simulator }) => {
   await simulator.open('#/kafka/frozen-leader/0');
-  await page.getByRole('tab', { name: 'Notes' }).click();
+  await simulator.tab('Notes');
   await simulator.press('End');
   await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
 });
@@ -137,7 +163,7 @@ test('on a phone a message covers neither stage nor timeline', async ({ simulato
 test('on a phone the ring of every message is whole', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/kafka/a-late-answer/24');
-  const messages = page.getByRole('group', { name: 'Messages on their way' }).getByRole('button');
+  const messages = simulator.stage.locator('[role="button"][data-testid="message"]');
   await expect(messages).not.toHaveCount(0);
   for (const message of await messages.all()) {
     await message.focus();

@@ -194,7 +194,7 @@
       padding: 0;
     }
   }
-  @media (width < 760px) {
+  @media (width < 900px) {
     header {
       flex-wrap: wrap;
       padding: 4px 8px 0;
@@ -213,7 +213,7 @@
       order: 3;
       flex: 1 0 100%;
       display: grid;
-      grid-template-columns: repeat(3, 1fr);
+      grid-template-columns: repeat(4, 1fr);
       gap: 0;
     }
     nav a {
@@ -223,6 +223,10 @@
       min-height: 44px;
       line-height: 1.25;
       text-align: center;
+    }
+    /* The longest title. */
+    nav a:first-child {
+      grid-column: span 2;
     }
     main {
       padding: 14px 14px 40px;

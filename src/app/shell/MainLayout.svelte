@@ -35,6 +35,7 @@
   const inSpaceTime = $derived(view.current === 'space-time');
   /** The frames that the space-time view shows. */
   let shown = $state.raw<{ readonly from: number; readonly to: number } | null>(null);
+  let below = $state<HTMLElement>();
   let width = $state(704);
   let height = $state(390);
   const stackedHeight = $derived(
@@ -70,12 +71,14 @@
 {#snippet prompt(context: Snippet)}
   {#if tools.module !== null && run !== null}
     {#if predictions.question !== null}
-      <tools.module.Prediction
-        question={predictions.question}
-        language={run.language}
-        {context}
-        nextButtonId="next-button"
-      />
+      {#key predictions.question}
+        <tools.module.Prediction
+          question={predictions.question}
+          language={run.language}
+          {context}
+          nextButtonId="next-button"
+        />
+      {/key}
     {:else if task !== null}
       <tools.module.ExerciseTask exercise={task} {context} onstop={exercise.stop} />
     {/if}
@@ -116,7 +119,7 @@
   {#if tools.module !== null}<tools.module.UpcomingBar />{/if}
 {/snippet}
 
-<main class:inspecting={inspector.isOpen} {@attach loadTools}>
+<main class:inspecting={inspector.isOpen} class:exercising={task !== null} {@attach loadTools}>
   <div class="top">
     {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
     {#if tools.module !== null}<tools.module.BranchNotice />{/if}
@@ -141,11 +144,12 @@
     </div>
     {#if !stacked.current}{@render viewSwitch()}{/if}
   </section>
-  <div class="below">
+  <div class="below" bind:this={below}>
     <div class="caption">
       <Caption
         prompt={hasPrompt ? prompt : undefined}
         collapsed={inspector.isOpen}
+        onstep={() => below?.scrollTo(0, 0)}
         onwhy={() => {
           inspector.enter('why');
         }}
@@ -235,8 +239,9 @@
         'timeline timeline' auto
         / minmax(0, 1fr) auto;
     }
-    /* A narrower caption needs more lines. */
-    main.inspecting {
+    /* A narrower caption needs more lines, and so does an exercise's task. */
+    main.inspecting,
+    main.exercising {
       --caption-height: 148px;
     }
     .top {
@@ -263,6 +268,10 @@
       position: absolute;
       right: 24px;
       bottom: 12px;
+    }
+    /* The diagram fills that corner, but its toolbar has room. */
+    .switch.space-time {
+      inset: 3px auto auto 240px;
     }
     /* The parts that change with every frame get opaque layers, so that the rest is not repainted. */
     .caption,
@@ -303,7 +312,10 @@
       overflow-y: auto;
       background: var(--surface);
       /* Keeps a focused answer clear of the caption's buttons. */
-      scroll-padding-bottom: 110px;
+      scroll-padding-bottom: 60px;
+    }
+    .below:has(:global(.alert)) {
+      scroll-padding-bottom: 114px;
     }
     .caption {
       flex: none;

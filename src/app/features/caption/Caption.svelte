@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
   import { foreign } from '../../../i18n/format';
   import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
@@ -13,10 +14,12 @@
     readonly prompt?: Snippet<[Snippet]> | undefined;
     /** Shows only the buttons, while a sheet takes the place of the text. */
     readonly collapsed: boolean;
+    /** Called when Back or Next is pressed. */
+    readonly onstep: () => void;
     readonly onwhy: () => void;
     readonly oninvariants: () => void;
   }
-  const { prompt, collapsed, onwhy, oninvariants }: Props = $props();
+  const { prompt, collapsed, onstep, onwhy, oninvariants }: Props = $props();
   const { session, player, narrative } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
@@ -31,6 +34,13 @@
   const atStart = $derived(session.position === 0);
   const atEnd = $derived(session.position >= session.lastFrame);
   const { lostValues, violatedSoFar } = $derived(narrative);
+
+  /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
+  function scrollToTop(narration: string | null): Attachment {
+    return (node) => {
+      if (narration !== null) node.scrollTop = 0;
+    };
+  }
 </script>
 
 {#snippet context()}
@@ -47,7 +57,7 @@
 >
   <!-- The caption's height is fixed, so that the stage never moves. A text that is too long scrolls, also by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="text" tabindex="0">
+  <div class="text" tabindex="0" {@attach scrollToTop(narrative.narration)}>
     {#if prompt !== undefined}
       {@render prompt(context)}
     {:else if text !== ''}
@@ -79,6 +89,7 @@
         type="button"
         aria-disabled={atStart}
         onclick={() => {
+          onstep();
           player.lessonStep(-1);
         }}><span aria-hidden="true">‹</span> {t().backButton}</button
       >
@@ -88,6 +99,7 @@
         class:primary={!atEnd}
         aria-disabled={atEnd}
         onclick={() => {
+          onstep();
           if (!atEnd) player.playToNextStep();
         }}>{t().nextButton} <span aria-hidden="true">›</span></button
       >

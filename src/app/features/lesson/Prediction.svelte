@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
   import { misconceptions } from '../../../lessons/misconceptions';
@@ -31,12 +31,24 @@
     button?.focus({ preventScroll: true });
     card?.scrollIntoView({ block: 'nearest' });
   }
+
+  /** In a low caption, the answers may be below its edge. A page that scrolls as a whole stays where it is. */
+  function revealAnswers(node: HTMLElement): (() => void) | undefined {
+    if (nextButtonId === undefined || untrack(() => player.dragging)) return undefined;
+    const request = requestAnimationFrame(() => {
+      if (document.documentElement.scrollHeight <= innerHeight)
+        node.scrollIntoView({ block: 'nearest' });
+    });
+    return () => {
+      cancelAnimationFrame(request);
+    };
+  }
 </script>
 
 <section id="prediction" aria-label={t().predictionRegion} bind:this={card}>
   {#if chosen === null}
     {@render context?.()}
-    <div class="question">
+    <div class="question" {@attach revealAnswers}>
       <h2>
         <span class="lead">{t().predictLead}</span>
         <span lang={foreign(language)}>{question.ask}</span>

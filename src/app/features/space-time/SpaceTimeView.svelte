@@ -25,7 +25,9 @@
   const { session, player, selector, predictions, view } = getRunContext();
 
   const pages = new SpaceTimePages(session);
-  const scale = $derived(stageScale({ width, height, phone }));
+  /** The diagram's smallest type is 11 units, and no text may be smaller than 13 px. */
+  const MIN_SCALE = 1.19;
+  const scale = $derived(Math.max(MIN_SCALE, stageScale({ width, height, phone })));
   /** The buttons stand above the picture on a phone, on a desk beside its axis. */
   const BAR = 52;
   const size = $derived({
@@ -197,10 +199,9 @@
       overflow: visible;
     }
     :global(.page:has(.space-time-view) > *:not(main)),
-    :global(.page:has(.space-time-view) nav),
-    :global(.page:has(.space-time-view) aside),
-    :global(.page:has(.space-time-view) .strip) {
-      display: none;
+    :global(.page:has(.space-time-view) main > :not(.picture)),
+    :global(.page:has(.space-time-view) .switch) {
+      display: none !important;
     }
     :global(html:has(.space-time-view)),
     :global(html:has(.space-time-view) body) {
@@ -208,12 +209,14 @@
       background: #fff;
     }
     :global(.page:has(.space-time-view) main),
-    :global(.page:has(.space-time-view) .middle),
+    :global(.page:has(.space-time-view) .picture),
     :global(.page:has(.space-time-view) .stage) {
-      display: block;
+      display: block !important;
       height: auto !important;
-      overflow: visible;
-      contain: none;
+      max-height: none !important;
+      overflow: visible !important;
+      contain: none !important;
+      background: none !important;
     }
     .space-time-view {
       height: auto;
