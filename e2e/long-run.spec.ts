@@ -35,7 +35,6 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   for (let step = 0; step < 12; step += 1) {
     await simulator.press('ArrowLeft');
     const offset = (await beside.innerText()).replace('HW ', '');
-    const [offset] = /\d+/.exec(await beside.innerText()) ?? [];
     await expect(simulator.stage.getByTestId('high-watermark')).toHaveAccessibleName(
       new RegExp(`^High watermark ${offset}:`),
     );

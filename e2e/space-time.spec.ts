@@ -140,9 +140,8 @@ test('an open prediction leaves what comes blank, in space-time and on the timel
   expect(shown).toContain(`Frame ${asked},`);
   expect(shown).not.toContain(`Frame ${asked + 1},`);
   expect(shown).not.toContain('AlterPartition');
-  const hiddenFrom = async (): Promise<number> =>
-    (await page.getByTestId('timeline-hidden').boundingBox())?.x ?? 0;
-  const hiddenWhileAsked = await hiddenFrom();
+  const tracks = page.getByRole('group', { name: 'Tracks' });
+  const marksWhileAsked = await tracks.getByRole('img').count();
   await page.locator('.choices').getByRole('button', { name: '3', exact: true }).click();
   await expect(words(simulator)).toContainText(`Frame ${asked + 1},`);
   await expect(words(simulator)).toContainText('AlterPartition');
