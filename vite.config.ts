@@ -91,7 +91,7 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts', 'compatibility/*.test.ts'],
+    include: ['src/**/*.test.ts', 'compatibility/*.test.ts', 'scripts/**/*.test.ts'],
     setupFiles: ['vite/test-setup.ts'],
     // Loading the models and scenarios again for each file would take as long as the tests themselves.
     isolate: false,

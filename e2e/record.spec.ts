@@ -1,12 +1,4 @@
-import {
-  copyFileSync,
-  cpSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -208,27 +200,27 @@ test('a wrong name or option is explained', async () => {
   expect(size.text).toContain('width is 641; it has to be even');
 });
 
-test('the stage at every step of every scenario matches its screenshot', async () => {
-  test.setTimeout(600_000);
+test('the stage matches its reference screenshots', async () => {
+  test.setTimeout(300_000);
   expectSuccess(await record(['--check']));
 });
 
-test('a screenshot that differs is named, and the difference is written as an image', async () => {
-  // Two scenarios with the same number of steps, each with the other's screenshots.
-  for (const [one, other] of [
-    ['shrink-recover-fence', 'two-clocks'],
-    ['two-clocks', 'shrink-recover-fence'],
-  ]) {
-    copyFileSync(`e2e/pictures/${other}.png`, join(folder, `${one}.png`));
-  }
-  const names = ['shrink-recover-fence', 'two-clocks'];
-  const { code, text } = await record([...names, '--check', '--pictures', folder]);
+test('--update adds a reference for a scenario that has none, and a difference is reported', async () => {
+  const list = join(folder, 'references.json');
+  const args = ['two-clocks', '--check', '--pictures', folder];
+  writeFileSync(list, '[]');
+  const missing = await record(args);
+  expect(missing.code).toBe(1);
+  expect(missing.text).toContain('two-clocks has no reference screenshot');
+
+  expectSuccess(await record([...args, '--update']));
+  expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
+  expectSuccess(await record(args));
+
+  writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
+  const { code, text } = await record(args);
   expect(code).toBe(1);
-  expect(text).toContain('14 beats of 2 scenarios, 14 differ');
-  const [, image] = /two-clocks, beat “.+”: \d+ pixels, see (\S+)/.exec(text) ?? [];
-  expect(
-    readFileSync(image ?? '')
-      .subarray(1, 4)
-      .toString(),
-  ).toBe('PNG');
+  expect(text).toContain('Screenshots compared: 1, different: 1');
+  const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
+  expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
 });

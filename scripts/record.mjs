@@ -1,6 +1,6 @@
 // npm run record -- --help: films of scenarios from the built page, the same every time.
 import { fileURLToPath } from 'node:url';
-import { checkPictures } from './record/check.mjs';
+import { checkScreenshots } from './record/check.mjs';
 import { recordScenarios } from './record/video.mjs';
 import { recordLive } from './record/live/record-live.mjs';
 import { optionsOf, USAGE } from './record/options.mjs';
@@ -35,11 +35,11 @@ async function main(args) {
       await recordScenarios(site, options, stop.signal);
       return 0;
     }
-    const differences = await checkPictures(site, options, stop.signal);
+    const differences = await checkScreenshots(site, options, stop.signal);
     for (const line of differences) console.error(line);
     if (differences.length === 0) return 0;
     console.error(
-      `\nIf that is meant: npm run record -- --check --update, then look at the pictures.`,
+      '\nIf the change is intended, run npm run record -- --check --update and look at the new screenshots.',
     );
     return 1;
   } catch (error) {

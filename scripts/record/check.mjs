@@ -1,80 +1,111 @@
-// Compares the stage at every beat of every scenario with the pictures in e2e/pictures, one sheet for each scenario.
+// Compares the stage with the reference screenshots that e2e/pictures/references.json lists.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { scenariosOf } from './video.mjs';
+import { PNG } from 'pngjs';
+import { importTypeScript } from '../typescript.mjs';
 import { openStage } from './stage.mjs';
-import { differenceOf, sheetOf, tileOf, tilesOf } from './tile.mjs';
+import { scenariosOf } from './video.mjs';
 
-/**
- * Fewer pixels than these are the same picture. A mark that is moved, gone or of another colour has many more; other
- * hinting and contrast of letters have none. A single digit may have fewer: numbers are compared as golden texts.
- */
-const FEWEST = 6;
-/** The smallest room; its upper two thirds are the stage, of which a picture of half the size is taken. */
-const VIEW = { width: 1280, height: 720, theme: 'light' };
-const STAGE = { x: 0, y: 0, width: 1280, height: 480, scale: 0.5 };
-/** Pages at a time. */
-const PAGES = 2;
+const LIST = 'references.json';
+const DEFAULT_FOLDER = 'e2e/pictures';
+const REPORTS = 'reports/pictures';
+/** The size of the stage in a laptop's window. */
+const SIZE = { width: 1366, height: 520 };
 
-/**
- * Checks what the options name, or with `update` writes the pictures anew. Answers the differences, a line each; they
- * are also written as images to reports/pictures: before, now, difference.
- */
-export async function checkPictures(site, options, signal) {
+/** Checks the references of the scenarios that the options name, or retakes them. Returns one line per problem. */
+export async function checkScreenshots(site, options, signal) {
   const folder = resolve(site.root, options.pictures);
-  const reports = resolve(site.root, 'reports/pictures');
+  // A folder that has no list of its own starts with the repository's.
+  const listFile = resolve(
+    site.root,
+    existsSync(`${folder}/${LIST}`) ? folder : DEFAULT_FOLDER,
+    LIST,
+  );
+  const listed = JSON.parse(readFileSync(listFile, 'utf8'));
+  const stage = await openStage(site, { ...SIZE, theme: 'light' });
+  try {
+    const ids = scenariosOf(await stage.catalogue(), options);
+    const unlisted = ids.filter(
+      (id) => options.scenarios.includes(id) && !listed.some(({ scenario }) => scenario === id),
+    );
+    if (options.update) {
+      for (const id of unlisted) listed.push(await newReference(stage, id));
+    }
+    // Without a filter, a reference whose scenario no longer exists must fail instead of being skipped.
+    const isFiltered = options.scenarios.length > 0 || options.model !== null;
+    const references = listed.filter(({ scenario }) => !isFiltered || ids.includes(scenario));
+    const screenshots = [];
+    for (const reference of references) {
+      signal.throwIfAborted();
+      screenshots.push({ name: reference.name, png: await screenshotOf(stage, reference) });
+    }
+    if (options.update) {
+      mkdirSync(folder, { recursive: true });
+      for (const { name, png } of screenshots)
+        writeFileSync(`${folder}/${name}.png`, encode(decode(png)));
+      writeFileSync(`${folder}/${LIST}`, `${JSON.stringify(listed, null, 2)}\n`);
+      console.log(`Screenshots written to ${options.pictures}: ${screenshots.length}`);
+      return [];
+    }
+    const differences = await compareAll(screenshots, folder, resolve(site.root, REPORTS));
+    console.log(`Screenshots compared: ${screenshots.length}, different: ${differences.length}`);
+    return [
+      ...unlisted.map(
+        (id) => `${id} has no reference screenshot. Add one with --check --update ${id}`,
+      ),
+      ...differences,
+    ];
+  } finally {
+    await stage.close();
+  }
+}
+
+/** A scenario's first reference shows the answer to its first question, or else its last frame. */
+async function newReference(stage, id) {
+  const { questions, frames } = await stage.open(id);
+  return { name: id, scenario: id, position: questions[0]?.answeredAt ?? frames.length - 1 };
+}
+
+async function screenshotOf(stage, { name, scenario, position, level = 'basic', theme = 'light' }) {
+  try {
+    await stage.setTheme(theme);
+    await stage.open(scenario);
+    return Buffer.from(await stage.stageOnly({ position, level }), 'base64');
+  } catch (error) {
+    throw new Error(`${name} (${scenario}, position ${position}): ${error.message}`, {
+      cause: error,
+    });
+  }
+}
+
+async function compareAll(screenshots, folder, reports) {
+  const { compareImages } = await importTypeScript('scripts/record/compare-images.ts');
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
-  mkdirSync(folder, { recursive: true });
-  const stages = await Promise.all(Array.from({ length: PAGES }, () => openStage(site, VIEW)));
-  const queue = scenariosOf(await stages[0].catalogue(), options);
-  const total = queue.length;
-  const lines = [];
-  let pictures = 0;
-  const work = async (stage) => {
-    for (let id = queue.shift(); id !== undefined; id = queue.shift()) {
-      signal.throwIfAborted();
-      const { labels, tiles } = await tilesOfScenario(stage, id);
-      pictures += tiles.length;
-      const file = `${folder}/${id}.png`;
-      if (options.update) writeFileSync(file, sheetOf(tiles));
-      else lines.push(...compare({ id, labels, tiles, file, reports }));
-    }
-  };
-  await Promise.all(stages.map(work));
-  await Promise.all(stages.map((stage) => stage.close()));
-  console.log(
-    options.update
-      ? `${pictures} beats of ${total} scenarios are in ${options.pictures} now`
-      : `${pictures} beats of ${total} scenarios, ${lines.length} differ`,
-  );
-  return lines.sort();
-}
-
-async function tilesOfScenario(stage, id) {
-  const { beats } = await stage.open(id);
-  const tiles = [];
-  for (const { frame, label } of beats) {
-    const shown = { position: frame, words: { kind: 'silent' }, foldMs: null };
-    const picture = await stage.picture(shown, STAGE).catch((error) => {
-      throw new Error(`${id}, beat ${label}, frame ${frame}: ${error.message}`, { cause: error });
-    });
-    tiles.push(tileOf(picture));
-  }
-  return { labels: beats.map(({ label }) => label), tiles };
-}
-
-function compare({ id, labels, tiles, file, reports }) {
-  if (!existsSync(file)) return [`${id}: there is no ${file}`];
-  const known = tilesOf(readFileSync(file));
-  if (known.length !== tiles.length) {
-    return [`${id}: ${tiles.length} beats, but ${known.length} in ${file}`];
-  }
-  return tiles.flatMap((tile, at) => {
-    const { tile: difference, count } = differenceOf(known[at], tile);
-    if (count < FEWEST) return [];
-    const name = `${id}-${at + 1}.png`;
-    writeFileSync(`${reports}/${name}`, sheetOf([known[at], tile, difference]));
-    return [`${id}, beat “${labels[at]}”: ${count} pixels, see reports/pictures/${name}`];
+  return screenshots.flatMap(({ name, png }) => {
+    const file = `${folder}/${name}.png`;
+    if (!existsSync(file)) return [`${name}: ${file} is missing`];
+    const [reference, actual] = [decode(readFileSync(file)), decode(png)];
+    if (reference.data.equals(actual.data)) return [];
+    const { matches, count, image } = compareImages(reference, actual);
+    if (matches) return [];
+    const data = Buffer.concat([reference.data, actual.data, image.data]);
+    writeFileSync(
+      `${reports}/${name}.png`,
+      encode({ width: image.width, height: image.height * 3, data }),
+    );
+    return [`${name}: ${count} pixels differ, see ${REPORTS}/${name}.png`];
   });
+}
+
+function decode(png) {
+  return PNG.sync.read(png);
+}
+
+/** RGB without filters, which is the smallest form for flat colours. */
+function encode({ width, height, data }) {
+  return PNG.sync.write(
+    { width, height, data },
+    { colorType: 2, filterType: 0, deflateStrategy: 0 },
+  );
 }

@@ -15,8 +15,8 @@ export const USAGE = `npm run record -- [SCENARIO...] [options]: films of scenar
   --format NAME     ${FORMATS.join(', ')} (webm)
   --out DIR         where to (films)
   --live FILE       records what a script does on the page, such as e2e/videos/first-look.mjs; can be given again
-  --check           films nothing: compares the stage at every beat with e2e/pictures
-  --update          with --check: takes the pictures as they are now
+  --check           records nothing: compares the stage with the screenshots in e2e/pictures
+  --update          with --check: retakes the screenshots, and adds one for a named scenario that has none
   --pictures DIR    with --check: another folder than e2e/pictures
   --seconds N       only the first N seconds of each film
   --built DIR       films the page that is built there instead of building it`;

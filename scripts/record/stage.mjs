@@ -24,6 +24,12 @@ export async function openStage(site, { width, height, theme }) {
   await page.waitForSelector('[data-idle="true"]');
   await waitForFonts(page);
   const cdp = await context.newCDPSession(page);
+  const capture = async () => {
+    const [problem] = problems;
+    if (problem !== undefined) throw new Error(problem);
+    const options = { format: 'png', optimizeForSpeed: true };
+    return (await cdp.send('Page.captureScreenshot', options)).data;
+  };
   return {
     catalogue: () => page.evaluate(() => window.isrscopeFilm.catalogue()),
     /** Opens a scenario; answers its script. */
@@ -32,14 +38,17 @@ export async function openStage(site, { width, height, theme }) {
       await page.waitForSelector('[data-idle="true"]');
       return script;
     },
-    /** One picture as PNG, base64: the whole of it, or `clip`. Throws what the page throws. */
-    picture: async (shown, clip = undefined) => {
+    /** A video frame as a PNG in base64. Throws what the page throws. */
+    picture: async (shown) => {
       await page.evaluate((wanted) => window.isrscopeFilm.show(wanted), shown);
-      const [problem] = problems;
-      if (problem !== undefined) throw new Error(problem);
-      const options = { format: 'png', optimizeForSpeed: true, ...(clip && { clip }) };
-      return (await cdp.send('Page.captureScreenshot', options)).data;
+      return await capture();
     },
+    /** Like `picture`, but the stage fills the window. */
+    stageOnly: async (view) => {
+      await page.evaluate((wanted) => window.isrscopeFilm.showStage(wanted), view);
+      return await capture();
+    },
+    setTheme: (colorScheme) => page.emulateMedia({ colorScheme }),
     front: () => page.bringToFront(),
     close: () => context.close(),
   };

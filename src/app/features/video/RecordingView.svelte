@@ -1,5 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { INTERNALS } from '../../../core/internals';
+  import Stage from '../stage/Stage.svelte';
   import { stageArea } from './layout/stage-area';
   import { stageColumns } from '../stage/layout/columns';
   import { Recording } from './recording.svelte';
@@ -9,15 +11,19 @@
 
   /** A page that is filmed: its window is one picture of the film. */
   const { session } = getRunContext();
-  const film = new Recording(session);
+  const film = new Recording(session, fit);
 
   let width = $state(0);
   let height = $state(0);
 
+  async function fit(): Promise<void> {
+    const area = film.stageLevel === null ? stageArea({ width, height }) : { width, height };
+    await session.fit((brokers) => stageColumns({ ...area, brokers }));
+  }
+
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = stageArea({ width, height });
-    void session.fit((brokers) => stageColumns({ ...room, brokers }));
+    void fit();
   }
 
   onMount(() => {
@@ -33,7 +39,16 @@
   data-ready={film.script === null ? undefined : 'true'}
   {@attach observeSize(resized)}
 >
-  {#if width > 0}
+  {#if film.stageLevel !== null && session.moment !== null}
+    <Stage
+      moment={session.moment}
+      {width}
+      {height}
+      internals={film.stageLevel === 'internals' ? INTERNALS : (session.run?.internals ?? [])}
+      selection={{ kind: 'frame' }}
+      onselect={() => undefined}
+    />
+  {:else if width > 0}
     <VideoFrame
       run={session.run}
       moment={session.moment}

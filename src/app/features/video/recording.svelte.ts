@@ -3,21 +3,24 @@ import type { Catalogue } from '../../../worker/protocol';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { scriptOfRun } from './script-of-run';
+import type { DetailLevel } from '../../run/detail.svelte';
 import type { Session } from '../../run/session.svelte';
-
-/** How long a stage may take to come, and how often one looks for it. */
-const STAGE_MS = 20_000;
-const STEP_MS = 10;
 
 /**
  * The page as a recorder drives it: what is shown follows from the run and the {@link VideoFrameState} it was given last, and
  * from no clock.
  */
 export class Recording {
-  shown = $state.raw<VideoFrameState>({ position: 0, words: { kind: 'title' }, foldMs: null });
+  shown = $state.raw<VideoFrameState>({ position: 0, words: { kind: 'title' } });
+  /** The level at which the stage is shown alone; null for a whole video frame. */
+  stageLevel = $state<DetailLevel | null>(null);
   script = $state.raw<VideoScript | null>(null);
 
-  constructor(private readonly session: Session) {}
+  /** `fit` requests as many offsets as the stage can show now. */
+  constructor(
+    private readonly session: Session,
+    private readonly fit: () => Promise<unknown>,
+  ) {}
 
   /** What there is to film. */
   async catalogue(): Promise<Catalogue> {
@@ -35,20 +38,28 @@ export class Recording {
     return script;
   }
 
-  /** Shows one picture; answers once it stands in the document. Throws when its frame cannot be had. */
+  /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    const { session } = this;
-    await session.seek(shown.position);
-    if (session.position !== shown.position)
-      throw new Error(session.failure?.reason ?? `there is no frame ${shown.position}`);
+    await this.seek(shown.position, null);
     this.shown = shown;
     await tick();
-    // The stage comes by a promise, even when it is here already, and with the first run of a model by the network.
-    for (let waitedMs = 0; waitedMs < STAGE_MS; waitedMs += STEP_MS) {
-      await new Promise((resolve) => setTimeout(resolve, waitedMs === 0 ? 0 : STEP_MS));
-      if (document.querySelector('svg.stage > *') !== null) return;
+  }
+
+  /** Like `show`, but the stage fills the window, at the scale that the page gives it. */
+  async showStage({ position, level }: { position: number; level: DetailLevel }): Promise<void> {
+    await this.seek(position, level);
+    await tick();
+  }
+
+  private async seek(position: number, stageLevel: DetailLevel | null): Promise<void> {
+    const { session } = this;
+    if (stageLevel !== this.stageLevel) {
+      this.stageLevel = stageLevel;
+      await this.fit();
     }
-    throw new Error('the stage did not come');
+    await session.seek(position);
+    if (session.position !== position)
+      throw new Error(session.failure?.reason ?? `there is no frame ${position}`);
   }
 }
 

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { PNG } from 'pngjs';
+import { expect, test } from 'vitest';
+import { compareImages, type Image } from './compare-images';
+
+/**
+ * Each fixture is Chromium's rendering of one lane in the page's fonts. `hinted` has full font hinting, and the others
+ * have none. Its glyphs keep their places, as the stage's `text-rendering: geometricPrecision` ensures.
+ * In the rest, one mark differs from `reference`.
+ */
+function fixture(name: string): Image {
+  return PNG.sync.read(readFileSync(new URL(`fixtures/${name}.png`, import.meta.url)));
+}
+
+const reference = fixture('reference');
+
+test('an image matches itself', () => {
+  expect(compareImages(reference, reference)).toMatchObject({ matches: true, count: 0 });
+});
+
+test('font hinting is tolerated, although it changes hundreds of pixels', () => {
+  const hinted = fixture('hinted');
+  const changed = hinted.data.filter(
+    (value, at) => at % 4 === 0 && Math.abs(value - (reference.data[at] ?? 0)) > 32,
+  );
+  expect(changed.length).toBeGreaterThan(200);
+  expect(compareImages(reference, hinted).matches).toBe(true);
+  expect(compareImages(hinted, reference).matches).toBe(true);
+});
+
+test.each(['pin-moved-3px', 'tick-moved-3px', 'tick-missing', 'pin-recoloured', 'digit-changed'])(
+  '%s is a difference',
+  (name) => {
+    expect(compareImages(reference, fixture(name)).matches).toBe(false);
+    expect(compareImages(fixture(name), reference).matches).toBe(false);
+  },
+);
+
+test('a pale fill, such as that of the ISR, is a difference', () => {
+  const data = Uint8Array.from(reference.data, (value, at) =>
+    at % 4 === 0 && value === 255 ? 235 : value,
+  );
+  expect(compareImages(reference, { ...reference, data }).matches).toBe(false);
+});
+
+test('the difference image marks the moved pin in red, and nothing else', () => {
+  const { image, count } = compareImages(reference, fixture('pin-moved-3px'));
+  const red = Array.from({ length: image.width * image.height }, (_, pixel) => pixel).filter(
+    (pixel) => image.data[pixel * 4 + 1] === 0,
+  );
+  expect(red).toHaveLength(count);
+  // The pin has its centre at (200, 100) and a radius of 12.
+  const distances = red.map((pixel) =>
+    Math.hypot((pixel % image.width) - 200, Math.floor(pixel / image.width) - 100),
+  );
+  expect(Math.max(...distances)).toBeLessThan(18);
+});
+
+test('images of different sizes are rejected', () => {
+  const pixel = { width: 1, height: 1, data: new Uint8Array(4) };
+  expect(() => compareImages(reference, pixel)).toThrow('but the screenshot is 1x1');
+});
