@@ -2,14 +2,16 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
+import { importTypeScript } from '../typescript.mjs';
 
-const { GIFEncoder, applyPalette, quantize } = gifenc;
 /** Viewers slow down whatever is faster. */
 const LEAST_MS = 20;
 
 /** As `openEncoder` of encoder.mjs, for a GIF. Times are in hundredths of a second; what is over goes to the next. */
-export function openGif({ file, fps }) {
-  const gif = GIFEncoder();
+export async function openGif({ file, fps }) {
+  const { gifFrame } = await importTypeScript('src/app/features/video/encoder/gif-frame.ts');
+  const gif = gifenc.GIFEncoder();
+  let before = null;
   const part = `${file}.part`;
   let frames = 0;
   let writtenMs = 0;
@@ -21,8 +23,10 @@ export function openGif({ file, fps }) {
       // Too short to be seen: the next picture takes its time.
       if (delay < LEAST_MS) return Promise.resolve();
       writtenMs += delay;
-      const palette = quantize(data, 256);
-      gif.writeFrame(applyPalette(data, palette), width, height, { palette, delay });
+      const pixels = new Uint32Array(Uint8Array.from(data).buffer);
+      const { indices, options } = gifFrame(before, pixels);
+      before = pixels;
+      gif.writeFrame(indices, width, height, { ...options, delay });
       return Promise.resolve();
     },
     finish: () => {

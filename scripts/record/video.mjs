@@ -64,7 +64,7 @@ async function filmOne({ site, stage, plan, options, out, signal, id, name }) {
   const started = performance.now();
   const encoder =
     options.format === 'gif'
-      ? openGif({ ...options, file })
+      ? await openGif({ ...options, file })
       : await openEncoder(site, { ...options, file, bitrate: plan.bitrateOf(options) });
   let work;
   let frame = 0;

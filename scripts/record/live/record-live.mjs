@@ -55,7 +55,7 @@ async function filmOne({ site, plan, options, out, signal, id, script }) {
   });
   const encoder =
     options.format === 'gif'
-      ? openGif({ ...options, file })
+      ? await openGif({ ...options, file })
       : await openEncoder(site, { ...options, file, bitrate: plan.bitrateOf(options) });
   const progress = liveProgressOf(id, options.fps);
   const started = performance.now();
