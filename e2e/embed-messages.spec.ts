@@ -41,15 +41,7 @@ test('a cross-origin host controls the embed with messages and receives its posi
     'frame',
     'beat',
   ]);
-  expect(first.data['sentence']).toBe(
-    await host.frame.getByTestId('sentence').evaluate((node) =>
-      [...node.childNodes]
-        .filter(({ nodeType }) => nodeType === Node.TEXT_NODE)
-        .map(({ textContent }) => textContent)
-        .join('')
-        .trim(),
-    ),
-  );
+  expect(first.data['sentence']).toBe(await host.frame.getByTestId('sentence').innerText());
   await host.waitForMessage({ type: 'beat', label: 'healthy' });
   // Seek by frame and by step.
   await host.send({ isrscope: 1, type: 'seek', frame: 38 });

@@ -149,7 +149,7 @@ test('axe finds nothing in an embed or in the embed dialog', async ({ page }) =>
   await page.goto(`./${KAFKA_SCENARIO}/38`);
   // Before a run is open there is nothing to share.
   await expect(page.locator('[data-idle]')).toBeVisible();
-  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByTestId('more').click();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();

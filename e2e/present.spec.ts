@@ -34,6 +34,24 @@ test('a clicker moves by one step or question, also when its key repeats', async
   await simulator.idle();
 });
 
+test('the next step is played in both windows', async ({ simulator }) => {
+  await simulator.enableAnimation();
+  const { page } = simulator;
+  await present(simulator, '#/kafka/slow-follower/start');
+  const presenter = await openPresenterWindow(simulator);
+  await presenter.idle();
+  // The stage has no messages in flight at either step, so they can only appear on the way.
+  const flights = [page, presenter.page].map((shown) =>
+    shown.waitForFunction(() =>
+      document.querySelector('[data-in-flight]')?.textContent.includes('Fetch'),
+    ),
+  );
+  await presenter.page.keyboard.press('PageDown');
+  await Promise.all(flights);
+  await expect(currentStep(page)).toHaveText('healthy', { timeout: 20_000 });
+  await expect(presenter.page.getByTestId('beat-number')).toContainText('beat 2 of');
+});
+
 test('b is a black screen while presenting and a branch outside of it', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
@@ -45,7 +63,7 @@ test('b is a black screen while presenting and a branch outside of it', async ({
   await page.keyboard.press('Escape');
   await expect(simulator.title).toBeVisible();
   await simulator.press('b');
-  await expect(page.getByTestId('message')).toContainText('A branch starts');
+  await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
 });
 
 test('the view shortcut does nothing during a presentation', async ({ simulator }) => {
@@ -54,10 +72,7 @@ test('the view shortcut does nothing during a presentation', async ({ simulator 
   await simulator.page.keyboard.press('Escape');
   await simulator.idle();
   await expect(simulator.page.getByTestId('title')).toBeVisible();
-  await expect(simulator.page.getByRole('button', { name: 'Stage', exact: true })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
+  await expect(simulator.stage.locator('svg.stage')).toBeVisible();
 });
 
 test('shortcuts of the main layout open nothing during a presentation', async ({ simulator }) => {
@@ -75,7 +90,9 @@ test('shortcuts of the main layout open nothing during a presentation', async ({
   await expect(page.getByRole('dialog')).toBeVisible();
 });
 
-test('a question fills the lower third and the next press answers it', async ({ simulator }) => {
+test('a question takes the caption’s place and the next press answers it', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/shrink`);
   const before = await page.getByTestId('stage').boundingBox();
@@ -84,8 +101,8 @@ test('a question fills the lower third and the next press answers it', async ({ 
   await expect(question).toContainText('What is the answer?');
   expect(await page.getByTestId('stage').boundingBox()).toEqual(before);
   const box = await question.boundingBox();
-  expect(box?.y).toBeCloseTo(480, -1);
-  expect(box?.height).toBeCloseTo(240, -1);
+  expect(box?.y).toBeCloseTo(520, -1);
+  expect(box?.height).toBeCloseTo(200, -1);
   await page.keyboard.press('PageDown');
   await expect(question).toBeHidden();
   await expect(page.getByTestId('answer')).toHaveText('B');
@@ -111,10 +128,8 @@ test('the stage is zoomed to a broker, the laser follows the pointer', async ({ 
   await page.keyboard.up('l');
   await expect(page.getByTestId('laser')).toBeHidden();
   // Held on a broker the mouse points too, and leaves no ring there when a key follows.
-  const record = picture
-    .getByRole('button', { name: /^Record one at offset 0 of broker 1/ })
-    .locator('rect:not(.touch)');
-  await record.first().hover();
+  const record = picture.getByRole('button', { name: /^Record one at offset 0 of broker 1/ });
+  await record.hover();
   await page.mouse.down();
   await expect(page.getByTestId('laser')).toBeVisible();
   await page.waitForTimeout(300);

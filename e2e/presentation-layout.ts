@@ -30,7 +30,6 @@ export async function presentationProblems(
     await simulator.expectHash(hash);
     await simulator.idle();
     await expect(currentStep(page)).toBeVisible();
-    // Each model's stage is fetched with its first scenario.
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, minFontPx, small);
     // No step or question was left out. The opening counts as a step.
@@ -57,21 +56,22 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         readonly box: DOMRect;
         /** On the stage, not below it. */
         readonly drawn: boolean;
+        /** What is in flight may pass over other things. */
+        readonly inFlight: boolean;
         readonly px: number;
       }
       const { innerWidth: width, innerHeight: height } = window;
       const unit = small ? 1 : Math.min(width / 1280, height / 720);
-      const third = (height * 2) / 3;
-      // Smaller than below the stage: four brokers and more share its height.
-      const leastDrawn = small ? 11 : 16 * unit;
+      const stageBottom = (height * 520) / 720;
+      const leastDrawn = small ? 11 : least * unit;
       /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
       const boundsOf = (
         drawn: boolean,
       ): { top: number; bottom: number; left: number; right: number } => {
         if (!small) {
           return {
-            top: drawn ? -1 : third - 1,
-            bottom: drawn ? third + 1 : height,
+            top: drawn ? -1 : stageBottom - 1,
+            bottom: drawn ? stageBottom + 1 : height,
             left: -1,
             right: width + 1,
           };
@@ -99,9 +99,13 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
           if (parent === null || text === '') continue;
           const range = document.createRange();
           range.selectNodeContents(node);
-          const px = parseFloat(getComputedStyle(parent).fontSize);
+          // The stage is drawn in its own units, which its viewBox scales.
+          const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1;
+          const px = parseFloat(getComputedStyle(parent).fontSize) * scale;
+          const drawn = parent.closest('svg') !== null;
+          const inFlight = parent.closest('[data-in-flight]') !== null;
           for (const box of range.getClientRects()) {
-            if (box.width >= 1) seen.push({ text, box, drawn: parent.closest('svg') !== null, px });
+            if (box.width >= 1) seen.push({ text, box, drawn, inFlight, px });
           }
         }
         return seen;
@@ -118,7 +122,7 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         );
       };
       const isOn = (a: Seen, b: Seen): boolean => {
-        if (a.drawn && b.drawn && a.text === b.text) return false;
+        if (a.inFlight || b.inFlight || (a.drawn && b.drawn && a.text === b.text)) return false;
         const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
         const high =
           Math.min(a.box.bottom - a.box.height * 0.2, b.box.bottom - b.box.height * 0.2) -

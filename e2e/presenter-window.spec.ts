@@ -39,14 +39,14 @@ test('a presenter window that stayed open uses the language of the next presenta
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
   await page.keyboard.press('p');
-  await page.getByRole('button', { name: '切换到中文' }).click();
+  await simulator.more(/中文/);
   await simulator.open('#/kafka/slow-follower/cut');
   await page.keyboard.press('p');
   await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
   await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
   // The presenter window follows to the new run, and does not pull the audience view back to the old one.
-  const here = await audienceCaption(page).innerText();
+  const here = (await audienceCaption(page).textContent()) ?? '';
   await page.waitForTimeout(1_500);
   expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
   await expect(audienceCaption(page)).toHaveText(here);
@@ -69,7 +69,7 @@ test('between two steps, the timeline, the notes and the presentation name the s
   await expect(page.getByTestId('room-sentence')).toContainText('Three brokers are in the ISR');
 });
 
-test('the presenter window previews the next caption', async ({ simulator }) => {
+test('the presenter window previews the next caption, once', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, '#/kafka/slow-follower/0');
   const presenter = await openPresenterWindow(simulator);
@@ -80,6 +80,8 @@ test('the presenter window previews the next caption', async ({ simulator }) => 
   for (let beat = 2; beat < 8; beat += 1) {
     await presenter.idle();
     const told = await next.innerText();
+    // The narration below the caption does not repeat it.
+    expect((await next.locator('..').innerText()).split(told)).toHaveLength(2);
     await presenter.press('PageDown');
     await simulator.idle();
     if (await asked.isVisible()) await presenter.press('PageDown');

@@ -2,7 +2,7 @@ import { presentationProblems } from './presentation-layout';
 import { PARTS, scenariosOfPart } from './scenario-files';
 import { expect, FULL, test } from './simulator-page';
 
-/** Minimum font size below the stage, in px at a width of 1280. */
+/** Minimum font size, in px at a width of 1280. */
 const MIN_FONT_PX = 20;
 
 test.skip(

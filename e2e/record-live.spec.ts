@@ -31,7 +31,8 @@ const SCRIPT = `export default {
     await tour.press('ArrowRight');
     await tour.chapter('Hand');
     await tour.say('A command.');
-    await tour.click(page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' }), '“produce”');
+    await tour.press('/');
+    await tour.click(page.getByRole('dialog').getByRole('button', { name: 'produce', exact: true }), '“produce”');
     await tour.type(page.getByRole('dialog').getByLabel('Records'), 'zz', 'Records');
     await tour.press('Escape');
     await tour.press('p');
@@ -67,7 +68,7 @@ const EVERY_METHOD = `export default {
     const { page } = tour;
     const slider = page.getByRole('slider');
     const dialog = page.getByRole('dialog');
-    const produce = page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' });
+    const produce = dialog.getByRole('button', { name: 'produce', exact: true });
     const check = (what, actual, wanted) => {
       if (actual !== wanted) throw new Error(what + ' gave ' + actual + ', not ' + wanted);
     };
@@ -78,10 +79,11 @@ const EVERY_METHOD = `export default {
     await tour.chapter('Pointer');
     await tour.drag(slider, { locator: slider, x: 0.99, y: 0.3 }, 'the playhead');
     check('drag', await slider.getAttribute('aria-valuenow'), '10');
+    await tour.press('/');
     await tour.point(produce);
     check('point', await produce.evaluate((node) => node.matches(':hover')), true);
     await tour.click(produce, '“produce”');
-    await tour.until(dialog, 5);
+    await tour.until(dialog.getByLabel('Records'), 5);
     await tour.type(dialog.getByLabel('Records'), 'z', 'Records');
     check('type', await dialog.getByLabel('Records').inputValue(), 'z');
     const acks = dialog.getByLabel('acks');
@@ -101,6 +103,7 @@ test('a script can use every released method of `tour`', async () => {
   expect(transcript.match(/^- \w+/gm)).toEqual([
     '- Press',
     '- Drag',
+    '- Press',
     '- Click',
     '- Type',
     '- Choose',
@@ -125,7 +128,7 @@ test('two recordings of a script are identical, byte for byte', FULL, async () =
   ]);
   const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
   expect(read('short.md')).toMatch(
-    /## Hand \(0:0\d\)\n\nA command\.\n\n- Click “produce”\n- Type “zz”/,
+    /## Hand \(0:0\d\)\n\nA command\.\n\n- Press .+\n- Click “produce”\n- Type “zz”/,
   );
   // The summary, then the caption; the chapters follow each other without a gap.
   expect(read('short.vtt')).toMatch(/^WEBVTT\n\n00:00:00\.000 --> [\d:.]+\nFor a test\.\n\n/);
@@ -196,7 +199,7 @@ test(
   FULL,
   async () => {
     const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
-    const open = `await tour.click(tour.page.getByTestId('sandbox-bar').getByRole('button', { name: 'produce' }));`;
+    const open = `await tour.press('/'); await tour.click(tour.page.getByRole('dialog').getByRole('button', { name: 'produce', exact: true }));`;
     const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
     const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
     const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));

@@ -90,10 +90,10 @@ async function differing(page: Page, one: string, other: string): Promise<number
           const image = new Image();
           image.src = address;
           await image.decode();
-          const canvas = new OffscreenCanvas(1280, 480);
+          const canvas = new OffscreenCanvas(1280, 520);
           const context = canvas.getContext('2d');
           context?.drawImage(image, 0, 0);
-          return context?.getImageData(0, 0, 1280, 480).data ?? new Uint8ClampedArray();
+          return context?.getImageData(0, 0, 1280, 520).data ?? new Uint8ClampedArray();
         }),
       );
       if (first === undefined || second === undefined) throw new Error('no pictures');
@@ -115,7 +115,7 @@ async function audienceStage(simulator: SimulatorPage, frame: number): Promise<s
   await simulator.open(`#/minikafka/shrink-recover-fence/${frame}`);
   await simulator.page.keyboard.press('p');
   await simulator.page.waitForFunction(
-    () => document.querySelector('svg.stage')?.clientHeight === 480,
+    () => document.querySelector('svg.stage')?.clientHeight === 520,
   );
   // The font may load after the first paint.
   await simulator.page.waitForFunction(() =>
@@ -128,7 +128,7 @@ async function audienceStage(simulator: SimulatorPage, frame: number): Promise<s
     ))
       node.style.visibility = 'hidden';
   });
-  const clip = { x: 0, y: 0, width: 1280, height: 480 };
+  const clip = { x: 0, y: 0, width: 1280, height: 520 };
   const png = await simulator.page.screenshot({ clip });
   await simulator.page.keyboard.press('p');
   await simulator.idle();
@@ -167,7 +167,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
   // The caption is the page's sentence for this frame.
   expect(told[0]?.text.length).toBeGreaterThan(20);
-  await expect(simulator.why).toContainText(told[0]?.text ?? '');
+  await expect(simulator.captionText).toContainText(told[0]?.text ?? '');
   // The frame itself, and for comparison the one before it.
   const shown = await audienceStage(simulator, 9);
   const other = await audienceStage(simulator, 7);

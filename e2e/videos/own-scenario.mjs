@@ -1,85 +1,75 @@
-// Making your own scenario: an empty run, a record, a follower that is cut off, another future, and keeping it.
+// The sandbox: a record, an isolated follower, a branch with another outcome, and saving the run.
 // npm run record -- --live e2e/videos/own-scenario.mjs
 export default {
   title: 'Making your own scenario',
-  summary: 'An empty cluster, a record, a follower that is cut off, and two futures.',
+  summary: 'An empty cluster, a record, an isolated follower, and two outcomes.',
   start: '#/kafka/slow-follower/0',
   run: async (tour) => {
     const { page } = tour;
-    const play = page.getByTestId('sandbox-bar');
+    const bar = page.getByTestId('sandbox-bar');
     const dialog = page.getByRole('dialog');
-    const onStage = (name) => page.getByTestId('stage').getByRole('button', { name }).first();
-    const command = (name) => play.getByRole('button', { name, exact: true });
-    const give = () =>
-      tour.click(dialog.getByRole('button', { name: 'Run', exact: true }), '“Run”');
+    const broker3 = page.getByTestId('stage').getByRole('button', { name: /^Broker 3,/ });
+    const click = (within, name) => tour.click(within.getByRole('button', { name }), `“${name}”`);
+    const choose = (name) => tour.click(page.getByRole('menuitem', { name }), `“${name}”`);
+    const actOnBroker3 = async (action) => {
+      await tour.click({ locator: broker3, x: 0.08, y: 0.5 }, 'broker 3');
+      await choose(action);
+    };
+    const produce = async (value) => {
+      await click(bar, 'Produce…');
+      await tour.type(dialog.getByLabel('Records'), value, 'Records');
+      await tour.click(dialog.getByRole('button', { name: 'Run', exact: true }), '“Run”');
+    };
+    const runUntil = async (condition) => {
+      await tour.click(bar.getByRole('button', { name: /^Run until/ }), '“Run until”');
+      await choose(condition);
+      await tour.pause(5);
+      await tour.press('End');
+    };
 
-    await tour.chapter('A run of your own');
-    await tour.say('An empty run begins under the stage, with “Free play”.');
-    await tour.click(command('Apache Kafka'), '“Apache Kafka”');
-    await tour.say('Three empty replicas, all in the ISR. Nothing happens until the clock runs.');
+    await tour.chapter('The sandbox');
+    await click(page.getByRole('navigation'), 'Sandbox');
+    await tour.say('Three empty replicas are in the ISR. Nothing happens until you run the clock.');
 
     await tour.chapter('A record');
-    await tour.click(command('produce'), '“produce”');
-    await tour.type(dialog.getByLabel('Records'), 'a', 'Records');
-    await tour.say('The form says beforehand what will come of it: an acknowledgement after 8 ms.');
-    await give();
-    await tour.say('The request is on its way. Now the clock may run.');
-    await tour.click(command('Run 1 s'), '“Run 1 s”');
-    await tour.point({ locator: page.getByTestId('why'), x: 0.5, y: 0.5 });
-    await tour.pause(3);
-    await tour.press('End');
+    await produce('a');
+    await tour.say('The produce request is on its way. Now run the clock.');
+    await runUntil('The cluster settles');
     await tour.say(
-      'All replicas have the record: the high watermark is 1 and the producer has its answer.',
+      'Every replica has the record, so the high watermark is 1 and the record is acknowledged.',
     );
 
-    await tour.chapter('A follower falls behind');
-    await tour.click({ locator: onStage(/^Broker 3,/), x: 0.12, y: 0.5 }, 'broker 3');
+    await tour.chapter('An isolated follower');
+    await tour.say('Click a broker to see what you can do to it.');
+    await actOnBroker3('Isolate from the cluster');
+    await produce('b');
+    await tour.say('acks=all waits for the whole ISR, and broker 3 is still in it.');
+    await runUntil('The ISR changes');
     await tour.say(
-      'What is selected offers what can be done to it. Cut the link on which the leader answers it.',
+      'The session of broker 3 has expired, so the controller removes it from the ISR.',
     );
-    await tour.click(command('cut 1 → 3'), '“cut 1 → 3”');
-    await tour.press('Escape');
-    await tour.click(command('produce'), '“produce”');
-    await tour.type(dialog.getByLabel('Records'), 'b', 'Records');
-    await give();
-    await tour.say(
-      'acks=all waits for the whole ISR, and broker 3 is still in it. Run on until that changes.',
-    );
-    await tour.click(page.getByRole('button', { name: 'ISR changes' }), '“ISR changes”');
-    await tour.pause(3);
-    await tour.press('End');
-    await tour.say(
-      'The controller has granted the ISR {1, 2}. The leader has yet to hear of it: “b” is not committed.',
-    );
-    await tour.click(page.getByRole('button', { name: 'HW moves' }), '“HW moves”');
-    await tour.pause(2);
-    await tour.press('End');
+    await runUntil('The cluster settles');
     await tour.keepPoster();
     await tour.say(
-      'Now two replicas are enough. The producer gave up after 30 s and does not know.',
+      'Once the leader learns of the smaller ISR, two replicas are enough to commit “b”.',
     );
 
-    await tour.chapter('Another future');
-    await tour.say('What if the link had been healed in time? Go back to the record.');
+    await tour.chapter('Another outcome');
+    await tour.say('What if the network had recovered at once? Go back to the record.');
     await tour.press('Shift+ArrowLeft', 2);
-    await tour.click({ locator: onStage(/^Broker 3,/), x: 0.12, y: 0.5 }, 'broker 3');
-    await tour.click(command('heal 1 → 3'), '“heal 1 → 3”');
+    await actOnBroker3('Restore all connections');
     await tour.say(
-      'A command in the middle of a run starts a branch. The first future stays as it was.',
+      'An action in the middle of a run starts a branch. The original stays as it is.',
     );
-    await tour.press('Escape');
-    await tour.click(page.getByRole('button', { name: 'settled' }), '“settled”');
-    await tour.pause(3);
-    await tour.press('End');
-    await tour.say(
-      'In this one broker 3 gets “b” in time: the ISR stays whole and the producer has its answer.',
-    );
+    await runUntil('The cluster settles');
+    await tour.say('In this branch broker 3 fetches “b” in time, and the ISR does not shrink.');
 
-    await tour.chapter('Keep it');
+    await tour.chapter('Save it');
+    await tour.click(page.getByRole('link', { name: 'Scenarios' }), '“Scenarios”');
     await tour.click(
-      page.getByRole('button', { name: /^Save Free play.* as a file$/ }).first(),
+      page.getByRole('button', { name: /^Save Sandbox.* as a file$/ }).first(),
       '“Save as a file”',
     );
-    await tour.say('Runs stay in this browser. A file keeps them elsewhere, for others to open.');
+    await tour.say('Your runs are stored in this browser. Save one as a file to share it.');
   },
 };

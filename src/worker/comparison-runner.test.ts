@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { scenarioLoaders } from '../lessons/scenario-loaders';
 import { openTab } from './testing/worlds';
 
 const compare = { type: 'compare', id: 'which-error', at: null, columns: 8 } as const;
@@ -20,6 +21,18 @@ describe('comparisons', () => {
     expect(compared.before.frame.view.partition.highWatermark).toBe(2);
     expect(compared.after.frame.view.partition.highWatermark).toBe(1);
     expect(compared.before.previous?.index).toBe(compared.before.frame.index - 1);
+  });
+
+  test('show the internals of the scenario that tells their story', async () => {
+    const tab = openTab({ loaders: scenarioLoaders });
+    const { comparisons } = await tab.ask({ type: 'comparisons' });
+    for (const { id, scenarioId } of comparisons) {
+      const { internals = [] } = (await scenarioLoaders.get(scenarioId ?? '')?.()) ?? {};
+      if (internals.length === 0) continue;
+      expect((await tab.ask({ ...compare, id })).compared.internals).toEqual(internals);
+      return;
+    }
+    throw new Error('no comparison has a scenario with internals');
   });
 
   test('differ in nothing before, and go on to their ends', async () => {

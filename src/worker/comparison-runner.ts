@@ -12,6 +12,7 @@ import { frameData } from './frame-data';
 import type { Compared, ComparedFrame } from './protocol';
 import { columnsOf } from './queries';
 import { wrongInput } from './rejection';
+import type { Scenarios } from './scenarios';
 
 /** Both runs of a comparison, computed once. */
 interface Runs {
@@ -30,6 +31,8 @@ interface Run {
 export class ComparisonRunner {
   private runs: Runs | null = null;
 
+  constructor(private readonly scenarios: Scenarios) {}
+
   /** All comparisons, as a list shows them. */
   list() {
     return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
@@ -38,11 +41,17 @@ export class ComparisonRunner {
   /** One instant. Rejects with a Refusal for an unknown comparison or an instant that it does not have. */
   async compare({ id, at, columns }: { id: string; at: number | null; columns: number }) {
     if (this.runs?.comparison.id !== id) this.runs = await runsOf(id);
-    return { type: 'compared', compared: comparedAt(this.runs, at, columnsOf(columns)) } as const;
+    const compared = comparedAt(this.runs, at, columnsOf(columns));
+    const { internals = [] } = (await this.scenarios.find(compared.comparison.scenarioId)) ?? {};
+    return { type: 'compared', compared: { ...compared, internals } } as const;
   }
 }
 
-function comparedAt(runs: Runs, wanted: number | null, columns: number): Compared {
+function comparedAt(
+  runs: Runs,
+  wanted: number | null,
+  columns: number,
+): Omit<Compared, 'internals'> {
   const { comparison, before, after, parting } = runs;
   const { instants, parts, opensAt } = parting;
   const at = wanted ?? opensAt;

@@ -265,6 +265,8 @@ export interface Compared {
   readonly nowMs: Ms;
   readonly before: ComparedFrame;
   readonly after: ComparedFrame;
+  /** The internals of the scenario that tells the same story; none if there is no such scenario. */
+  readonly internals: readonly Internal[];
   /** Leader, ISR, high watermark, logs and responses of both runs, as lines of text. */
   readonly facts: readonly ComparedFact[];
 }

@@ -36,7 +36,7 @@ export class Player {
   moving = $state(false);
   /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
-  /** The frame that `playToNextStep` is playing to. */
+  /** The frame that `playToNextStep` or `playToFrame` is playing to. */
   private destination: number | null = null;
   /** Seeks since the pointer was pressed; null while it is not pressed. */
   private pressSeeks: number | null = null;
@@ -77,6 +77,21 @@ export class Player {
     this.destination = target;
     void this.whilePlaying(() => this.playTo(target));
   };
+
+  /** Plays from `target` to a later frame. With reduced motion, it jumps there. */
+  readonly playToFrame = (frame: number): void => {
+    const isReduced = this.world.reducedMotion();
+    this.seek(isReduced ? frame : this.target);
+    if (isReduced) return;
+    this.destination = frame;
+    void this.whilePlaying(() => this.animate(frame));
+  };
+
+  /** The frame that is being played to, or else the position that was requested last. */
+  get target(): number {
+    const isCurrent = this.generation === this.session.generation;
+    return (isCurrent ? this.destination : null) ?? this.session.wanted;
+  }
 
   /** Jumps to the next or previous lesson step, or to a question before it. */
   readonly lessonStep = (direction: -1 | 1): void => {

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { Internal } from '../../../core/internals';
+  import { captionText } from '../caption/layout/caption-text';
   import type { ComparedFrame } from '../../../worker/protocol';
   import type { Moment } from '../../run/moment';
   import { stageColumns } from '../stage/layout/columns';
@@ -9,11 +11,19 @@
   const {
     frames,
     title,
+    internals,
     onfit,
-  }: { frames: ComparedFrame; title: string; onfit: (columns: number) => void } = $props();
+  }: {
+    frames: ComparedFrame;
+    title: string;
+    internals: readonly Internal[];
+    onfit: (columns: number) => void;
+  } = $props();
   const moment: Moment = $derived({ before: frames.previous, frame: frames.frame, progress: 1 });
   const brokers = $derived(frames.frame.view.brokers.map(({ brokerId }) => brokerId));
-  const height = $derived(phoneStageHeight(brokers.length));
+  const height = $derived(phoneStageHeight(brokers.length, internals));
+  const { sentence } = $derived(frames.frame);
+  const { headline } = $derived(captionText(sentence));
   let width = $state(0);
 
   function resized(next: number): void {
@@ -25,7 +35,9 @@
 <figure data-testid="compared">
   <figcaption>
     <h2>{title}</h2>
-    <p class="sentence" data-testid="sentence">{frames.frame.sentence}</p>
+    <p class="sentence" data-testid="sentence">
+      <b>{headline}</b>{sentence.slice(headline.length)}
+    </p>
   </figcaption>
   <!-- The table below says what the picture shows; nothing in it can be chosen. -->
   <div class="stage" inert style:height={`${height}px`} bind:clientWidth={null, resized}>
@@ -35,6 +47,7 @@
         {width}
         {height}
         phone
+        {internals}
         selection={{ kind: 'frame' }}
         onselect={() => undefined}
       />
@@ -66,9 +79,13 @@
   }
   .sentence {
     margin: 2px 0 0;
-    font-size: 14px;
-    font-weight: 600;
+    color: var(--ink2);
+    font-size: 15px;
     line-height: 1.35;
     min-height: 2.7em;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
   }
 </style>

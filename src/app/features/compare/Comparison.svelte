@@ -76,6 +76,7 @@
       {#each [{ side: comparison.before, runs: before }, { side: comparison.after, runs: after }] as { side, runs: frames } (side.name)}
         <ComparedStage
           {frames}
+          internals={shown.internals}
           title={side.name}
           onfit={(columns: number) => {
             runs.fit(columns);

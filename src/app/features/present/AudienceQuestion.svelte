@@ -4,10 +4,10 @@
   import { letterOf } from './stops';
   import BreakableName from '../../ui/BreakableName.svelte';
 
-  /** A question for the room: the lower third, dark in both themes. Nothing is chosen here; the next beat answers. */
+  /** A question for the room: it takes the caption's place, and is dark in both themes. Nothing is chosen here; the next beat answers. */
   const { question }: { question: QuestionInfo } = $props();
   const labels = $derived(question.choices.map(({ label }) => label));
-  const size = $derived(sizeOfText(question.ask.length, { height: 92 }));
+  const size = $derived(sizeOfText(question.ask.length, { height: 68 }));
 </script>
 
 <section data-theme="dark" aria-labelledby="room-question" data-testid="room-question">
@@ -28,17 +28,17 @@
   section {
     display: flex;
     flex-direction: column;
-    gap: calc(14 * var(--u));
+    gap: calc(8 * var(--u));
     min-height: 0;
     height: 100%;
-    padding: calc(16 * var(--u)) calc(40 * var(--u)) calc(20 * var(--u));
+    padding: calc(10 * var(--u)) calc(32 * var(--u)) calc(12 * var(--u));
     border-top: 4px solid var(--accent);
     background: var(--surface);
     color: var(--ink);
   }
   h1 {
     margin: 0;
-    line-height: 1.3;
+    line-height: 1.2;
     text-wrap: balance;
   }
   ol {
@@ -62,7 +62,7 @@
     border: 2px solid var(--ink3);
     border-radius: calc(14 * var(--u));
     background: var(--bg);
-    line-height: 1.25;
+    line-height: 1.2;
   }
   li span {
     min-width: var(--choice-least, auto);

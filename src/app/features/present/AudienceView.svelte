@@ -1,7 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import { sizeOfText } from './layout/text-size';
+  import { STAGE_SHARE } from './layout/audience-view';
   import type { PresentAction } from './keys';
   import { enterFullscreen, keepAwake, openPresenter, toggleFullscreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
@@ -10,6 +10,7 @@
   import ProgressBar from './ProgressBar.svelte';
   import AudienceControls from './AudienceControls.svelte';
   import AudienceQuestion from './AudienceQuestion.svelte';
+  import CaptionBand from './CaptionBand.svelte';
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationStage from './PresentationStage.svelte';
@@ -39,9 +40,6 @@
   const notes = $derived(presentation.notes ? presentation.spoken : null);
   const words = $derived(notes ?? presentation.sentence);
   const answered = $derived(notes === null ? navigation.answered : null);
-  const size = $derived(
-    sizeOfText(words.length, answered === null ? { height: 124 } : { height: 108, width: 1120 }),
-  );
 
   /** Letters keep a least size, and the parts share the window by what they need. */
   const small = new SmallScreen();
@@ -96,6 +94,7 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
+  style:--stage-height={`${STAGE_SHARE * 100}%`}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
@@ -119,23 +118,22 @@
     {#if navigation.question !== null}
       <AudienceQuestion question={navigation.question} />
     {:else}
-      <section class="words">
+      <CaptionBand moment={small.current ? null : session.moment}>
         <Narration
           text={words}
           letter={answered === null ? null : letterOf(answered.right)}
           lead={answered === null ? null : answerLine(answered)}
-          {size}
           tag="h1"
           isQuiet={notes !== null}
         />
-        <ProgressBar
-          beats={navigation.beats}
-          at={navigation.at}
-          askedFor={navigation.askedFor}
-          most={small.current ? 1 : 9}
-          onjump={presentation.jump}
-        />
-      </section>
+        {#snippet steps()}<ProgressBar
+            beats={navigation.beats}
+            at={navigation.at}
+            askedFor={navigation.askedFor}
+            most={small.current ? 1 : 9}
+            onjump={presentation.jump}
+          />{/snippet}
+      </CaptionBand>
     {/if}
   </div>
   {#if presentation.black}
@@ -153,7 +151,7 @@
     --u: min(100vw / 1280, 100vh / 720);
     flex: 1;
     display: grid;
-    grid-template: minmax(0, 2fr) minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: var(--stage-height) minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
     background: var(--bg);
     color: var(--ink);
@@ -169,6 +167,7 @@
     --choice-least: 0;
     --choice-wrap: anywhere;
     --shrink: 0;
+    --caption-padding: 8px;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .small .lower {
@@ -199,15 +198,6 @@
   }
   .lower {
     min-height: 0;
-  }
-  .words {
-    display: flex;
-    flex-direction: column;
-    justify-content: space-between;
-    height: 100%;
-    padding: calc(10 * var(--u)) 0 calc(16 * var(--u));
-    background: var(--surface);
-    border-top: 1px solid var(--line2);
   }
   .black {
     position: fixed;

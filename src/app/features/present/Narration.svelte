@@ -1,66 +1,92 @@
 <script lang="ts">
-  /** What is said below the stage of a room or a film, after the letter of the choice that it proves right. */
+  import { captionText } from '../caption/layout/caption-text';
+  import { captionStyle } from './layout/caption';
+
+  /** The caption of a presentation or video: a headline and its explanation. */
   interface Props {
     readonly text: string;
-    /** Letter of a choice, or null. */
+    /** The headline. By default it is the first sentence of the text. */
+    readonly title?: string;
+    /** The letter of the choice that the caption proves right, or null. */
     readonly letter: string | null;
-    /** A line above the text. An empty one keeps its place, so that the text stays where it is; null: none. */
+    /** A line above the text. An empty one keeps its space, so that the text does not move; null takes none. */
     readonly lead: string | null;
-    /** Size of the letters, in the room's unit `--u`. */
-    readonly size: number;
     readonly tag: 'h1' | 'p';
-    /** Notes are not as loud as what is said. */
+    /** Speaker notes have no bold headline. */
     readonly isQuiet?: boolean;
   }
-  const { text, letter, lead, size, tag, isQuiet = false }: Props = $props();
+  const { text, title, letter, lead, tag, isQuiet = false }: Props = $props();
+  const headline = $derived(title ?? captionText(text).headline);
+  const explanation = $derived(title === undefined ? text.slice(headline.length) : ` ${text}`);
+  const style = $derived(
+    captionStyle(
+      { headline, explanation },
+      { width: letter === null ? 1216 : 1140, height: lead === null ? 116 : 92 },
+    ),
+  );
 </script>
 
-<div class="say">
+<div class="caption">
   {#if letter !== null}<b class="letter" data-testid="answer">{letter}</b>{/if}
   <div>
     {#if lead !== null}<p class="lead" data-testid="lead">{lead}</p>{/if}
     <svelte:element
       this={tag}
-      class={['text', isQuiet && 'quiet']}
+      class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
       data-testid="room-sentence"
-      style:font-size={`max(var(--least, 0px), ${size} * var(--u))`}>{text}</svelte:element
+      ><span class="headline" style:--size={style.headline}>{headline}</span><span
+        class="explanation"
+        style:--size={style.explanation}>{explanation}</span
+      ></svelte:element
     >
   </div>
 </div>
 
 <style>
-  .say {
+  .caption {
     flex: 1 var(--shrink, 1) var(--choice-basis, 0%);
     display: flex;
     align-items: center;
     gap: calc(20 * var(--u));
     min-height: 0;
-    padding: 0 calc(40 * var(--u));
+    padding: var(--caption-padding, 0) calc(32 * var(--u));
   }
   .lead {
     min-height: 1.2em;
     margin: 0;
     color: var(--accent);
-    font-size: max(var(--least, 0px), 24 * var(--u));
+    font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 700;
     line-height: 1.2;
   }
   .text {
     margin: 0;
-    font-weight: 700;
-    line-height: 1.3;
-    letter-spacing: -0.01em;
-    text-wrap: balance;
-  }
-  .quiet {
+    font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 400;
+    line-height: 1.25;
+  }
+  span {
+    display: block;
+    font-size: max(var(--least, 0px), var(--size) * var(--u));
+  }
+  .run-in span {
+    display: inline;
+  }
+  .headline {
+    font-weight: 600;
+  }
+  .quiet .headline {
+    font-weight: 400;
+  }
+  .explanation {
+    color: var(--ink2);
   }
   .letter {
     flex: none;
     display: grid;
     place-items: center;
-    width: calc(60 * var(--u));
-    height: calc(60 * var(--u));
+    width: calc(56 * var(--u));
+    height: calc(56 * var(--u));
     border-radius: 50%;
     background: var(--accent);
     color: var(--on-accent);

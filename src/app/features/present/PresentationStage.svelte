@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { brokerZoom, presentationScale } from './layout/audience-view';
+  import { brokerZoom, presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
   import { phoneStageHeight } from '../stage/layout/layout';
   import { stageColumns } from '../stage/layout/columns';
   import Stage from '../stage/Stage.svelte';
@@ -22,13 +22,15 @@
     phone?: boolean;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
-  const { session } = getRunContext();
+  const { session, detail } = getRunContext();
   const { moment } = $derived(session);
-  let width = $state(1280);
-  let height = $state(480);
+  let width = $state(PROJECTOR_STAGE.width);
+  let height = $state(PROJECTOR_STAGE.height);
   /** Lanes keep their height on a phone's stage; where the room has less, it scrolls. */
   const stageHeight = $derived(
-    phone ? Math.max(height, phoneStageHeight(moment?.frame.view.brokers.length ?? 0)) : height,
+    phone
+      ? Math.max(height, phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals))
+      : height,
   );
   const scale = $derived(presentationScale({ width, height, phone }));
   const zoom = $derived(
@@ -40,6 +42,7 @@
       phone,
       brokers: moment?.frame.view.brokers.map(({ brokerId }) => brokerId) ?? [],
       hasController: moment?.frame.view.capabilities.controller ?? false,
+      internals: detail.internals,
       broker: presentation.zoom,
     }),
   );
@@ -99,6 +102,7 @@
           height={stageHeight}
           {scale}
           {phone}
+          internals={detail.internals}
           selection={session.selection}
           onselect={presentation.select}
         />

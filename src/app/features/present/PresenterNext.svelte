@@ -34,12 +34,16 @@
     {#if nextBeat === null}
       <p>{t().thisIsTheLast}</p>
     {:else}
-      {#if sentence !== null}
-        <p>{#await sentence then text}{text}{:catch}{t().notKnown}{/await}</p>
-      {:else}
-        <p>{t().anotherScenarioBegins}</p>
-      {/if}
-      <p class="second">{nextBeat.text}</p>
+      {#await sentence ?? t().anotherScenarioBegins then caption}
+        {@const narration = nextBeat.text ?? ''}
+        <!-- The caption is often the narration's first sentence, or all of it. -->
+        {@const rest = narration.startsWith(caption) ? narration.slice(caption.length) : narration}
+        <p>{caption}</p>
+        {#if rest !== ''}<p class="second">{rest}</p>{/if}
+      {:catch}
+        <p>{t().notKnown}</p>
+        <p class="second">{nextBeat.text}</p>
+      {/await}
     {/if}
   </div>
 </PresenterPane>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import type { Presentation } from './presentation.svelte';
+  import { PROJECTOR_STAGE } from './layout/audience-view';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationStage from './PresentationStage.svelte';
 
@@ -8,8 +9,9 @@
   const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
   const { navigation } = $derived(presentation);
   let paneWidth = $state(756);
-  /** The room's smallest stage, drawn as the room has it and made smaller. */
-  const ROOM_WIDTH = 1280;
+  let paneHeight = $state(307);
+  /** The stage is laid out as on a projector, and then scaled down. */
+  const { width, height } = PROJECTOR_STAGE;
   const room = $derived(
     [
       presentation.link.connected ? t().roomWindowConnected : t().noRoomWindow,
@@ -24,8 +26,18 @@
     {navigation.at + 1}
     {navigation.beats[navigation.at]?.name ?? ''}{/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span>{/snippet}
-  <div class="screen" bind:clientWidth={paneWidth}>
-    <div class="room" style:transform={`scale(${paneWidth / ROOM_WIDTH})`}>
+  <div
+    class="screen"
+    style:aspect-ratio="{width} / {height}"
+    bind:clientWidth={paneWidth}
+    bind:clientHeight={paneHeight}
+  >
+    <div
+      class="room"
+      style:width="{width}px"
+      style:height="{height}px"
+      style:transform="scale({Math.min(paneWidth / width, paneHeight / height)})"
+    >
       <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
     </div>
   </div>
@@ -36,14 +48,13 @@
   .screen {
     position: relative;
     flex: none;
-    aspect-ratio: 1280 / 480;
+    width: 100%;
     max-height: var(--screen-most, 46vh);
     overflow: hidden;
     background: var(--bg);
   }
   .room {
-    width: 1280px;
-    height: 480px;
+    position: absolute;
     transform-origin: 0 0;
   }
   p {

@@ -5,14 +5,7 @@ import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
 import { agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
 import type { PlaylistPosition, PresentationState } from './window-messages';
-import {
-  positionOf,
-  stopFrom,
-  stopsOf,
-  stopsTo,
-  type Stop,
-  type PresentationPosition,
-} from './stops';
+import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
 import type { Toast } from '../../ui/toast.svelte';
@@ -35,14 +28,16 @@ export class PresentationNavigator {
   private opening = 0;
   private turn: Promise<unknown> = Promise.resolve();
 
+  /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
+  private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
   /** The question that the room is asked just now. */
   readonly question: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.context.session;
+    const { run } = this.context.session;
     if (!this.asking) return null;
-    return run?.questions.find(({ askedAt }) => askedAt === index) ?? null;
+    return run?.questions.find(({ askedAt }) => askedAt === this.reached) ?? null;
   });
   readonly place: PresentationPosition = $derived.by(() => ({
-    frame: this.context.session.index,
+    frame: this.reached,
     asking: this.question !== null,
   }));
   private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
@@ -65,9 +60,7 @@ export class PresentationNavigator {
   );
   /** Which of the beats is on, from 0. */
   readonly at: number = $derived.by(() =>
-    this.following === null
-      ? (reachedStep(this.told, this.context.session.index) ?? 0)
-      : this.following.item,
+    this.following === null ? (reachedStep(this.told, this.reached) ?? 0) : this.following.item,
   );
   /** The beat whose question is asked just now; null: none. */
   readonly askedFor: number | null = $derived.by(() => {
@@ -97,17 +90,17 @@ export class PresentationNavigator {
   readonly note: string = $derived.by(() => this.item?.note ?? '');
   /** The question that the frame answers, once the room has been asked. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.context.session;
-    const found = run?.questions.find(({ answeredAt }) => answeredAt === index) ?? null;
+    const { run, position } = this.context.session;
+    const found = run?.questions.find(({ answeredAt }) => answeredAt === position) ?? null;
     return found !== null && this.hasSeen(found) && !this.asking ? found : null;
   });
   /** The question that is asked or comes next in the open run; null: none comes. */
   readonly coming: QuestionInfo | null = $derived.by(() => {
-    const { run, index } = this.context.session;
+    const { run } = this.context.session;
     if (this.question !== null || run === null) return this.question;
     const isTold = (question: QuestionInfo): boolean =>
       this.following === null || this.followed(run).some(({ asks }) => asks === question);
-    return run.questions.find((one) => one.answeredAt > index && isTold(one)) ?? null;
+    return run.questions.find((one) => one.answeredAt > this.reached && isTold(one)) ?? null;
   });
 
   constructor(
@@ -146,7 +139,7 @@ export class PresentationNavigator {
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
   stopFrom(direction: -1 | 1): Stop | null {
-    const from = { frame: this.context.session.wanted, asking: this.asking };
+    const from = { frame: this.context.player.target, asking: this.asking };
     return stopFrom(this.stops, from, direction);
   }
 
@@ -155,7 +148,17 @@ export class PresentationNavigator {
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
-    this.context.player.seek(positionOf(stop).frame);
+    void this.moveTo(stop.frame);
+  }
+
+  /** Plays to the run's next stop, and jumps to any other frame. Both windows decide this alike. */
+  async moveTo(frame: number): Promise<void> {
+    const { session, player } = this.context;
+    if (player.playing && frame === player.target) return;
+    const next = stopsOf(session.run).find((stop) => stop.frame > player.target);
+    if (frame === next?.frame) player.playToFrame(frame);
+    else player.seek(frame);
+    await session.seek(session.wanted);
   }
 
   /** To a beat of the presentation, or to the question before it. */

@@ -120,7 +120,7 @@ export class Presentation {
   private async branchOff(command: Command): Promise<void> {
     const { navigation } = this;
     const { session, player } = this.context;
-    player.stop();
+    player.seek(Math.ceil(player.target));
     await navigation.hold(async () => {
       // The command applies at the requested step, even if that step's frames have not arrived yet.
       await session.seek(session.wanted);
@@ -197,12 +197,12 @@ export class Presentation {
 
   /** The state to send to the other window, or null while this window is changing its run. */
   readonly state = (): PresentationState | null => {
-    const { run, wanted } = this.context.session;
+    const { run } = this.context.session;
     if (run === null || this.navigation.isOpening) return null;
     const { black, zoom, startedAt, targetMinutes, origin } = this;
     return {
       run: placeOfRun(run),
-      frame: wanted,
+      frame: this.context.player.target,
       ...this.navigation.state(),
       black,
       zoom,
@@ -252,11 +252,11 @@ export class Presentation {
 
   private async show(run: RunReference, frame: number): Promise<void> {
     const { session, player } = this.context;
-    player.stop();
     if (session.run?.runId === run.runId) {
-      await session.seek(frame);
+      await this.navigation.moveTo(frame);
       return;
     }
+    player.stop();
     const { scenarioId, runId, isOwn } = run;
     const request: OpeningRequest =
       isOwn || scenarioId === null

@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Request } from '../../../worker/protocol';
 import { breaking, lesson } from '../../../worker/testing/lesson';
 import { realSimulator } from '../../run/testing/real-simulator';
@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 /** A room of its own on a real simulation, at the beat “append”. Replies to `slow` requests take some ms. */
-async function room() {
+async function room({ reducedMotion = true } = {}) {
   const slow = new Set<Request['type']>();
   const refused = new Set<Request['type']>();
   const { simulator, notify: notice } = realSimulator(async ({ type }) => {
@@ -24,7 +24,7 @@ async function room() {
   const context = createRunContext({
     simulator,
     ui,
-    reducedMotion: () => true,
+    reducedMotion: () => reducedMotion,
     asksQuestions: () => false,
   });
   await context.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
@@ -42,6 +42,33 @@ const settled = async (presentation: Presentation) => {
   await expect.poll(() => presentation.state()).not.toBe(null);
   await new Promise((done) => setTimeout(done, 40));
 };
+
+test('the next stop is played to, and a press on the way counts from that stop', async () => {
+  // No paint ever comes, so playback stays where it starts.
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { context, presentation } = await room({ reducedMotion: false });
+  const { session, player } = context;
+  const [first, second] = session.run?.beats ?? [];
+  presentation.jump(0);
+  await settled(presentation);
+  expect(player.playing).toBe(false);
+
+  presentation.go(1);
+  await settled(presentation);
+  expect(player.playing).toBe(true);
+  expect(session.position).toBeCloseTo(first?.frame ?? NaN);
+  // The other window is told the destination, and its echo does not interrupt the motion.
+  const state = presentation.state();
+  if (state === null) throw new Error('no state');
+  expect(state.frame).toBe(second?.frame);
+  await presentation.follow(state);
+  expect(player.playing).toBe(true);
+
+  presentation.go(-1);
+  await settled(presentation);
+  expect([player.playing, session.position]).toEqual([false, first?.frame]);
+});
 
 test('a fault is tried at the beat that was asked for, though its frames are on their way', async () => {
   const { context, presentation, slow } = await room();

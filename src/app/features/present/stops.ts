@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../../core/ids';
+import { captionText } from '../caption/layout/caption-text';
 import { present as t } from './messages/present';
 import type { StepInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
 
@@ -7,7 +8,7 @@ export interface Stop {
   readonly frame: FrameIndex;
   /** Null at a question, and where a question is answered by a step without a label. */
   readonly beat: StepInfo | null;
-  /** The question that fills the lower third here. */
+  /** The question that takes the caption's place here. */
   readonly asks: QuestionInfo | null;
   /** The question that this beat answers. */
   readonly answers: QuestionInfo | null;
@@ -101,10 +102,5 @@ export function audienceSentence(
   if (kind !== 'ClockAdvanced') return sentence;
   return questions.some(({ answeredAt }) => answeredAt === index)
     ? narration
-    : firstSentence(narration);
-}
-
-/** The first sentence of a text; numbers with points in them do not end it. */
-function firstSentence(text: string): string {
-  return text.split(/(?<=[.?])\s+(?=[\p{Lu}“])/u)[0] ?? text;
+    : captionText(narration).headline;
 }

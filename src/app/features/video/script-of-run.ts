@@ -26,7 +26,6 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     durations,
     beats: run.beats,
     questions: run.questions,
-    gaps: overview.gaps,
     faults: overview.marks.filter(({ mark }) => FAULT_MARKS.has(mark)).map(({ frame }) => frame),
   };
 }

@@ -36,7 +36,7 @@
     return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
-  const { session, player, view } = context;
+  const { session, player, view, detail } = context;
   const { theme } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
@@ -47,15 +47,20 @@
   const DESKTOP_STAGE = 688;
   const DESKTOP_TIMELINE = 700;
   const SPACE_TIME = 476;
+  /** Below this width the stage stacks its cards above and under the brokers, which takes more height. */
+  const WIDE_STAGE = 860;
+  const STAGE_HEIGHT = 390;
   let width = $state(0);
   let stageWidth = $state(0);
   let stageHeight = $state(0);
   const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
   const phone = $derived(stageWidth < DESKTOP_STAGE);
   const inSpaceTime = $derived(view.current === 'space-time');
-  const flowHeight = $derived(
-    inSpaceTime ? SPACE_TIME : phoneStageHeight(run?.config.brokers.length ?? 3),
-  );
+  const leastHeight = $derived.by(() => {
+    if (inSpaceTime) return phone ? SPACE_TIME : STAGE_HEIGHT;
+    if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
+    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals);
+  });
   const idle = $derived(
     session.pending === 0 &&
       !player.moving &&
@@ -146,8 +151,7 @@
     {#if embedding.has('stage')}
       <section
         class="stage"
-        class:phone
-        style:height={phone ? `${flowHeight}px` : null}
+        style:min-height="{leastHeight}px"
         aria-label={shellTexts().stage}
         data-testid="stage"
         {@attach observeSize(resized)}
@@ -219,12 +223,9 @@
   }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
   .stage {
-    flex: 1 0 390px;
+    flex: 1 0 0;
     min-width: 0;
     contain: strict;
-  }
-  .stage.phone {
-    flex: none;
   }
   .panel {
     padding: 12px 16px 16px;
@@ -238,7 +239,7 @@
   main.beside {
     display: grid;
     grid-template:
-      'problems problems' auto 'stage panel' minmax(390px, 1fr)
+      'problems problems' auto 'stage panel' 1fr
       'sentence panel' auto 'timeline timeline' auto 'foot foot' auto / minmax(0, 1fr)
       336px;
   }

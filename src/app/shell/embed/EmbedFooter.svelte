@@ -3,9 +3,11 @@
   import type { EmbedUrl } from '../../features/embed/url';
   import { ownUrl, type Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
+  import { motionOf } from '../../run/motion';
+  import { clockText } from '../../features/timeline/layout/clock';
   import { frameHash } from '../../ui/routes/route';
 
-  /** The last line of an embedded page: its title, the way to the page itself, and Play where no timeline has it. */
+  /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
     $props();
   const { session, player, view } = getRunContext();
@@ -15,6 +17,9 @@
 <div class="foot">
   {#if run !== null && !embedding.has('timeline')}
     <button type="button" onclick={player.toggle}>{player.playing ? t().pause : t().play}</button>
+    {#if session.moment !== null}
+      <span class="clock">{clockText(motionOf(session.moment).elapsedMs, false)}</span>
+    {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
   <a
@@ -47,6 +52,9 @@
     font-size: 13px;
     font-weight: 400;
     overflow-wrap: anywhere;
+  }
+  .clock {
+    font-family: var(--mono);
   }
   a {
     flex: none;

@@ -2,7 +2,6 @@
   import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
   import { why as whyTexts } from '../../features/why/messages/why';
-  import { milliseconds } from '../../../i18n/words';
   import type { Moment } from '../../run/moment';
   import type { RunInfo } from '../../../worker/protocol';
   import { longest } from './longest';
@@ -24,25 +23,21 @@
   const narrates = $derived(!embedding.has('panel'));
   const sentences = $derived(longest(embedding.sentences.map(({ sentence }) => sentence)));
   const narrations = $derived(longest(run.beats.map(({ text }) => text ?? '')));
-  const last = $derived(run.beats.at(-1)?.nowMs ?? 0);
 </script>
-
-{#snippet time(ms: number)}<span class="time">t = {milliseconds(ms)}</span>{/snippet}
 
 <section class="sentence" aria-label={t().sentence}>
   <div class="room">
     <p class="frame" data-testid="sentence">
-      {@render time(moment.frame.view.nowMs)}
       {moment.frame.sentence}
     </p>
     {#each sentences as sentence, at (at)}
-      <p class="frame ruler" aria-hidden="true">{@render time(last)} {sentence}</p>
+      <p class="frame ruler" aria-hidden="true">{sentence}</p>
     {/each}
   </div>
   {#if narrates}
     <div class="room">
       <p class="told" data-testid="told">
-        {#if isAhead && told !== ''}<span class="ahead">{whyTexts().byTheEndOf}</span>{/if}
+        {#if isAhead && told !== ''}{whyTexts().byTheEndOf}{/if}
         <span lang={narrated ? foreign(run.language) : undefined}>{told}</span>
       </p>
       {#each narrations as text, at (at)}
@@ -74,19 +69,13 @@
     visibility: hidden;
   }
   .frame {
-    font-size: 15px;
+    font-size: clamp(15px, 1.8vw, 20px);
     font-weight: 600;
-    line-height: 1.35;
-  }
-  .time {
-    margin-right: 6px;
-    color: var(--ink2);
-    font: 13px var(--mono);
+    line-height: 1.3;
   }
   .told {
-    font-size: 14px;
-  }
-  .ahead {
     color: var(--ink2);
+    font-size: clamp(14px, 1.5vw, 17px);
+    line-height: 1.35;
   }
 </style>

@@ -1,22 +1,36 @@
 import { expect, test } from 'vitest';
+import { INTERNALS } from '../../../../core/internals';
 import { stageLayout } from '../../stage/layout/layout';
-import { brokerZoom, presentationScale, zoomTo } from './audience-view';
+import { brokerZoom, presentationScale, PROJECTOR_STAGE, zoomTo } from './audience-view';
 import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 
-test('the type is 1.6 times that of the desk and grows with the projector', () => {
-  expect(presentationScale({ width: 1280, height: 480 })).toBe(1.6);
-  expect(presentationScale({ width: 3840, height: 1440 })).toBeCloseTo(4.8);
+const projector = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
+
+test.each([1, 3, 6])('%i brokers fit at 1280x720 with type of 20 px', (count) => {
+  const brokers = Array.from({ length: count }, (_, at) => at + 1);
+  for (const internals of [[], INTERNALS]) {
+    expect(14 * stageLayout({ ...projector, brokers, internals }).scale).toBeCloseTo(20);
+  }
+});
+
+test('the type grows with the projector', () => {
+  expect(14 * presentationScale({ width: 3840, height: 1560 })).toBeCloseTo(60);
 });
 
 test('a zoom shows the whole lane and never what is outside of the stage', () => {
   for (const hasController of [true, false]) {
-    for (const broker of [1, 2, 3]) {
-      const room = { width: 1280, height: 480 };
-      const zoom = brokerZoom({ ...room, brokers: [1, 2, 3], scale: 1.6, hasController, broker });
-      expect(zoom.times).toBeGreaterThan(1);
-      expect(zoom.x).toBeLessThanOrEqual(0);
-      expect(zoom.x + room.width * zoom.times).toBeGreaterThanOrEqual(room.width);
-      expect(zoom.y + room.height * zoom.times).toBeGreaterThanOrEqual(room.height);
+    const size = { ...projector, brokers: [1, 2, 3, 4, 5, 6], hasController };
+    const { lanes, scale } = stageLayout(size);
+    for (const { brokerId, box } of lanes) {
+      const { times, x, y } = brokerZoom({ ...size, broker: brokerId });
+      expect(times).toBeGreaterThan(1);
+      expect(Math.max(x, y)).toBeLessThanOrEqual(0);
+      expect(x + size.width * times).toBeGreaterThanOrEqual(size.width - 1e-9);
+      expect(y + size.height * times).toBeGreaterThanOrEqual(size.height - 1e-9);
+      const factor = scale * times;
+      expect(Math.min(box.x * factor + x, box.y * factor + y)).toBeGreaterThanOrEqual(0);
+      expect((box.x + box.width) * factor + x).toBeLessThanOrEqual(size.width);
+      expect((box.y + box.height) * factor + y).toBeLessThanOrEqual(size.height);
     }
   }
   const box = { x: 100, y: 50, width: 400, height: 100 };
@@ -37,8 +51,8 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
 });
 
 test('long sentences get smaller type, long talks a part of the rail', () => {
-  expect(sizeOfText(60, { height: 124 })).toBe(34);
-  expect(sizeOfText(300, { height: 124 })).toBeLessThan(26);
+  expect(sizeOfText(60, { height: 68 })).toBe(31);
+  expect(sizeOfText(300, { height: 68 })).toBe(20);
   expect(progressBarSpace(['start', 'fence'])).toBe(9);
   expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
   expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });

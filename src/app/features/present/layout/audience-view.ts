@@ -1,20 +1,21 @@
 import type { BrokerId } from '../../../../core/ids';
-import { stageLayout, stageScale } from '../../stage/layout/layout';
+import { laneOf, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
 import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 
-/** Type in front of a room is so many times that of the desk, which has 1280x720 and a stage of 480. */
-const ROOM = 1.6;
-const SMALLEST = 1.2;
+/** The stage on a 1280x720 screen. It is just high enough for six brokers at `PROJECTOR_SCALE`. */
+export const PROJECTOR_STAGE = { width: 1280, height: 520 } as const;
+/** The stage's share of the screen's height. The caption has the rest. */
+export const STAGE_SHARE = PROJECTOR_STAGE.height / 720;
+/** Enlarges the stage's smallest type from 14 px to 20 px. */
+const PROJECTOR_SCALE = 20 / 14;
+/** What a zoom shows around a lane, in the stage's units: its flag, pins and labels. */
+const ZOOM_MARGIN = 32;
 
-/** Scale of the stage for its room in px. It has no upper end: a room sees a 4K projector as it sees any other. */
-export function presentationScale(room: {
-  width: number;
-  height: number;
-  phone?: boolean;
-}): number {
-  const { width, height, phone = false } = room;
-  if (phone) return stageScale({ width, height, phone });
-  return Math.max(SMALLEST, ROOM * Math.min(width / 1280, height / 480));
+/** The scale of a stage of this size in pixels. It has no limits, so that all screens of one shape look alike. */
+export function presentationScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>): number {
+  if (size.phone === true) return stageScale(size);
+  const { width, height } = PROJECTOR_STAGE;
+  return PROJECTOR_SCALE * Math.min(size.width / width, size.height / height);
 }
 
 /** Where the stage is moved, in px, after it was made so many times larger. */
@@ -44,35 +45,22 @@ export function zoomTo(
   };
 }
 
-/** The zoom to one broker's lane with what stands on its edges; null or an unknown broker: the whole stage. */
-export function brokerZoom(given: {
-  readonly width: number;
-  readonly height: number;
-  /** So much of the height is seen; the rest is scrolled to. Left out: all of it. */
-  readonly seen?: number;
-  readonly brokers: readonly BrokerId[];
-  readonly scale: number;
-  readonly hasController: boolean;
-  readonly phone?: boolean;
-  readonly broker: BrokerId | null;
-}): Zoom {
-  const { width, height, broker } = given;
-  if (broker === null || width === 0 || height === 0) return WHOLE;
-  const size = { ...given, phone: given.phone ?? false };
-  const layout = stageLayout(size);
-  const lane = layout.lanes.find(({ brokerId }) => brokerId === broker);
+/** The zoom onto one broker's lane. For null or an unknown broker, it shows the whole stage. */
+export function brokerZoom(
+  given: StageSize & {
+    /** The visible part of the height, if the stage scrolls. */
+    readonly seen?: number;
+    readonly broker: BrokerId | null;
+  },
+): Zoom {
+  if (given.broker === null || given.width === 0 || given.height === 0) return WHOLE;
+  const layout = stageLayout(given);
+  const lane = laneOf(layout, given.broker);
   if (lane === undefined) return WHOLE;
-  const box = grow(lane.box, 24);
+  const { x, y, width, height } = grow(lane.box, ZOOM_MARGIN);
   const { scale } = layout;
-  const pixels = {
-    x: box.x * scale,
-    y: box.y * scale,
-    width: box.width * scale,
-    height: box.height * scale,
-  };
-  return zoomTo(pixels, {
-    width,
-    height,
-    ...(given.seen === undefined ? {} : { seen: given.seen }),
-  });
+  return zoomTo(
+    { x: x * scale, y: y * scale, width: width * scale, height: height * scale },
+    given,
+  );
 }

@@ -19,8 +19,6 @@ export interface RenderOptions {
 /** Characters that XML cannot hold, and halves of characters. */
 // eslint-disable-next-line no-control-regex -- They are what is looked for.
 const UNWRITABLE = /[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]|\p{Surrogate}/gu;
-/** How long the stage may take to come, in ms. */
-const STAGE_MS = 15_000;
 /** The stage is laid out for at least so many px; smaller pictures are scaled down. */
 const SMALLEST_WIDTH = 960;
 
@@ -52,7 +50,6 @@ export class FrameRenderer {
   private shown = $state.raw<VideoFrameState>({
     position: 0,
     words: { kind: 'title' },
-    foldMs: null,
   });
   private head = '';
 
@@ -109,13 +106,8 @@ export class FrameRenderer {
     return new XMLSerializer().serializeToString(picture).replace(UNWRITABLE, '\ufffd');
   }
 
-  /** Waits for the model's stage and the styles that come with it; answers what all pictures begin with. */
+  /** The text that every frame's image begins with, which includes the page's styles. */
   private async begin(): Promise<string> {
-    const until = performance.now() + STAGE_MS;
-    while (this.host.querySelector('svg.stage > :not(text)') === null) {
-      if (performance.now() > until) throw new Error('The stage could not be loaded.');
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
     const { width, height, theme } = this.options;
     const box = layoutSize(this.options);
     const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');

@@ -6,7 +6,6 @@ export interface VideoFrameState {
   /** Position of the playhead: frames, with the fraction of the motion. */
   readonly position: number;
   readonly words: Caption;
-  readonly foldMs: Ms | null;
 }
 
 /** One picture and for how many video frames in a row it stands. */
@@ -51,7 +50,6 @@ export function posterOf(
   return {
     position: Math.min(position, lastFrameOf(shots)),
     words: { kind: 'title' },
-    foldMs: null,
   };
 }
 
@@ -84,9 +82,9 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
 }
 
 /** What a shot shows so many ms after its beginning. */
-function shownIn({ ms, frame, moves, words, foldMs }: Shot, sinceMs: Ms): VideoFrameState {
+function shownIn({ ms, frame, moves, words }: Shot, sinceMs: Ms): VideoFrameState {
   // Never quite the frame before: at its place the neighbour's motion would be drawn.
   const progress = moves ? Math.max(0.001, Math.min(1, sinceMs / ms)) : 1;
   const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;
-  return { position, words, foldMs };
+  return { position, words };
 }

@@ -35,11 +35,8 @@ test('within a step, playback pauses only after a fault', () => {
   expect(shots[at + 1]).toMatchObject({ frame: 2, moves: false, ms: 900 });
 });
 
-test('time without an event is named while it is fast-forwarded', () => {
-  const folds = shots.filter(({ foldMs }) => foldMs !== null);
-  expect(folds).toEqual([
-    expect.objectContaining({ frame: 4, moves: true, foldMs: 9_000, ms: 1_060 }),
-  ]);
+test('a transition takes as long in a video as in the page', () => {
+  expect(shots.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([{ ms: 1_060 }]);
 });
 
 test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {

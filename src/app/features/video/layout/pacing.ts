@@ -69,8 +69,8 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   const shots: Shot[] = [];
   const first = script.beats[0]?.name ?? script.scenario.title;
   let chapter = first;
-  const add = (shot: Omit<Shot, 'chapter' | 'foldMs'> & { readonly foldMs?: Ms }): void => {
-    if (shot.ms > 0) shots.push({ foldMs: null, chapter, ...shot });
+  const add = (shot: Cut): void => {
+    if (shot.ms > 0) shots.push({ chapter, ...shot });
   };
   add({ ms: TITLE_MS, frame: 0, moves: false, words: { kind: 'title' } });
   for (const part of partsOf(script)) {
@@ -97,7 +97,7 @@ function chapterOf({ beats }: VideoScript, { to }: Part): string | null {
   return beats[firstIndex(0, beats.length, (at) => (beats[at]?.frame ?? 0) >= to)]?.name ?? null;
 }
 
-type Cut = Omit<Shot, 'chapter' | 'foldMs'> & { readonly foldMs?: Ms };
+type Cut = Omit<Shot, 'chapter'>;
 
 /** Frames that belong to no step play through, and only the last event among them stays until it is read. */
 function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] {
@@ -128,12 +128,10 @@ function beatShots(script: VideoScript, { from, to, beat, answers }: Part): read
 /** How a frame is reached: its transition, as long as the page plays it, and a breath after a fault. */
 function movesTo(script: VideoScript, frame: FrameIndex, words: Caption): readonly Cut[] {
   if (frame === 0) return [];
-  const { durations, gaps, faults } = script;
-  const at = firstIndex(0, gaps.length, (place) => (gaps[place]?.frame ?? 0) >= frame);
-  const fold = gaps[at]?.frame === frame ? { foldMs: gaps[at].ms } : {};
+  const { durations, faults } = script;
   const fault = firstIndex(0, faults.length, (place) => (faults[place] ?? 0) >= frame);
   return [
-    { ms: durations[frame] ?? 0, frame, moves: true, words, ...fold },
+    { ms: durations[frame] ?? 0, frame, moves: true, words },
     { ms: faults[fault] === frame ? BREATH_MS : 0, frame, moves: false, words },
   ];
 }

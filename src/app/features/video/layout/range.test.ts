@@ -25,7 +25,7 @@ test('a part begins with the motion to its first frame and shows no frame outsid
 
 test('it ends with words of its own: neither the next beat nor a question without an answer', () => {
   const fault = between(1, 1);
-  expect(fault.at(-1)?.foldMs).toBeNull();
+  expect(fault.at(-1)).toMatchObject({ frame: 1, moves: false });
   const asked = between(3, 3);
   expect(asked.every(({ words }) => words.kind !== 'question')).toBe(true);
   // Frame 2 ends the beat that tells of a crash; what follows waits 0 ms of another text.

@@ -33,5 +33,5 @@ export function shotsBetween(
     .filter(({ words }) => words === last.words)
     .reduce((sum, { ms }) => sum + ms, 0);
   const ms = Math.max(LAST_MS, readingMs(text) - stood);
-  return [...part.slice(0, end + 1), { ...last, ms, moves: false, foldMs: null }];
+  return [...part.slice(0, end + 1), { ...last, ms, moves: false }];
 }

@@ -2,7 +2,6 @@ import type { FrameIndex, Ms } from '../../../../core/ids';
 import type {
   StepInfo,
   FrameSentence,
-  Gap,
   Mark,
   QuestionInfo,
   ScenarioSummary,
@@ -18,8 +17,6 @@ export interface VideoScript {
   readonly durations: readonly number[];
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
-  /** Stretches of virtual time without a frame. */
-  readonly gaps: readonly Gap[];
   /** Frames at which something breaks, ascending. */
   readonly faults: readonly FrameIndex[];
 }
@@ -27,7 +24,7 @@ export interface VideoScript {
 /** What stands below the stage. */
 export type Caption =
   | { readonly kind: 'title' }
-  /** Nothing but the line of the frame: what moves is the answer. */
+  /** No narration, which would give away an answer. The frame's own sentence is shown. */
   | { readonly kind: 'silent' }
   /** A beat's narration or a frame's sentence, true at frame `at`; `letter` of the choice that it proves right, or null. */
   | {
@@ -47,8 +44,6 @@ export interface Shot {
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
   readonly words: Caption;
-  /** Cluster time without an event that this shot fast-forwards through; null if there is none. */
-  readonly foldMs: Ms | null;
   /** Name of the beat to whose part of the film it belongs. */
   readonly chapter: string;
 }

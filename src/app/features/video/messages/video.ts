@@ -44,8 +44,6 @@ export const video = messages('video', {
   anotherOne: 'Another one',
   close: 'Close',
   sLeft: (left: Value) => `${left} s left`,
-  tMs: (nowMs: Value) => `t = ${nowMs} ms`,
-  withoutAnEvent: (durationText: Value) => `${durationText} without an event`,
   giveTwoFrames: (last: Value) => `Give two frames from 0 to ${last}, the first one first.`,
   gifTooLong: (minutes: Value) =>
     `A GIF has at most ${minutes} min here. Choose fewer frames or a higher speed.`,

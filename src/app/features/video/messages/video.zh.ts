@@ -43,8 +43,6 @@ export const video: Translation<typeof english> = {
   anotherOne: '再做一个',
   close: '关闭',
   sLeft: (left) => `还剩 ${left} s`,
-  tMs: (now) => `t = ${now} ms`,
-  withoutAnEvent: (duration) => `${duration} 没有事件`,
   giveTwoFrames: (last) => `请给出 0 到 ${last} 之间的两帧，起始帧在前。`,
   gifTooLong: (minutes) => `这里的 GIF 最长 ${minutes} 分钟。请选更少的帧或更高的速度。`,
   videoTooLong: (minutes) => `这里的视频最长 ${minutes} 分钟。请选更少的帧或更高的速度。`,

@@ -51,6 +51,5 @@ export const SCRIPT: VideoScript = {
     beat('answer', 4, 5, 'It counts: 1 < 2.'),
   ],
   questions: [QUESTION],
-  gaps: [{ frame: 4, ms: 9_000 }],
   faults: [2],
 };

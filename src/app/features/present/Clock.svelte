@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { Moment } from '../../run/moment';
+  import { motionOf } from '../../run/motion';
+  import { clockText } from '../timeline/layout/clock';
+  import { timeline as t } from '../timeline/messages/timeline';
+
+  /** The time since the start of the run, and whether it passes in slow motion or fast-forward. */
+  const { moment }: { moment: Moment } = $props();
+  const { elapsedMs, pace } = $derived(motionOf(moment));
+</script>
+
+<p data-testid="clock">
+  <b>{clockText(elapsedMs, false)}</b>
+  {#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
+      .fastForward}{/if}
+</p>
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: calc(20 * var(--u));
+    line-height: 1.35;
+    white-space: nowrap;
+  }
+  b {
+    display: block;
+    color: var(--ink);
+    font: 700 1em / calc(34 * var(--u)) var(--mono);
+  }
+</style>
