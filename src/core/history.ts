@@ -1,6 +1,6 @@
 import type { SimulationEvent } from './event';
-import type { BrokerId, LeaderEpoch, Offset } from './ids';
-import { emptyLog, firstDifference, type Log } from './log';
+import type { BrokerId, LeaderEpoch, Ms, NodeId, Offset } from './ids';
+import { emptyLog, firstDifference, type Log, type RecordValue } from './log';
 import { noProduceRequests, observeRequest, type ProduceRequests } from './produce-requests';
 import { brokerOf, establishedLeader, type ClusterView } from './view';
 
@@ -15,7 +15,13 @@ export interface History {
   readonly committed: Committed;
   /** Kept by models with a controller, where the registered leader may not know it yet; otherwise null. */
   readonly lastLeader: EstablishedLeader | null;
+  /** When each process was last paused. */
+  readonly pausedAtMs: Readonly<Partial<Record<NodeId, Ms>>>;
+  /** The first values that the latest successful read returned; null before there is one. */
+  readonly lastRead: readonly RecordValue[] | null;
 }
+
+const READ_VALUES_KEPT = 12;
 
 /**
  * The newest established leader: the controller names it, and it knows that it leads. `log` is its log as it
@@ -59,6 +65,8 @@ export function startHistory(view: ClusterView): History {
     divergences: pairs,
     committed: { log: emptyLog(), end: 0 },
     lastLeader: null,
+    pausedAtMs: {},
+    lastRead: null,
   };
 }
 
@@ -89,11 +97,25 @@ export function observeShared<Past extends History>(
   const ledger = observeRequest(history.ledger, event, after);
   const divergences = observeDivergences(history.divergences, event, after);
   const committed = observeCommitted(history.committed, after);
+  const lastRead = valuesReadIn(event) ?? history.lastRead;
+  const pausedAtMs =
+    event.type === 'NodeChanged' && event.change === 'paused'
+      ? { ...history.pausedAtMs, [event.node]: after.nowMs }
+      : history.pausedAtMs;
   const isSame =
+    lastRead === history.lastRead &&
+    pausedAtMs === history.pausedAtMs &&
     ledger === history.ledger &&
     divergences === history.divergences &&
     committed === history.committed;
-  return isSame ? history : { ...history, ledger, divergences, committed };
+  return isSame ? history : { ...history, ledger, divergences, committed, lastRead, pausedAtMs };
+}
+
+function valuesReadIn(event: SimulationEvent): readonly RecordValue[] | null {
+  if (event.type === 'RecordsRead')
+    return event.records.slice(0, READ_VALUES_KEPT).map(({ value }) => value);
+  const isRead = event.type === 'ClientAnswered' && event.api === 'Fetch' && event.error === null;
+  return isRead ? event.values.slice(0, READ_VALUES_KEPT) : null;
 }
 
 /** The divergences once a broker's log ends at `to`. */

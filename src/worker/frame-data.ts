@@ -46,6 +46,8 @@ export function frameData(
     ),
     answer,
     readableEnd: readableEnd(view),
+    lastRead: history.lastRead,
+    pausedAtMs: history.pausedAtMs,
     startMs: track.rows.nowMs[0] ?? 0,
     transition: transitionTo(track, frame),
   };

@@ -1,6 +1,7 @@
 import type { Internal } from '../core/internals';
 import type { CommandType } from '../core/command';
 import type { SimulationEvent } from '../core/event';
+import type { History } from '../core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../core/ids';
 import type { ClusterConfig, Explanation } from '../core/model';
 import type { ClusterView, LogWindow } from '../core/view';
@@ -244,6 +245,8 @@ export interface FrameData {
   readonly answer: Answer;
   /** Last offset, exclusive, that an ordinary consumer can read. */
   readonly readableEnd: Offset;
+  readonly lastRead: History['lastRead'];
+  readonly pausedAtMs: History['pausedAtMs'];
   /** The cluster time of the run's first frame. */
   readonly startMs: Ms;
   /** How playback reaches this frame from the one before. */

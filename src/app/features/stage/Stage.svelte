@@ -6,9 +6,10 @@
   import { motionOf } from '../../run/motion';
   import { shareUnchanged } from '../../run/structural-sharing';
   import { grow, type Point } from '../../ui/layout/geometry';
+  import { countdownMs, frameAt } from './layout/countdown';
   import { describeFrame } from './layout/describe';
   import { stageLayout } from './layout/layout';
-  import { countdownMs, frameAt, movingOf, shownFrame, stillOf } from './layout/scene';
+  import { movingOf, shownFrame, stillOf } from './layout/scene';
   import Arrow from './marks/Arrow.svelte';
   import Card from './marks/Card.svelte';
   import { setStage } from './marks/context';
@@ -142,13 +143,17 @@
     {@const { x, y, width: distance, height: length } = still.formerWatermark}
     <path class="former" d="M{x} {y + length}V{y}h{distance * change}" />
   {/if}
-  {#each moving.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}
-  {#if still.fetched !== null}<Arrow arrow={still.fetched} tone="ink" />{/if}
   {#each moving.flights as { id: key, arrow, tone } (key)}<Arrow {arrow} {tone} />{/each}
+  {#each moving.rejections.flatMap(({ bounces }) => bounces) as { request, response }, index (index)}
+    <Arrow arrow={request} tone="ink" solid />
+    <Arrow arrow={response} tone="bad" solid />
+  {/each}
+  {#each moving.watermarks as watermark (watermark.brokerId)}<Watermark {watermark} />{/each}
+
   {#each moving.pins as pin (pin.follower)}
     <Pin {pin} lit={moving.answered.includes(pin.follower)} />
   {/each}
-  {#each still.labels as label (label.key)}
+  {#each moving.labels as label (label.key)}
     {#if label.key === 'isr'}
       <Selectable
         selection={{ kind: 'isr', broker: null }}
@@ -163,12 +168,12 @@
     {/if}
   {/each}
   <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
-    {#each moving.flights as flight, index (flight.id)}
+    {#each moving.flights.filter(({ label, cargo }) => label !== null || cargo !== null) as flight, index (flight.id)}
       <Flight {flight} tabindex={index === 0 ? 0 : -1} />
     {/each}
   </g>
   <g data-in-flight>
-    {#each moving.rejections as rejection (rejection.key)}<Rejection {rejection} />{/each}
+    {#each moving.rejections as rejection, index (index)}<Rejection {rejection} />{/each}
   </g>
 </svg>
 

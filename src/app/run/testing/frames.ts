@@ -109,6 +109,8 @@ function frameFrom(picture: StageSnapshot): FrameData {
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,
+    lastRead: null,
+    pausedAtMs: {},
     startMs: 0,
     transition: { durationMs: 0, phases: [], flights: [] },
   };

@@ -1,6 +1,7 @@
 import type { Selection } from '../../../../core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapError, wrapWords } from '../../../ui/layout/text';
+import { cards as t } from '../messages/cards';
 import {
   fitted,
   flow,
@@ -51,7 +52,7 @@ export interface Card extends Pick<CardContent, 'name' | 'description' | 'select
 /** A card with its rows under one another. With `shrink`, it is only as tall as they are. */
 export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const { name, description, selection, subtitle } = content;
-  const isSmall = box.height < 100;
+  const isSmall = box.height < 80;
   const padding = box.width >= 190 && !isSmall ? 15 : 10;
   const inner = { x: box.x + padding, width: box.width - 2 * padding };
   const title: Text = {
@@ -117,7 +118,7 @@ function linesOf(
   const below = notes.flatMap(wrapped).map((line) => [right(line)]);
   const room = width - (value === undefined ? 0 : widthOf(value) + 8);
   // Record values are shortened; words are wrapped.
-  const names = name.mono === true ? [fitted(name, Math.max(room, 26))] : wrapped(name);
+  const names = name.mono === true ? [fitted(name, room >= 26 ? room : width)] : wrapped(name);
   const main = names.map((line) => [left(line)]);
   if (value === undefined) return { main, notes: below };
   if (widthOf(names.at(-1) ?? name) <= room) main.at(-1)?.push(right(value));
@@ -133,7 +134,7 @@ export function stripCard(content: CardContent, box: Box): Card {
     ...(subtitle === null ? [] : [subtitle]),
     ...content.rows.map((row) => ({
       row,
-      text: row.value === undefined ? row.name.text : `${row.name.text} ${row.value.text}`,
+      text: row.value === undefined ? row.name.text : t().field(row.name.text, row.value.text),
       tone: row.value?.tone ?? row.name.tone ?? 'ink',
     })),
   ];

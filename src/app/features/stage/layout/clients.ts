@@ -1,4 +1,5 @@
 /** What the producer's and the consumer's cards say. */
+import { greatest, groups } from 'd3';
 import type { Internal } from '../../../../core/internals';
 import type { RecordValue } from '../../../../core/log';
 import { brokerOf, type TrackedProduce } from '../../../../core/view';
@@ -46,7 +47,11 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
     ...ledger.promises.slice(-12),
   ];
   const latest = produces.at(-1);
-  const isMixed = produces.some(({ acks }) => acks !== latest?.acks);
+  const [usualAcks] =
+    greatest(
+      groups(produces, ({ acks }) => acks),
+      ([, same]) => same.length,
+    ) ?? [];
   const isDetailed = internals.includes('producerState');
   const rows = produces.map((produce): Row => {
     const { request, values, acks, error, baseOffset, broker, batch } = produce;
@@ -61,14 +66,16 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
       ...(waiter === undefined ? [] : [t().needsWatermark(waiter.target)]),
       ...(deadlineMs === null ? [] : [t().timeLeft(seconds(deadlineMs - view.nowMs))]),
     ];
-    const shown = [...(isMixed ? [`acks=${acks}`] : []), ...(isDetailed ? facts : [])];
+    const shown = [...(acks === usualAcks ? [] : [`acks=${acks}`]), ...(isDetailed ? facts : [])];
     const result = series([outcome.text, ...(error === null ? [] : [error]), ...facts]);
     return {
       key: `${request}`,
       name: { text: valuesText(values), mono: true, bold: true, size: 15 },
       value: outcome,
       notes: [
-        ...(error === null ? [] : [{ text: error, tone: 'bad' } as const]),
+        ...(error === null || (produce !== latest && !isDetailed)
+          ? []
+          : [{ text: error, tone: 'bad' } as const]),
         ...(shown.length === 0 ? [] : [{ text: series(shown), tone: 'ink2' } as const]),
       ],
       tooltip: t().produceRequest(valuesText(values), acks, result),
@@ -81,8 +88,7 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
   return {
     name: 'producer',
     title: t().producer,
-    subtitle:
-      latest === undefined || isMixed ? null : { text: `acks=${latest.acks}`, tone: 'ink2' },
+    subtitle: usualAcks === undefined ? null : { text: `acks=${usualAcks}`, tone: 'ink2' },
     description: t().producerSummary(ledger.total, ledger.counts.acknowledged, ledger.counts.lost),
     selection: { kind: 'client', role: 'producer' },
     rows: rows.length > 0 ? rows : [plainRow('empty', t().nothingSent)],
@@ -102,26 +108,24 @@ export function plainRow(
   return { ...row, value: { text: `${value}`, bold: true, tone: more.tone ?? 'ink' } };
 }
 
-/** The response to a consumer's request, in the frame in which it arrives. */
+/** The response to a consumer's request, unless it is records, in the frame in which it arrives. */
 function responseRows({ event }: FrameData): readonly Row[] {
-  const read = (values: readonly RecordValue[]): Row =>
-    plainRow('read', t().hasRead, valuesText(values) || t().nothing, { tone: 'ok' });
   const rejected = (error: string): Row => ({
     ...plainRow('read', t().request, t().rejected, { tone: 'bad', tooltip: error }),
     notes: [{ text: error, tone: 'bad' }],
   });
-  if (event.type === 'RecordsRead') return [read(event.records.map(({ value }) => value))];
+
   if (event.type === 'ReadRejected') return [rejected(event.error)];
   if (event.type !== 'ClientAnswered') return [];
   if (event.error !== null) return [rejected(event.error)];
-  if (event.api === 'Fetch') return [read(event.values)];
+  if (event.api === 'Fetch') return [];
   return event.api === 'ListOffsets'
     ? [plainRow('read', t().latestOffset, event.offset ?? '?', { tone: 'ok' })]
     : [plainRow('read', t().epochEndsAt, event.endOffset ?? '?', { tone: 'ok' })];
 }
 
 export function consumerContent(frame: FrameData): CardContent {
-  const { view, readableEnd } = frame;
+  const { view, readableEnd, lastRead } = frame;
   const reader = view.partition.leader === null ? undefined : brokerOf(view, view.reader);
   const end = reader?.state === 'running' ? readableEnd : 0;
   const readable = end === 0 ? t().nothing : end === 1 ? t().atOffset(0) : t().offsets(end - 1);
@@ -133,6 +137,9 @@ export function consumerContent(frame: FrameData): CardContent {
     selection: { kind: 'client', role: 'consumer' },
     rows: [
       ...responseRows(frame),
+      ...(lastRead === null
+        ? []
+        : [plainRow('last-read', t().lastRead, valuesText(lastRead) || t().nothing)]),
       plainRow('readable', t().canRead, readable, { tooltip: t().canReadTooltip }),
     ],
   };

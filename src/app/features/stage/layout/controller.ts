@@ -85,25 +85,32 @@ function sessionRows(
   const silent = silentBrokers(view);
   const showsSessions = internals.includes('sessions');
   const showsEpochs = internals.includes('brokerEpochs');
-  return controller.brokers.flatMap(({ brokerId, brokerEpoch, fenced, shuttingDown }): Row[] => {
-    const key = `session-${brokerId}`;
-    const silence = silenceMs(controller, brokerId, view.nowMs);
-    const name = showsEpochs
-      ? t().brokerWithEpoch(brokerId, brokerEpoch)
-      : stage().broker(brokerId);
-    const tooltip = t().sessionTooltip(brokerId, brokerEpoch, seconds(sessionTimeoutMs));
-    if (silence !== null && silent.includes(brokerId)) {
-      const text = t().noHeartbeat(name, seconds(silence), seconds(sessionTimeoutMs));
-      const bar = Math.min(1, silence / sessionTimeoutMs);
-      return [{ key, name: { text, tone: 'warn', bold: true }, bar, tooltip }];
-    }
-    if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
-    if (!showsSessions && !showsEpochs) return [];
-    const left =
-      silence === null ? t().noSession : t().timeLeft(seconds(sessionTimeoutMs - silence));
-    const value = shuttingDown ? t().shuttingDown : showsSessions ? left : t().active;
-    return [plainRow(key, name, value, { tooltip })];
-  });
+  const rows = controller.brokers.flatMap(
+    ({ brokerId, brokerEpoch, fenced, shuttingDown }): Row[] => {
+      const key = `session-${brokerId}`;
+      const silence = silenceMs(controller, brokerId, view.nowMs);
+      const name = showsEpochs
+        ? t().brokerWithEpoch(brokerId, brokerEpoch)
+        : stage().broker(brokerId);
+      const tooltip = t().sessionTooltip(brokerId, brokerEpoch, seconds(sessionTimeoutMs));
+      if (silence !== null && silent.includes(brokerId)) {
+        const text = t().noHeartbeat(name, seconds(silence), seconds(sessionTimeoutMs));
+        const bar = Math.min(1, silence / sessionTimeoutMs);
+        return [{ key, name: { text, tone: 'warn', bold: true }, bar, tooltip }];
+      }
+      if (fenced) return [plainRow(key, name, t().isFenced, { tone: 'warn', tooltip })];
+      if (!showsSessions && !showsEpochs) return [];
+      const left = silence === null ? t().noSession : `${seconds(sessionTimeoutMs - silence)} s`;
+      const value = shuttingDown ? t().shuttingDown : showsSessions ? left : t().active;
+      return [plainRow(key, name, value, { tooltip })];
+    },
+  );
+  const heading: Row = {
+    key: 'sessions',
+    name: { text: t().sessions, bold: true },
+    tooltip: t().sessions,
+  };
+  return showsSessions || showsEpochs ? [heading, ...rows] : rows;
 }
 
 /** The newest records first, so that a short card drops the oldest. */

@@ -1,8 +1,9 @@
 import type { Internal } from '../../../../core/internals';
 import type { MessageSummary } from '../../../../core/message-summary';
-import { brokerOf, type MessageView } from '../../../../core/view';
+import type { MessageView } from '../../../../core/view';
 import { nodeNamed, quoted, series } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
+import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { Flight, Motion } from '../../../run/motion';
 import { between, clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
@@ -18,18 +19,20 @@ import { labelPadding } from './watermarks';
 /** A message on its path: a labelled pill, or the records that it carries with a label beside them. */
 export interface FlightMark {
   readonly id: number;
-  readonly kind: string;
+
   readonly arrow: Arrow;
   readonly tone: Tone;
-  readonly label: Label;
-  /** The first record, and how many there are. */
-  readonly cargo: (Cell & { readonly count: number; readonly committed: boolean }) | null;
+  /** Null where a record has reached its slot. */
+  readonly label: Label | null;
+  readonly description: string;
+  /** The first record; a batch is a stack. */
+  readonly cargo: (Cell & { readonly stacked: boolean; readonly committed: boolean }) | null;
 }
 
 /** A message starts this far along its path, so that a still shows it on the way in the frame that sends it. */
-const HEAD_START = 0.34;
+const HEAD_START = 0.4;
 /** A pill stops short of the arrowhead. */
-const PILL_END = 0.66;
+const PILL_END = 0.6;
 
 export interface Traffic {
   readonly moment: Moment;
@@ -40,15 +43,21 @@ export interface Traffic {
   readonly columns: Columns;
 }
 
-/** Whether a message matters now. Background traffic does only with its internals, or if something happens to it. */
-export function isDrawn(flight: Flight, view: View, internals: readonly Internal[]): boolean {
-  const { kind, saying, to, id } = flight.message;
+/** Heartbeats and metadata are drawn only with their internals. */
+function isDrawn({ kind, saying }: MessageView, internals: readonly Internal[]): boolean {
   if (kind === 'Metadata') return internals.includes('metadataLog');
-  if (saying.says === 'alive' || saying.says === 'ok') return internals.includes('sessions');
-  if (saying.says !== 'reply' || saying.count > 0 || flight.held || flight.lost || id < 0)
-    return true;
-  const known = typeof to === 'number' ? brokerOf(view, to)?.highWatermark : undefined;
-  return saying.highWatermark !== known || internals.includes('fetchTimers');
+  return (saying.says !== 'alive' && saying.says !== 'ok') || internals.includes('sessions');
+}
+
+/** The messages whose arrival caused the frame. A still keeps them, so that it shows why the state has changed. */
+function arrivalsOf({ moment, motion }: Traffic): readonly Flight[] {
+  if (motion.change < 1 || moment.frame.event.type === 'LogTruncated') return [];
+  return (moment.frame.transition.phases.at(-1)?.flights ?? []).filter(
+    ({ message, progress, lost, rejection }) =>
+      (progress === 1 || lost) &&
+      rejection === null &&
+      motion.flights.every((other) => other.message.id !== message.id),
+  );
 }
 
 export function tripOf(message: MessageView, view: View): Trip {
@@ -57,34 +66,49 @@ export function tripOf(message: MessageView, view: View): Trip {
   const owner = view.brokers.find(({ brokerId }) =>
     isFetchReply || from === 'client' ? brokerId === to : brokerId === from,
   );
-  const named = 'offset' in saying ? saying.offset : null;
+  const named = 'offset' in saying && saying.says !== 'diverging' ? saying.offset : null;
   return {
     from,
     to,
     offset: named ?? records[0]?.offset ?? owner?.log.endOffset ?? 0,
     client: kind.startsWith('Produce') ? 'producer' : 'consumer',
-    fromPin: isFetchReply,
+    fromPin: saying.says === 'reply',
   };
 }
 
-export function flightMarks(traffic: Traffic): readonly FlightMark[] {
-  const { motion, view, layout } = traffic;
+/** The marks of all flights but those that `isRejected`, which are part of a rejection's picture. */
+export function flightMarks(
+  traffic: Traffic,
+  isRejected: (request: MessageView) => boolean,
+): readonly FlightMark[] {
+  const { moment, motion, layout } = traffic;
+  const arrivals = arrivalsOf(traffic);
   // Messages that are held up on one path are drawn as one.
   const groups = new Map<string, Flight[]>();
-  for (const flight of motion.flights) {
-    if (!isDrawn(flight, view, layout.internals) || isBounce(flight)) continue;
+  for (const flight of [...arrivals, ...motion.flights]) {
+    if (!isDrawn(flight.message, layout.internals) || isBounce(flight, moment.frame)) continue;
+    if (flight.progress === 1 && isRejected(flight.message)) continue;
     const { id, kind, from, to } = flight.message;
     const key = flight.held || kind === 'Metadata' ? `${kind} ${from} ${to}` : `${id}`;
     groups.set(key, [...(groups.get(key) ?? []), flight]);
   }
-  return [...groups.values()].flatMap(([first, ...others]) =>
-    first === undefined ? [] : [flightMark(first, others.length + 1, traffic)],
-  );
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const mark = flightMark(first, others.length + 1, traffic);
+    // The records are in the log by now, so only their path is left.
+    return arrivals.includes(first) && mark.label === null ? { ...mark, cargo: null } : mark;
+  });
 }
 
-/** Whether a flight is drawn as a rejection instead. A lost connection is a failure that nobody decided. */
-export function isBounce({ rejection, lost }: Flight): boolean {
-  return rejection !== null && rejection.error !== 'CONNECTION_LOST' && !lost;
+/** Whether a flight is drawn as a rejection. An error about records that were appended is an ordinary response. */
+export function isBounce({ rejection, lost, message }: Flight, { ledger }: FrameData): boolean {
+  if (rejection === null || lost) return false;
+  if (message.kind !== 'ProduceReply') return true;
+  const produce = ledger.promises.findLast(
+    ({ values, broker }) =>
+      values[0] === message.records[0]?.value && (broker ?? message.from) === message.from,
+  );
+  return produce?.batch === undefined && !/TIMED_OUT|AFTER_APPEND/.test(rejection.error);
 }
 
 /** How far along its path a flight is drawn, if it ends at `end`. */
@@ -119,7 +143,7 @@ function flightMark(flight: Flight, count: number, traffic: Traffic): FlightMark
     look: 'message',
     tooltip,
   } as const;
-  const mark = { id, kind, arrow: arrowOf(curve), tone } as const;
+  const mark = { id, arrow: arrowOf(curve), tone, description: tooltip } as const;
   if (record === undefined) {
     const box = around(pointOn(curve, shareOf(flight, traffic, PILL_END)), size, layout);
     return { ...mark, label: { ...label, box }, cargo: null };
@@ -130,19 +154,20 @@ function flightMark(flight: Flight, count: number, traffic: Traffic): FlightMark
   const path: Curve = slot === null ? curve : [curve[0], curve[1], curve[2], centerOf(slot)];
   // A record that cannot land yet stays clear of its slot.
   const end = slot === null || held || lost ? PILL_END : 1;
-  const center = pointOn(path, shareOf(flight, traffic, end));
+  const share = shareOf(flight, traffic, end);
+  const center = pointOn(path, share);
   const box = around(center, { width: columns.cellWidth, height: columns.cellHeight }, layout);
   const fitsRight = rightOf(box) + 10 + size.width < layout.width;
   const labelX = fitsRight ? rightOf(box) + 10 + size.width / 2 : box.x - 6 - size.width / 2;
   return {
     ...mark,
-    label: { ...label, box: around({ x: labelX, y: center.y }, size, layout) },
+    label: share > 0.9 ? null : { ...label, box: around({ x: labelX, y: center.y }, size, layout) },
     cargo: {
       box,
       ...cellText(record.value, { box }),
       epoch: record.leaderEpoch,
       startsEpoch: false,
-      count: 'count' in saying ? saying.count : records.length,
+      stacked: records.length > 1,
       committed: to === 'client',
     },
   };

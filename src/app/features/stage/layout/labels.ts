@@ -29,11 +29,13 @@ export interface Label {
   readonly tooltip: string;
   /** How full the ring before the text is, from 0 to 1. */
   readonly ring?: number;
+  /** It is left out where it would cover something, and it gives way to a rejection. */
+  readonly optional?: boolean;
 }
 
 export const SMALLEST_TYPE = 14;
 export const LINE_HEIGHT = 17;
-export const RING_WIDTH = 24;
+export const RING_WIDTH = 28;
 
 export function fontOf({ size, bold, mono }: Omit<Line, 'text'>): Font {
   return { size: size ?? SMALLEST_TYPE, bold: bold === true, mono: mono === true, snug: true };
@@ -86,12 +88,10 @@ export interface LabelRequest extends Omit<Label, 'box' | 'lines'> {
   /** Possible heights of its middle, the best first. */
   readonly rows: readonly number[];
   readonly within?: Limits;
-  /** Leave it out if it would cover something. */
-  readonly optional?: boolean;
 }
 
 /** What a worse row and a shorter wording cost, as a distance from the preferred x. */
-const ROW_COST = 70;
+const ROW_COST = 20;
 const WORDING_COST = 160;
 const OVERLAP_COST = 1000;
 
@@ -105,7 +105,7 @@ export function placeLabels(
 ): readonly Label[] {
   const taken = [...area.obstacles];
   return requests.flatMap((request) => {
-    const { wordings, x, align = 0, rows, within, optional, ...label } = request;
+    const { wordings, x, align = 0, rows, within, ...label } = request;
     let best = { cost: Infinity, covered: 0, label: [] as Label[] };
     wordings.forEach((lines, wording) => {
       const size = labelSize(lines, { padding: area.padding, hasRing: label.ring !== undefined });
@@ -113,7 +113,8 @@ export function placeLabels(
       const limits = { min: Math.max(2, Math.min(within?.min ?? 2, max)), max };
       const wanted = x - align * size.width;
       rows.forEach((middle, row) => {
-        const baseCost = wording * WORDING_COST + row * ROW_COST;
+        const baseCost =
+          wording * WORDING_COST + row * ROW_COST + Math.abs(middle - (rows[0] ?? middle));
         if (baseCost >= best.cost) return;
         const y = clamp(middle - size.height / 2, { min: 1, max: area.height - size.height - 1 });
         const near = taken.filter((box) => box.y < y + size.height && box.y + box.height > y);
@@ -128,7 +129,7 @@ export function placeLabels(
         }
       });
     });
-    if (optional === true && best.covered > 0) return [];
+    if (label.optional === true && best.covered > 0) return [];
     taken.push(...best.label.map(({ box }) => box));
     return best.label;
   });
@@ -144,8 +145,8 @@ export function flow<Phrase extends Line>(
   const most = Math.floor(box.height / LINE_HEIGHT + 0.01);
   for (const phrase of phrases.map((each) => fitted(each, box.width))) {
     const width = widthOf(phrase);
-    let line = ends.findIndex((end) => end + width <= box.width);
-    if (line < 0) line = ends.length;
+    const last = Math.max(0, lines.length - 1);
+    const line = (ends[last] ?? 0) + width <= box.width ? last : lines.length;
     if (line >= most) continue;
     const x = ends[line] ?? 0;
     (lines[line] ??= []).push({ ...phrase, x: box.x + x });

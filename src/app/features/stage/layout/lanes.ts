@@ -10,7 +10,15 @@ import { describeBroker } from './describe';
 import { brokerDetails } from './details';
 import { centerOf, flow, widthOf, type Line, type Text, type Tone } from './labels';
 import type { Lane, StageLayout } from './layout';
-import { epochKnownBy, isDown, roleOf, type Broker, type Role, type View } from './replicas';
+import {
+  epochKnownBy,
+  isDown,
+  roleOf,
+  seconds,
+  type Broker,
+  type Role,
+  type View,
+} from './replicas';
 import { shortenValue } from './shorten-value';
 
 /** A record, in a log or in flight. */
@@ -102,7 +110,7 @@ export function laneMark(given: {
     role: roleOf(view, broker),
     inIsr: view.open && view.partition.isr.includes(brokerId),
     down: isDown(broker),
-    ...headOf({ view, broker, lane, layout }),
+    ...headOf({ frame, broker, lane, layout }),
     cells,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere:
@@ -143,19 +151,20 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
 }
 
 function headOf(given: {
-  view: View;
+  frame: FrameData;
   broker: Broker;
   lane: Lane;
   layout: StageLayout;
 }): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
-  const { view, broker, lane, layout } = given;
+  const { frame, broker, lane, layout } = given;
+  const { view } = frame;
   const role = roleOf(view, broker);
   const hasBadge = layout.head === 'badge';
   const x = lane.box.x + (hasBadge ? 66 : 10);
   const y =
     layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
   const name: Line = { text: t().broker(broker.brokerId), bold: true, size: hasBadge ? 17 : 15 };
-  const status = statusOf(view, broker);
+  const status = statusOf(frame, broker);
   const epoch = epochLine(view, broker, layout);
   const lines =
     epoch === null || layout.head === 'two-lines' ? [name, status] : [name, status, epoch];
@@ -174,8 +183,15 @@ function headOf(given: {
   return { badge, head, icon: icon === undefined ? null : { name: icon, ...iconAt } };
 }
 
-function statusOf(view: View, broker: Broker): Line {
-  if (broker.state === 'paused') return { text: t().paused, tone: 'warn', bold: true };
+function statusOf({ view, pausedAtMs }: FrameData, broker: Broker): Line {
+  if (broker.state === 'paused') {
+    const pausedMs = view.nowMs - (pausedAtMs[broker.brokerId] ?? view.nowMs);
+    return {
+      text: pausedMs < 100 ? t().paused : t().pausedFor(seconds(pausedMs)),
+      tone: 'warn',
+      bold: true,
+    };
+  }
   const role = roleOf(view, broker);
   const registered = view.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
   if (!isDown(broker) && role !== 'starting') {

@@ -55,6 +55,8 @@ export interface StageLayout {
   readonly pinRadius: number;
   /** The middle of the row of offsets. */
   readonly rulerY: number;
+  /** False on a stage so small that only the lanes are drawn. Messages still start at the cards' places. */
+  readonly hasCards: boolean;
   readonly producer: Box;
   readonly consumer: Box;
   /** The most room that the controller's card may take; null if there is none. */
@@ -63,7 +65,9 @@ export interface StageLayout {
 
 const WIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 350;
-const HEAD_WIDTH = { badge: 206, 'three-lines': 126, 'two-lines': 172 };
+const LANES_MIN_WIDTH = 380;
+const SMALLEST_SCALE_WITH_CARDS = 0.7;
+const HEAD_WIDTH = { badge: 224, 'three-lines': 126, 'two-lines': 172 };
 /** The least height of a lane and of the gap under it, which holds pins and labels. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
@@ -107,6 +111,14 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
   };
 }
 
+/** The same, as far as a given height allows: the lanes lose lines first, then the card. */
+function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
+  const { card, details } = stackedExtras(contents);
+  const spare = height - STACKED_TOP - rowsHeight(contents.count, STACKED_ROW) - 24 + 0.01;
+  const perLane = Math.min(details, (spare - card) / contents.count);
+  return { card: Math.min(card, spare), details: perLane < 33 ? 0 : perLane };
+}
+
 function stackedHeight(contents: Contents): number {
   const { card, details } = stackedExtras(contents);
   const row = { ...STACKED_ROW, lane: STACKED_ROW.lane + details };
@@ -131,24 +143,35 @@ export function stageLayout(size: StageSize): StageLayout {
   const height = Math.max(1, size.height);
   const contents = { count: Math.max(1, brokers.length), hasController, internals };
   const wanted = size.scale ?? stageScale(size);
-  const wideHeight = Math.max(250, 64 + rowsHeight(contents.count, WIDE_ROW));
-  const wideScale = Math.min(wanted, width / WIDE_MIN_WIDTH, height / wideHeight);
+  const lanesHeight = 64 + rowsHeight(contents.count, WIDE_ROW);
+  const wideScale = Math.min(wanted, width / WIDE_MIN_WIDTH, height / Math.max(250, lanesHeight));
   const stackedScale = Math.min(
     wanted,
     width / STACKED_MIN_WIDTH,
-    height / stackedHeight(contents),
+    height / stackedHeight({ ...contents, internals: [] }),
   );
-  const stacked = stackedScale > wideScale;
-  const scale = stacked ? stackedScale : wideScale;
+  // The wide arrangement reads better, so it is worth a slightly smaller scale.
+  const prefersStacked = stackedScale > wideScale * 1.12;
+  const fullScale = prefersStacked ? stackedScale : wideScale;
+  const hasCards = fullScale >= SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+  const stacked = !hasCards || prefersStacked;
+  const scale = hasCards
+    ? fullScale
+    : Math.min(wanted, width / LANES_MIN_WIDTH, height / lanesHeight);
   const area = { width: width / scale, height: height / scale };
-  const regions = (stacked ? stackedRegions : wideRegions)(area, contents);
+  const extras = hasCards ? fittingExtras(area.height, contents) : { card: 0, details: 0 };
+  const regions = !hasCards
+    ? lanesOnlyRegions(area, contents)
+    : stacked
+      ? stackedRegions(area, { ...extras, count: contents.count })
+      : wideRegions(area, contents);
   const { cluster, gap } = regions;
 
   const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height]).paddingInner(
     (gap * contents.count) / (cluster.height + gap),
   );
   const laneHeight = (cluster.height + gap) / contents.count - gap;
-  const detailsHeight = stacked ? stackedExtras(contents).details : 0;
+  const detailsHeight = stacked ? extras.details : 0;
   const logHeight = laneHeight - detailsHeight;
   const detailsWidth =
     stacked || !hasDetails(contents)
@@ -161,24 +184,42 @@ export function stageLayout(size: StageSize): StageLayout {
   const cellSize = Math.round(
     clamp(Math.min(logHeight * 0.47 + 10, logHeight - 6, log.width / 5 - 6), { min: 28, max: 54 }),
   );
+  const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
   const lanes = brokers.map((brokerId, index): Lane => {
     const y = brokers.length === 1 ? cluster.y : (rows(brokerId) ?? cluster.y);
     const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
     const spare = logHeight - cellSize;
     const details = stacked
       ? { x: box.x + 10, y: y + logHeight + 13, width: box.width - 20, height: detailsHeight - 16 }
-      : { x: log.x + log.width + 10, y, width: detailsWidth - 8, height: laneHeight };
+      : {
+          x: log.x + log.width + 10,
+          y: y + (laneHeight - linesHeight) / 2,
+          width: detailsWidth - 8,
+          height: linesHeight,
+        };
     return {
       brokerId,
       index,
       box,
       // Cells sit above the middle where that leaves room for the pins.
       cellY: y + spare / 2 - clamp((spare - 24) / 4, { min: 0, max: 8 }),
-      details: hasDetails(contents) ? details : null,
+      details: detailsWidth + detailsHeight > 0 ? details : null,
     };
   });
   const pinRadius = cellSize >= 46 ? 12 : 9;
-  return { ...area, ...regions, scale, stacked, internals, lanes, head, log, cellSize, pinRadius };
+  return {
+    ...area,
+    ...regions,
+    scale,
+    stacked,
+    hasCards,
+    internals,
+    lanes,
+    head,
+    log,
+    cellSize,
+    pinRadius,
+  };
 }
 
 type Area = Pick<Box, 'width' | 'height'>;
@@ -231,11 +272,27 @@ function wideRegions({ width, height }: Area, contents: Contents): Regions {
   };
 }
 
-function stackedRegions({ width, height }: Area, contents: Contents): Regions {
-  const { count } = contents;
-  const { card, details } = stackedExtras(contents);
+function lanesOnlyRegions({ width, height }: Area, { count }: Contents): Regions {
+  const available = height - 64;
+  const gap = clamp((available / count) * 0.3, { min: WIDE_ROW.gap, max: 30 });
+  const lane = Math.min(80, (available + gap) / count - gap);
+  const edge = { x: 20, y: 0, width: 0, height: 0 };
+  return {
+    cluster: { x: 14, y: 46, width: width - 26, height: rowsHeight(count, { lane, gap }) },
+    gap,
+    rulerY: 18,
+    producer: edge,
+    consumer: edge,
+    controller: { ...edge, y: height - 2 },
+  };
+}
+
+function stackedRegions(
+  { width, height }: Area,
+  { count, card, details }: { count: number; card: number; details: number },
+): Regions {
   const available = height - STACKED_TOP - 24 - card;
-  const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 44 });
+  const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
   const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
   const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
   const producerWidth = (width - 20) * 0.6;

@@ -31,7 +31,7 @@ function fromClient(lane: Lane, layout: StageLayout, card = layout.producer): Cu
     return [start, { x: 4, y: start.y + 20 }, { x: 0, y: end.y }, end];
   }
   const y = middleOf(box) + (card === layout.producer ? -8 : 8);
-  return sCurve({ x: rightOf(card), y: card.y + 56 }, { x: box.x, y }, 'x');
+  return sCurve({ x: rightOf(card), y: card.y + 56 }, { x: box.x - 11, y }, 'x');
 }
 
 /** From the lower-ranking end to the higher: client, brokers from the top, controller. */

@@ -1,5 +1,5 @@
 /** The words on the picture: what the ISR is, who lags, and what has just changed. */
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId, Offset } from '../../../../core/ids';
 import { brokerOf, effectiveMinIsrOf } from '../../../../core/view';
 import { quoted, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
@@ -31,6 +31,8 @@ interface Note {
   readonly wordings: readonly (readonly string[])[];
   readonly tooltip?: string;
   readonly optional?: boolean;
+  /** The offset above which it would rather be than after the log. */
+  readonly above?: Offset;
 }
 
 function linesOf(texts: readonly string[], tone: Tone): readonly Line[] {
@@ -47,6 +49,7 @@ function besideLog(note: Note, { layout, columns, lanes }: NoteContext): LabelRe
   const middle = cellY + columns.cellHeight / 2;
   const edge = Math.min(layout.gap / 2, 10);
   const inside = box.height >= 84 ? [middle + 30, middle - 26, bottomOf(box) - 15] : [];
+  const rows = [middle, ...inside, box.y - edge, bottomOf(box) + edge];
   return [
     {
       key: `${testId} ${brokerId}`,
@@ -55,8 +58,8 @@ function besideLog(note: Note, { layout, columns, lanes }: NoteContext): LabelRe
       look: 'note',
       tooltip: note.tooltip ?? series(wordings[0] ?? []),
       wordings: wordings.map((texts) => linesOf(texts, tone)),
-      x: logRight(mark, columns) + 16,
-      rows: [middle, ...inside, box.y - edge, bottomOf(box) + edge],
+      x: note.above === undefined ? logRight(mark, columns) + 16 : boundaryX(columns, note.above),
+      rows: note.above === undefined ? rows : [cellY - 9, ...rows],
       within: { min: box.x + 4, max: rightOf(box) - 4 },
       optional: note.optional === true,
     },
@@ -68,6 +71,7 @@ export function isrLabel({ frame: { view }, layout }: NoteContext): LabelRequest
   const { isr } = view.partition;
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
   const members = view.open ? series(isr) || stage().none : t().notSaved;
+  const counted = isr.length > 3 ? [t().isr(t().brokerCount(isr.length))] : [];
   const isShort = view.open && isr.length < effectiveMinIsrOf(view);
   const tone = isShort ? 'bad' : 'accent';
   const y = (first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout));
@@ -77,10 +81,12 @@ export function isrLabel({ frame: { view }, layout }: NoteContext): LabelRequest
     tone,
     look: 'tag',
     tooltip: describeIsr(view),
-    wordings: [t().inSyncReplicas(members), t().isr(members)].map((text) => linesOf([text], tone)),
+    wordings: [t().inSyncReplicas(members), t().isr(members), ...counted].map((text) =>
+      linesOf([text], tone),
+    ),
     x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
     rows: [y],
-    within: { min: 2, max: rightOf(layout.cluster) },
+    within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },
   };
 }
 
@@ -97,8 +103,9 @@ export function minIsrLabel({ frame: { view }, layout }: NoteContext): LabelRequ
     look: 'plain',
     tooltip: t().minIsrTooltip(minimum),
     wordings: texts.map((text) => [{ text: isShort ? `✗ ${text}` : text, tone, bold: isShort }]),
-    x: layout.cluster.x - 10,
-    rows: [layout.rulerY - (layout.stacked ? 0 : 2)],
+    x: layout.log.x - 56,
+    align: 1,
+    rows: [layout.rulerY],
     within: { min: 2, max: layout.log.x + 10 },
   };
 }
@@ -121,12 +128,14 @@ export function lagLabels(context: NoteContext): readonly LabelRequest[] {
     const lagMs = lagMsOf(view, follower, view.nowMs);
     if (lagMs === null) return [];
     const { brokerId, counts } = follower;
+    if (!counts && context.lanes.some((lane) => lane.brokerId === brokerId && lane.down)) return [];
     const { wordings, ring } = lagWords(view, lagMs);
     const tooltip = t().lagTooltip(brokerId, seconds(view.settings.replicaLagTimeMaxMs));
     const note: Note = {
       brokerId,
       testId: 'lag',
       tone: counts ? 'warn' : 'ink2',
+      optional: !counts,
       wordings,
       tooltip,
     };
@@ -154,9 +163,9 @@ function changeNotes(frame: FrameData): readonly Note[] {
   for (const { brokerId: id } of view.brokers) {
     const isMember = view.partition.isr.includes(id);
     if (before.includes(id) && !after.includes(id) && !isMember)
-      add(id, 'isr-change', 'warn', [t().removed(id)], [t().removedShort]);
+      add(id, 'isr-change', 'warn', [t().removed(id)], [t().removedShort], [t().removedWord]);
     if (after.includes(id) && !before.includes(id) && isMember)
-      add(id, 'isr-change', 'ok', [t().added(id)], [t().addedShort]);
+      add(id, 'isr-change', 'ok', [t().added(id)], [t().addedShort], [t().addedWord]);
   }
   const { leader, leaderEpoch } = view.partition;
   const isElection =
@@ -170,17 +179,27 @@ function changeNotes(frame: FrameData): readonly Note[] {
   if (event.type === 'LogTruncated') {
     const what = t().truncatedRecords(quoted(event.removed.map(({ value }) => value)));
     const words = event.cause === 'lostLog' ? t().lostFromDisk : t().truncatedTo(event.to);
-    add(event.broker, 'truncation', 'bad', [words, what], [words], [t().truncated]);
-  }
-  if (event.type === 'FollowerFetched' && !view.capabilities.network) {
-    const count = event.batches.reduce((sum, { values }) => sum + values.length, 0);
-    add(
-      event.broker,
-      'fetched',
-      'ink',
-      [t().fetched(count, event.leader)],
-      [t().fetchedShort(count)],
+    const common = { brokerId: event.broker, tone: 'bad' } as const;
+    notes.push(
+      { ...common, testId: 'truncation', wordings: [[words], [t().truncated]], above: event.to },
+      {
+        ...common,
+        testId: 'truncation-cause',
+        wordings: event.cause === 'divergence' ? [[what, t().notInLeaderLog], [what]] : [[what]],
+        optional: true,
+      },
     );
+  }
+  if (event.type === 'FollowerFetched') {
+    const count = event.batches.reduce((sum, { values }) => sum + values.length, 0);
+    const wordings = [[t().fetched(count, event.leader)], [t().fetchedShort(count)]];
+    notes.push({
+      brokerId: event.broker,
+      testId: 'fetched',
+      tone: 'ink2',
+      wordings,
+      optional: true,
+    });
   }
   if (event.type === 'PromotionRejected')
     add(
@@ -285,7 +304,7 @@ function watermarkNotes(context: NoteContext): readonly LabelRequest[] {
       t().advanced(event.from, event.to),
       `${event.from} → ${event.to}`,
     );
-  if (slow.length > 0 && event.type !== 'FollowerFetched')
+  if (slow.length > 0 && !event.type.startsWith('Follower'))
     return note('held-back', 'warn', t().holdsBack(ids, slow.length), t().waitsFor(ids));
   return isBlocked && view.capabilities.controller
     ? note('held-back', 'warn', t().tooFewReplicas, t().tooFewReplicasShort)

@@ -6,6 +6,7 @@
  *                                               ┃ receiver
  *    (FENCED_LEADER_EPOCH)            ◀──────── ┃
  */
+import { groups } from 'd3';
 import type { EndPoint, LeaderEpoch, Offset } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
 import { capitalized, nodeNamed, quoted, series } from '../../../../i18n/words';
@@ -13,6 +14,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import {
   bottomOf,
   clamp,
+  grow,
   middleOf,
   rightOf,
   type Box,
@@ -24,10 +26,10 @@ import { isBounce, tripOf, type Traffic } from './flights';
 import { centerOf, placeLabels, type Label, type LabelRequest, type Line } from './labels';
 import { laneOf } from './layout';
 import { epochKnownBy, type View } from './replicas';
-import { arrowOf, pointOn, sCurve, type Arrow, type Curve } from './routes';
+import { arrowOf, edgeOf, pointOn, sCurve, type Arrow, type Curve } from './routes';
 import { labelPadding } from './watermarks';
 
-export interface Rejected {
+interface Rejected {
   /** The response's id while it is in flight. */
   readonly messageId: number | null;
   readonly requester: EndPoint;
@@ -42,20 +44,27 @@ export interface Rejected {
   readonly progress: number;
 }
 
-export interface RejectionMark {
-  readonly key: string;
-  readonly messageId: number | null;
-  readonly bar: Box;
+/** One request's way to the bar and back. */
+interface Bounce {
+  readonly requester: EndPoint;
   readonly request: Arrow;
   readonly response: Arrow;
   /** Where the response is. */
   readonly token: Point;
+}
+
+/** Requests that one receiver rejects for the same reason share a bar and its labels. */
+export interface RejectionMark {
+  readonly receiver: EndPoint;
+  readonly messageId: number | null;
+  readonly bar: Box;
+  readonly bounces: readonly Bounce[];
   readonly labels: readonly Label[];
   readonly description: string;
 }
 
-/** More than this many at once would bury the picture; the oldest stay. */
-const MOST_REJECTIONS = 2;
+/** More reasons than this at once would bury the picture. */
+const MOST_REASONS = 2;
 
 /** What the frame's own event says about a rejection. */
 function rejectedIn({ event, view }: FrameData): Partial<Rejected> | null {
@@ -88,8 +97,15 @@ function rejectedIn({ event, view }: FrameData): Partial<Rejected> | null {
 }
 
 /** The rejections of a moment: the error responses in flight, and the one that the shown frame is about. */
-export function rejectionsOf({ motion, view, moment }: Traffic): readonly Rejected[] {
-  const all = motion.flights.filter(isBounce).map(({ message, rejection, progress }): Rejected => {
+function rejectionsOf({ motion, view, moment }: Traffic): readonly Rejected[] {
+  const frame = motion.change > 0 ? moment.frame : (moment.before ?? moment.frame);
+  // A response that has arrived lingers for a while, but must not hide a truncation.
+  const flights = motion.flights.filter(
+    (flight) =>
+      isBounce(flight, moment.frame) &&
+      (flight.progress < 1 || frame.event.type !== 'LogTruncated'),
+  );
+  const all = flights.map(({ message, rejection, progress }): Rejected => {
     const { id, from, to, kind, records } = message;
     const broker = view.brokers.find(({ brokerId }) => brokerId === to);
     const { offset, client } = tripOf(message, view);
@@ -112,17 +128,15 @@ export function rejectionsOf({ motion, view, moment }: Traffic): readonly Reject
       progress,
     };
   });
-  const frame = view === moment.frame.view ? moment.frame : moment.before;
-  const own = frame === null ? null : rejectedIn(frame);
+  // The event is no longer news once the clock has run on for long.
+  const own = motion.nowMs - view.nowMs > 100 ? null : rejectedIn(frame);
   if (own !== null) {
     const same = all.findIndex((each) => isSameExchange(each, own));
     const [inFlight] = same < 0 ? [] : all.splice(same, 1);
     const known = inFlight ?? arrived(own, view);
     all.unshift({ ...known, ...own, leaderEpoch: own.leaderEpoch ?? known.leaderEpoch });
   }
-  return all
-    .filter((one, index) => all.findIndex((other) => isSameExchange(one, other)) === index)
-    .slice(0, MOST_REJECTIONS);
+  return all.filter((one, index) => all.findIndex((other) => isSameExchange(one, other)) === index);
 }
 
 function isSameExchange(one: Partial<Rejected>, other: Partial<Rejected>): boolean {
@@ -160,36 +174,35 @@ type Spot = Pick<LabelRequest, 'x' | 'align' | 'rows'>;
 const BAR = 8;
 
 function rowsAround(y: number, direction: 1 | -1): readonly number[] {
-  return [0, 1, -1, 2, -2, 3, -3, 4, 5, -4, -5].map((step) => y + step * direction * 18);
+  return [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6].map((step) => y + step * direction * 12);
 }
 
 /** The request travels to the right, to a bar at `x`. */
-function sideways(from: Point, { x, y, height }: Omit<Box, 'width'>, align: number): Collision {
+function sideways(from: Point, { x, y, height }: Omit<Box, 'width'>): Collision {
   const reach = Math.min(22, height / 3);
   const middle = y + height / 2;
   const request = sCurve({ ...from, y: from.y - reach }, { x: x - 2, y: middle - reach }, 'x');
   const response = sCurve({ x: x - 3, y: middle + reach / 2 }, { ...from, y: from.y + reach }, 'x');
-  const labelX = align === 1 ? x - 8 : from.x + 4;
+
   return {
     bar: { x, y, width: BAR, height },
     request,
     response,
     spots: [
-      { x: labelX, align, rows: rowsAround(Math.min(from.y, middle) - reach - 32, -1) },
-      { x: labelX, align, rows: rowsAround(Math.max(from.y, middle) + reach + 34, 1) },
+      { x: x - 8, align: 1, rows: rowsAround(Math.min(from.y, middle) - reach - 32, -1) },
+      { x: x - 40, rows: rowsAround(Math.max(from.y, middle) + reach + 34, 1) },
     ],
   };
 }
 
 /** The request travels up or down, to a bar at `y`. */
-function vertically(from: Point, y: number): Collision {
-  const { x } = from;
+function vertically(from: Point, y: number, x = from.x): Collision {
   const stop = y + (from.y > y ? 1 : -1) * (BAR / 2 + 2);
   const rows = rowsAround((from.y + y) / 2, from.y > y ? 1 : -1);
   return {
-    bar: { x: x - 44, y: y - BAR / 2, width: 88, height: BAR },
-    request: sCurve({ ...from, x: x - 16 }, { x: x - 16, y: stop }, 'y'),
-    response: sCurve({ x: x + 4, y: stop }, { ...from, x: x + 22 }, 'y'),
+    bar: { x: x - 36, y: y - BAR / 2, width: 72, height: BAR },
+    request: sCurve({ ...from, x: from.x - 16 }, { x: x - 16, y: stop }, 'y'),
+    response: sCurve({ x: x + 4, y: stop }, { ...from, x: from.x + 22 }, 'y'),
     spots: [
       { x: x - 30, align: 1, rows },
       { x: x + 40, align: 0, rows },
@@ -209,35 +222,56 @@ function collisionOf(rejected: Rejected, { layout, columns }: Traffic): Collisio
     if (stacked)
       return vertically({ x: rightOf(cluster) - 46, y: Math.min(y, card.y - 50) }, card.y - 5);
     const x = Math.min(card.x - 150, rightOf(cluster) - 60);
-    return sideways({ x, y }, { x: card.x - BAR - 3, y: card.y + 10, height: 110 }, 1);
+    return sideways({ x, y }, { x: card.x - BAR - 3, y: card.y + 10, height: 110 });
   }
   const { box } = receiver;
   if (requester === undefined) {
     const card = layout[rejected.client];
-    if (stacked) return vertically({ x: centerOf(slotOf(receiver)).x, y: bottomOf(card) }, box.y);
-    // The request passes over the log, so the bar stands before the slot that it wanted.
     const slot = slotOf(receiver);
-    return overTheLog({ x: rightOf(card) + 3, y: card.y + 30 }, slot);
+    if (stacked) {
+      const from = { x: Math.max(30, rightOf(card) - 50), y: bottomOf(card) };
+      return vertically(from, bottomOf(slot) - 4, Math.min(slot.x + 36, layout.width - 40));
+    }
+
+    return overTheLog({ card, lane: box, slot, height: layout.height });
   }
   const slot = slotOf(requester);
   const isUpwards = receiver.index < requester.index;
-  const x = clamp(centerOf(slot).x, { min: 50, max: layout.width - 50 });
+  // A request from farther away passes beside the slots of the lanes in between.
+  const aside = (Math.abs(receiver.index - requester.index) - 1) * 66;
+  const straight = centerOf(slot).x;
+  const x = clamp(straight + (straight + aside + 40 > layout.width ? -aside : aside), {
+    min: 40,
+    max: layout.width - 40,
+  });
   const target = slotOf(receiver);
   const y = isUpwards ? Math.min(bottomOf(box), bottomOf(target) + 40) : box.y;
-  return vertically({ x, y: isUpwards ? slot.y - 2 : bottomOf(slot) + 2 }, y);
+  const reach = aside > 0 ? slot.height / 2 : -2;
+  return vertically({ x, y: isUpwards ? slot.y + reach : bottomOf(slot) - reach }, y);
 }
 
 /** A client's request arcs over the log to a bar at the slot, and the response returns under the log. */
-function overTheLog(from: Point, slot: Box): Collision {
+function overTheLog({
+  card,
+  lane,
+  slot,
+  height,
+}: {
+  card: Box;
+  lane: Box;
+  slot: Box;
+  height: number;
+}): Collision {
   const { x } = centerOf(slot);
-  const above = Math.max(8, slot.y - 60);
-  const below = bottomOf(slot) + 60;
-  const home = { ...from, y: from.y + 40 };
+  const above = Math.max(4, lane.y - 40);
+  const below = Math.min(height + 16, bottomOf(lane) + 44);
+  const from = edgeOf({ ...card, height: card.height - 30 }, lane.y);
+  const home = edgeOf(card, bottomOf(lane));
   const [top, bottom] = [slot.y + 10, bottomOf(slot) - 10];
   return {
     bar: { x: x + 4, y: slot.y - 4, width: BAR, height: slot.height + 8 },
-    request: [from, { x: from.x + 90, y: above }, { x: x - 70, y: above }, { x, y: top }],
-    response: [{ x, y: bottom }, { x: x - 70, y: below }, { x: from.x + 90, y: below }, home],
+    request: [from, { x: from.x + 50, y: above }, { x: x - 70, y: above }, { x, y: top }],
+    response: [{ x, y: bottom }, { x: x - 70, y: below }, { x: from.x + 20, y: below }, home],
     spots: [
       { x: x + 24, rows: rowsAround(slot.y, -1) },
       { x: x + 24, rows: rowsAround(bottomOf(slot), 1) },
@@ -245,7 +279,7 @@ function overTheLog(from: Point, slot: Box): Collision {
   };
 }
 
-function labelRequests(rejected: Rejected, { spots }: Collision, view: View): LabelRequest[] {
+function labelRequests(rejected: Rejected, spots: Collision['spots'], view: View): LabelRequest[] {
   const { requester, receiver, request, leaderEpoch, error } = rejected;
   const broker = view.brokers.find(({ brokerId }) => brokerId === receiver);
   const current = broker === undefined ? view.partition.leaderEpoch : epochKnownBy(view, broker);
@@ -288,39 +322,52 @@ function labelRequests(rejected: Rejected, { spots }: Collision, view: View): La
   ];
 }
 
+function boxAround(points: readonly Point[]): Box {
+  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
+}
+
 /** The rejections of a moment, with their labels clear of `obstacles` where there is room. */
 export function rejectionMarks(
   traffic: Traffic,
   obstacles: readonly Box[],
 ): readonly RejectionMark[] {
   const { layout, view } = traffic;
-  const all = rejectionsOf(traffic).map((rejected) => ({
-    rejected,
-    ...collisionOf(rejected, traffic),
-  }));
-  const taken = [
-    ...obstacles,
-    ...all.flatMap(({ bar, request, response }) => [
-      bar,
-      ...[request[3], response[3]].map(({ x, y }) => ({
-        x: x - 10,
-        y: y - 10,
-        width: 20,
-        height: 20,
-      })),
-    ]),
-  ];
-  return all.map(({ rejected, ...collision }) => {
+  const taken = [...obstacles];
+  const byReason = groups(
+    rejectionsOf(traffic).map((rejected) => ({ rejected, ...collisionOf(rejected, traffic) })),
+    ({ rejected, bar }) =>
+      [rejected.receiver, rejected.error, rejected.request, rejected.leaderEpoch, bar.y].join(),
+  );
+  return byReason.slice(0, MOST_REASONS).flatMap(([, group]) => {
+    const [nearest, ...others] = group.toSorted((one, other) => one.bar.x - other.bar.x);
+    if (nearest === undefined) return [];
+    const bar = boxAround(
+      group.flatMap(({ bar: each }) => [each, { x: rightOf(each), y: bottomOf(each) }]),
+    );
+    const curves = group.flatMap(({ request, response }) => [request, response]);
+    const samples = curves.flatMap((curve) =>
+      [0.3, 0.5, 0.7, 0.95].map((at) => pointOn(curve, at)),
+    );
+    taken.push(bar, ...samples.map((point) => grow(boxAround([point]), 6)));
+    const spots = [
+      nearest.spots[0],
+      { ...nearest.spots[1], x: (others.at(-1) ?? nearest).spots[1].x },
+    ] as const;
     const area = { ...layout, obstacles: taken, padding: labelPadding(layout) + 2 };
-    const labels = placeLabels(labelRequests(rejected, collision, view), area);
+    const labels = placeLabels(labelRequests(nearest.rejected, spots, view), area);
     taken.push(...labels.map(({ box }) => box));
     return {
-      key: `${rejected.requester} ${rejected.receiver}`,
-      messageId: rejected.messageId,
-      bar: collision.bar,
-      request: arrowOf(collision.request),
-      response: arrowOf(collision.response),
-      token: pointOn(collision.response, 0.2 + 0.45 * rejected.progress),
+      receiver: nearest.rejected.receiver,
+      messageId: nearest.rejected.messageId,
+      bar,
+      bounces: group.map(({ rejected, request, response }) => ({
+        requester: rejected.requester,
+        request: arrowOf(request),
+        response: arrowOf(response),
+        token: pointOn(response, 0.25 + 0.35 * rejected.progress),
+      })),
       labels,
       description: labels[0]?.tooltip ?? '',
     };

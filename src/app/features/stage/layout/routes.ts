@@ -97,7 +97,7 @@ function betweenLogs(given: {
   const distance = Math.abs(to.index - from.index);
   const pin =
     trip.fromPin === true
-      ? { x: boundaryX(columns, trip.offset), y: bottomOf(source) + 2 * layout.pinRadius }
+      ? { x: boundaryX(columns, trip.offset), y: bottomOf(source) + 2.6 * layout.pinRadius }
       : null;
   const space = Math.abs(target.y - source.y) - source.height;
   if (distance === 1 && space >= 84 && (isDownwards || pin === null)) {
@@ -134,10 +134,16 @@ function toClient(cell: Box, client: Trip['client'], layout: StageLayout): Curve
   const { x } = centerOf(cell);
   if (layout.stacked)
     return sCurve({ x, y: cell.y - 3 }, { x: centerOf(card).x, y: bottomOf(card) + 2 }, 'y');
-  const end = { x: rightOf(card) + 3, y: card.y + 40 };
-  const start = { x, y: client === 'producer' ? cell.y - 3 : bottomOf(cell) + 3 };
-  const y = client === 'producer' ? Math.max(6, start.y - 70) : start.y + 70;
-  return [start, { x: x - 40, y }, { x: end.x + 90, y: client === 'producer' ? y : end.y }, end];
+  const isAbove = client === 'producer';
+  const start = { x, y: isAbove ? cell.y - 3 : bottomOf(cell) + 3 };
+  const y = isAbove ? Math.max(6, start.y - 70) : Math.min(layout.height + 10, start.y + 80);
+  const end = edgeOf(card, y + (isAbove ? 40 : -40));
+  return [start, { x: x - 30, y }, { x: end.x + 50, y }, end];
+}
+
+/** The point on a card's right edge that is nearest to a height. */
+export function edgeOf(card: Box, y: number): Point {
+  return { x: rightOf(card) + 3, y: clamp(y, { min: card.y + 24, max: bottomOf(card) - 24 }) };
 }
 
 function toController({ box }: Lane, { controller, stacked, width }: StageLayout): Curve {

@@ -3,7 +3,7 @@
  * the little that is computed for every animation frame in between.
  */
 import { interpolateNumber } from 'd3';
-import type { EndPoint, Ms } from '../../../../core/ids';
+import type { EndPoint } from '../../../../core/ids';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
@@ -12,7 +12,7 @@ import { stage as t } from '../messages/stage';
 import { listCard, stripCard, type Card } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { boundaryX, columnsOf, type Columns } from './columns';
-import { controllerContent, silentBrokers } from './controller';
+import { controllerContent } from './controller';
 import { enclosureCorners, roundedPath } from './enclosure';
 import { flightMarks, type FlightMark } from './flights';
 import { overlapArea, placeLabels, textBox, type Label, type Text } from './labels';
@@ -22,8 +22,8 @@ import { linkLabels, linkMarks, type LinkMark } from './links';
 import { miniMapOf, type MiniMap } from './mini-map';
 import { isrLabel, lagLabels, minIsrLabel, noteLabels } from './notes';
 import { rejectionMarks, type RejectionMark } from './rejections';
-import { followersOf, lagMsOf, pendingChanges, type View } from './replicas';
-import { arrowOf, routeOf, type Arrow } from './routes';
+import { pendingChanges } from './replicas';
+
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
 
 export interface Still {
@@ -37,15 +37,14 @@ export interface Still {
   readonly pending: readonly Box[];
   /** Where the high watermark was before this frame moved it. */
   readonly formerWatermark: Box | null;
-  /** The path of a fetch that took no time. */
-  readonly fetched: Arrow | null;
+
   readonly labels: readonly Label[];
-  /** What a label must not cover, the labels included. */
+  /** What a rejection's labels must not cover. */
   readonly obstacles: readonly Box[];
 }
 
 export function stillOf(frame: FrameData, layout: StageLayout): Still {
-  const { view, event } = frame;
+  const { view } = frame;
   const columns = columnsOf(frame, layout);
   const lanes = view.brokers.flatMap((broker) => {
     const lane = laneOf(layout, broker.brokerId);
@@ -87,7 +86,6 @@ export function stillOf(frame: FrameData, layout: StageLayout): Still {
     tone: 'ink2',
   };
   const hasCaption = labels.every(({ box }) => overlapArea(box, textBox(caption)) === 0);
-  const isInstantFetch = event.type === 'FollowerFetched' && !view.capabilities.network;
   return {
     columns,
     ruler: hasCaption ? [...offsets, caption] : offsets,
@@ -97,22 +95,17 @@ export function stillOf(frame: FrameData, layout: StageLayout): Still {
     links,
     pending: pendingChanges(view).flatMap(({ brokerId }) => laneOf(layout, brokerId)?.box ?? []),
     formerWatermark: formerWatermark(frame, layout, columns),
-    fetched: isInstantFetch
-      ? arrowOf(
-          routeOf(
-            { from: event.leader, to: event.broker, offset: event.fetchOffset, client: 'producer' },
-            layout,
-            columns,
-          ),
-        )
-      : null,
     labels,
-    obstacles: [...obstacles, ...labels.map(({ box }) => box)],
+    obstacles: [
+      ...obstacles,
+      ...labels.filter(({ optional }) => optional !== true).map(({ box }) => box),
+    ],
   };
 }
 
 function cardsOf(frame: FrameData, layout: StageLayout): readonly Card[] {
   const { internals, controller, stacked } = layout;
+  if (!layout.hasCards) return [];
   const clients = [
     listCard(producerContent(frame, internals), layout.producer),
     listCard(consumerContent(frame), layout.consumer),
@@ -163,80 +156,6 @@ export function shownFrame({ before, frame }: Moment, { change }: Motion): Frame
   return change > 0 || before === null ? frame : before;
 }
 
-/** How often a countdown on the stage moves on while the clock fast-forwards to a frame. */
-const COUNTDOWN_STEPS = 40;
-
-/**
- * The time to show on countdowns while the clock runs from `before` to `frame`. It moves in steps, because each new
- * time means a new still, and it stays put if nothing counts down.
- */
-export function countdownMs({ before, frame }: Moment, { nowMs, change }: Motion): Ms | null {
-  if (before === null || change > 0 || nowMs - before.view.nowMs < 100) return null;
-  const { view } = frame;
-  const isCounting =
-    silentBrokers(view).length + silentBrokers(before.view).length > 0 ||
-    [view, before.view].some((each) =>
-      followersOf(each).some((one) => lagMsOf(each, one, each.nowMs) !== null),
-    ) ||
-    frame.event.type === 'BrokerRegistrationChanged';
-  if (!isCounting) return null;
-  const stepMs = Math.max(100, (view.nowMs - before.view.nowMs) / COUNTDOWN_STEPS);
-  return before.view.nowMs + Math.floor((nowMs - before.view.nowMs) / stepMs) * stepMs;
-}
-
-/**
- * The frame `before` as it is at a later time. Heartbeats and empty fetches make no frames, so a healthy broker's
- * times in it are out of date. They are taken from `after`, and are never later than `nowMs`.
- */
-export function frameAt({
-  before,
-  after,
-  nowMs,
-}: {
-  before: FrameData;
-  after: View;
-  nowMs: Ms;
-}): FrameData {
-  const { view } = before;
-  const { controller } = view;
-  const latest = (was: Ms, is: Ms | null | undefined): Ms =>
-    Math.min(nowMs, Math.max(was, is ?? was));
-  const brokers = view.brokers.map((broker, index) => {
-    const { internals } = broker;
-    if (internals === null) return broker;
-    const later = after.brokers[index]?.internals?.followers ?? [];
-    const followers = internals.followers.map((follower) => {
-      const known = later.find(({ brokerId }) => brokerId === follower.brokerId);
-      return {
-        ...follower,
-        lastCaughtUpMs: latest(follower.lastCaughtUpMs, known?.lastCaughtUpMs),
-      };
-    });
-    const lastFetchMs =
-      broker.lastFetchMs === null
-        ? null
-        : latest(broker.lastFetchMs, after.brokers[index]?.lastFetchMs);
-    return { ...broker, lastFetchMs, internals: { ...internals, followers } };
-  });
-  const sessions = controller?.brokers.map((broker) => {
-    if (broker.sessionEndsMs === null || broker.lastContactMs === null) return broker;
-    const known = after.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
-    const contactMs = latest(broker.lastContactMs, known?.lastContactMs);
-    return { ...broker, sessionEndsMs: broker.sessionEndsMs + contactMs - broker.lastContactMs };
-  });
-  return {
-    ...before,
-    // What the frame's event changed is no longer news.
-    event: { type: 'ClockAdvanced', fromMs: view.nowMs, toMs: nowMs, why: before.event.why },
-    view: {
-      ...view,
-      nowMs,
-      brokers,
-      controller: controller === null ? null : { ...controller, brokers: sessions ?? [] },
-    },
-  };
-}
-
 export interface Moving {
   /** How far the logs are from their place while the window scrolls. */
   readonly scroll: number;
@@ -247,6 +166,8 @@ export interface Moving {
   readonly answered: readonly EndPoint[];
   readonly flights: readonly FlightMark[];
   readonly rejections: readonly RejectionMark[];
+  /** The still's labels, without those that give way to a rejection. */
+  readonly labels: readonly Label[];
   /** From 0 to 1 while the frame's change is shown, eased. */
   readonly change: number;
 }
@@ -267,17 +188,28 @@ export function movingOf(given: {
   const columns = { ...still.columns, first, end: first + still.columns.end - still.columns.first };
   const slide = { from: previous?.view ?? view, to: view, change, layout, columns };
   const traffic = { moment, motion, view, layout, columns };
+  const rejections = rejectionMarks({ ...traffic, columns: still.columns }, still.obstacles);
+  const covering = rejections.flatMap(({ bar, labels }) => [bar, ...labels.map(({ box }) => box)]);
   return {
     scroll: (still.columns.first - first) * columns.pitch,
     enclosure: roundedPath(enclosureCorners(slide), layout.gap >= 34 ? 18 : 12),
     watermarks: watermarksOf(slide),
     pins: pinsOf(slide),
     answered: motion.flights
-      .filter(({ message, progress }) => message.kind === 'FetchReply' && progress < 0.4)
+      .filter(({ message, progress }) => message.kind === 'FetchReply' && progress < 0.3)
       .filter(({ rejection }) => rejection === null)
       .map(({ message }) => message.to),
-    flights: flightMarks(traffic),
-    rejections: rejectionMarks({ ...traffic, columns: still.columns }, still.obstacles),
+    flights: flightMarks(traffic, ({ from, to }) =>
+      rejections.some(
+        ({ receiver, bounces }) =>
+          receiver === to && bounces.some(({ requester }) => requester === from),
+      ),
+    ),
+    rejections,
+    labels: still.labels.filter(
+      ({ box, optional }) =>
+        optional !== true || covering.every((other) => overlapArea(box, other) === 0),
+    ),
     change,
   };
 }

@@ -1,7 +1,7 @@
 import { interpolateNumber } from 'd3';
 import type { BrokerId, Offset } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
-import { clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { boundaryX, type Columns } from './columns';
@@ -74,7 +74,7 @@ export function watermarksOf({ from, to, change, layout, columns }: Slide): read
     const lines = [{ text, bold: true }];
     const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
     // The flag leaves the space above the broker's name to the ISR's label.
-    const limits = { min: columns.x - 12, max: rightOf(lane.box) - size.width };
+    const limits = { min: columns.x - 7, max: layout.log.x + layout.log.width + 8 - size.width };
     const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 3);
     const tooltip = d().leaderWatermark(highWatermark);
     const box = { x: clamp(x - size.width / 2, limits), y, ...size };
@@ -113,7 +113,11 @@ function restingPins(view: View, layout: StageLayout, columns: Columns): readonl
   const digits = Math.max(...followers.map(({ brokerId }) => `${brokerId}`.length));
   const width = Math.max(height, digits * 9 + 6);
   const tips = followers.map(({ offset }) => boundaryX(columns, offset));
-  const heads = spread(tips, { distance: width + 2, max: layout.width - width / 2 - 2 });
+  const heads = spread(tips, {
+    distance: width + 2,
+    min: columns.x - 26,
+    max: layout.width - width / 2 - 2,
+  });
   const y = lane.cellY + columns.cellHeight;
   return followers.map(({ brokerId, offset, counts, waitingFetch }, index) => {
     const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
@@ -135,11 +139,11 @@ function restingPins(view: View, layout: StageLayout, columns: Columns): readonl
 /** Moves ascending positions at least `distance` apart. Each crowd stays centred on where its members want to be. */
 function spread(
   wanted: readonly number[],
-  { distance, max }: { distance: number; max: number },
+  { distance, min, max }: { distance: number; min: number; max: number },
 ): readonly number[] {
   const crowds: { count: number; sum: number }[] = [];
   const startOf = ({ count, sum }: (typeof crowds)[number]): number =>
-    Math.min(sum / count - ((count - 1) * distance) / 2, max - (count - 1) * distance);
+    clamp(sum / count - ((count - 1) * distance) / 2, { min, max: max - (count - 1) * distance });
   for (const position of wanted) {
     let crowd = { count: 1, sum: position };
     for (let last = crowds.at(-1); last !== undefined; last = crowds.at(-1)) {

@@ -8,14 +8,15 @@
 
   const { flight, tabindex = 0 }: { flight: FlightMark; tabindex?: 0 | -1 } = $props();
 
-  const { id, cargo, label } = $derived(flight);
+  const { id, cargo, label, description } = $derived(flight);
+  const box = $derived(cargo?.box ?? label?.box);
 </script>
 
 {#snippet body()}
   {#if cargo !== null}
     {@const { x, y, width, height } = cargo.box}
     <rect x={x + 1} y={y + 5} {width} {height} rx="9" fill="#000" opacity="0.2" />
-    {#each cargo.count > 1 ? [8, 4] : [] as by (by)}
+    {#each cargo.stacked ? [8, 4] : [] as by (by)}
       <rect
         x={x + by}
         y={y - by}
@@ -29,18 +30,18 @@
     {/each}
     <Cell cell={cargo} solid={cargo.committed} />
   {/if}
-  <Label {label} titled={false} />
+  {#if label !== null}<Label {label} titled={false} />{/if}
 {/snippet}
 
 <!-- A model without a network only implies its messages, so there is nothing to select. -->
-{#if id < 0}
-  <g data-testid="message"><title>{label.tooltip}</title>{@render body()}</g>
+{#if id < 0 || box === undefined}
+  <g data-testid="message"><title>{description}</title>{@render body()}</g>
 {:else}
   <Selectable
     selection={{ kind: 'message', message: id }}
-    description={label.tooltip}
+    {description}
     testId="message"
-    box={cargo?.box ?? label.box}
+    {box}
     {tabindex}
   >
     {@render body()}

@@ -29,10 +29,10 @@
   <rect
     {...box}
     rx={status === 'slowest' ? 3 : box.height / 2}
-    fill={hollow ? 'var(--surface)' : color}
+    fill={hollow ? 'var(--surface)' : status === 'outside' ? 'var(--line)' : color}
     stroke={color}
-    stroke-width="2"
-    stroke-dasharray={status === 'outside' ? '3 3' : undefined}
+    stroke-width={status === 'outside' ? 1.5 : 2}
+    stroke-dasharray={status === 'outside' ? '4 2' : undefined}
     data-state={status}
   />
   <text
@@ -41,6 +41,6 @@
     font-size="14"
     font-weight="700"
     text-anchor="middle"
-    fill={hollow ? color : 'var(--surface)'}>{follower}</text
+    fill={hollow || status === 'outside' ? color : 'var(--surface)'}>{follower}</text
   >
 </Selectable>

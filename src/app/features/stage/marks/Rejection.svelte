@@ -2,18 +2,16 @@
 
 <script lang="ts">
   import type { RejectionMark } from '../layout/rejections';
-  import Arrow from './Arrow.svelte';
+
   import Icon from './Icon.svelte';
   import Label from './Label.svelte';
   import Selectable from './Selectable.svelte';
 
   const { rejection }: { rejection: RejectionMark } = $props();
 
-  const { bar, token, labels, messageId, description } = $derived(rejection);
+  const { bar, bounces, labels, messageId, description } = $derived(rejection);
 </script>
 
-<Arrow arrow={rejection.request} tone="ink" solid />
-<Arrow arrow={rejection.response} tone="bad" solid />
 <Selectable
   selection={messageId === null || messageId < 0
     ? { kind: 'frame' }
@@ -23,14 +21,14 @@
   box={bar}
 >
   <rect {...bar} rx="3" fill="var(--bad)" />
-  <circle
-    cx={token.x}
-    cy={token.y}
-    r="10"
-    fill="var(--bad-bg)"
-    stroke="var(--bad)"
-    stroke-width="1.5"
-  />
-  <Icon name="cross" {...token} size={0.75} />
+  {#each bounces as { token }, index (index)}<circle
+      cx={token.x}
+      cy={token.y}
+      r="10"
+      fill="var(--bad-bg)"
+      stroke="var(--bad)"
+      stroke-width="1.5"
+    />
+    <Icon name="cross" {...token} size={0.75} />{/each}
   {#each labels as label (label.key)}<Label {label} titled={false} />{/each}
 </Selectable>

@@ -22,9 +22,10 @@
 
   const stage = getStage();
   const selected = $derived(
-    Object.entries(selection).every(
-      ([name, value]) => Reflect.get(stage.selection, name) === value,
-    ),
+    selection.kind !== 'frame' &&
+      Object.entries(selection).every(
+        ([name, value]) => Reflect.get(stage.selection, name) === value,
+      ),
   );
   /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
   let visited = $state(false);

@@ -4,6 +4,7 @@ import { messages } from '../../../../i18n/messages';
 export const annotations = messages('annotations', {
   inSyncReplicas: (members: string) => `In-sync replicas (ISR): ${members}`,
   isr: (members: string) => `ISR: ${members}`,
+  brokerCount: (count: number) => `${count} brokers`,
   notSaved: 'not saved',
   minIsr: (minimum: number) => `Min ISR ${minimum}`,
   minIsrTooltip: (minimum: number) =>
@@ -20,8 +21,10 @@ export const annotations = messages('annotations', {
   behindTooltip: 'This follower lacks more records than the offset lag limit allows.',
   removed: (broker: number) => `Broker ${broker} removed from the ISR`,
   removedShort: 'Removed from the ISR',
+  removedWord: 'Removed',
   added: (broker: number) => `Broker ${broker} added to the ISR`,
   addedShort: 'Added to the ISR',
+  addedWord: 'Added',
   removing: (broker: number) => `Removing broker ${broker}`,
   adding: (broker: number) => `Adding broker ${broker}`,
   waitingForController: 'waiting for the controller',
@@ -31,7 +34,8 @@ export const annotations = messages('annotations', {
   promotionRejected: 'Cannot become the leader',
   truncated: 'Truncated',
   truncatedTo: (offset: number) => `Truncated to offset ${offset}`,
-  truncatedRecords: (values: string) => `${values} removed from the log`,
+  truncatedRecords: (values: string) => `Deleted ${values}`,
+  notInLeaderLog: 'not in the leader’s log',
   lostFromDisk: 'Lost from the disk',
   fetched: (count: number, leader: number) =>
     `Fetched ${count} ${count === 1 ? 'record' : 'records'} from broker ${leader}`,

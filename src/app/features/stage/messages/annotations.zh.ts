@@ -5,6 +5,7 @@ import type { Translation } from '../../../../i18n/messages';
 export const annotations: Translation<typeof english> = {
   inSyncReplicas: (members) => `同步副本（ISR）：${members}`,
   isr: (members) => `ISR：${members}`,
+  brokerCount: (count) => `${count} 个 broker`,
   notSaved: '未保存',
   minIsr: (minimum) => `最小 ISR ${minimum}`,
   minIsrTooltip: (minimum) =>
@@ -21,8 +22,10 @@ export const annotations: Translation<typeof english> = {
   behindTooltip: '这个 follower 缺少的记录数超过了偏移量落后上限。',
   removed: (broker) => `Broker ${broker} 已被移出 ISR`,
   removedShort: '已移出 ISR',
+  removedWord: '已移出',
   added: (broker) => `Broker ${broker} 已加入 ISR`,
   addedShort: '已加入 ISR',
+  addedWord: '已加入',
   removing: (broker) => `正在移除 broker ${broker}`,
   adding: (broker) => `正在加入 broker ${broker}`,
   waitingForController: '等待 controller',
@@ -32,7 +35,8 @@ export const annotations: Translation<typeof english> = {
   promotionRejected: '不能成为 leader',
   truncated: '已截断',
   truncatedTo: (offset) => `已截断到偏移量 ${offset}`,
-  truncatedRecords: (values) => `${values} 已从日志中删除`,
+  truncatedRecords: (values) => `已删除 ${values}`,
+  notInLeaderLog: 'leader 的日志中没有',
   lostFromDisk: '已从磁盘丢失',
   fetched: (count, leader) => `从 broker ${leader} 拉取了 ${count} 条记录`,
   fetchedShort: (count) => `拉取了 ${count} 条`,

@@ -2,6 +2,7 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** The producer’s, the consumer’s and the controller’s cards. */
 export const cards = messages('cards', {
+  field: (name: string, value: string) => `${name}: ${value}`,
   producer: 'Producer',
   nothingSent: 'No records yet',
   waitingForIsr: 'waiting for ISR',
@@ -27,7 +28,7 @@ export const cards = messages('cards', {
   canRead: 'Can read',
   canReadTooltip:
     'A consumer reads only committed records, which are those below the high watermark.',
-  hasRead: 'Has read',
+  lastRead: 'Last read',
   nothing: 'nothing',
   offsets: (last: number) => `0 to ${last}`,
   request: 'Request',
@@ -55,6 +56,7 @@ export const cards = messages('cards', {
     `Broker ${id} is registered with broker epoch ${epoch}. The controller fences it after ${seconds} s without a heartbeat.`,
   noHeartbeat: (broker: string, seconds: string, limit: string) =>
     `${broker}: no heartbeat for ${seconds} of ${limit} s`,
+  sessions: 'Broker sessions',
   isFenced: 'fenced',
   noSession: 'no session',
   shuttingDown: 'shutting down',

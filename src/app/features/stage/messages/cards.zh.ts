@@ -3,6 +3,7 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of cards.ts. */
 export const cards: Translation<typeof english> = {
+  field: (name, value) => `${name}：${value}`,
   producer: '生产者',
   nothingSent: '还没有记录',
   waitingForIsr: '等待 ISR',
@@ -26,7 +27,7 @@ export const cards: Translation<typeof english> = {
   consumer: '消费者',
   canRead: '可读',
   canReadTooltip: '消费者只能读取已提交的记录，即高水位以下的记录。',
-  hasRead: '已读',
+  lastRead: '上次读到',
   nothing: '无',
   offsets: (last) => `0 到 ${last}`,
   request: '请求',
@@ -51,6 +52,7 @@ export const cards: Translation<typeof english> = {
   sessionTooltip: (id, epoch, seconds) =>
     `Broker ${id} 以 broker epoch ${epoch} 注册。${seconds} s 没有心跳后，controller 会隔离它。`,
   noHeartbeat: (broker, seconds, limit) => `${broker}： 无心跳 ${seconds}/${limit} s`,
+  sessions: 'Broker 会话',
   isFenced: '已隔离',
   noSession: '无会话',
   shuttingDown: '正在关闭',

@@ -12,6 +12,7 @@ export const stage = messages('stage', {
   crashed: 'Crashed',
   stopped: 'Stopped',
   paused: 'Paused',
+  pausedFor: (seconds: string) => `Paused ${seconds} s`,
   shuttingDown: 'Shutting down',
   fenced: 'Fenced',
   epoch: (epoch: number) => `epoch ${epoch}`,

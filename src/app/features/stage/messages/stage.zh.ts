@@ -13,6 +13,7 @@ export const stage: Translation<typeof english> = {
   crashed: '已崩溃',
   stopped: '已停止',
   paused: '已暂停',
+  pausedFor: (seconds) => `已暂停 ${seconds} s`,
   shuttingDown: '正在关闭',
   fenced: '已被隔离',
   epoch: (epoch) => `epoch ${epoch}`,

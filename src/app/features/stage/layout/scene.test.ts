@@ -1,0 +1,292 @@
+import { describe, expect, test } from 'vitest';
+import type { EventType } from '../../../../core/event';
+import { INTERNALS } from '../../../../core/internals';
+import type { FrameData } from '../../../../worker/protocol';
+import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { centerOf, type Label } from './labels';
+import { firstAfterKey, firstAround } from './mini-map';
+import { DESKTOP, framesOf, momentAt, pictureOf, type Picture } from './testing/pictures';
+
+const slowFollower = await framesOf('slow-follower');
+
+function is(type: EventType): (frame: FrameData) => boolean {
+  return ({ event }) => event.type === type;
+}
+
+function fails(error: string): (frame: FrameData) => boolean {
+  return ({ event }) => 'error' in event && event.error === error;
+}
+
+function wordsOf(labels: readonly (Label | null)[]): readonly string[] {
+  return labels.flatMap((label) => label?.lines.map(({ text }) => text) ?? []);
+}
+
+function notesOf({ labels }: Picture, testId: string): readonly string[] {
+  return wordsOf(labels.filter((label) => label.testId === testId));
+}
+
+function cardText({ cards }: Picture, name: string): string {
+  const rows = cards.find((card) => card.name === name)?.rows ?? [];
+  return rows.flatMap(({ texts }) => texts.map(({ text }) => text)).join(' ');
+}
+
+function pinsOf({ pins }: Picture): Record<number, string> {
+  return Object.fromEntries(
+    pins.map(({ follower, state, offset }) => [follower, `${state} at ${offset}`]),
+  );
+}
+
+describe('pins', () => {
+  test('are hollow while their fetches wait, and single nobody out', () => {
+    const picture = pictureOf(momentAt(slowFollower, is('RecordsAppended')));
+    expect(pinsOf(picture)).toEqual({ 2: 'in-sync at 0', 3: 'in-sync at 0' });
+    expect(picture.pins.map(({ hollow }) => hollow)).toEqual([true, true]);
+  });
+
+  test('light up when their fetch is answered', () => {
+    expect(pictureOf(momentAt(slowFollower, is('FetchAnswered'))).answered).toEqual([2]);
+  });
+
+  test('show which follower holds the high watermark back', () => {
+    const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
+    expect(pinsOf(picture)).toEqual({ 2: 'in-sync at 3', 3: 'slowest at 1' });
+    expect(picture.pins[0]?.tip.x).toBe(picture.watermarks[0]?.x);
+    expect(notesOf(picture, 'held-back')).toEqual(['Broker 3 holds the high watermark back']);
+  });
+
+  test('turn grey once the leader stops waiting for the follower', () => {
+    expect(pinsOf(pictureOf(momentAt(slowFollower, is('PartitionChanged'))))[3]).toBe(
+      'slowest at 1',
+    );
+    expect(pinsOf(pictureOf(momentAt(slowFollower, is('IsrCommitted'))))[3]).toBe('outside at 1');
+  });
+});
+
+describe('a still says what has changed', () => {
+  test('when an ISR change is pending', () => {
+    const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
+    expect(notesOf(picture, 'isr-pending')).toEqual([
+      'Removing broker 3',
+      'waiting for the controller',
+    ]);
+    expect(picture.pending).toEqual([picture.lanes[2]?.box]);
+  });
+
+  test('when the ISR shrinks and expands', () => {
+    const changes = slowFollower
+      .filter(is('IsrCommitted'))
+      .map((frame) => pictureOf(momentAt(slowFollower, (each) => each === frame)))
+      .map((picture) => [...notesOf(picture, 'isr-label'), ...notesOf(picture, 'isr-change')]);
+    expect(changes).toEqual([
+      ['In-sync replicas (ISR): 1, 2', 'Broker 3 removed from the ISR'],
+      ['In-sync replicas (ISR): 1, 2, 3', 'Broker 3 added to the ISR'],
+    ]);
+  });
+
+  test('when the high watermark advances, which it does gradually', () => {
+    const at = (progress: number) =>
+      pictureOf(momentAt(slowFollower, is('HighWatermarkAdvanced'), progress));
+    expect(notesOf(at(1), 'watermark-change')).toEqual(['High watermark advanced from 0 to 1']);
+    expect([0, 0.5, 1].map((progress) => at(progress).watermarks[0]?.offset)).toEqual([0, 0.5, 1]);
+  });
+
+  test('when a log is truncated', async () => {
+    const picture = pictureOf(momentAt(await framesOf('cut-off-leader'), is('LogTruncated')));
+    const cells = picture.lanes[0]?.cells ?? [];
+    expect(cells.filter(({ truncated }) => truncated).map(({ text }) => text)).toEqual(['b', 'c']);
+    expect(notesOf(picture, 'truncation')).toEqual(['Truncated to offset 1']);
+    expect(cardText(picture, 'producer')).toContain('b ✗ acked, then lost');
+  });
+});
+
+describe('messages', () => {
+  test('a record is visibly on its way in the frame that sends it', () => {
+    const { flights, lanes } = pictureOf(momentAt(slowFollower, is('FetchAnswered')));
+    const [{ cargo, label } = { cargo: null, label: null }] = flights;
+    expect([cargo?.text, ...wordsOf([label])]).toEqual(['a', 'Fetch response']);
+    expect(cargo?.box.y).toBeGreaterThan(
+      bottomOf(lanes[0]?.cells[0]?.box ?? { x: 0, y: NaN, width: 0, height: 0 }),
+    );
+    expect(cargo?.box.y).toBeLessThan(lanes[1]?.box.y ?? NaN);
+  });
+
+  test('a record lands in the slot that it will occupy', () => {
+    const landing = pictureOf(momentAt(slowFollower, is('FollowerFetched'), 0.999));
+    expect(landing.flights.map(({ cargo }) => cargo?.box)).toContainEqual(
+      landing.lanes[1]?.cells[0]?.box,
+    );
+  });
+
+  test('the fetch that moved a pin stays in the still', () => {
+    const { flights } = pictureOf(momentAt(slowFollower, is('FollowerProgressed')));
+    expect(wordsOf(flights.map(({ label }) => label))).toContain('Fetch offset 1');
+  });
+
+  test('metadata is drawn only with its internal', () => {
+    const moment = momentAt(slowFollower, ({ view }) =>
+      view.messages.some(({ kind }) => kind === 'Metadata'),
+    );
+    const count = (picture: Picture) =>
+      picture.flights.filter(({ description }) => description.startsWith('Metadata')).length;
+    expect(count(pictureOf(moment))).toBe(0);
+    expect(count(pictureOf(moment, { ...DESKTOP, internals: ['metadataLog'] }))).toBeGreaterThan(0);
+  });
+});
+
+describe('a rejection names the error, the request and both epochs', () => {
+  const FENCED = ['FENCED_LEADER_EPOCH', 'Rejected: the epoch is now 1'];
+
+  test.each([
+    ['planned-move', 'Fetch offset 1'],
+    ['shrink-recover-fence', 'Produce “stale”'],
+  ])('in %s', async (id, request) => {
+    const { rejections } = pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH')));
+    expect(rejections.map(({ labels }) => wordsOf(labels))).toEqual([
+      [...FENCED, request, 'leader epoch 0'],
+    ]);
+  });
+
+  test('when the controller fences a deposed leader', async () => {
+    const link = (other: 2 | 3 | 'controller', state: 'cut' | 'held' | 'open') =>
+      [
+        { type: 'setLink', from: 1, to: other, state },
+        { type: 'setLink', from: other, to: 1, state },
+      ] as const;
+    const frames = await framesOf('slow-follower', {
+      commands: [
+        ...link(2, 'cut'),
+        ...link(3, 'cut'),
+        ...link('controller', 'held'),
+        { type: 'produce', acks: '1', values: ['x'], broker: 1 },
+        { type: 'advanceClock', ms: 20_000 },
+        ...link('controller', 'open'),
+        { type: 'advanceClock', ms: 200 },
+      ],
+    });
+    const deposed = pictureOf(momentAt(frames, is('IsrChangeProposed'))).lanes[0];
+    expect([deposed?.icon?.name, deposed?.head[1]?.text]).toEqual([
+      'hollow-crown',
+      'Thinks it leads',
+    ]);
+
+    const { rejections, flights, layout } = pictureOf(
+      momentAt(frames, fails('FENCED_LEADER_EPOCH')),
+    );
+    expect(rejections.map(({ labels }) => wordsOf(labels))).toEqual([
+      [...FENCED, 'AlterPartition: ISR 1', 'leader epoch 0'],
+    ]);
+    expect(rejections.map(({ bar }) => rightOf(bar) + 3)).toEqual([layout.controller?.x]);
+    expect(flights.filter(({ description }) => description.startsWith('AlterPartition'))).toEqual(
+      [],
+    );
+  });
+
+  test('but a timeout after the append is an ordinary response', async () => {
+    const picture = pictureOf(
+      momentAt(await framesOf('timed-out-and-read'), fails('REQUEST_TIMED_OUT')),
+    );
+    expect(picture.rejections).toEqual([]);
+    expect(cardText(picture, 'producer')).toContain('unknown');
+  });
+});
+
+describe('countdowns run while the clock fast-forwards', () => {
+  test('the lag ring fills, and only the lagging follower has one', () => {
+    const [longest] = slowFollower
+      .filter(({ index }) => index < slowFollower.findIndex(is('IsrChangeProposed')))
+      .map((frame) => ({
+        frame,
+        ms: frame.view.nowMs - (slowFollower[frame.index - 1]?.view.nowMs ?? Infinity),
+      }))
+      .sort((one, other) => other.ms - one.ms);
+    const rings = [0.3, 0.6].map((progress) =>
+      pictureOf(
+        momentAt(slowFollower, (frame) => frame === longest?.frame, progress),
+      ).labels.filter(({ testId }) => testId === 'lag'),
+    );
+    expect(rings.flat().map(({ key }) => key)).toEqual(['lag 3', 'lag 3']);
+    expect(rings[1]?.[0]?.ring).toBeGreaterThan(rings[0]?.[0]?.ring ?? NaN);
+  });
+
+  test('the controller counts a paused broker’s silence, and no other broker’s', async () => {
+    const frames = await framesOf('slow-follower', {
+      commands: [
+        { type: 'pause', node: 3 },
+        { type: 'advanceClock', ms: 5000 },
+      ],
+    });
+    const at = (progress: number) => pictureOf(momentAt(frames, is('ClockAdvanced'), progress));
+    expect(at(1).lanes[2]?.head[1]?.text).toBe('Paused 5 s');
+    expect(at(0.4).lanes[2]?.head[1]?.text).toMatch(/^Paused [1-4]/);
+    for (const progress of [0.6, 1])
+      expect(cardText(at(progress), 'controller').match(/Broker \d: no heartbeat/g)).toEqual([
+        'Broker 3: no heartbeat',
+      ]);
+  });
+});
+
+test('the consumer keeps its last read', () => {
+  expect(cardText(pictureOf(momentAt(slowFollower, is('RecordsAppended'))), 'consumer')).toBe(
+    'Can read nothing',
+  );
+  expect(cardText(pictureOf(momentAt(slowFollower, is('IsrChangeProposed'))), 'consumer')).toBe(
+    'Last read a Can read offset 0',
+  );
+});
+
+test('Internals adds what Basic leaves out', () => {
+  const moment = momentAt(slowFollower, is('PartitionChanged'));
+  const textOf = (picture: Picture): string =>
+    [
+      cardText(picture, 'controller'),
+      ...picture.lanes.flatMap(({ details }) => details.map(({ text }) => text)),
+    ].join(' ');
+  const basic = textOf(pictureOf(moment));
+  const internals = textOf(pictureOf(moment, { ...DESKTOP, internals: INTERNALS }));
+  for (const words of [
+    'Metadata log',
+    'Metadata applied: 4 of 5',
+    'Partition epoch',
+    'Eligible leader replicas (ELR)',
+    'Last known leader',
+    'Broker sessions',
+    'Broker epoch',
+    'Maximal ISR 1, 2, 3',
+    'Fetch waits at 1',
+    'Epoch cache',
+    'Watermark on disk',
+  ]) {
+    expect(internals).toContain(words);
+    expect(basic).not.toContain(words);
+  }
+});
+
+test('only a model with a controller has its card', async () => {
+  const names = (frames: readonly FrameData[]) =>
+    pictureOf(momentAt(frames, () => true)).cards.map(({ name }) => name);
+  expect(names(slowFollower)).toEqual(['producer', 'consumer', 'controller']);
+  expect(names(await framesOf('shrink-recover-fence'))).toEqual(['producer', 'consumer']);
+});
+
+test('a long log shows its end, tells similar values apart, and has a mini-map', async () => {
+  const values = Array.from({ length: 40 }, (_, index) => `a-rather-long-value-${index}`);
+  const frames = await framesOf('slow-follower', {
+    commands: [
+      { type: 'produce', acks: '1', values },
+      { type: 'advanceClock', ms: 100 },
+    ],
+  });
+  const { lanes, miniMap, columns } = pictureOf(momentAt(frames, is('RecordsAppended')));
+  const texts = lanes[0]?.cells.map(({ text }) => text) ?? [];
+  expect(texts.at(-1)).toMatch(/39$/);
+  expect(new Set(texts).size).toBe(texts.length);
+  expect(lanes[1]?.elsewhere?.text).toBe('← ends at 0');
+  if (miniMap === null) throw new Error('There is no mini-map.');
+  expect(['Home', 'ArrowLeft', 'End', 'x'].map((key) => firstAfterKey(miniMap, key))).toEqual([
+    0,
+    columns.first - 1,
+    columns.first,
+    undefined,
+  ]);
+  expect(firstAround(miniMap, centerOf(miniMap.thumb).x)).toBe(columns.first);
+});
