@@ -168,10 +168,10 @@ test('on a phone the marks of the stage are large enough for a finger', async ({
     const small = marks.filter(({ name, size }) => size < 43.9 && !/ from broker/.test(name));
     expect(small).toEqual([]);
   }
-  // Click below the high watermark's flag, in the gap between two lanes.
+  // Click just above the high watermark's flag.
   const flag = simulator.stage.getByRole('button', { name: /^High watermark/ });
   const box = await flag.boundingBox();
-  await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + (box?.height ?? 0) - 6);
+  await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + 18);
   await expect(flag).toHaveAttribute('aria-pressed', 'true');
 });
 

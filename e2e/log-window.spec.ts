@@ -1,22 +1,23 @@
 import { violations } from './axe';
 import { expect, test } from './simulator-page';
 
-for (const model of ['MiniKafka', 'Apache Kafka']) {
-  test(`the mini-map leads to every record of ${model}`, async ({ simulator, page }) => {
+for (const scenario of ['minikafka/shrink-recover-fence', 'kafka/dead-follower']) {
+  test(`the mini-map leads to every record of ${scenario}`, async ({ simulator, page }) => {
     const record = (value: string) =>
       page.getByRole('button', { name: `Record ${value} at` }).first();
-    await simulator.open('#/kafka/dead-follower/start');
-    await page.getByTestId('sandbox-bar').getByRole('button', { name: model }).click();
-    await expect(simulator.title).toContainText('Free play');
-    await simulator.command('produce', { Records: 'a,b,c,d,e,f,g,h,i,j,k,l', acks: '1' });
+    await simulator.open(`#/${scenario}/0`);
+    await simulator.command('produce', {
+      Records: 'a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q,r,s,t',
+      acks: '1',
+    });
     await simulator.press('End');
-    if (model !== 'MiniKafka') await simulator.press('r');
+    if (scenario.startsWith('kafka')) await simulator.press('r');
     await simulator.press('End');
     const frame = await simulator.frame();
     const map = page.getByRole('scrollbar', { name: 'Window of the logs' });
 
     await map.press('Home');
-    await record('a').click();
+    await record('a').press('Enter');
     await expect(simulator.sentence).toContainText('“a”');
     await map.press('ArrowRight');
     await expect(map).toHaveAttribute('aria-valuenow', '1');
@@ -25,24 +26,24 @@ for (const model of ['MiniKafka', 'Apache Kafka']) {
 
     await map.hover();
     await page.mouse.down();
-    await expect(record('f')).toBeVisible();
-    await page.mouse.move(1000, 300);
+    await expect(record('k')).toBeVisible();
+    await page.mouse.move(1270, 300);
     await page.mouse.up();
-    await expect(record('l')).toBeVisible();
-    await map.click({ position: { x: 16, y: 12 } });
-    await expect(record('g')).toBeVisible();
-    await expect(record('l')).toBeHidden();
+    await expect(record('t')).toBeVisible();
+    await map.click({ position: { x: 16, y: 14 } });
+    await expect(record('a')).toBeVisible();
+    await expect(record('t')).toBeHidden();
 
     // Where the logs fit, the mini-map goes; the place is kept all the same.
     await simulator.timeline.press('Home');
     await expect(map).toBeHidden();
     await simulator.idle();
     await simulator.press('End');
-    await expect(record('l')).toBeVisible();
+    await expect(record('t')).toBeVisible();
     await map.press('Home');
 
     // A presentation shows the end of the logs.
     await page.keyboard.press('p');
-    await expect(page.locator('[aria-label^="Record l at"]').first()).toBeVisible();
+    await expect(page.locator('[aria-label^="Record t at"]').first()).toBeVisible();
   });
 }

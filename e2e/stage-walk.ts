@@ -35,18 +35,22 @@ export async function walkStage(
           const { x, y, width, height } = node.getBoundingClientRect();
           if (!isFirefox || height === 0) return new DOMRect(x, y, width, height);
           const size = parseFloat(getComputedStyle(node).fontSize);
-          // Rows of produce requests are positioned by a transform on their group.
-          const baseline = (node.getScreenCTM()?.f ?? bounds.y) + (node.y.baseVal[0]?.value ?? 0);
-          return new DOMRect(x, baseline - 0.93 * size, width, 1.165 * size);
+          const { d: scale = 1, f: top = bounds.y } = node.getScreenCTM() ?? {};
+          const baseline = top + scale * (node.y.baseVal[0]?.value ?? 0);
+          return new DOMRect(x, baseline - 0.93 * size * scale, width, 1.165 * size * scale);
         };
         const texts = [...stage.querySelectorAll('text')]
-          .map((node) => ({ text: node.textContent.trim(), box: boxOf(node) }))
+          .map((node) => ({
+            text: node.textContent.trim(),
+            box: boxOf(node),
+            flies: node.closest('[data-in-flight]') !== null,
+          }))
           .filter(({ text, box }) => text !== '' && box.width > 0);
         const problems = [...stage.querySelectorAll('svg *')]
           .filter((node) => !(node instanceof SVGElement))
           .map((node) => `not an SVG element: ${node.localName}`);
         if (texts.length === 0) problems.push('the stage is empty');
-        texts.forEach(({ text, box }, index) => {
+        texts.forEach(({ text, box, flies }, index) => {
           const outside =
             box.left < bounds.left - 1 ||
             box.right > bounds.right + 1 ||
@@ -54,10 +58,14 @@ export async function walkStage(
             box.bottom > bounds.bottom + 1;
           if (outside) problems.push(`outside: ${text}`);
           for (const other of texts.slice(index + 1)) {
+            // What is in flight may pass over anything.
+            if (flies || other.flies) continue;
             const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
             const height =
               Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
-            if (width > 1.5 && height > 3) problems.push(`overlap: ${text} / ${other.text}`);
+            // A text's box includes the space above and below its letters.
+            if (width > 1.5 && height > 0.3 * box.height)
+              problems.push(`overlap: ${text} / ${other.text}`);
           }
         });
         return problems;

@@ -20,8 +20,9 @@ function expectedPhrases(expected: Expectation): readonly RegExp[] {
   for (const [broker, end] of Object.entries(logEndOffset ?? {}))
     phrases.push(new RegExp(`broker ${broker} at ${end}[,.]`));
   if (partitionEpoch !== undefined)
-    phrases.push(new RegExp(`partition epoch ${partitionEpoch}\\.`));
-  if (elr !== undefined) phrases.push(new RegExp(`ELR \\{${elr.join(',') || ' '}\\}`));
+    phrases.push(new RegExp(`Partition epoch ${partitionEpoch}\\.`));
+  if (elr !== undefined)
+    phrases.push(new RegExp(`Eligible leader replicas: ${elr.join(', ') || '(none|off)'}\\.`));
   return phrases;
 }
 
@@ -32,13 +33,13 @@ async function stageProblems(
   browserName: string,
 ): Promise<readonly string[]> {
   const { modelId, id, checks } = scenario;
-  // Kafka's runs are long, and unit tests check the layout of all their frames. Firefox is several times slower.
+  // Kafka's runs are long, and unit tests check their layout at more sizes. Firefox is several times slower.
   const everyFrame =
     browserName !== 'firefox' &&
     (modelId === 'minikafka' || process.env['EVERY_FRAME'] !== undefined);
   await simulator.open(`#/${modelId}/${id}/0`);
   await expect(simulator.title).toContainText(scenario.title);
-  // A model's stage is loaded with its first scenario.
+
   await simulator.stage.locator('svg text').first().waitFor();
   const snapshots = await walkStage(simulator.page, everyFrame ? 'frame' : 'step');
   const problems = snapshots.flatMap(({ frame, layoutProblems }) =>

@@ -17,7 +17,7 @@
   type Name = keyof ReturnType<typeof t>;
 
   const id = $props.id();
-  setStage({ id, selection: { kind: 'frame' }, select: () => undefined });
+  setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
 
   const NEED_A_NETWORK: readonly Name[] = ['deposed', 'pending', 'waitingPin', 'disconnected'];
   const names = $derived(

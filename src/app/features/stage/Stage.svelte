@@ -60,6 +60,9 @@
     get selection() {
       return selection;
     },
+    get touch() {
+      return phone;
+    },
     select: (selected, anchor) => {
       onselect(selected, anchor);
     },
@@ -143,7 +146,7 @@
     {@const { x, y, width: distance, height: length } = still.formerWatermark}
     <path class="former" d="M{x} {y + length}V{y}h{distance * change}" />
   {/if}
-  {#each moving.flights as { id: key, arrow, tone } (key)}<Arrow {arrow} {tone} />{/each}
+
   {#each moving.rejections.flatMap(({ bounces }) => bounces) as { request, response }, index (index)}
     <Arrow arrow={request} tone="ink" solid />
     <Arrow arrow={response} tone="bad" solid />
@@ -159,6 +162,7 @@
         selection={{ kind: 'isr', broker: null }}
         description={label.tooltip}
         testId="isr"
+        spare="above"
         box={label.box}
       >
         <Label {label} titled={false} />
@@ -167,6 +171,7 @@
       <Label {label} />
     {/if}
   {/each}
+  {#each moving.flights as { id: key, arrow, tone } (key)}<Arrow {arrow} {tone} />{/each}
   <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
     {#each moving.flights.filter(({ label, cargo }) => label !== null || cargo !== null) as flight, index (flight.id)}
       <Flight {flight} tabindex={index === 0 ? 0 : -1} />

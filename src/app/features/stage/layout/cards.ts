@@ -95,7 +95,16 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     const texts = lines.flatMap((line, index) =>
       line.map((text) => ({ ...text, y: top + (index + 0.5) * LINE_HEIGHT })),
     );
-    return [{ ...row, box: { ...inner, y: top, height }, texts }];
+    const { selection: own, ...rest } = row;
+    // The rows of a small card are too small to tap, so the whole card is one target.
+    return [
+      {
+        ...rest,
+        ...(own === undefined || isSmall ? {} : { selection: own }),
+        box: { ...inner, y: top, height },
+        texts,
+      },
+    ];
   });
   const height = shrink ? Math.min(box.height, y + 10 - box.y) : box.height;
   return { name, description, selection, box: { ...box, height }, heading, rows };

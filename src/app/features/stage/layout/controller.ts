@@ -155,7 +155,7 @@ function producerRows({ producers, saved }: View): readonly Row[] {
       ...plainRow(`producer-${producerId}`, t().producerId(producerId), epoch),
       notes: [
         ...(name === undefined ? [] : [name]),
-        ...(lastSequence === null ? [] : [t().lastSequence(lastSequence)]),
+        ...(lastSequence === null || lastSequence < 0 ? [] : [t().lastSequence(lastSequence)]),
       ].map((text) => ({ text, tone: 'ink2' })),
     };
   });

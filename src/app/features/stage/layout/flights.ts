@@ -22,7 +22,7 @@ export interface FlightMark {
 
   readonly arrow: Arrow;
   readonly tone: Tone;
-  /** Null where a record has reached its slot. */
+  /** Null for a record that needs no words. */
   readonly label: Label | null;
   readonly description: string;
   /** The first record; a batch is a stack. */
@@ -31,6 +31,8 @@ export interface FlightMark {
 
 /** A message starts this far along its path, so that a still shows it on the way in the frame that sends it. */
 const HEAD_START = 0.4;
+/** A producer's record starts right beside its card. */
+const PRODUCE_HEAD_START = 0.12;
 /** A pill stops short of the arrowhead. */
 const PILL_END = 0.6;
 
@@ -96,7 +98,9 @@ export function flightMarks(
     if (first === undefined) return [];
     const mark = flightMark(first, others.length + 1, traffic);
     // The records are in the log by now, so only their path is left.
-    return arrivals.includes(first) && mark.label === null ? { ...mark, cargo: null } : mark;
+    return arrivals.includes(first) && mark.label === null && !first.lost
+      ? { ...mark, cargo: null }
+      : mark;
   });
 }
 
@@ -116,7 +120,8 @@ function shareOf({ message, progress }: Flight, { moment, motion }: Traffic, end
   const isKnown = moment.before?.view.messages.some(({ id }) => id === message.id) ?? true;
   const isSentNow = message.id >= 0 && message.sentMs === moment.frame.view.nowMs;
   const launch = isKnown ? 1 : isSentNow ? motion.change : Math.min(1, progress * 3);
-  return between({ from: HEAD_START * launch, to: end }, progress);
+  const start = message.kind === 'Produce' ? PRODUCE_HEAD_START : HEAD_START;
+  return between({ from: start * launch, to: end }, progress);
 }
 
 function flightMark(flight: Flight, count: number, traffic: Traffic): FlightMark {
@@ -157,11 +162,16 @@ function flightMark(flight: Flight, count: number, traffic: Traffic): FlightMark
   const share = shareOf(flight, traffic, end);
   const center = pointOn(path, share);
   const box = around(center, { width: columns.cellWidth, height: columns.cellHeight }, layout);
+  // A single record that leaves the producer needs no words.
+  const isPlain = kind === 'Produce' && lines.length === 1;
   const fitsRight = rightOf(box) + 10 + size.width < layout.width;
   const labelX = fitsRight ? rightOf(box) + 10 + size.width / 2 : box.x - 6 - size.width / 2;
   return {
     ...mark,
-    label: share > 0.9 ? null : { ...label, box: around({ x: labelX, y: center.y }, size, layout) },
+    label:
+      isPlain || share > 0.9
+        ? null
+        : { ...label, box: around({ x: labelX, y: center.y }, size, layout) },
     cargo: {
       box,
       ...cellText(record.value, { box }),
@@ -186,7 +196,12 @@ function around({ x, y }: Point, size: Pick<Box, 'width' | 'height'>, layout: St
 
 /** The lines of a message's label. */
 function wordsOf(message: MessageView, { view, layout }: Traffic): readonly string[] {
-  const { kind, saying, records } = message;
+  const { kind, saying, records, from, to } = message;
+  // A message that passes another broker's lane says whose it is.
+  const passesALane =
+    Math.abs((laneOf(layout, from)?.index ?? NaN) - (laneOf(layout, to)?.index ?? NaN)) > 1;
+  const sender = passesALane ? [t().sentBy(nodeNamed(from))] : [];
+  const receiver = passesALane ? [t().sentTo(nodeNamed(to))] : [];
   const isDetailed = layout.internals.includes('fetchTimers');
   const batch = 'count' in saying && saying.count > 1 ? [t().recordCount(saying.count)] : [];
   switch (saying.says) {
@@ -194,12 +209,13 @@ function wordsOf(message: MessageView, { view, layout }: Traffic): readonly stri
       const showsEpoch = isDetailed || saying.leaderEpoch !== view.partition.leaderEpoch;
       return [
         t().fetch(saying.offset),
-        ...(showsEpoch ? [t().leaderEpoch(saying.leaderEpoch)] : []),
+        ...(showsEpoch ? [t().leaderEpoch(saying.leaderEpoch)] : sender),
       ];
     }
     case 'reply': {
       const watermark = saying.highWatermark < 0 ? [] : [t().highWatermark(saying.highWatermark)];
-      if (saying.count > 0) return [t().fetchResponse, ...batch, ...(isDetailed ? watermark : [])];
+      if (saying.count > 0)
+        return [t().fetchResponse, ...batch, ...(isDetailed ? watermark : receiver)];
       return [t().emptyFetchResponse, ...(view.capabilities.network ? watermark : [])];
     }
     case 'diverging':

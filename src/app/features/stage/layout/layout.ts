@@ -176,7 +176,10 @@ export function stageLayout(size: StageSize): StageLayout {
   const detailsWidth =
     stacked || !hasDetails(contents)
       ? 0
-      : clamp(cluster.width * (internals.length > 3 ? 0.42 : 0.32), { min: 170, max: 400 });
+      : clamp(cluster.width * (internals.length > 3 && hasController ? 0.42 : 0.3), {
+          min: 170,
+          max: 400,
+        });
   const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 540;
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
   const logX = cluster.x + HEAD_WIDTH[head];

@@ -153,7 +153,7 @@ function toController({ box }: Lane, { controller, stacked, width }: StageLayout
     return sCurve({ x, y: middleOf(box) }, { x, y: card.y - 3 }, 'y');
   }
   const y = clamp(middleOf(box), { min: card.y + 20, max: card.y + 110 });
-  return sCurve({ x: card.x - 250, y: middleOf(box) }, { x: card.x - 3, y }, 'x');
+  return sCurve({ x: card.x - 210, y: middleOf(box) }, { x: card.x - 3, y }, 'x');
 }
 
 /** An operator has no card, so its requests come in from the side. */

@@ -34,7 +34,7 @@
     stroke-width="2"
     stroke-dasharray={truncated ? '5 3' : undefined}
   />
-  {#if numbered}<text x="4" y="13.5" font-size="14" fill={ink} data-corner>{look?.label}</text>{/if}
+  {#if numbered}<text x="4" y="13.5" font-size="14" fill={ink}>{look?.label}</text>{/if}
   <text
     x={width / 2}
     y={baseline}

@@ -1,9 +1,11 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { reusedKeys } from '../../../ui/layout/reused-keys';
   import type { LaneMark } from '../layout/lanes';
   import Cell from './Cell.svelte';
   import { getStage } from './context';
+  import { markHasFocus } from './focus';
   import Icon from './Icon.svelte';
   import Selectable from './Selectable.svelte';
   import Texts from './Texts.svelte';
@@ -21,6 +23,8 @@
 
   const { id } = getStage();
   const { brokerId, box, badge, icon, slot } = $derived(lane);
+  const keysOf = reusedKeys(markHasFocus);
+  const keys = $derived(keysOf(lane.cells.map(({ offset }) => offset)));
   const leads = $derived(lane.role === 'leader');
 </script>
 
@@ -75,7 +79,7 @@
           {...slot}
           rx={slot.height * 0.15}
         />{/if}
-      {#each lane.cells as cell (cell.offset)}
+      {#each lane.cells as cell, place (keys[place])}
         {#if cell.truncated}
           <g
             transform="translate(0 {drop})"

@@ -4,6 +4,7 @@
   import type { Selection } from '../../../../core/model';
   import { grow } from '../../../ui/layout/geometry';
   import type { Pin } from '../layout/watermarks';
+  import { getStage } from './context';
   import Selectable from './Selectable.svelte';
 
   /** `lit`: the pin's fetch is being answered. */
@@ -11,6 +12,7 @@
 
   const COLORS = { 'in-sync': 'var(--accent)', slowest: 'var(--warn)', outside: 'var(--ink2)' };
 
+  const stage = getStage();
   const { box, tip, state: status, hollow, follower } = $derived(pin);
   const color = $derived(COLORS[status]);
   const x = $derived(box.x + box.width / 2);
@@ -22,7 +24,8 @@
   );
 </script>
 
-<Selectable {selection} description={pin.description} testId="pin-{follower}" {box}>
+{#snippet body()}
+  <rect {...grow(box, 3)} fill="transparent" />
   {#if lit}<rect {...grow(box, 6)} rx={box.height} fill="var(--accent)" opacity="0.3" />{/if}
   <path d="M{tip.x} {tip.y}L{x - 7} {y - 3}h14z" fill={color} />
   <!-- Shape repeats colour: the slowest pin is square, and one outside the ISR has a dashed rim. -->
@@ -43,4 +46,13 @@
     text-anchor="middle"
     fill={hollow || status === 'outside' ? color : 'var(--surface)'}>{follower}</text
   >
-</Selectable>
+{/snippet}
+
+<!-- Pins stand too close for a finger. Inspecting the follower gives the same facts. -->
+{#if stage.touch}
+  <g role="img" aria-label={pin.description} data-testid="pin-{follower}">{@render body()}</g>
+{:else}
+  <Selectable {selection} description={pin.description} testId="pin-{follower}" {box}
+    >{@render body()}</Selectable
+  >
+{/if}

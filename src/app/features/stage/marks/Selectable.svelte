@@ -16,9 +16,21 @@
     readonly box: Box;
     /** -1 for a mark that the arrow keys reach from the first mark of its group. */
     readonly tabindex?: 0 | -1;
+    /** Where a mark that is too small for a finger takes the extra room. */
+    readonly spare?: 'above' | 'around';
     readonly children: Snippet;
   }
-  const { selection, description, testId, box, tabindex = 0, children }: Props = $props();
+  const {
+    selection,
+    description,
+    testId,
+    box,
+    tabindex = 0,
+    spare = 'around',
+    children,
+  }: Props = $props();
+
+  const FINGER = 44;
 
   const stage = getStage();
   const selected = $derived(
@@ -55,6 +67,17 @@
   onfocusin={() => (visited = true)}
 >
   <title>{description}</title>
+  {#if stage.touch && Math.min(box.width, box.height) < FINGER}
+    {@const width = Math.max(FINGER, box.width)}
+    {@const height = Math.max(FINGER, box.height)}
+    <rect
+      x={box.x - (width - box.width) / 2}
+      y={box.y - (height - box.height) / (spare === 'above' ? 1 : 2)}
+      {width}
+      {height}
+      fill="transparent"
+    />
+  {/if}
   {@render children()}
   {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
 </g>

@@ -24,6 +24,7 @@
     selection={{ kind: 'highWatermark' }}
     description={tooltip}
     testId="high-watermark"
+    spare="above"
     box={flag.box}
   >
     <path d="M{x} {top}V{bottom}" stroke="var(--accent)" stroke-width="4" />

@@ -1,3 +1,7 @@
+export function markHasFocus(): boolean {
+  return document.activeElement instanceof SVGElement;
+}
+
 /** Moves the focus to a mark; false if there is none. */
 function focusOn(element: Element | null | undefined): boolean {
   if (!(element instanceof SVGElement)) return false;

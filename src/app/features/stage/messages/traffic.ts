@@ -4,6 +4,8 @@ import { messages } from '../../../../i18n/messages';
 export const traffic = messages('traffic', {
   fetch: (offset: number) => `Fetch offset ${offset}`,
   fetchResponse: 'Fetch response',
+  sentBy: (sender: string) => `from ${sender}`,
+  sentTo: (receiver: string) => `to ${receiver}`,
   emptyFetchResponse: 'No new records',
   recordCount: (count: number) => `${count} records`,
   leaderEpoch: (epoch: number) => `leader epoch ${epoch}`,
