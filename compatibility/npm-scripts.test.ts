@@ -59,3 +59,9 @@ test('npm run oracle accepts a model and a folder of uncompressed recordings', (
   expect(output).toContain('damaged.jsonl');
   expect(output).toContain('1 runs, 0 equal');
 });
+
+test('npm run bench accepts --frames and --no-films', () => {
+  // The benchmark checks --against last, so this error shows that it accepted the other flags, and nothing is measured.
+  const flags = ['--frames', '20000', '--no-films', '--against', 'no-such-build'];
+  expect(npmRun('bench', ...flags).output).toContain('There is no built page in no-such-build.');
+});
