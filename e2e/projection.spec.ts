@@ -22,7 +22,8 @@ for (const [width, height, details] of [
   for (const part of PARTS) {
     test(
       `every step and question fits a projector of ${width}x${height}, part ${part}`,
-      details,
+      // `npm test` checks a sample. Its screenshot comparison covers the stage of the audience view in every scenario.
+      part === 1 ? details : FULL,
       async ({ simulator }) => {
         await simulator.page.setViewportSize({ width, height });
         const scenarios = await scenariosOfPart(part);

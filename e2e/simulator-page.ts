@@ -1,7 +1,7 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { SLOW_MS } from './slow';
 
-/** Details for a test that only `npm run test:full` runs: a repetition at another size, or a long video test. */
+/** Details for a test that only `npm run test:full` runs: a repetition of another test, or a long video test. */
 export const FULL = { tag: '@full' };
 
 /** The page as a person uses it. Waits for `data-idle`, never for time. */
