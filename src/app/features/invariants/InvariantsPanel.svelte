@@ -2,7 +2,7 @@
   import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
-  import { invariants as t } from './messages/invariants';
+  import { invariantsPanel as t } from './messages/invariants-panel';
 
   /** Lost records first, then the violated invariants, then the rest. Nothing here is green: a record can be lost while all hold. */
   const { run }: Pick<PanelProps, 'run'> = $props();

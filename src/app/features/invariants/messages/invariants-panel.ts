@@ -1,7 +1,7 @@
 import { messages } from '../../../../i18n/messages';
 
 /** The inspector's Invariants panel. */
-export const invariants = messages('invariants-panel', {
+export const invariantsPanel = messages('invariants-panel', {
   recordsLost: (values: string) => `Acknowledged, then lost: ${values}`,
   lossWithoutViolation:
     'This loss violates no invariant. The invariants cover only what this cluster promises with these settings and this acks value.',
