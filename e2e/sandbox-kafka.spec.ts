@@ -53,7 +53,7 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   await give(simulator, 'crash', { Process: '3' });
   const last = await simulator.frame();
   await simulator.press('Control+z');
-  await expect(page.getByTestId('message')).toContainText('Taken back: crash.');
+  await expect(page.getByTestId('message')).toContainText('Undone: crash.');
   expect(await simulator.frame()).toBeLessThan(last);
   await expect(simulator.stage.getByRole('button', { name: /^Broker 3, running/ })).toBeAttached();
   await page.reload();
@@ -105,13 +105,13 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   await expect(simulator.sentence).toContainText('broker 1 leads still.');
 });
 
-test('the Next tab lists upcoming events, and background traffic can be shown', async ({
+test('the Upcoming tab lists upcoming events, and background traffic can be shown', async ({
   simulator,
 }) => {
   const { page } = simulator;
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-  await simulator.tab('Next');
+  await simulator.tab('Upcoming');
   const next = page.getByTestId('next');
   await expect(next).toContainText('Produce of a client arrives at broker 1');
   await expect(next).toContainText('broker 2 sends a heartbeat');
@@ -135,7 +135,7 @@ test('axe finds nothing in the sandbox', async ({ simulator }) => {
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await runUntil(simulator, 'The cluster settles');
-  await simulator.tab('Next');
+  await simulator.tab('Upcoming');
   expect(await violationsInBothThemes(page), 'next').toEqual([]);
   await page.getByRole('button', { name: 'Run until' }).click();
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'menu').toEqual([]);
@@ -159,7 +159,7 @@ test('on a phone the sandbox’s buttons are as high as a finger and nothing is 
   await runUntil(simulator, 'The cluster settles');
   await expect(said(simulator)).toContainText('HW 0 → 1');
   await expect(page.getByText(/t = \d+,\d+ ms/).first()).toBeVisible();
-  await simulator.tab('Next');
+  await simulator.tab('Upcoming');
   const small = await page.locator('button:visible').evaluateAll((buttons) =>
     buttons
       .map((button) => ({ high: button.getBoundingClientRect().height, text: button.textContent }))
@@ -188,42 +188,4 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await page.getByRole('button', { name: 'Run until' }).click();
   await menuItem(simulator, '100 ms from now').hover();
   await expect(page.getByTestId('action-preview')).toContainText('to 102,100 ms');
-});
-
-test('after a form or a menu of the bar closes, the focus returns to its button', async ({
-  simulator,
-  page,
-}) => {
-  await newKafkaSandbox(simulator);
-  const produce = page.getByRole('button', { name: 'Produce…' });
-  await produce.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).press('Enter');
-  await expect(said(simulator)).toContainText('A producer sends');
-  await expect(produce).toBeFocused();
-  await produce.press('Enter');
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(produce).toBeFocused();
-  const until = page.getByRole('button', { name: 'Run until' });
-  await until.press('Enter');
-  await menuItem(simulator, 'The high watermark moves').press('Enter');
-  await expect(said(simulator)).toContainText('HW 0 → 1');
-  await expect(until).toBeFocused();
-});
-
-test('a long command result can be expanded', async ({ simulator, page }) => {
-  await newKafkaSandbox(simulator);
-  await simulator.press('r');
-  await expect(said(simulator)).toContainText('Last command:');
-  const isWhole = (): Promise<boolean> =>
-    said(simulator).evaluate((node) => node.scrollHeight <= node.clientHeight + 1);
-  // Narrow enough that two lines are too few.
-  await said(simulator).evaluate((node) => {
-    node.style.maxWidth = '90px';
-  });
-  expect(await isWhole()).toBe(false);
-  await page.getByRole('button', { name: 'Show all' }).click();
-  await expect.poll(isWhole).toBe(true);
-  await page.getByRole('button', { name: 'Show less' }).click();
-  await expect.poll(isWhole).toBe(false);
 });

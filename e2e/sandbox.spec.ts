@@ -11,15 +11,13 @@ test('a command in the middle starts a branch and keeps both futures', async ({ 
   await expect(simulator.sentence).toContainText('“mine”');
   const branch = (await simulator.title.innerText()).replace(/^.* · /, '');
   // The run it left is unchanged.
-  await simulator.page
-    .getByRole('button', { name: /Shrink, recover, fence/ })
-    .first()
-    .click();
+  await simulator.page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await expect(simulator.title).not.toContainText('Branch');
   await simulator.idle();
   await simulator.press('End');
   expect(await simulator.frame()).toBe(10);
   // And the branch can be opened again.
-  await simulator.page.getByRole('button', { name: branch, exact: false }).first().click();
+  await (await simulator.library()).getByRole('button', { name: branch }).first().click();
   await simulator.idle();
   await expect(simulator.title).toContainText(branch);
 });
@@ -61,7 +59,7 @@ test('a settings error disappears when the form changes or a newer message appea
 }) => {
   const { page } = simulator;
   await simulator.open(EXPERIMENT);
-  await simulator.tab('Config');
+  await simulator.tab('Configuration');
   const form = page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
@@ -87,6 +85,7 @@ test('the open run can be deleted', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/append`);
   await simulator.command('refresh ISR');
   await expect(simulator.title).toContainText('Branch');
+  await simulator.library();
   await page.getByRole('button', { name: /^Delete Branch 1/ }).click();
   await expect(page.getByRole('dialog')).toContainText('It is open');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
@@ -115,7 +114,7 @@ test('restarting the cluster is a command, and the page says how it differs from
 test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   // The recorded run of exercise 1: broker 2 misses the committed prefix.
   await simulator.open(EXPERIMENT);
-  await simulator.tab('Config');
+  await simulator.tab('Configuration');
   const form = simulator.page.getByTestId('config');
   await form.getByLabel('offset cap').fill('1');
   await form.getByLabel('min.insync.replicas').fill('1');
@@ -127,14 +126,14 @@ test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   await simulator.command('remove from ISR', { Broker: '2' });
   await simulator.press('End');
   await simulator.command('refresh ISR');
-  await expect(simulator.page.getByTestId('scenarios')).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3');
 });
 
 test('exercise 2: with min.insync.replicas 1 the second append gets an offset', async ({
   simulator,
 }) => {
   await simulator.open(EXPERIMENT);
-  await simulator.tab('Config');
+  await simulator.tab('Configuration');
   const form = simulator.page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
@@ -143,7 +142,8 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await simulator.idle();
   await expect(simulator.title).toContainText('min.insync.replicas 1');
-  await expect(simulator.page.getByTestId('scenarios')).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3');
+  await simulator.leaveLibrary();
   await simulator.tab('Why');
   await expect(simulator.sentence).toContainText('“two” at offset 1');
   await simulator.tab('Events');
@@ -157,7 +157,8 @@ test('exercise 3: a produce fails after its append', async ({ simulator }) => {
   await simulator.command('produce', { Records: 'x', acks: 'all' });
   await simulator.press('End');
   await simulator.command('remove from ISR', { Broker: '2' });
-  await expect(simulator.page.getByTestId('scenarios')).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3');
+  await simulator.leaveLibrary();
   await simulator.tab('Events');
   await expect(simulator.page.getByTestId('events')).toContainText(
     'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -169,6 +170,7 @@ test('a run is saved as a file and opened again; a damaged file names the field'
 }) => {
   await simulator.open(`${EXPERIMENT}/refuse`);
   await simulator.command('produce', { Records: 'kept', acks: '1' });
+  await simulator.library();
   const text = await savedFile(simulator.page, () =>
     simulator.page
       .getByRole('button', { name: /^Save .* as a file/ })
@@ -177,10 +179,12 @@ test('a run is saved as a file and opened again; a damaged file names the field'
   );
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
   await simulator.page.getByLabel('Open a run file').setInputFiles(file);
-  await expect(simulator.page.getByRole('button', { name: /^Save .* as a file/ })).toHaveCount(2);
+  await expect(simulator.stage).toBeVisible();
   await simulator.idle();
   await simulator.press('End');
   await expect(simulator.sentence).toContainText('“kept”');
+  await simulator.library();
+  await expect(simulator.page.getByRole('button', { name: /^Save .* as a file/ })).toHaveCount(2);
   await simulator.page.getByLabel('Open a run file').setInputFiles({
     name: 'bad.json',
     mimeType: 'application/json',
@@ -198,7 +202,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
 }) => {
   const { page } = simulator;
   await simulator.open('#/minikafka/captured-set');
-  await expect(page.getByTestId('scenarios')).toContainText(/6\.1.*Exercises.*K1\.1/s);
+  await expect(await simulator.library()).toContainText(/6\.1.*Exercises.*K1\.1/s);
   await page
     .getByTestId('scenarios')
     .getByRole('button', { name: /not solved yet/ })
@@ -217,10 +221,10 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
   await page.reload();
   await simulator.idle();
   await expect(task).toContainText('solved');
-  await page.getByRole('button', { name: /^6\.4 / }).click();
+  await (await simulator.library()).getByRole('button', { name: /^6\.4 / }).click();
   await simulator.idle();
   await expect(task).toBeHidden();
-  await page.getByRole('button', { name: /^6\.1 / }).click();
+  await (await simulator.library()).getByRole('button', { name: /^6\.1 / }).click();
   await simulator.idle();
   await task.getByRole('button', { name: 'Done' }).click();
   await expect(task).toBeHidden();

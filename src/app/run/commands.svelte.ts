@@ -44,7 +44,8 @@ export class Commands {
     this.enqueue(async () => {
       const name = this.session.run?.[which] ?? null;
       const done = await this.session.open({ type: which });
-      if (done && name !== null) this.say(which === 'undo' ? t().takenBack(name) : t().again(name));
+      if (done && name !== null)
+        this.say(which === 'undo' ? t().commandUndone(name) : t().commandRedone(name));
     });
   };
 

@@ -25,7 +25,6 @@
 <style>
   p {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
     justify-content: center;
     gap: 2px 12px;
@@ -35,6 +34,7 @@
     font-size: 14px;
   }
   button {
+    flex: none;
     font-size: 14px;
   }
 </style>

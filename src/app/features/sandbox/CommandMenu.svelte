@@ -203,6 +203,7 @@
     <div
       bind:this={panels[level]}
       class="popup"
+      class:beside={beside && level === 0}
       role="menu"
       tabindex="-1"
       aria-label={level === 0 ? title : submenu?.label}
@@ -293,6 +294,10 @@
     box-shadow: 0 6px 20px rgb(0 0 0 / 18%);
     font-size: 14px;
   }
+  /* Narrow enough to fit on one side of any point, where it has the full height. */
+  .beside {
+    width: min(264px, 50vw - 20px);
+  }
   .title {
     padding: 4px 10px;
     color: var(--ink2);
@@ -310,6 +315,7 @@
     border: 0;
     background: none;
     font-size: 14px;
+    line-height: 1.25;
     text-align: left;
     outline-offset: -2px;
   }

@@ -4,8 +4,8 @@ import { messages } from '../../../i18n/messages';
 export const run = messages('run', {
   aBranchStartsAfter: (frame: number) =>
     `A branch starts after frame ${frame}. The run it left is kept.`,
-  takenBack: (name: string) => `Taken back: ${name}.`,
-  again: (name: string) => `Again: ${name}.`,
+  commandUndone: (name: string) => `Undone: ${name}.`,
+  commandRedone: (name: string) => `Redone: ${name}.`,
   nothingHappensByItself: 'Nothing happens by itself in this model: there is nothing to wait for.',
   exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
   aMessageOfThe: 'a message of the worker could not be read',

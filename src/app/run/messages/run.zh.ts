@@ -3,8 +3,8 @@ import type { run as english } from './run';
 
 export const run: Translation<typeof english> = {
   aBranchStartsAfter: (frame) => `从第 ${frame} 帧之后开出了一个分支。原来的运行保留着。`,
-  takenBack: (name) => `已撤销：${name}。`,
-  again: (name) => `已重做：${name}。`,
+  commandUndone: (name) => `已撤销：${name}。`,
+  commandRedone: (name) => `已重做：${name}。`,
   nothingHappensByItself: '这个模型里没有什么会自行发生：没有可等待的事情。',
   exerciseIsSolvedBy: (news) => `这次运行解出了练习 ${news}。`,
   aMessageOfThe: '后台线程的一条消息无法读取',
