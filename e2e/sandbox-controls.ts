@@ -20,7 +20,7 @@ export async function choose(simulator: SimulatorPage, name: string): Promise<vo
 
 /** Chooses an item of the sandbox bar's Run until menu. */
 export async function runUntil(simulator: SimulatorPage, condition: string): Promise<void> {
-  await simulator.page.getByRole('button', { name: 'Run until' }).click();
+  await simulator.page.getByRole('button', { name: 'Run until', exact: true }).click();
   await choose(simulator, condition);
 }
 

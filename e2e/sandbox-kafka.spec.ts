@@ -53,7 +53,7 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   await give(simulator, 'crash', { Process: '3' });
   const last = await simulator.frame();
   await simulator.press('Control+z');
-  await expect(page.getByTestId('message')).toContainText('Undone: crash.');
+  await expect(page.getByText('Undone: crash.')).toBeVisible();
   expect(await simulator.frame()).toBeLessThan(last);
   await expect(simulator.stage.getByRole('button', { name: /^Broker 3, running/ })).toBeAttached();
   await page.reload();
@@ -118,7 +118,7 @@ test('the Upcoming tab lists upcoming events, and background traffic can be show
   await next.getByRole('button', { name: /Produce of a client/ }).click();
   await simulator.idle();
   await simulator.press('End');
-  await expect(page.getByText(/t = 100,002 ms/)).toBeVisible();
+  await expect(page.getByTestId('clock')).toContainText('0.002 s');
   await give(simulator, 'advance clock', { Milliseconds: '3000' });
   const quiet = await simulator.frame();
   await next.getByRole('button', { name: 'The same run with routine shown' }).click();
@@ -137,7 +137,7 @@ test('axe finds nothing in the sandbox', async ({ simulator }) => {
   await runUntil(simulator, 'The cluster settles');
   await simulator.tab('Upcoming');
   expect(await violationsInBothThemes(page), 'next').toEqual([]);
-  await page.getByRole('button', { name: 'Run until' }).click();
+  await page.getByRole('button', { name: 'Run until', exact: true }).click();
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'menu').toEqual([]);
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
@@ -158,7 +158,7 @@ test('on a phone the sandbox’s buttons are as high as a finger and nothing is 
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await runUntil(simulator, 'The cluster settles');
   await expect(said(simulator)).toContainText('HW 0 → 1');
-  await expect(page.getByText(/t = \d+,\d+ ms/).first()).toBeVisible();
+  await expect(page.getByTestId('clock')).toBeVisible();
   await simulator.tab('Upcoming');
   const small = await page.locator('button:visible').evaluateAll((buttons) =>
     buttons
@@ -185,7 +185,7 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await run.click();
   await expect(said(simulator)).toContainText('to 102,000 ms');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
-  await page.getByRole('button', { name: 'Run until' }).click();
+  await page.getByRole('button', { name: 'Run until', exact: true }).click();
   await menuItem(simulator, '100 ms from now').hover();
   await expect(page.getByTestId('action-preview')).toContainText('to 102,100 ms');
 });

@@ -89,8 +89,9 @@ test('the open run can be deleted', async ({ simulator }) => {
   await page.getByRole('button', { name: /^Delete Branch 1/ }).click();
   await expect(page.getByRole('dialog')).toContainText('It is open');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-  await expect(simulator.title).toHaveText('6.1 · Shrink, recover, fence');
   await expect(page.getByRole('button', { name: /^Delete Branch 1/ })).toBeHidden();
+  await simulator.leaveLibrary();
+  await expect(simulator.title).toHaveText('6.1 · Shrink, recover, fence');
 });
 
 test('restarting the cluster is a command, and the page says how it differs from a reload', async ({
