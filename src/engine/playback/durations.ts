@@ -18,7 +18,7 @@ const WAIT_UNIT_MS = 500;
 /** A frame that changes nothing visible. */
 export const UNSEEN_CHANGE_MS = 20;
 const SMALL_CHANGE_MS = 140;
-const WATERMARK_MS = 400;
+const MEDIUM_CHANGE_MS = 400;
 const LARGE_CHANGE_MS = 800;
 
 /** The whole way of a message. */
@@ -40,23 +40,22 @@ export function changeMs(before: ClusterView, after: ClusterView): number {
   const isTruncated = after.brokers.some(
     ({ log }, index) => log.endOffset < (before.brokers[index]?.log.endOffset ?? 0),
   );
-  if (isTruncated || differs(rolesAndFaults)) return LARGE_CHANGE_MS;
-  if (differs(leaderWatermarks)) return WATERMARK_MS;
+  if (isTruncated || differs(leadership)) return LARGE_CHANGE_MS;
+  if (differs(leaderWatermarks) || differs(faultsAndProposals)) return MEDIUM_CHANGE_MS;
   return differs(offsets) ? SMALL_CHANGE_MS : UNSEEN_CHANGE_MS;
 }
 
-function rolesAndFaults({ partition, brokers, controller, links, settings }: ClusterView): unknown {
+function leadership({ partition, brokers }: ClusterView): unknown {
+  return [partition.leader, partition.isr, brokers.filter(leads).map((one) => one.internals?.isr)];
+}
+
+function faultsAndProposals({ partition, brokers, controller, links, settings }: ClusterView) {
   return [
-    partition.leader,
     partition.leaderEpoch,
-    partition.isr,
     settings.minInsyncReplicas,
     controller?.state,
     links,
-    brokers.map((broker) => [
-      broker.state,
-      leads(broker) && [broker.internals?.isr, broker.internals?.proposal],
-    ]),
+    brokers.map(({ state, internals }) => [state, internals?.proposal]),
   ];
 }
 
