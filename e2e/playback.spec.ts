@@ -18,7 +18,7 @@ async function watchScheduling(page: Page): Promise<void> {
     for (const [start, cancel] of pairs) {
       const schedule: (run: (time: unknown) => void, ms?: number) => number =
         window[start].bind(window);
-      const unschedule = window[cancel].bind(window) as (id: number) => void;
+      const unschedule: (id: number) => void = window[cancel].bind(window);
       Object.assign(window, {
         [start]: (callback: (time: unknown) => void, ms?: number) => {
           const id = schedule((time: unknown) => {
