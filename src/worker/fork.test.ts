@@ -135,7 +135,8 @@ test('a message that routine takes in the last ms of a run can be dropped at the
 test('a branch of a branch leads back to the lesson, at the last frame that they share', async () => {
   const { tab } = await openScenario('frozen-leader');
   const first = await tab.ask({ type: 'perform', command: CRASH, after: SHOWN });
-  expect(first.run.origin).toMatchObject({ frame: SHOWN, isLesson: true });
+  // The next frame belongs to the same message, so the command comes after it.
+  expect(first.run.origin).toMatchObject({ frame: SHOWN + 1, isLesson: true });
   const second = await tab.ask({ type: 'perform', command: CRASH, after: 0 });
   expect(second.run.forkedFrom?.runId).toBe(first.run.runId);
   expect(second.run.origin).toEqual({ ...first.run.origin, frame: 0 });

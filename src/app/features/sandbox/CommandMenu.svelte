@@ -179,7 +179,6 @@
 </script>
 
 <!-- A modal dialog gives the top layer and an inert page. Its keyboard handling is on the menus inside. -->
-<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <dialog
   bind:this={layer}
   aria-label={title}
@@ -211,7 +210,7 @@
       onkeydown={(event) => {
         keydown(event, level);
       }}
-      {@attach (panel) => {
+      {@attach (panel: HTMLElement) => {
         if (level === 0) place(panel, anchor, beside);
         else if (expanded !== null) place(panel, rowOf(0, expanded, 1));
       }}
