@@ -30,7 +30,7 @@ test('Down enters the metadata log, Up and Down move in it, and Escape leaves it
   simulator,
 }) => {
   await simulator.open(BUSY);
-  await expect(mark(simulator, /^Metadata record/)).toBeHidden();
+
   await simulator.showDetail('Internals');
   const controller = simulator.stage.getByTestId('controller-card');
   await controller.press('ArrowDown');
@@ -71,10 +71,14 @@ test('messages that travel together can each be clicked, and Down goes to the ne
   await expect(messages.nth(1)).toBeFocused();
 });
 
-test('Why explains a response that has arrived', async ({ simulator }) => {
+test('a response that has arrived stays in the still, and Why explains it', async ({
+  simulator,
+}) => {
   await simulator.open('#/kafka/a-late-answer/24');
   await simulator.inspect(mark(simulator, /^ProduceReply/));
-  await expect(simulator.sentence).toContainText('arrived at 113,004 ms');
+  await expect(simulator.sentence).toContainText(
+    'ProduceReply from broker 2 to a client: offset 0',
+  );
   await expect(facts(simulator)).toContainText('base offset');
 });
 

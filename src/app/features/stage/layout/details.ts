@@ -30,7 +30,12 @@ export function brokerDetails(
       if (own.role === 'follower' && follows !== view.partition.leader)
         add(follows === null ? t().knowsNoLeader : t().follows(follows), true);
     }
-    if (shows('partitionEpoch') && own.partitionEpoch >= 0) {
+    // Only a leader acts on its partition epoch.
+    if (
+      shows('partitionEpoch') &&
+      own.partitionEpoch >= 0 &&
+      (own.role === 'leader' || shows('metadataLog'))
+    ) {
       const isStale = own.partitionEpoch !== view.partition.partitionEpoch;
       add(t().partitionEpoch(own.partitionEpoch), isStale);
       if (own.role === 'leader' && series(own.maximalIsr) !== series(view.partition.isr))

@@ -17,8 +17,8 @@ import type { View } from './replicas';
 import type { Slide } from './watermarks';
 
 /** The space between a member's lane and the outline. */
-export function enclosurePadding({ gap }: StageLayout): number {
-  return gap >= 34 ? 11 : 5;
+export function enclosurePadding({ spacious }: StageLayout): number {
+  return spacious ? 11 : 5;
 }
 
 interface Extent {

@@ -34,7 +34,7 @@ const HEAD_START = 0.4;
 /** A producer's record starts right beside its card. */
 const PRODUCE_HEAD_START = 0.12;
 /** A pill stops short of the arrowhead. */
-const PILL_END = 0.6;
+const PILL_END = 0.58;
 
 export interface Traffic {
   readonly moment: Moment;

@@ -48,6 +48,8 @@ export interface StageLayout {
   /** The box around all lanes, and the space between two of them. */
   readonly cluster: Box;
   readonly gap: number;
+  /** Whether the gaps have room for padded labels. */
+  readonly spacious: boolean;
   /** A broker's name and role: beside a numbered badge, in three lines, or in two. */
   readonly head: 'badge' | 'three-lines' | 'two-lines';
   readonly log: { readonly x: number; readonly width: number };
@@ -75,22 +77,23 @@ const STACKED_TOP = 112;
 /** The page puts its Basic and Internals switch into the bottom right corner. */
 const SWITCH_HEIGHT = 52;
 
-/** The internals that add lines to a lane. The others appear on the cards. */
-const LANE_INTERNALS: readonly Internal[] = [
-  'metadataLog',
-  'partitionEpoch',
-  'brokerEpochs',
-  'fetchTimers',
-  'epochCache',
-  'savedState',
-];
+/** The internals that add lines to a lane, with the width that they need. The others appear on the cards. */
+const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
+  metadataLog: 190,
+  partitionEpoch: 170,
+  brokerEpochs: 130,
+  fetchTimers: 200,
+  epochCache: 200,
+  savedState: 195,
+};
+
+/** The internals that need a wider controller card. */
+const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 
 type Contents = Required<Pick<StageSize, 'hasController' | 'internals'>> & { count: number };
 
 function hasDetails({ hasController, internals }: Contents): boolean {
-  return internals.some((name) =>
-    hasController ? LANE_INTERNALS.includes(name) : name === 'fetchTimers',
-  );
+  return internals.some((name) => (hasController ? name in DETAIL_WIDTHS : name === 'fetchTimers'));
 }
 
 /** MiniKafka has no controller, but the internals that it saves take that card's place. */
@@ -173,13 +176,12 @@ export function stageLayout(size: StageSize): StageLayout {
   const laneHeight = (cluster.height + gap) / contents.count - gap;
   const detailsHeight = stacked ? extras.details : 0;
   const logHeight = laneHeight - detailsHeight;
+  const needed = Math.max(...internals.map((name) => DETAIL_WIDTHS[name] ?? 0));
+  const share = internals.length > 3 && hasController ? cluster.width * 0.42 : needed;
   const detailsWidth =
     stacked || !hasDetails(contents)
       ? 0
-      : clamp(cluster.width * (internals.length > 3 && hasController ? 0.42 : 0.3), {
-          min: 170,
-          max: 400,
-        });
+      : clamp(share, { min: Math.min(needed, 170), max: Math.min(400, cluster.width * 0.42) });
   const roomy = logHeight >= 84 && cluster.width - detailsWidth >= 540;
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
   const logX = cluster.x + HEAD_WIDTH[head];
@@ -216,6 +218,7 @@ export function stageLayout(size: StageSize): StageLayout {
     scale,
     stacked,
     hasCards,
+    spacious: !stacked && gap >= 28 && cluster.y >= 60,
     internals,
     lanes,
     head,
@@ -237,7 +240,8 @@ function wideRegions({ width, height }: Area, contents: Contents): Regions {
   const margin = roomy ? 24 : 10;
   const gutter = roomy ? (internals.length > 3 ? 40 : 60) : 28;
   const clientWidth = roomy && internals.length <= 3 ? 200 : 164;
-  const cardWidth = (roomy ? 192 : 164) + (internals.length > 0 ? 36 : 0);
+  const cardWidth =
+    (roomy ? 192 : 164) + (internals.some((name) => LONG_ROWS.includes(name)) ? 36 : 0);
   const x = margin + clientWidth + gutter;
   const right = width - margin - (hasThirdCard(contents) || roomy ? cardWidth + gutter : 8);
 

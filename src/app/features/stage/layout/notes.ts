@@ -59,7 +59,7 @@ function besideLog(note: Note, { layout, columns, lanes }: NoteContext): LabelRe
       tooltip: note.tooltip ?? series(wordings[0] ?? []),
       wordings: wordings.map((texts) => linesOf(texts, tone)),
       x: note.above === undefined ? logRight(mark, columns) + 16 : boundaryX(columns, note.above),
-      rows: note.above === undefined ? rows : [cellY - 9, ...rows],
+      rows: note.above === undefined ? rows : [cellY - 14, ...rows],
       within: { min: box.x + 4, max: rightOf(box) - 4 },
       optional: note.optional === true,
     },
@@ -135,7 +135,7 @@ export function lagLabels(context: NoteContext): readonly LabelRequest[] {
       brokerId,
       testId: 'lag',
       tone: counts ? 'warn' : 'ink2',
-      optional: !counts,
+      optional: !counts || isrChange(context.frame) !== null,
       wordings,
       tooltip,
     };

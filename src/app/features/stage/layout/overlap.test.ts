@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { INTERNALS } from '../../../../core/internals';
+import { INTERNALS, type Internal } from '../../../../core/internals';
 import { scenarios } from '../../../../lessons/catalogue';
 import type { FrameData } from '../../../../worker/protocol';
 import { grow, type Box } from '../../../ui/layout/geometry';
@@ -10,13 +10,16 @@ import { DESKTOP, framesOf, pictureOf, type Picture, type Size } from './testing
 const SIX_BROKERS = [1, 2, 3, 40, 500, 999];
 const PRESENTATION = { width: 1280, height: 520, scale: 1.6 };
 
-function sizesFor(brokers: number): readonly (readonly [string, Size])[] {
-  return [[], INTERNALS].flatMap((internals) => {
-    const level = internals.length === 0 ? 'Basic' : 'Internals';
+function sizesFor(
+  brokers: number,
+  own: readonly Internal[] = [],
+): readonly (readonly [string, Size])[] {
+  return [own, INTERNALS].flatMap((internals) => {
+    const level = internals === own ? 'Basic' : 'Internals';
     const phone = { width: 390, height: phoneStageHeight(brokers, internals), phone: true };
     return Object.entries({
       desktop: DESKTOP,
-      inspector: { width: 1000, height: 525 },
+      inspector: { width: 1000, height: 444 },
       presentation: PRESENTATION,
       phone,
     }).map(([name, size]) => [`${name}, ${level}`, { ...size, internals }] as const);
@@ -82,11 +85,11 @@ function problemsOf(picture: Picture): readonly string[] {
 }
 
 /** The problems at the end of each step. */
-function problemsIn(frames: readonly FrameData[]): readonly string[] {
+function problemsIn(frames: readonly FrameData[], own?: readonly Internal[]): readonly string[] {
   return frames
     .filter(({ index, step }) => frames[index + 1]?.step !== step)
     .flatMap((frame) =>
-      sizesFor(frame.view.brokers.length).flatMap(([name, size]) =>
+      sizesFor(frame.view.brokers.length, own).flatMap(([name, size]) =>
         problemsOf(
           pictureOf({ before: frames[frame.index - 1] ?? null, frame, progress: 1 }, size),
         ).map((problem) => `frame ${frame.index} (${name}): ${problem}`),
@@ -95,8 +98,8 @@ function problemsIn(frames: readonly FrameData[]): readonly string[] {
 }
 
 describe('nothing overlaps or is clipped', { timeout: 30_000 }, () => {
-  test.each(scenarios.map(({ id }) => id))('at any step of %s', async (id) => {
-    expect(problemsIn(await framesOf(id))).toEqual([]);
+  test.each(scenarios)('at any step of $id', async ({ id, internals }) => {
+    expect(problemsIn(await framesOf(id), internals)).toEqual([]);
   });
 
   test.each(['slow-follower', 'leader-crash', 'cut-off-leader'])(

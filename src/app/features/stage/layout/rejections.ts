@@ -128,9 +128,9 @@ function rejectionsOf({ motion, view, moment }: Traffic): readonly Rejected[] {
       progress,
     };
   });
-  // The event is no longer news once the clock has run on for long.
-  const own = motion.nowMs - view.nowMs > 100 ? null : rejectedIn(frame);
-  if (own !== null) {
+  const own = rejectedIn(frame);
+  // On the way to the next frame, a rejection stays only as long as its response does.
+  if (own !== null && (motion.change > 0 || all.some((each) => isSameExchange(each, own)))) {
     const same = all.findIndex((each) => isSameExchange(each, own));
     const [inFlight] = same < 0 ? [] : all.splice(same, 1);
     const known = inFlight ?? arrived(own, view);

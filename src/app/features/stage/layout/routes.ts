@@ -100,7 +100,7 @@ function betweenLogs(given: {
       ? { x: boundaryX(columns, trip.offset), y: bottomOf(source) + 2.6 * layout.pinRadius }
       : null;
   const space = Math.abs(target.y - source.y) - source.height;
-  if (distance === 1 && space >= 84 && (isDownwards || pin === null)) {
+  if (distance === 1 && (pin === null ? space >= 84 : isDownwards && space >= 106)) {
     const { x } = centerOf(source);
     return sCurve(
       pin ?? { x, y: isDownwards ? bottomOf(source) : source.y },
@@ -109,7 +109,7 @@ function betweenLogs(given: {
     );
   }
   // Bows to farther lanes are wider, so that messages which travel together stay apart.
-  const wanted = 30 + 85 * Math.min(distance, 2) + 45 * Math.max(0, distance - 2);
+  const wanted = distance === 1 ? 84 : 120 + 45 * distance;
   const roomRight = (layout.width - 30 - rightOf(source)) / 0.75;
   const side = roomRight >= 110 ? 1 : -1;
   const bulge = side * Math.min(wanted, side > 0 ? roomRight : source.x);
@@ -152,8 +152,13 @@ function toController({ box }: Lane, { controller, stacked, width }: StageLayout
     const x = rightOf(box) - 60;
     return sCurve({ x, y: middleOf(box) }, { x, y: card.y - 3 }, 'y');
   }
-  const y = clamp(middleOf(box), { min: card.y + 20, max: card.y + 110 });
-  return sCurve({ x: card.x - 210, y: middleOf(box) }, { x: card.x - 3, y }, 'x');
+  // Along the top of the lane, a message covers neither records nor notes.
+  const start = { x: card.x - 280, y: box.y + 8 };
+  return sCurve(
+    start,
+    { x: card.x - 3, y: clamp(start.y, { min: card.y + 20, max: card.y + 110 }) },
+    'x',
+  );
 }
 
 /** An operator has no card, so its requests come in from the side. */

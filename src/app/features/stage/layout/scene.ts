@@ -192,7 +192,7 @@ export function movingOf(given: {
   const covering = rejections.flatMap(({ bar, labels }) => [bar, ...labels.map(({ box }) => box)]);
   return {
     scroll: (still.columns.first - first) * columns.pitch,
-    enclosure: roundedPath(enclosureCorners(slide), layout.gap >= 34 ? 18 : 12),
+    enclosure: roundedPath(enclosureCorners(slide), layout.spacious ? 18 : 12),
     watermarks: watermarksOf(slide),
     pins: pinsOf(slide),
     answered: motion.flights

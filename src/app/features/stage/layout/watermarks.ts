@@ -44,8 +44,8 @@ export interface Slide {
   readonly columns: Columns;
 }
 
-export function labelPadding({ gap }: StageLayout): number {
-  return gap >= 34 ? 9 : 2;
+export function labelPadding({ spacious }: StageLayout): number {
+  return spacious ? 9 : 2;
 }
 
 export function watermarksOf({ from, to, change, layout, columns }: Slide): readonly Watermark[] {
@@ -74,7 +74,8 @@ export function watermarksOf({ from, to, change, layout, columns }: Slide): read
     const lines = [{ text, bold: true }];
     const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
     // The flag leaves the space above the broker's name to the ISR's label.
-    const limits = { min: columns.x - 7, max: layout.log.x + layout.log.width + 8 - size.width };
+    const max = layout.log.x + layout.log.width + 8 - size.width;
+    const limits = { min: Math.min(columns.x - 7, max), max };
     const y = Math.min(lane.box.y - size.height + 7, lane.cellY - size.height - 3);
     const tooltip = d().leaderWatermark(highWatermark);
     const box = { x: clamp(x - size.width / 2, limits), y, ...size };

@@ -13,7 +13,7 @@ import { movingOf, shownFrame, stillOf, type Moving, type Still } from '../scene
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
-export const DESKTOP: Size = { width: 1366, height: 525 };
+export const DESKTOP: Size = { width: 1366, height: 491 };
 
 /** Every frame of a scenario, optionally on other brokers or with other commands. */
 export async function framesOf(
