@@ -135,7 +135,7 @@ export function lagLabels(context: NoteContext): readonly LabelRequest[] {
       brokerId,
       testId: 'lag',
       tone: counts ? 'warn' : 'ink2',
-      optional: !counts || isrChange(context.frame) !== null,
+      optional: !counts,
       wordings,
       tooltip,
     };
@@ -223,7 +223,7 @@ function stateNotes(frame: FrameData, changed: readonly Note[]): readonly Note[]
       continue;
     const first = t()[change](brokerId);
     const second = change === 'removed' ? t().leaderStillWaits : t().waitingForController;
-    const wordings = [[first, second], [series([first, second])], [first]];
+    const wordings = [[first, second], [series([first, second])], [first], [t()[`${change}Word`]]];
     notes.push({ brokerId, testId: 'isr-pending', tone: 'warn', wordings });
   }
   const leader = brokerOf(view, view.partition.leader);
