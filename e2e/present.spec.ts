@@ -40,6 +40,7 @@ test('the next step is played in both windows', async ({ simulator }) => {
   await present(simulator, '#/kafka/slow-follower/start');
   const presenter = await openPresenterWindow(simulator);
   await presenter.idle();
+  await presenter.enableAnimation();
   // The stage has no messages in flight at either step, so they can only appear on the way.
   const flights = [page, presenter.page].map((shown) =>
     shown.waitForFunction(() =>

@@ -22,7 +22,7 @@ for (const [width, height, details] of [
   for (const part of PARTS) {
     test(
       `every step and question fits a projector of ${width}x${height}, part ${part}`,
-      // `npm test` checks a sample. Its screenshot comparison covers the stage of the audience view in every scenario.
+      // `npm test` checks a sample, and `npm run test:full` checks every scenario.
       part === 1 ? details : FULL,
       async ({ simulator }) => {
         await simulator.page.setViewportSize({ width, height });

@@ -84,9 +84,9 @@ test('each run has its own element ids and refers only to those', async ({
   expect(ids).toEqual([...new Set(ids)]);
 
   for (const run of runs) {
-    const box = await playhead(run).boundingBox();
-    await playhead(run).click({ position: { x: (box?.width ?? 0) - 2, y: 30 } });
-    await expect(playhead(run)).not.toHaveAttribute('aria-valuenow', '0');
+    // At frame 2 the first record is not committed yet, so its cell refers to a hatch pattern.
+    await run.getByRole('button', { name: 'Next frame' }).click({ clickCount: 2 });
+    await expect(playhead(run)).toHaveAttribute('aria-valuenow', '2');
     const html = await run.innerHTML();
     const references = [...html.matchAll(/(?:url\(#|aria-(?:controls|\w+by)=")([^")]+)/g)];
     expect(references.length).toBeGreaterThan(0);

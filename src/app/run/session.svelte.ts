@@ -387,6 +387,8 @@ export class Session {
     await this.change(async () => {
       // Checked in the queue, because the notice can be about a run that this session is still opening.
       if (notice.run.runId !== this.run?.runId || notice.revision <= this.revision) return;
+      // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
+      if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
       await this.show(notice, frame);
     });
   }

@@ -47,7 +47,7 @@ test('the next stop is played to, and a press on the way counts from that stop',
   // No paint ever comes, so playback stays where it starts.
   vi.stubGlobal('requestAnimationFrame', () => 0);
   onTestFinished(() => void vi.unstubAllGlobals());
-  const { context, presentation } = await room({ reducedMotion: false });
+  const { context, presentation, notice } = await room({ reducedMotion: false });
   const { session, player } = context;
   const [first, second] = session.run?.beats ?? [];
   presentation.jump(0);
@@ -64,6 +64,13 @@ test('the next stop is played to, and a press on the way counts from that stop',
   expect(state.frame).toBe(second?.frame);
   await presentation.follow(state);
   expect(player.playing).toBe(true);
+
+  // Nor does the other window's saved playhead.
+  if (session.run === null) throw new Error('no run');
+  notice({ type: 'runChanged', run: structuredClone(session.run), frame: 0 });
+  await settled(presentation);
+  expect(presentation.state()?.frame).toBe(second?.frame);
+  expect(session.position).toBeCloseTo(first?.frame ?? NaN);
 
   presentation.go(-1);
   await settled(presentation);
