@@ -112,13 +112,13 @@ test('the sentence of a frame is announced once the animation ends', async ({ si
 test('reduced motion shows the same frames without transitions', async ({ simulator }) => {
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/6`);
-  const moved = await simulator.stage.innerHTML();
+  const moved = await simulator.stageContents();
   await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
   await simulator.press('ArrowLeft');
   await simulator.page.keyboard.press('ArrowRight');
   await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');
   await simulator.idle();
-  expect(await simulator.stage.innerHTML()).toBe(moved);
+  expect(await simulator.stageContents()).toEqual(moved);
 });
 
 test('at 200 % zoom and on a phone nothing is cut off sideways', async ({ simulator }) => {

@@ -111,12 +111,12 @@ test('the inspector and the detail level stay as the user left them', async ({
 }) => {
   await simulator.open(`${LESSON}/38`);
   await expect(simulator.inspector).toBeHidden();
-  await expect(simulator.stage).not.toContainText('Last known leader');
+  await expect(simulator.stage).not.toContainText('(ELR)');
   await simulator.showDetail('Internals');
   await simulator.tab('Why');
   await page.reload();
   await expect(simulator.why).toBeVisible();
-  await expect(simulator.stage).toContainText('Last known leader');
+  await expect(simulator.stage).toContainText('(ELR)');
   await expect(page.getByTestId('timeline-watermark')).toBeVisible();
   await page.getByRole('button', { name: 'Close the inspector' }).click();
   await page.reload();

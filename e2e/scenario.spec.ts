@@ -93,13 +93,13 @@ test('playing goes to the end by itself and can be paused', async ({ simulator }
 test('scrubbing back and forth gives the same stage', async ({ simulator }) => {
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/7`);
-  const first = await simulator.stage.innerHTML();
+  const first = await simulator.stageContents();
   await simulator.press('ArrowLeft', 5);
   await simulator.press('End');
   await simulator.press('Home');
   for (let i = 0; i < 7; i += 1) await simulator.press('ArrowRight');
   expect(await simulator.frame()).toBe(7);
-  expect(await simulator.stage.innerHTML()).toBe(first);
+  expect(await simulator.stageContents()).toEqual(first);
 });
 
 for (const hash of [EXPERIMENT, '#/kafka/slow-follower']) {

@@ -75,6 +75,16 @@ export class SimulatorPage {
     return this.page.getByRole('slider');
   }
 
+  /** The stage's elements and texts, for comparing pictures. Attributes are sorted, since their order depends on earlier frames. */
+  stageContents(): Promise<readonly string[]> {
+    return this.stage.locator('*').evaluateAll((elements) =>
+      elements.map(({ tagName, attributes, children, textContent }) => {
+        const sorted = [...attributes].map(({ name, value }) => `${name}=${value}`).sort();
+        return [tagName, ...sorted, children.length === 0 ? textContent : ''].join(' ');
+      }),
+    );
+  }
+
   /** Number of the frame at the playhead. */
   async frame(): Promise<number> {
     return Number(await this.page.locator('[role="slider"]').getAttribute('aria-valuenow'));

@@ -19,7 +19,9 @@ test('every mark that the page writes is in a font that it brings along', () => 
   );
   const missing = new Set<string>();
   for (const file of sources) {
-    for (const letter of readFileSync(`${SHELL}../../${file}`, 'utf8')) {
+    // Comments may have drawings, which never reach the page.
+    const code = readFileSync(`${SHELL}../../${file}`, 'utf8').replace(/^ *(\*|\/\/).*$/gm, '');
+    for (const letter of code) {
       const point = letter.codePointAt(0) ?? 0;
       // Chinese, Japanese and Korean come from the system: their fonts are megabytes.
       if (point > 0x7e && point < 0x2e80 && !known.has(point)) missing.add(letter);
