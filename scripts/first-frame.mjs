@@ -41,7 +41,6 @@ export function firstFrames(dist) {
       const [, model] = SCENARIO_CHUNK.exec(chapter);
       const needed = withImports(assets, [
         ...page,
-        ...named(`${model}stage-`),
         ...named('simulator.worker-'),
         ...named(`${model}-model-`),
         chapter,

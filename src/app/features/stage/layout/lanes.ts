@@ -32,7 +32,7 @@ export interface Cell {
   readonly startsEpoch: boolean;
 }
 
-export interface LogCell extends Cell {
+interface LogCell extends Cell {
   readonly offset: Offset;
   /** Removed in this frame. */
   readonly truncated: boolean;

@@ -15,7 +15,7 @@ import { laneOf, type StageLayout } from './layout';
 import { actingLeader, followersOf, lagMsOf, pendingChanges, seconds, type View } from './replicas';
 import type { Pin } from './watermarks';
 
-export interface NoteContext {
+interface NoteContext {
   readonly frame: FrameData;
   readonly layout: StageLayout;
   readonly columns: Columns;

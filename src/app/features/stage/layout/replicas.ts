@@ -115,7 +115,7 @@ export function slowestFollowers(view: View): readonly BrokerId[] {
 }
 
 /** An ISR change that the leader and the controller have not both taken in. */
-export interface PendingChange {
+interface PendingChange {
   readonly brokerId: BrokerId;
   /** `removed`: the controller has removed it, and the leader has not heard yet. */
   readonly change: 'removing' | 'adding' | 'removed';

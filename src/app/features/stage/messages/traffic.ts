@@ -4,7 +4,7 @@ import { messages } from '../../../../i18n/messages';
 export const traffic = messages('traffic', {
   fetch: (offset: number) => `Fetch offset ${offset}`,
   fetchResponse: 'Fetch response',
-  sentBy: (sender: string) => `from ${sender}`,
+  sentBy: (sender: string) => `sent by ${sender}`,
   sentTo: (receiver: string) => `to ${receiver}`,
   emptyFetchResponse: 'No new records',
   recordCount: (count: number) => `${count} records`,

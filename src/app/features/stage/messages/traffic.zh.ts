@@ -5,7 +5,7 @@ import type { Translation } from '../../../../i18n/messages';
 export const traffic: Translation<typeof english> = {
   fetch: (offset) => `拉取偏移量 ${offset}`,
   fetchResponse: '拉取响应',
-  sentBy: (sender) => `来自 ${sender}`,
+  sentBy: (sender) => `由 ${sender} 发出`,
   sentTo: (receiver) => `发往 ${receiver}`,
   emptyFetchResponse: '没有新记录',
   recordCount: (count) => `${count} 条记录`,
