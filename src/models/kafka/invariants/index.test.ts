@@ -100,7 +100,8 @@ describe('the claims of Kafka', () => {
     expect(new Set(INVARIANTS.map(({ id }) => id)).size).toBe(18);
     for (const { claim, source } of INVARIANTS) {
       expect(claim()).toMatch(/^[A-Z].*[.]$/);
-      expect(source).toMatch(/^(kafka|formal-models)[.]md /);
+      // A KIP, a Kafka method, a TLA+ property or Kafka's documentation.
+      expect(source).toMatch(/^(KIP-\d+|[A-Z]\w+[.]\w+$|\w+ in [\w-]+\/|Kafka design)/);
     }
   });
 });
