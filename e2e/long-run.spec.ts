@@ -41,7 +41,7 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   }
 });
 
-test('the sentence is throttled while the playhead is dragged, and updates on release', async ({
+test('the sentence follows a dragged playhead, and is announced on release', async ({
   page,
   simulator,
 }) => {
@@ -52,16 +52,12 @@ test('the sentence is throttled while the playhead is dragged, and updates on re
     await page.mouse.move(x, 650);
     await expect.poll(() => simulator.frame()).toBeGreaterThan(from);
   };
-  await page.clock.install({ time: 0 });
   await simulator.open('#/kafka/slow-follower/0');
   await simulator.tab('Why');
   await simulator.timeline.hover({ position: { x: 3, y: 20 } });
-  await page.clock.pauseAt(3_600_000);
   const first = await simulator.sentence.innerText();
   await page.mouse.down();
   await dragTo(500);
-  await expect(simulator.sentence).toHaveText(first);
-  await page.clock.runFor(100);
   await expect(simulator.sentence).not.toHaveText(first);
   const held = `Frame ${await simulator.frame()}. ${await simulator.sentence.innerText()}`;
   await dragTo(900);

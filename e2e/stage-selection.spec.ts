@@ -60,7 +60,7 @@ test('messages that travel together can each be clicked, and Down goes to the ne
   simulator,
 }) => {
   await simulator.open('#/kafka/second-fetch/5');
-  const messages = simulator.stage.getByTestId('message');
+  const messages = simulator.stage.getByTestId('flight');
   await expect(messages).toHaveCount(2);
   for (const message of await messages.all()) {
     await message.getByTestId('message-label').click();

@@ -163,7 +163,7 @@ test('on a phone a message covers neither stage nor timeline', async ({ simulato
 test('on a phone the ring of every message is whole', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/kafka/a-late-answer/24');
-  const messages = simulator.stage.locator('[role="button"][data-testid="message"]');
+  const messages = simulator.stage.locator('[role="button"][data-testid="flight"]');
   await expect(messages).not.toHaveCount(0);
   for (const message of await messages.all()) {
     await message.focus();

@@ -6,8 +6,8 @@ import type { Session } from './session.svelte';
 
 /** What the lesson says at the playhead. */
 export class Narrative {
-  /** The frame that the panels describe. It lags behind the playhead while the playhead is dragged. */
-  readonly index: number = $derived.by(() => this.session.throttled.current?.frame.index ?? 0);
+  /** The frame that the caption and the panels describe. */
+  readonly index: number = $derived.by(() => this.session.moment?.frame.index ?? 0);
   /** The last step whose final frame the playhead has reached. */
   readonly reachedStep: StepInfo | null = $derived.by(() => {
     const { run, index } = this.session;
@@ -37,7 +37,7 @@ export class Narrative {
   /** The values of the most recent records that were acknowledged and then lost. */
   readonly lostValues: readonly RecordValue[] = $derived.by(
     () =>
-      this.session.throttled.current?.frame.ledger.promises.flatMap(({ status, values }) =>
+      this.session.moment?.frame.ledger.promises.flatMap(({ status, values }) =>
         status === 'lost' ? values : [],
       ) ?? [],
   );

@@ -4,6 +4,5 @@ import type { Moment } from './moment';
 /** What every panel receives. Anything else comes from the run context. */
 export interface PanelProps {
   readonly run: RunInfo;
-  /** Throttled while the playhead is dragged. */
   readonly moment: Moment;
 }

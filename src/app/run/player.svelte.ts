@@ -110,10 +110,7 @@ export class Player {
   /** To a position, at once. A fraction shows the picture that playing shows there. */
   readonly seek = (frame: number): void => {
     this.cancel();
-    if (this.pressSeeks !== null && this.pressSeeks++ > 0) {
-      this.dragging = true;
-      this.session.throttled.hurry();
-    }
+    if (this.pressSeeks !== null && this.pressSeeks++ > 0) this.dragging = true;
     void this.session.seek(frame);
   };
 
@@ -121,7 +118,6 @@ export class Player {
   readonly drag = (holds: boolean): void => {
     this.pressSeeks = holds ? 0 : null;
     this.dragging = false;
-    this.session.throttled.rest();
   };
 
   /** Plays from here, or from the start when at the end. When playing, it pauses and leaves messages where they are. */

@@ -23,7 +23,6 @@ import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';
 import { SelectionState } from './selection-state.svelte';
 import type { Simulator } from './simulator';
-import { Throttled } from './throttled.svelte';
 
 /** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
 const PREFETCH_DELAY_MS = 80;
@@ -97,8 +96,6 @@ export class Session {
     if (frame === undefined) return null;
     return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
   });
-  /** The moment that the panels show. It is throttled while the playhead is dragged, to leave time for the stage. */
-  readonly throttled = new Throttled(() => this.moment);
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
@@ -363,7 +360,6 @@ export class Session {
     this.overview = overview;
     frameStore.replace(runId, frames);
     this.drawn = { frames, position: target };
-    this.throttled.rest();
     this.wanted = target;
     this.failure = null;
     this.onFrameChanged();

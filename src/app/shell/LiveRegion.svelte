@@ -6,7 +6,7 @@
   /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
   const { silent = false }: { silent?: boolean } = $props();
   const { session, player, narrative, predictions } = getRunContext();
-  const { run, throttled } = $derived(session);
+  const { run, moment } = $derived(session);
   const rests = $derived(
     !player.replayHasFramesLeft && !player.moving && !player.dragging && !silent,
   );
@@ -14,7 +14,7 @@
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
   {rests ? t().frameNumber(narrative.index) : ''}
-  <span data-testid="spoken-sentence">{rests ? throttled.current?.frame.sentence : ''}</span>
+  <span data-testid="spoken-sentence">{rests ? moment?.frame.sentence : ''}</span>
   <span lang={run && foreign(run.language)}>
     {rests ? narrative.narration : ''}
     {rests && predictions.blankAfter !== null ? predictions.question?.ask : ''}

@@ -171,8 +171,8 @@
   </div>
   {#if inspector.isOpen}
     <section class="inspector" aria-label={t().inspector} data-testid="inspector">
-      {#if tools.module !== null && session.throttled.current !== null && run !== null}
-        <tools.module.InspectorPanel {inspector} {run} moment={session.throttled.current} />
+      {#if tools.module !== null && session.moment !== null && run !== null}
+        <tools.module.InspectorPanel {inspector} {run} moment={session.moment} />
       {/if}
     </section>
   {/if}

@@ -1,6 +1,5 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { breaking, lesson } from '../../worker/testing/lesson';
-import { THROTTLE_MS } from '../run/throttled.svelte';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 
@@ -62,23 +61,16 @@ test('a message does not follow to another page', async () => {
   expect(app.ui.toast.text).toBeNull();
 });
 
-test('the stage follows a drag at once, the panels at a pace, and both end at one frame', async () => {
+test('the stage and the caption follow a drag together', async () => {
   const app = await appAt(`#/minikafka/${lesson.id}/0`);
-  const { player, session } = app.run;
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const after = async (frame: number, ms: number): Promise<number[]> => {
-    player.seek(frame);
-    await vi.advanceTimersByTimeAsync(ms);
-    return [session.index, app.run.narrative.index];
-  };
+  const { player, session, narrative } = app.run;
   player.drag(true);
-  expect(await after(1, 0)).toEqual([1, 1]);
-  expect(await after(2, 0)).toEqual([2, 1]);
-  expect(await after(3, THROTTLE_MS)).toEqual([3, 3]);
-  expect(await after(4, 0)).toEqual([4, 3]);
+  for (const frame of [1, 2, 4, 3]) {
+    player.seek(frame);
+    await vi.waitUntil(() => session.index === frame);
+    expect(narrative.index).toBe(frame);
+  }
+  expect(player.dragging).toBe(true);
   player.drag(false);
-  expect(app.run.narrative.index).toBe(4);
-  expect(await after(2, 0)).toEqual([2, 2]);
-  expect(await after(1, 0)).toEqual([1, 1]);
+  expect(player.dragging).toBe(false);
 });

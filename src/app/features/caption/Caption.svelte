@@ -24,7 +24,7 @@
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
-  const text = $derived(narrative.narration ?? session.throttled.current?.frame.sentence ?? '');
+  const text = $derived(narrative.narration ?? session.moment?.frame.sentence ?? '');
   const { headline, explanation } = $derived(captionText(text));
   const lang = $derived(
     narrative.narration === null || session.run === null

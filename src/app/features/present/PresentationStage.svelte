@@ -24,8 +24,8 @@
   } = $props();
   const { session, detail } = getRunContext();
   const { moment } = $derived(session);
-  let width = $state(PROJECTOR_STAGE.width);
-  let height = $state(PROJECTOR_STAGE.height);
+  let width = $state<number>(PROJECTOR_STAGE.width);
+  let height = $state<number>(PROJECTOR_STAGE.height);
   /** Lanes keep their height on a phone's stage; where the room has less, it scrolls. */
   const stageHeight = $derived(
     phone

@@ -6,6 +6,6 @@
   const { session, predictions } = getRunContext();
 </script>
 
-{#if session.throttled.current !== null && predictions.blankAfter === null}
-  <NextLine view={session.throttled.current.frame.view} />
+{#if session.moment !== null && predictions.blankAfter === null}
+  <NextLine view={session.moment.frame.view} />
 {/if}

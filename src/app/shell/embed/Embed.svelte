@@ -169,7 +169,7 @@
       </section>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
-      <EmbedSentence {embedding} {run} moment={session.throttled.current ?? moment} />
+      <EmbedSentence {embedding} {run} {moment} />
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline
@@ -183,7 +183,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
         {#if tools.module !== null}
-          <tools.module.WhyTab {run} moment={session.throttled.current ?? moment} asksQuestions />
+          <tools.module.WhyTab {run} {moment} asksQuestions />
         {:else if tools.failed}
           <p role="alert">{common().chunkLoadFailed}</p>
         {/if}

@@ -35,12 +35,12 @@
 
 <!-- A model without a network only implies its messages, so there is nothing to select. -->
 {#if id < 0 || box === undefined}
-  <g data-testid="message"><title>{description}</title>{@render body()}</g>
+  <g data-testid="flight"><title>{description}</title>{@render body()}</g>
 {:else}
   <Selectable
     selection={{ kind: 'message', message: id }}
     {description}
-    testId="message"
+    testId="flight"
     {box}
     {tabindex}
   >
