@@ -49,13 +49,6 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
-/** The stage's modules that several chunks use. Left to the bundler, they become six files that a lesson all needs. */
-const sharedStageParts = {
-  name: 'stage-parts',
-  test: /features[\\/]stage[\\/]/,
-  minShareCount: 2,
-};
-
 const port = process.env['PORT'];
 
 export default defineConfig({
@@ -86,7 +79,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      output: { codeSplitting: { groups: [...oneChunkPerEntry.groups, sharedStageParts] } },
+      output: { codeSplitting: oneChunkPerEntry },
     },
   },
   test: {

@@ -83,9 +83,9 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     const lines = [[...main, ...notes], main].find((each) => heightOf(each) <= room);
     if (lines === undefined) break;
     kept.set(row, lines);
-    room -= heightOf(lines) + (isSmall ? 0 : 2);
+    room -= heightOf(lines);
   }
-  const spacing = isSmall ? 0 : 2 + Math.max(0, Math.min(7, room / Math.max(1, kept.size)));
+  const spacing = isSmall ? 0 : Math.min(9, room / Math.max(1, kept.size));
   const rows = content.rows.flatMap((row): PlacedRow[] => {
     const lines = kept.get(row);
     if (lines === undefined) return [];

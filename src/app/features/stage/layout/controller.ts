@@ -60,7 +60,8 @@ export function controllerContent(view: View, internals: readonly Internal[]): C
       }),
       plainRow('last-leader', t().lastKnownLeader, partition.lastKnownLeader ?? none),
     );
-  rows.push(...sessionRows(view, controller, internals));
+  const sessions = sessionRows(view, controller, internals);
+  const warnings = sessions.filter(({ bar }) => bar !== undefined);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : [];
   const { state } = controller;
   return {
@@ -72,7 +73,10 @@ export function controllerContent(view: View, internals: readonly Internal[]): C
         : { text: stage()[state], bold: true, tone: state === 'crashed' ? 'bad' : 'warn' },
     description: describeController(view),
     selection: { kind: 'controller' },
-    rows: [...rows, ...producers, ...log],
+    rows: [...rows, ...sessions, ...producers, ...log],
+    priority: [
+      ...new Set([...rows, ...warnings, ...log.slice(0, 3), ...sessions, ...producers, ...log]),
+    ].map(({ key }) => key),
   };
 }
 

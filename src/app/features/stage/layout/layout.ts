@@ -74,7 +74,7 @@ const HEAD_WIDTH = { badge: 224, 'three-lines': 126, 'two-lines': 172 };
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
 const STACKED_TOP = 112;
-/** The page puts its Basic and Internals switch into the bottom right corner. */
+/** The page puts its Basic and Internals switch into the bottom right corner. A presentation, which sets the scale, has none. */
 const SWITCH_HEIGHT = 52;
 
 /** The internals that add lines to a lane, with the width that they need. The others appear on the cards. */
@@ -145,7 +145,9 @@ export function stageLayout(size: StageSize): StageLayout {
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
   const contents = { count: Math.max(1, brokers.length), hasController, internals };
-  const wanted = size.scale ?? stageScale(size);
+  // Internals need every line that a low stage can give, so their type goes down to 13 px.
+  const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
+  const wanted = size.scale ?? (isCrowded ? 0.93 : stageScale(size));
   const lanesHeight = 64 + rowsHeight(contents.count, WIDE_ROW);
   const wideScale = Math.min(wanted, width / WIDE_MIN_WIDTH, height / Math.max(250, lanesHeight));
   const stackedScale = Math.min(
@@ -167,7 +169,7 @@ export function stageLayout(size: StageSize): StageLayout {
     ? lanesOnlyRegions(area, contents)
     : stacked
       ? stackedRegions(area, { ...extras, count: contents.count })
-      : wideRegions(area, contents);
+      : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
   const { cluster, gap } = regions;
 
   const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height]).paddingInner(
@@ -234,7 +236,7 @@ type Regions = Pick<
   'cluster' | 'gap' | 'rulerY' | 'producer' | 'consumer' | 'controller'
 >;
 
-function wideRegions({ width, height }: Area, contents: Contents): Regions {
+function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: number): Regions {
   const { count, internals } = contents;
   const roomy = width >= 1200;
   const margin = roomy ? 24 : 10;
@@ -243,7 +245,10 @@ function wideRegions({ width, height }: Area, contents: Contents): Regions {
   const cardWidth =
     (roomy ? 192 : 164) + (internals.some((name) => LONG_ROWS.includes(name)) ? 36 : 0);
   const x = margin + clientWidth + gutter;
-  const right = width - margin - (hasThirdCard(contents) || roomy ? cardWidth + gutter : 8);
+  const right =
+    width -
+    margin -
+    (hasThirdCard(contents) || roomy || cornerHeight === SWITCH_HEIGHT ? cardWidth + gutter : 8);
 
   const tight = height < 100 + count * 64;
   const top = tight ? 46 : 60;
@@ -251,6 +256,7 @@ function wideRegions({ width, height }: Area, contents: Contents): Regions {
   const gap = clamp((available / count) * 0.4 - 16, { min: WIDE_ROW.gap, max: 46 });
   const laneHeight = Math.min(124, (available + gap) / count - gap);
   const cardsY = top - 12;
+  const controllerY = internals.length > 1 && height < 470 ? 6 : cardsY;
   const cardsHeight = height - cardsY - 10;
   const consumerHeight = clamp(cardsHeight * 0.33, { min: 84, max: 136 });
   const producerHeight = Math.min(
@@ -271,9 +277,9 @@ function wideRegions({ width, height }: Area, contents: Contents): Regions {
     controller: hasThirdCard(contents)
       ? {
           x: right + gutter,
-          y: cardsY,
+          y: controllerY,
           width: cardWidth,
-          height: height - cardsY - (height > 400 ? SWITCH_HEIGHT : 10),
+          height: height - controllerY - cornerHeight,
         }
       : null,
   };

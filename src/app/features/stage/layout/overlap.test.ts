@@ -19,7 +19,7 @@ function sizesFor(
     const phone = { width: 390, height: phoneStageHeight(brokers, internals), phone: true };
     return Object.entries({
       desktop: DESKTOP,
-      inspector: { width: 1000, height: 444 },
+      inspector: { width: 1000, height: internals === own ? 444 : 380 },
       presentation: PRESENTATION,
       phone,
     }).map(([name, size]) => [`${name}, ${level}`, { ...size, internals }] as const);

@@ -77,7 +77,7 @@ export function routeOf(trip: Trip, layout: StageLayout, columns: Columns): Curv
   }
   const curve =
     trip.from === 'client' || trip.to === 'client'
-      ? toClient(cellBox(columns, lane, trip.offset), trip.client, layout)
+      ? toClient(cellBox(columns, lane, trip.offset), trip, layout)
       : toController(lane, layout);
   return from === undefined ? reversed(curve) : curve;
 }
@@ -128,13 +128,13 @@ function betweenLogs(given: {
   ];
 }
 
-/** From a cell to a client's card: over the log to the producer, under it to the consumer. */
-function toClient(cell: Box, client: Trip['client'], layout: StageLayout): Curve {
+/** From a cell to a client's card: a produce request passes over the log, and everything else under it. */
+function toClient(cell: Box, { client, from }: Trip, layout: StageLayout): Curve {
   const card = layout[client];
   const { x } = centerOf(cell);
   if (layout.stacked)
     return sCurve({ x, y: cell.y - 3 }, { x: centerOf(card).x, y: bottomOf(card) + 2 }, 'y');
-  const isAbove = client === 'producer';
+  const isAbove = client === 'producer' && from === 'client';
   const start = { x, y: isAbove ? cell.y - 3 : bottomOf(cell) + 3 };
   const y = isAbove ? Math.max(6, start.y - 70) : Math.min(layout.height + 10, start.y + 80);
   const end = edgeOf(card, y + (isAbove ? 40 : -40));

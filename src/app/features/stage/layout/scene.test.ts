@@ -261,6 +261,15 @@ test('Internals adds what Basic leaves out', () => {
   }
 });
 
+test('the metadata log stays on a low stage', () => {
+  const moment = momentAt(slowFollower, is('PartitionChanged'));
+  const text = cardText(
+    pictureOf(moment, { width: 1280, height: 332, internals: INTERNALS }),
+    'controller',
+  );
+  expect(text).toMatch(/Broker 3, epoch 2 .* Metadata log 4: leader 1, ISR 1, 2 3: /);
+});
+
 test('only a model with a controller has its card', async () => {
   const names = (frames: readonly FrameData[]) =>
     pictureOf(momentAt(frames, () => true)).cards.map(({ name }) => name);
