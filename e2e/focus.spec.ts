@@ -42,7 +42,7 @@ test('after “run until”, the focus stays on its button', async ({ simulator 
   const { page } = simulator;
   await simulator.open(`${SLOW}/38`);
   await simulator.press('b');
-  const until = strip(page).getByRole('button', { name: 'Run until' });
+  const until = strip(page).getByRole('button', { name: 'Run until', exact: true });
   await until.press('Enter');
   await page.getByRole('menuitem', { name: 'The high watermark moves' }).press('Enter');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(38);

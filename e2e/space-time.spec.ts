@@ -96,7 +96,9 @@ test('what is selected here is selected on the stage, and why answers', async ({
   await page.keyboard.press('s');
   await page.keyboard.press('Escape');
   // A message that is on its way here.
-  const reply = page.getByRole('button', { name: /^FetchReply from broker 1 to broker 3/ });
+  const reply = page.getByRole('button', {
+    name: /^FetchReply from broker 1 to broker 3, 1 record/,
+  });
   await reply.focus();
   await page.keyboard.press('Enter');
   await simulator.idle();

@@ -93,7 +93,7 @@ test('the sandbox bar takes one row, and the branches stay in view', async ({
 test('a click outside a message dismisses it', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await simulator.more('Branch here');
-  const message = page.getByTestId('message');
+  const message = page.locator('[role="status"][data-testid="message"]');
   await message.getByText('A branch starts').click();
   await expect(message).not.toBeEmpty();
   await simulator.tab('Notes');
@@ -103,7 +103,7 @@ test('a click outside a message dismisses it', async ({ simulator, page }) => {
 test('a message leaves the stage in sight', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await simulator.more('Branch here');
-  const message = page.getByTestId('message').locator('div');
+  const message = page.locator('[role="status"][data-testid="message"]').locator('div');
   for (const width of [1280, 1024]) {
     await page.setViewportSize({ width, height: 720 });
     await expect
@@ -156,7 +156,9 @@ test('on a phone a message covers neither stage nor timeline', async ({ simulato
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open(ASKED);
   await simulator.press('b');
-  const message = await boxOf(page.getByTestId('message').locator('div'));
+  const message = await boxOf(
+    page.locator('[role="status"][data-testid="message"]').locator('div'),
+  );
   expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
 });
 
