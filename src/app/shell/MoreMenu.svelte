@@ -85,10 +85,10 @@
 {/snippet}
 
 <svelte:document
-  onpointerdown={({ target }) => {
+  onpointerdown={({ target }: PointerEvent) => {
     closeIfOutside(target);
   }}
-  onfocusin={({ target }) => {
+  onfocusin={({ target }: FocusEvent) => {
     closeIfOutside(target);
   }}
 />

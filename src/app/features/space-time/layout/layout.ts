@@ -44,7 +44,7 @@ export interface SpaceTimeSize {
 const NAMES = 132;
 const RIGHT = 14;
 const PHONE_TIMES = 58;
-const PHONE_COLUMN = 66;
+const PHONE_COLUMN = 64;
 const PHONE_NAMES = 58;
 
 /** How many frames of a wished size fit; at least 1. */
@@ -109,13 +109,14 @@ function deskPlaces({ height, scale: k }: SpaceTimeSize, lines: number): Places 
   };
 }
 
-function phonePlaces({ width }: SpaceTimeSize, lines: number): Places {
-  const column = Math.max(PHONE_COLUMN, (width - PHONE_TIMES) / lines);
+function phonePlaces({ width, scale }: SpaceTimeSize, lines: number): Places {
+  const left = PHONE_TIMES * scale;
+  const column = Math.max(PHONE_COLUMN, (width - left) / lines);
   return {
-    axis: { times: PHONE_TIMES - 10, line: PHONE_TIMES - 4, waits: PHONE_TIMES - 10 },
+    axis: { times: left - 10, line: left - 4, waits: left - 10 },
     promises: [],
-    lines: Array.from({ length: lines }, (_, index) => PHONE_TIMES + (index + 0.5) * column),
-    bottom: PHONE_TIMES + lines * column,
+    lines: Array.from({ length: lines }, (_, index) => left + (index + 0.5) * column),
+    bottom: left + lines * column,
   };
 }
 
