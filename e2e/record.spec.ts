@@ -31,10 +31,12 @@ function record(args: readonly string[], stopAt?: RegExp): Promise<RecorderResul
 const SHORT = ['shrink-recover-fence', '--size', '320x180', '--seconds', '6', '--fps', '15'];
 
 test('two recordings of a scenario are identical, byte for byte', FULL, async () => {
+  // At this pace, the six seconds include the first record's journey.
+  const args = ['slow-follower', ...SHORT.slice(1), '--pace', '3'];
   const videos: Buffer[] = [];
   while (videos.length < 2) {
-    expectSuccess(await record(SHORT));
-    videos.push(readFileSync(join(folder, 'shrink-recover-fence.webm')));
+    expectSuccess(await record(args));
+    videos.push(readFileSync(join(folder, 'slow-follower.webm')));
   }
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 });

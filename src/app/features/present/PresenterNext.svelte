@@ -35,7 +35,7 @@
       <p>{t().thisIsTheLast}</p>
     {:else}
       {#await sentence ?? t().anotherScenarioBegins then caption}
-        {@const narration = nextBeat.text ?? ''}
+        {@const narration = nextBeat.text}
         <!-- The caption is often the narration's first sentence, or all of it. -->
         {@const rest = narration.startsWith(caption) ? narration.slice(caption.length) : narration}
         <p>{caption}</p>
