@@ -1,38 +1,41 @@
-// Makes the pictures of the README from the built page: npm run build, then npm run pictures.
-import { existsSync, mkdirSync } from 'node:fs';
+// Records the README's animation from the built page: npm run build, then npm run pictures.
+import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright';
-import { preview } from 'vite';
+import { openGif } from './record/gif.mjs';
+import { openSite } from './record/site.mjs';
+import { openStage } from './record/stage.mjs';
+import { importTypeScript } from './typescript.mjs';
 
-const PICTURES = [
-  ['main-light', '#/minikafka/shrink-recover-fence/refuse', 'light'],
-  ['main-dark', '#/minikafka/old-leader-returns', 'dark'],
-  ['kafka-light', '#/kafka/slow-follower/38', 'light'],
-];
+const FILE = 'docs/pictures/replication.gif';
+const SCENARIO = 'slow-follower';
+/** The steps to stay at, in ms: one record's journey, a held high watermark, and the ISR shrink. The last ends it. */
+const PAUSES = { start: 600, healthy: 1_000, waits: 1_500, proposed: 1_500, 'ack b': 3_000 };
+const VIEW = { width: 1200, height: 460, theme: 'light' };
+/** 60 ms a frame, since a GIF counts in hundredths of a second. */
+const FPS = 1_000 / 60;
+
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folder = `${root}docs/pictures`;
-const system = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
-
-mkdirSync(folder, { recursive: true });
-const server = await preview({ root, preview: { host: '127.0.0.1', port: 4190 } });
-const browser = await chromium.launch({
-  ...(existsSync(system) ? { executablePath: system } : {}),
-  args: ['--disable-gpu', '--disable-quic', '--font-render-hinting=none'],
-});
+const { stillsOf } = await importTypeScript('src/app/features/video/layout/plan.ts');
+const site = await openSite(root, 'dist');
 try {
-  for (const [name, hash, colorScheme] of PICTURES) {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme });
-    await page.goto(`${server.resolvedUrls.local[0]}${hash}`);
-    await page.waitForSelector('[data-idle="true"]');
-    await page.getByTestId('why').waitFor();
-    await page.getByTestId('scenarios').waitFor();
-    // Kafka's stage is fetched with its first frame.
-    await page.locator('[aria-label^="Broker 1"]').first().waitFor();
-    await page.screenshot({ path: `${folder}/${name}.png` });
-    console.log(`docs/pictures/${name}.png`);
-    await page.close();
+  const stage = await openStage(site, VIEW);
+  const { beats, durations } = await stage.open(SCENARIO);
+  const pauses = new Map(
+    beats.filter(({ label }) => label in PAUSES).map(({ label, frame }) => [frame, PAUSES[label]]),
+  );
+  const shots = durations
+    .slice(0, Math.max(...pauses.keys()) + 1)
+    .flatMap((ms, frame) => [
+      { ms, frame, moves: true },
+      { ms: pauses.get(frame) ?? 0, frame, moves: false },
+    ])
+    .filter(({ ms }) => ms > 0);
+  mkdirSync(`${root}docs/pictures`, { recursive: true });
+  const gif = await openGif({ file: root + FILE, fps: FPS });
+  for (const { shown, count } of stillsOf(shots, FPS)) {
+    await gif.add(await stage.stageOnly({ position: shown.position, level: 'basic' }), count);
   }
+  console.log(`${FILE}: ${Math.round((await gif.finish()) / 1_000)} kB`);
 } finally {
-  await browser.close();
-  await server.close();
+  await site.close();
 }
