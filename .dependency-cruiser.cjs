@@ -55,7 +55,7 @@ const TABLE = [
   { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'worker')] },
   { name: 'offline', path: src('offline'), may: [] },
   { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
-  { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui')], types: [PROTOCOL] },
+  { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL] },
   {
     name: 'feature',
     path: src('app/features'),

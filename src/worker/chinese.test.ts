@@ -72,7 +72,7 @@ function textsOf({ sentence, why, notes, facts = [] }: Answer): readonly string[
 /** Frames between two of which everything is explained. */
 const EVERY = 17;
 
-async function* told(track: TrackHandle): AsyncGenerator<string> {
+function* told(track: TrackHandle): Generator<string> {
   yield* track.invariants.map(({ claim }) => claim);
   yield* track.breaks.map(({ finding }) => finding);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
@@ -96,7 +96,7 @@ async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for await (const text of told(track)) if (englishIn(text).length > 0) found.add(text);
+  for (const text of told(track)) if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

@@ -1,5 +1,5 @@
 import { configChecks as t } from '../common/messages/config-checks';
-import type { KafkaConfig, KafkaSettings } from './config-schema';
+import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
 import { BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
