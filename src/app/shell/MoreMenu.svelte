@@ -52,7 +52,7 @@
     toggle?.focus();
   }
 
-  function closeIfOutside(target: EventTarget | null): void {
+  function closeIfOutside({ target }: Event): void {
     if (target instanceof Node && root?.contains(target) === false) isOpen = false;
   }
 
@@ -84,14 +84,7 @@
   </button>
 {/snippet}
 
-<svelte:document
-  onpointerdown={({ target }: PointerEvent) => {
-    closeIfOutside(target);
-  }}
-  onfocusin={({ target }: FocusEvent) => {
-    closeIfOutside(target);
-  }}
-/>
+<svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} />
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div bind:this={root} onkeydown={keydown}>

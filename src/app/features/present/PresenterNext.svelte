@@ -12,7 +12,9 @@
   const { nextBeat } = $derived(navigation);
   const frame = $derived(nextBeat?.frame ?? null);
   const { run } = $derived(session);
-  const sentence = $derived(frame === null || run === null ? null : sentenceAt(run, frame));
+  const sentence = $derived(
+    frame === null || run === null ? t().anotherScenarioBegins : sentenceAt(run, frame),
+  );
 
   async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
     await Promise.resolve();
@@ -34,7 +36,7 @@
     {#if nextBeat === null}
       <p>{t().thisIsTheLast}</p>
     {:else}
-      {#await sentence ?? t().anotherScenarioBegins then caption}
+      {#await sentence then caption}
         {@const narration = nextBeat.text}
         <!-- The caption is often the narration's first sentence, or all of it. -->
         {@const rest = narration.startsWith(caption) ? narration.slice(caption.length) : narration}

@@ -1,5 +1,4 @@
 /** What the producer's and the consumer's cards say. */
-import { greatest, groups } from 'd3';
 import type { Internal } from '../../../../core/internals';
 import type { RecordValue } from '../../../../core/log';
 import { brokerOf, type TrackedProduce } from '../../../../core/view';
@@ -47,11 +46,8 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
     ...ledger.promises.slice(-12),
   ];
   const latest = produces.at(-1);
-  const [usualAcks] =
-    greatest(
-      groups(produces, ({ acks }) => acks),
-      ([, same]) => same.length,
-    ) ?? [];
+  // The heading names acks only if it is true of every row.
+  const sharedAcks = produces.every(({ acks }) => acks === latest?.acks) ? latest?.acks : undefined;
   const isDetailed = internals.includes('producerState');
   const rows = produces.map((produce): Row => {
     const { request, values, acks, error, baseOffset, broker, batch } = produce;
@@ -66,7 +62,7 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
       ...(waiter === undefined ? [] : [t().needsWatermark(waiter.target)]),
       ...(deadlineMs === null ? [] : [t().timeLeft(seconds(deadlineMs - view.nowMs))]),
     ];
-    const shown = [...(acks === usualAcks ? [] : [`acks=${acks}`]), ...(isDetailed ? facts : [])];
+    const shown = [...(acks === sharedAcks ? [] : [`acks=${acks}`]), ...(isDetailed ? facts : [])];
     const result = series([outcome.text, ...(error === null ? [] : [error]), ...facts]);
     return {
       key: `${request}`,
@@ -88,7 +84,7 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
   return {
     name: 'producer',
     title: t().producer,
-    subtitle: usualAcks === undefined ? null : { text: `acks=${usualAcks}`, tone: 'ink2' },
+    subtitle: sharedAcks === undefined ? null : { text: `acks=${sharedAcks}`, tone: 'ink2' },
     description: t().producerSummary(ledger.total, ledger.counts.acknowledged, ledger.counts.lost),
     selection: { kind: 'client', role: 'producer' },
     rows: rows.length > 0 ? rows : [plainRow('empty', t().nothingSent)],
