@@ -113,7 +113,7 @@ test('the producer sends a record from its menu, and the message can be dropped'
   await openMenuOf(simulator, 'producer-card');
   await expect(preview(simulator)).toContainText('acknowledges “x”');
   await choose(simulator, 'Produce “x” with acks=all');
-  await openMenuOf(simulator, 'message');
+  await openMenuOf(simulator, 'flight');
   await choose(simulator, 'Drop');
   await expect(page.getByTestId('said')).toContainText('lost');
 });

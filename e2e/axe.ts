@@ -15,8 +15,6 @@ const COLOR_RULES: Axe.RunOnly = { type: 'rule', values: ['color-contrast', 'lin
 interface Scope {
   /** A CSS selector. Scanning a part is much cheaper when the rest of the page has been scanned already. */
   readonly within?: string;
-  /** Ids of rules that the page is known to break. */
-  readonly except?: readonly string[];
 }
 
 /** Violations of WCAG 2.2 AA and of axe's best practices, one line each. */
@@ -41,17 +39,16 @@ export async function violationsInBothThemes(
  * merges the results of iframes. That costs six times the CPU, and no page that is checked here has an iframe.
  */
 async function runAxe(page: Page, runOnly: Axe.RunOnly, scope: Scope): Promise<string[]> {
-  const { within = 'html', except = [] } = scope;
-  const rules = Object.fromEntries(except.map((id) => [id, { enabled: false }]));
+  const { within = 'html' } = scope;
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE);
   return await page.evaluate(
-    async ({ within, runOnly, rules }) => {
+    async ({ within, runOnly }) => {
       const { axe } = window as unknown as { axe: typeof Axe };
-      const results = await axe.run(within, { runOnly, rules, resultTypes: ['violations'] });
+      const results = await axe.run(within, { runOnly, resultTypes: ['violations'] });
       return results.violations.flatMap(({ id, nodes }) =>
         nodes.map(({ target, html }) => `${id}: ${target.join(' ')} ${html.slice(0, 120)}`),
       );
     },
-    { within, runOnly, rules },
+    { within, runOnly },
   );
 }

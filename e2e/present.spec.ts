@@ -214,9 +214,7 @@ for (const theme of ['light', 'dark']) {
     await present(simulator, `${EXPERIMENT}/shrink`);
     const presenter = await openPresenterWindow(simulator);
     for (const shown of [page, presenter.page, page]) {
-      // The question buttons of the presenter's progress bar are smaller than the minimum target size.
-      const except = shown === page ? [] : ['target-size'];
-      expect(await violations(shown, { except })).toEqual([]);
+      expect(await violations(shown)).toEqual([]);
       if (shown === presenter.page) await page.keyboard.press('PageDown');
     }
   });

@@ -158,9 +158,7 @@ test('a section of a page has a URL', async ({ simulator }) => {
 for (const hash of URLS) {
   test(`axe finds nothing on ${hash}`, async ({ simulator }) => {
     await read(simulator, hash);
-    // The links in the table of contents of the fidelity page are closer than the minimum target spacing.
-    const except = hash === '#/fidelity' ? ['target-size'] : [];
-    expect(await violationsInBothThemes(simulator.page, { except })).toEqual([]);
+    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
   });
 }
 

@@ -128,7 +128,7 @@ test('a refusal is named, and a run of the clock says what stopped it', async ()
     'partition epoch 0 → 1',
     'ISR {1, 2, 3} → {2, 3}',
   ]);
-  expect(sentence).toContain('broker 2 leads now, before broker 1.');
+  expect(sentence).toContain('broker 2 leads now, in place of broker 1.');
 });
 
 test('what an unclean election changes at the controller is named whole', async () => {

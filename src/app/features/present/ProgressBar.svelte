@@ -171,8 +171,8 @@
     z-index: 2;
     left: 0;
     top: calc(17 * var(--u));
-    width: calc(30 * var(--u));
-    height: calc(30 * var(--u));
+    width: max(24px, 30 * var(--u));
+    height: max(24px, 30 * var(--u));
     transform: translate(-50%, -50%);
     display: grid;
     place-items: center;

@@ -90,7 +90,7 @@
   .contents {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px 18px;
+    gap: 8px 18px;
     padding: 0;
     list-style: none;
     font-size: 13px;

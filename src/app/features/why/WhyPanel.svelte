@@ -105,12 +105,10 @@
     {#if entry !== null}
       {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
     {/if}
-    {#if !isClock || answer.why.compared.length > 0}
-      <div class:error={isFrame && error !== null} class="rule">
-        {#if isFrame && error !== null}<code class="name">{error}</code>{/if}
-        <DecidingRule why={answer.why} />
-      </div>
-    {/if}
+    <div class:error={isFrame && error !== null} class="rule">
+      {#if isFrame && error !== null}<code class="name">{error}</code>{/if}
+      <DecidingRule why={answer.why} />
+    </div>
     {#each answer.notes as note, index (index)}<p><Terms text={note} onterm={open} /></p>{/each}
     {#if (answer.facts ?? []).length > 0}
       <dl class="facts" aria-label={t().inDetail}>

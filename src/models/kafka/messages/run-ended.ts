@@ -7,7 +7,7 @@ export const runEnded = messages('run-ended', {
     `The clock stops after ${ms}, at ${at}: ${what}.`,
   metTime: 'that is the time asked for',
   metIsr: (isr: Value, before: Value) => `the ISR is now ${isr}, before ${before}`,
-  metLeader: (leader: Value, before: Value) => `${leader} leads now, before ${before}`,
+  metLeader: (leader: Value, before: Value) => `${leader} leads now, in place of ${before}`,
   nobody: 'nobody',
   metMark: (highWatermark: Value, before: Value) =>
     `the high watermark is now ${highWatermark}, before ${before}`,

@@ -53,7 +53,7 @@ describe('a run until a change', () => {
     expect(ended(run)).toMatchObject({ met: true, before: { leader: 1 }, after: { leader: 2 } });
     const { toMs, fromMs } = ended(run);
     expect(toMs - fromMs).toBeGreaterThan(6_000);
-    expect(sentence(run)).toContain('broker 2 leads now, before broker 1.');
+    expect(sentence(run)).toContain('broker 2 leads now, in place of broker 1.');
   });
 
   it('stops at its limit when that is over first, and the clock stands there', () => {

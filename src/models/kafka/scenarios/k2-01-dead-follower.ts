@@ -63,7 +63,7 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3 },
       beat: {
         label: 'crash',
-        text: 'Broker 3 dies. Nobody tells the controller: what it notices is that heartbeats are missing. The last one came at 100,902 ms.',
+        text: 'Broker 3 dies. Nobody tells the controller: what it notices is that heartbeats are missing. The last one came at 0.9 s.',
       },
     },
     {
@@ -89,7 +89,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_640 },
       beat: {
         label: 'session',
-        text: 'The session of broker 3 ended at 109,902 ms, 9 s after its last heartbeat. The controller has not looked since: it looks every 1,125 ms, next at 110,650.',
+        text: 'The session of broker 3 expired at 9.9 s, 9 s after its last heartbeat. The controller has not noticed yet: it checks sessions every 1.1 s, next at 10.65 s.',
       },
     },
     {

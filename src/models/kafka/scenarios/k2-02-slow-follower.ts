@@ -90,7 +90,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 7_635 },
       beat: {
         label: 'in time',
-        text: 'The leader has just looked, at 110,650 ms. Broker 3 had everything 9,132 ms ago: that is within the 10 s, so it stays, one record or a million behind.',
+        text: 'The leader has just run its ISR check. Broker 3 was caught up 9.1 s ago, within the limit of 10 s, so it stays, however many records it is behind.',
       },
     },
     {
@@ -104,7 +104,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6 },
       beat: {
         label: 'proposed',
-        text: 'The next look, at 115,650 ms: 14,132 ms are over the limit. The leader asks the controller with AlterPartition for the ISR {1, 2}, and goes on counting with {1, 2, 3} until it is answered.',
+        text: 'The leader sends AlterPartition to remove broker 3 from the ISR. Broker 3 has lagged for 14 s, and the limit is 10 s. Until the controller confirms, the high watermark still waits for it.',
       },
       question: {
         ask: 'The leader finds broker 3 out of sync and asks the controller to take it out. What is the high watermark right after?',
@@ -155,7 +155,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'gives up',
-        text: 'At 132,020 ms broker 3 gives that fetch up. It waits replica.fetch.backoff.ms, 1 s, before it tries again.',
+        text: 'At 32 s, that fetch of broker 3 times out. It waits replica.fetch.backoff.ms, 1 s, before it tries again.',
       },
     },
     {

@@ -21,7 +21,7 @@ export const scenario = defineScenario({
   opensAt: 'asked',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 10 s here: the leader looks every 5 s, at 100,650 ms and so on. min.insync.replicas is 2.',
+    text: 'replica.lag.time.max.ms is 10 s here: the leader runs its ISR check every 5 s, starting at 0.65 s. min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -43,7 +43,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'asked',
-        text: 'The leader has looked, at 110,650 ms, and asked for the ISR {1, 2}. The controller is overloaded: this request will be served 18 s later.',
+        text: 'The leader has run its ISR check at 10.65 s, and asked for the ISR {1, 2}. The controller is overloaded: this request will be served 18 s later.',
       },
     },
     {
@@ -63,7 +63,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 14_400 },
       beat: {
         label: 'no request',
-        text: 'At 125,650 ms the leader looks for the third time since then. Broker 2 has been behind for more than 10 s, and the leader asks for nothing: its first request is still under way.',
+        text: 'At 25.65 s, the leader runs its third ISR check since then. Broker 2 has been behind for more than 10 s, and the leader asks for nothing: its first request is still under way.',
       },
       question: {
         ask: 'The request to take broker 3 out is 15 s old and not answered. Now broker 2 is out of sync as well, and the leader looks. What is the ISR?',
@@ -98,7 +98,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_950 },
       beat: {
         label: 'second',
-        text: 'At its next look, at 130,650 ms, the leader asks for the ISR {1} and gets it: 20 s after broker 2 was cut off, where 15 is the most that lag limit and looks would take. Below the minimum, “c” stays uncommitted.',
+        text: 'At its next check, at 30.65 s, the leader asks for the ISR {1} and gets it: 20 s after broker 2 was disconnected, although the lag limit and the checks alone take at most 15 s. Below the minimum, “c” stays uncommitted.',
       },
     },
   ],

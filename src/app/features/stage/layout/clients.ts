@@ -80,7 +80,9 @@ export function producerContent(frame: FrameData, internals: readonly Internal[]
   });
   const [newest, ...older] = produces.toReversed();
   const urgent = older.filter(({ status }) => status === 'lost' || status === 'pending');
-  const priority = new Set([...(newest === undefined ? [] : [newest]), ...urgent, ...older]);
+  // With room for one row, a request that still waits matters more than a later one that succeeded.
+  const first = newest === undefined || newest.status === 'acknowledged' ? [] : [newest];
+  const priority = new Set([...first, ...urgent, ...produces.toReversed()]);
   return {
     name: 'producer',
     title: t().producer,

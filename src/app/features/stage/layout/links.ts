@@ -93,7 +93,7 @@ export function linkMarks({ links, partition }: View, layout: StageLayout): read
         to,
         state,
         oneWay,
-        words: oneWay ? t().oneWay(words) : words,
+        words: oneWay ? t().oneWay(words, String(from), String(to)) : words,
         description: sentence(nodeNamed(from), nodeNamed(to), words),
       },
     ];

@@ -37,7 +37,7 @@ export const traffic = messages('traffic', {
   disconnected: 'Disconnected',
   messagesHeld: 'Messages held',
   delayed: (seconds: string) => `Delayed by ${seconds} s`,
-  oneWay: (fault: string) => `${fault} one way`,
+  oneWay: (fault: string, from: string, to: string) => `${fault}: ${from} → ${to}`,
   link: (one: string, other: string, state: string) => `Link between ${one} and ${other}: ${state}`,
   oneWayLink: (from: string, to: string, state: string) => `Link from ${from} to ${to}: ${state}`,
 });

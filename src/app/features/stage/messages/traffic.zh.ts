@@ -37,7 +37,7 @@ export const traffic: Translation<typeof english> = {
   disconnected: '已断开',
   messagesHeld: '消息被扣留',
   delayed: (seconds) => `延迟 ${seconds} s`,
-  oneWay: (fault) => `${fault}（单向）`,
+  oneWay: (fault, from, to) => `${fault}：${from} → ${to}`,
   link: (one, other, state) => `${one} 与 ${other} 之间的链路：${state}`,
   oneWayLink: (from, to, state) => `从 ${from} 到 ${to} 的链路：${state}`,
 };
