@@ -20,7 +20,8 @@ const viewport = { width: 1280, height: 720 };
 export default defineConfig({
   testDir: 'e2e',
   fullyParallel: true,
-  workers: 2,
+  // Tests spend a part of their time waiting, so three keep two cores busy.
+  workers: 3,
   forbidOnly: Boolean(process.env['CI']),
   // Generous on purpose: on two busy cores a first visit can take more than 5 s.
   timeout: slowly ? 120_000 : 60_000,

@@ -12,19 +12,19 @@ import {
 test.beforeEach(preventFirefoxFullscreen);
 
 const SIZES = [
-  [{ width: 390, height: 844 }, {}],
-  [{ width: 844, height: 390 }, FULL],
-  [{ width: 640, height: 360 }, FULL],
-  [{ width: 512, height: 384 }, FULL],
-] as const;
+  { width: 390, height: 844 },
+  { width: 844, height: 390 },
+  { width: 640, height: 360 },
+  { width: 512, height: 384 },
+];
 const MIN_FONT_PX = 14;
 
 test.use({ trace: 'off' });
 
-for (const [size, details] of SIZES) {
+for (const size of SIZES) {
   test(
     `axe finds nothing in a presentation at ${size.width}x${size.height}`,
-    details,
+    FULL,
     async ({ simulator, page }) => {
       await page.setViewportSize(size);
       await present(simulator, '#/minikafka/shrink-recover-fence/append');
@@ -37,7 +37,7 @@ for (const [size, details] of SIZES) {
 
   test(
     `every step and question is readable at ${size.width}x${size.height}`,
-    details,
+    FULL,
     async ({ simulator }) => {
       test.setTimeout(180_000);
       const { page } = simulator;

@@ -73,10 +73,9 @@ export async function walkStage(
 
       const timeline = (name: string): string => find('[role="slider"]').getAttribute(name) ?? '';
       const currentFrame = (): number => Number(timeline('aria-valuenow'));
+      // The slider and the stage change together. Waiting for `data-idle` would also wait for the URL, at every step.
       const waitForFrameAfter = async (frame: number): Promise<void> => {
-        while (currentFrame() <= frame || document.querySelector('[data-idle="true"]') === null) {
-          await new Promise(requestAnimationFrame);
-        }
+        while (currentFrame() <= frame) await new Promise(requestAnimationFrame);
       };
 
       const snapshots: StageSnapshot[] = [];
