@@ -97,25 +97,19 @@ export function observeShared<Past extends History>(
   const ledger = observeRequest(history.ledger, event, after);
   const divergences = observeDivergences(history.divergences, event, after);
   const committed = observeCommitted(history.committed, after);
-  const lastRead = valuesReadIn(event) ?? history.lastRead;
-  const pausedAtMs =
-    event.type === 'NodeChanged' && event.change === 'paused'
-      ? { ...history.pausedAtMs, [event.node]: after.nowMs }
-      : history.pausedAtMs;
   const isSame =
-    lastRead === history.lastRead &&
-    pausedAtMs === history.pausedAtMs &&
     ledger === history.ledger &&
     divergences === history.divergences &&
     committed === history.committed;
-  return isSame ? history : { ...history, ledger, divergences, committed, lastRead, pausedAtMs };
+  return isSame ? history : { ...history, ledger, divergences, committed };
 }
 
-function valuesReadIn(event: SimulationEvent): readonly RecordValue[] | null {
-  if (event.type === 'RecordsRead')
-    return event.records.slice(0, READ_VALUES_KEPT).map(({ value }) => value);
-  const isRead = event.type === 'ClientAnswered' && event.api === 'Fetch' && event.error === null;
-  return isRead ? event.values.slice(0, READ_VALUES_KEPT) : null;
+/** The history after a successful read that returned these values. */
+export function withRead<Past extends History>(
+  history: Past,
+  values: readonly RecordValue[],
+): Past {
+  return { ...history, lastRead: values.slice(0, READ_VALUES_KEPT) };
 }
 
 /** The divergences once a broker's log ends at `to`. */

@@ -4,6 +4,7 @@ import {
   observeShared,
   readableEnd,
   startHistory,
+  withRead,
   type History,
   type HistoryTracker,
 } from '../../core/history';
@@ -39,6 +40,11 @@ export const history: HistoryTracker<MiniKafkaHistory> = {
   }),
   observe(known, before, event, after) {
     const next = observeShared(known, event, after);
+    if (event.type === 'RecordsRead')
+      return withRead(
+        next,
+        event.records.map(({ value }) => value),
+      );
     const ledger = CHANGES_LEADER_LOG.has(event.type)
       ? checkLosses(next, before, after)
       : next.ledger;

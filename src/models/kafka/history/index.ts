@@ -3,6 +3,7 @@ import {
   afterTruncation,
   observeShared,
   startHistory,
+  withRead,
   type History,
   type HistoryTracker,
 } from '../../../core/history';
@@ -10,6 +11,7 @@ import type { Invariant, Situation } from '../../../core/invariant';
 import { trackSentRequest } from '../../../core/produce-requests';
 import { observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
+import type { Ms } from '../../../core/ids';
 
 export interface KafkaHistory extends History {
   readonly durability: Durability;
@@ -21,7 +23,7 @@ export type KafkaSituation = Situation<KafkaHistory>;
 export const history: HistoryTracker<KafkaHistory> = {
   start: (view) => ({ ...startHistory(view), durability: startDurability() }),
   observe(known, before, event, after) {
-    const next = observeShared(known, event, after);
+    const next = observePausesAndReads(observeShared(known, event, after), event, after.nowMs);
     const divergences = observeLostRecords(next.divergences, event);
     const lastLeader = observeEstablishedLeader(next.lastLeader, event, after);
     const sent = event.type === 'ProduceSent' ? trackSentRequest(next.ledger, event) : next.ledger;
@@ -35,6 +37,18 @@ export const history: HistoryTracker<KafkaHistory> = {
     return isSame ? next : { ...next, divergences, lastLeader, ledger, durability };
   },
 };
+
+function observePausesAndReads(
+  history: KafkaHistory,
+  event: SimulationEvent,
+  nowMs: Ms,
+): KafkaHistory {
+  if (event.type === 'NodeChanged' && event.change === 'paused') {
+    return { ...history, pausedAtMs: { ...history.pausedAtMs, [event.node]: nowMs } };
+  }
+  const isRead = event.type === 'ClientAnswered' && event.api === 'Fetch' && event.error === null;
+  return isRead ? withRead(history, event.values) : history;
+}
 
 /** A crash that loses unflushed records, or a deleted log, shortens a log as a truncation does. */
 function observeLostRecords(
