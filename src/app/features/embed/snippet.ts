@@ -1,4 +1,4 @@
-import { wholeNumber } from '../../ui/whole-number';
+import { parseWholeNumber } from '../../../input/whole-number';
 import type { Part } from './url';
 
 /** Least and most px that a frame may be wide or high. */
@@ -21,9 +21,8 @@ export function defaultHeight(parts: readonly Part[]): number {
 
 /** The px that a text names; null for what is no whole number within the sizes. */
 export function sizeOf(text: string, side: keyof typeof SIZES): number | null {
-  const { min, max } = SIZES[side];
-  const px = wholeNumber(text);
-  return px !== null && px >= min && px <= max ? px : null;
+  const px = parseWholeNumber(text, SIZES[side]);
+  return typeof px === 'number' ? px : null;
 }
 
 /**

@@ -15,7 +15,7 @@ export interface StagePoint {
   readonly y: number;
 }
 
-/** Where a presentation stands in a playlist: `item` counts from 0. */
+/** A presentation's position in a playlist; `item` counts from 0. */
 export interface PlaylistPosition {
   readonly playlist: Playlist;
   readonly item: number;

@@ -9,15 +9,15 @@
   import { observeSize } from '../../ui/observe-size';
   import { getRunContext } from '../../run/context';
 
-  /** A page that is filmed: its window is one picture of the film. */
+  /** The page as the recorder sees it: the window is one frame of the video. */
   const { session } = getRunContext();
-  const film = new Recording(session, fit);
+  const recording = new Recording(session, fit);
 
   let width = $state(0);
   let height = $state(0);
 
   async function fit(): Promise<void> {
-    const area = film.stageLevel === null ? stageArea({ width, height }) : { width, height };
+    const area = recording.stageLevel === null ? stageArea({ width, height }) : { width, height };
     await session.fit((brokers) => stageColumns({ ...area, brokers }));
   }
 
@@ -27,7 +27,7 @@
   }
 
   onMount(() => {
-    window.isrscopeFilm = film;
+    window.isrscopeFilm = recording;
     return () => {
       delete window.isrscopeFilm;
     };
@@ -36,15 +36,15 @@
 
 <main
   data-testid="film"
-  data-ready={film.script === null ? undefined : 'true'}
+  data-ready={recording.script === null ? undefined : 'true'}
   {@attach observeSize(resized)}
 >
-  {#if film.stageLevel !== null && session.moment !== null}
+  {#if recording.stageLevel !== null && session.moment !== null}
     <Stage
       moment={session.moment}
       {width}
       {height}
-      internals={film.stageLevel === 'internals' ? INTERNALS : (session.run?.internals ?? [])}
+      internals={recording.stageLevel === 'internals' ? INTERNALS : (session.run?.internals ?? [])}
       selection={{ kind: 'frame' }}
       onselect={() => undefined}
     />
@@ -52,8 +52,8 @@
     <VideoFrame
       run={session.run}
       moment={session.moment}
-      shown={film.shown}
-      scenario={film.script?.scenario ?? null}
+      shown={recording.shown}
+      scenario={recording.script?.scenario ?? null}
       {width}
       {height}
     />

@@ -99,8 +99,3 @@ export function secondsText(ms: number): string {
   const rounded = seconds < 0.1 ? seconds.toFixed(3) : seconds.toFixed(1);
   return `${rounded} s`;
 }
-
-/** A record value in quotation marks, or `null` for a record without one. */
-export function quoted(value: string | null): string {
-  return value === null ? 'null' : `“${value}”`;
-}

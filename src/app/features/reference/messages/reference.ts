@@ -15,7 +15,7 @@ export const reference = messages('reference', {
   change: 'Change',
   whatItChanged: 'What it changed',
   whereItBeginsNo:
-    'Where it begins: no leader epochs. Followers cut their logs to their own high watermark, and the leader itself writes the ISR to ZooKeeper (in the model, what it asks for counts at once).',
+    'Where it begins: no leader epochs. Followers truncate their logs to their own high watermark, and the leader itself writes the ISR to ZooKeeper (in the model, what it asks for counts at once).',
   theChangesCouldNot: 'The changes could not be loaded. Reload the page.',
   right: 'right',
   notTheWholeStory: 'not the whole story',
