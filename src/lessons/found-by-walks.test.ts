@@ -10,7 +10,9 @@ vi.setConfig({ testTimeout: 300_000 });
 /** Of a longer search only the last walks are taken again; `npm run walks` takes all. */
 const WALKS_MAX = 150;
 
-const kept = scenarios.filter(({ chapter }) => chapter === 'Found by random walks');
+const kept = scenarios.filter(
+  ({ chapter }) => chapter === 'Counterexamples found by random testing',
+);
 
 describe('random walks with one older rule', () => {
   it.each(VIOLATIONS)(

@@ -29,7 +29,7 @@ export function localizeScenario({ id, title, summary }: Scenario): Localized {
       language: 'en',
       title,
       summary,
-      beat: (beat) => ({ ...beat, name: beat.label }),
+      beat: (beat) => ({ ...beat, name: beat.name ?? beat.label }),
       question: (question) => question,
     };
   }
@@ -39,9 +39,9 @@ export function localizeScenario({ id, title, summary }: Scenario): Localized {
     language,
     title: texts.title,
     summary: texts.summary,
-    beat: ({ label, text }) => ({
+    beat: ({ label, name, text }) => ({
       label,
-      name: of(label)?.name ?? label,
+      name: of(label)?.name ?? name ?? label,
       text: of(label)?.text ?? text,
     }),
     question: (question, beat) => {

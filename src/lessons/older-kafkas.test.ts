@@ -7,7 +7,7 @@ import { appendStep, createTrack } from '../engine/track';
 import { scenarios } from './catalogue';
 import type { Scenario } from './scenario';
 
-const older = scenarios.filter(({ chapter }) => chapter === 'What older Kafkas got wrong');
+const older = scenarios.filter(({ chapter }) => chapter === 'Bugs fixed in earlier Kafka releases');
 
 /** The names of the rules that a scenario's cluster has otherwise than Kafka 4.4. */
 function switchedIn({ config }: Scenario): readonly string[] {

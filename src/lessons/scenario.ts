@@ -8,21 +8,26 @@ import type { ProduceStatus } from '../core/view';
 import type { MisconceptionId } from './misconceptions';
 import type { Situation } from './situations';
 
-/** The chapters, in their order: MiniKafka's, then Kafka's. */
+/** The chapters. Every scenario belongs to one. */
 export const CHAPTERS = [
   'Templates',
-  '6 · ISR and fencing',
-  'Commit',
-  'Falling out',
-  'Coming back',
-  'Losing the leader',
-  'Losing everybody',
-  'Promises to producers',
-  'What older Kafkas got wrong',
-  'Found by random walks',
+  'The course',
+  'MiniKafka: ISR and fencing',
+  'Committing records',
+  'Leaving the ISR',
+  'Rejoining the ISR',
+  'Leader failover',
+  'Losing every in-sync replica',
+  'Producer guarantees',
+  'Clients, reassignment and retention',
+  'Bugs fixed in earlier Kafka releases',
+  'Counterexamples found by random testing',
 ] as const;
 
 export type Chapter = (typeof CHAPTERS)[number];
+
+/** What a scenario assumes: the first lessons of the course, the whole course, or knowledge of Kafka's internals. */
+export type Level = 'beginner' | 'intermediate' | 'advanced';
 
 /** What a lesson is taken from. */
 export type Source =
@@ -47,6 +52,9 @@ export interface Scenario<Label extends string = string> {
   readonly title: string;
   /** One sentence: what one will see. */
   readonly summary: string;
+  readonly level?: Level;
+  /** Symptoms and terms that people would search for and that its texts do not contain, such as "data loss". */
+  readonly keywords?: readonly string[];
   readonly modelId: string;
   /** What it is taken from: incidents, recorded runs, proposals. */
   readonly sources?: readonly Source[];
@@ -68,9 +76,13 @@ export interface Scenario<Label extends string = string> {
   readonly breaks: readonly ExpectedBreak<NoInfer<Label>>[];
 }
 
-/** A named moment. `text` is the narration: what to see here, one to three sentences, present tense. */
+/** A step of a lesson: a named moment with a caption. */
 export interface LessonStep<Label extends string = string> {
+  /** Identifies the step in URLs and files, so it never changes. */
   readonly label: Label;
+  /** What people read in the list of steps and on the timeline: at most 28 characters. */
+  readonly name?: string;
+  /** The caption: a headline sentence of at most 16 words, then at most 30 words of explanation. */
   readonly text: string;
 }
 

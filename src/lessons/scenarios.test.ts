@@ -201,7 +201,7 @@ describe('golden text', () => {
       const number = filePrefix(scenario.number);
       const file = new URL(`${number}-${scenario.id}.${scenario.modelId}.txt`, folder);
       const { frames, sentenceOf } = play(scenario);
-      const text = `${scenario.number} ${scenario.title}\n${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
+      const text = `${scenario.number} ${scenario.id}\n${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
       if (!existsSync(file) && process.env.CI === undefined) {
         mkdirSync(folder, { recursive: true });
         writeFileSync(file, text);

@@ -9,15 +9,17 @@ import { texts as twoWays } from '../models/minikafka/scenarios/zh/two-ways-acks
 
 const chapters: Readonly<Record<Chapter, string>> = {
   Templates: '模板',
-  '6 · ISR and fencing': '6 · ISR 与隔离',
-  Commit: '提交',
-  'Falling out': '掉出 ISR',
-  'Coming back': '回到 ISR',
-  'Losing the leader': '失去 leader',
-  'Losing everybody': '失去全部副本',
-  'Promises to producers': '对生产者的承诺',
-  'What older Kafkas got wrong': '旧版 Kafka 的错误',
-  'Found by random walks': '随机游走发现的错误',
+  'The course': '课程',
+  'MiniKafka: ISR and fencing': 'MiniKafka：ISR 与隔离',
+  'Committing records': '提交',
+  'Leaving the ISR': '掉出 ISR',
+  'Rejoining the ISR': '回到 ISR',
+  'Leader failover': 'leader 故障转移',
+  'Losing every in-sync replica': '失去全部同步副本',
+  'Producer guarantees': '对生产者的保证',
+  'Clients, reassignment and retention': '客户端、副本重分配与日志保留',
+  'Bugs fixed in earlier Kafka releases': '旧版 Kafka 中已修复的缺陷',
+  'Counterexamples found by random testing': '随机测试发现的反例',
 };
 
 /** The Chinese lesson texts: chapter titles, exercises and the first scenarios of the list. */

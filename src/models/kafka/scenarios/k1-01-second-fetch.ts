@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'second-fetch',
   number: 'K1.1',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'One record, two rounds of fetches',
   summary:
     'The first fetch brings the record, the second one tells the leader so, and a third answer tells the followers.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-whole-isr',
   number: 'K1.2',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'acks=all waits for the whole ISR',
   summary:
     'Not for min.insync.replicas, and not for all replicas: for whoever is in the ISR at that time.',

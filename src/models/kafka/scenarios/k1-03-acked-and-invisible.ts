@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'acked-and-invisible',
   number: 'K1.3',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'Acknowledged and invisible',
   summary:
     'Below min.insync.replicas acks=all is refused, and acks=1 is taken, acknowledged and shown to nobody.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'min-isr-raised',
   number: 'K1.4',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'min.insync.replicas is raised',
   summary:
     'A larger minimum, set while one broker is away, refuses new writes and freezes those under way.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'min-isr-lowered',
   number: 'K1.5',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'min.insync.replicas is lowered',
   summary:
     'A smaller minimum is meant to let a waiting write go. It goes on waiting, until the next record comes.',

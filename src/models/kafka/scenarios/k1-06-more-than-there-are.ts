@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'more-than-there-are',
   number: 'K1.6',
-  chapter: 'Commit',
+  chapter: 'Committing records',
   title: 'A minimum that nobody could reach',
   summary:
     'min.insync.replicas may be larger than the number of replicas. Kafka counts it as that number, and then no broker may be missing.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'dead-follower',
   number: 'K2.1',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'A dead follower',
   summary:
     'A follower of an idle partition dies. Its leader never misses it; the controller takes it out of the ISR and lets it back in.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'slow-follower',
   number: 'K2.2',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'A follower falls behind',
   summary:
     'The fetches of a living follower are lost. The leader asks for a smaller ISR, and the high watermark waits for the controller’s answer.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'idle-and-one-record',
   number: 'K2.3',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'Nothing is written, then one record',
   summary:
     'A follower is silent for four times the allowed lag and stays in the ISR. One record later it is out.',

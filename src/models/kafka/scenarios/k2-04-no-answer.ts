@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'no-answer',
   number: 'K2.4',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'The controller does not answer',
   summary:
     'A leader may not shrink the ISR by itself. While the controller is silent, everybody waits for a follower that is gone.',

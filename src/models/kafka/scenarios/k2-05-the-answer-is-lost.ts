@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-answer-is-lost',
   number: 'K2.5',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'The answer is lost',
   summary:
     'The controller grants a smaller ISR and the leader never hears of it. It counts with the larger one, and that is safe.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-leader-stalls',
   number: 'K2.6',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'The leader stalls, and the others are out',
   summary:
     'The leader sees nobody fetch, because it reads no fetches. It has its healthy followers taken out, and is alone.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'two-clocks',
   number: 'K2.7',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'Two clocks',
   summary:
     'One broker dies and another loses its way to the leader, at the same moment. One is out within 10 s, the other after more than 30.',

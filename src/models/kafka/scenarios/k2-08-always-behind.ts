@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'always-behind',
   number: 'K2.8',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'Always fetching, always behind',
   summary:
     'A follower fetches without a break and is taken out all the same. What counts is when it last had everything.',

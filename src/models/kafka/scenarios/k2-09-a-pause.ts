@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'a-pause',
   number: 'K2.9',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'A pause of 5 s, and one of 12',
   summary:
     'A follower freezes twice. The first pause costs a producer some seconds, the second one a seat in the ISR.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'one-at-a-time',
   number: 'K2.10',
-  chapter: 'Falling out',
+  chapter: 'Leaving the ISR',
   title: 'One change at a time',
   summary:
     'A request to shrink the ISR is slow, and a second follower falls behind meanwhile. The leader sees it and may not ask.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'as-far-as-the-watermark',
   number: 'K3.1',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'As far as the high watermark',
   summary:
     'A returning follower need not reach the end of the leader’s log. It is let in as soon as it has all that is committed.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'start-of-the-epoch',
   number: 'K3.2',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'And as far as the start of the epoch',
   summary:
     'A new leader may know less of the high watermark than consumers have seen. So a second offset must be reached to join.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'counts-when-sent',
   number: 'K3.3',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'A new member counts at once',
   summary:
     'The leader asks for a larger ISR, and until it is answered it waits for the new member already. Then it dies, and one sees why.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'fenced-and-complete',
   number: 'K3.4',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'It has every record and may not join',
   summary:
     'A fenced broker fetches all it lacks and is kept out of the ISR. So is one that asks to stop while it is being let in.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'granted-too-late',
   number: 'K3.5',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'Asked for one start, answered in the next',
   summary:
     'A broker loses its disk and starts anew while the request to let it in is on its way. Its broker epoch gives it away.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'in-and-out-again',
   number: 'K3.6',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'In and out again',
   summary:
     'Below min.insync.replicas the high watermark is frozen, and whoever has that little may join. At the next look it is out again.',

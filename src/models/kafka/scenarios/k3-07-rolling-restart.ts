@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'rolling-restart',
   number: 'K3.7',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'A rolling restart',
   summary:
     'One broker after the other is stopped and started, and each waits for the ISR to be whole. No write is refused.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'up-is-not-in-sync',
   number: 'K3.8',
-  chapter: 'Coming back',
+  chapter: 'Rejoining the ISR',
   title: 'Up is not in sync',
   summary:
     'A restart goes on to the next broker as soon as the first one is up. It is still copying, and writes are refused.',

@@ -9,7 +9,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'leader-crash',
   number: 'K4.1',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'Acknowledged by the leader alone',
   summary:
     'A leader acknowledges a record with acks=1 and dies before anyone fetches it. The next leader goes on without it, and the old one cuts it off.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'order-not-length',
   number: 'K4.2',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'The shortest log leads',
   summary:
     'The leader dies while one in-sync follower lacks a record that the other one has. The follower without it is elected, and nothing that was acknowledged is lost.',

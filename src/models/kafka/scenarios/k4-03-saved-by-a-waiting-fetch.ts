@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'saved-by-a-waiting-fetch',
   number: 'K4.3',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'Saved by a fetch that waited',
   summary:
     'Both followers are frozen, the leader acknowledges two records with acks=1 and dies. One of the two survives: a fetch had been waiting for it.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'first-fetch-of-the-term',
   number: 'K4.4',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'The first second of a term',
   summary:
     'A follower hears of the new leader before the new leader does, asks too early and comes back a second later. Until then the high watermark stands still.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'watermark-goes-back',
   number: 'K4.5',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'The high watermark goes back',
   summary:
     'A record is acknowledged and read, the leader dies, and the next leader knows a lower high watermark. It does not say so: asked for the latest offset, it says that it does not know.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'planned-move',
   number: 'K4.6',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'A planned move loses a record',
   summary:
     'Nothing fails: a broker is restarted in order, and leadership is brought back to it. A record that was acknowledged with acks=1 is lost on the way.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'cut-off-leader',
   number: 'K4.7',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'A leader that is cut off',
   summary:
     'The leader can reach its producers and nobody else. It goes on acknowledging acks=1, cannot commit anything, and loses all of it when the network is whole again.',

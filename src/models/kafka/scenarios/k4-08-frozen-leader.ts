@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'frozen-leader',
   number: 'K4.8',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'Acknowledged after the fact',
   summary:
     'Two requests wait at a frozen leader while another one is elected. When it goes on, it acknowledges one of them at an offset that already holds another record.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'three-histories',
   number: 'K4.9',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'Same length, three histories',
   summary:
     'Two leaders die, each with one record that nobody else has. Three logs of two records each hold three different ones at offset 1, and only the epochs tell them apart.',

@@ -10,7 +10,7 @@ const base = olderKafka('eligibleLeaderReplicas', { brokers: [1, 2], minIsr: 1 }
 export const scenario = defineScenario({
   id: 'two-rounds',
   number: 'K4.10',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'Truncation in two rounds',
   summary:
     'With unclean election on, two brokers lead in turn, and each has records that the other never saw. One answer is not enough to find where their logs part.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'stale-alter-partition',
   number: 'K4.11',
-  chapter: 'Losing the leader',
+  chapter: 'Leader failover',
   title: 'AlterPartition with a stale leader epoch',
   summary:
     'A deposed leader tries to shrink the ISR, and the controller rejects it with FENCED_LEADER_EPOCH.',

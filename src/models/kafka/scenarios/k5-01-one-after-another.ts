@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'one-after-another',
   number: 'K5.1',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'Everybody stops in order',
   summary:
     'Three brokers are shut down one after the other. The ISR becomes empty, the ELR remembers who holds every committed record, and one of those leads next.',

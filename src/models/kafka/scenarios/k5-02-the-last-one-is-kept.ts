@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-last-one-is-kept',
   number: 'K5.2',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'The last one is kept',
   summary:
     'The same three shutdowns without eligible leader replicas. The last member stays in the ISR although it is dead, and the partition waits for it alone.',

@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-other-copy',
   number: 'K5.3',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'The last replica standing loses its disk',
   summary:
     'The last in-sync replica crashes and comes back with an empty log. The ELR knows of another copy, and Kafka waits for that one.',

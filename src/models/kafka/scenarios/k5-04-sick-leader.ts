@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'sick-leader',
   number: 'K5.4',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'A sick leader throws everybody out',
   summary:
     'The leader serves no fetches, and from where it stands its followers are the slow ones. It is left alone in the ISR, dies, and is replaced by one of those it threw out.',

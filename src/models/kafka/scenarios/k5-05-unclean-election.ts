@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'unclean-election',
   number: 'K5.5',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'An unclean election',
   summary:
     'The leader is left alone, commits with min.insync.replicas 1 and dies. Unclean election gives the partition a leader at once, and takes acknowledged records away.',

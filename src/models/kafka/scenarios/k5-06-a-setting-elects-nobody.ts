@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'a-setting-elects-nobody',
   number: 'K5.6',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'A setting elects nobody',
   summary:
     'Nobody leads, and an operator switches unclean election on for the topic. Nothing happens until some broker comes back, and then another one leads.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'last-known-leader',
   number: 'K5.7',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'The last known leader',
   summary:
     'Every replica that was eligible comes back from a crash, and the ELR becomes empty. One name is left, and it is elected although unclean election is off.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'alone-and-cut-off',
   number: 'K5.8',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'Alone, cut off, and still committing',
   summary:
     'A leader that is the whole ISR loses the controller. For the controller nobody leads; the leader goes on committing, and it is right to.',

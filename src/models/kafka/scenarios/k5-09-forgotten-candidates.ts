@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'forgotten-candidates',
   number: 'K5.9',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'A setting makes Kafka forget',
   summary:
     'Nobody leads, the ELR knows who may, and an operator lowers min.insync.replicas to help. The ELR is cleared, and only an unclean election is left.',

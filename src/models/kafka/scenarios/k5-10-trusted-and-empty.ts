@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'trusted-and-empty',
   number: 'K5.10',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'Trusted, and empty',
   summary:
     'A broker is stopped in order and loses its log while it is down. It is trusted all the same, elected cleanly, and everybody else is cut to nothing.',

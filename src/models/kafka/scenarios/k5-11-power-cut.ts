@@ -8,7 +8,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'power-cut',
   number: 'K5.11',
-  chapter: 'Losing everybody',
+  chapter: 'Losing every in-sync replica',
   title: 'A power cut',
   summary:
     'All brokers lose power at once, and one of them a record that was not on its disk yet. It is the one that is elected.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'timed-out-and-read',
   number: 'K6.1',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'An error, and the record is read',
   summary:
     'The ISR falls below min.insync.replicas while an acks=all write waits. It ends in REQUEST_TIMED_OUT, and later consumers read the record.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'back-in-time',
   number: 'K6.2',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'Back in time: the waiting write succeeds',
   summary:
     'The ISR falls below min.insync.replicas while an acks=all write waits. A follower returns before the timeout, and the write is acknowledged as if nothing had been.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'refused-at-once',
   number: 'K6.3',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'NOT_ENOUGH_REPLICAS: refused at once, and nothing is written',
   summary:
     'With two of three brokers in the ISR acks=all goes on. With one left each try is refused within 4 ms and appends nothing, until a follower is back.',

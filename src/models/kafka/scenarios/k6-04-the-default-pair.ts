@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'the-default-pair',
   number: 'K6.4',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'acks=all and min.insync.replicas 1: the pair of defaults',
   summary:
     'With a full ISR acks=all waits for everybody, whatever the minimum. With an ISR of one it waits for nobody, and what it acknowledged is lost with one machine.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'as-many-as-there-are',
   number: 'K6.5',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'A minimum of all replicas: one restart stops every write',
   summary:
     'min.insync.replicas is 3, as many as there are replicas. One broker is restarted for an update, and no acks=all write is taken until it is back.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'two-copies',
   number: 'K6.6',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'A retry without sequence numbers: two copies',
   summary:
     'The leader dies when all replicas have the record and before it has answered. The producer sends it again, and the next leader stores it twice.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'one-copy',
   number: 'K6.7',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'A retry with sequence numbers: the next leader knows it',
   summary:
     'As in K6.6 the leader dies before it has answered. The next leader finds producer id and sequence in its own log, answers with the first offset and stores nothing.',

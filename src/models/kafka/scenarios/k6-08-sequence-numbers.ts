@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'sequence-numbers',
   number: 'K6.8',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'Sequence numbers: what a leader remembers, and what it refuses',
   summary:
     'A leader remembers the last five batches of each producer. It recognises those, takes the next one, and refuses older ones and gaps.',

@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'stored-and-refused',
   number: 'K6.9',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'Stored already, and refused all the same',
   summary:
     'A write times out below min.insync.replicas, and its retry gets NOT_ENOUGH_REPLICAS, although the record is in the log. Later the same retry succeeds.',

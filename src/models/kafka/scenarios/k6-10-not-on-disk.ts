@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'not-on-disk',
   number: 'K6.10',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'Acknowledged, and on no disk',
   summary:
     'Three records are acknowledged with acks=all, and two brokers lose their power and all three records. Nothing is lost: who crashed has to fetch again before it counts.',

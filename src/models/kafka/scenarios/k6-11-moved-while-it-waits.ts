@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'moved-while-it-waits',
   number: 'K6.11',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'A planned restart: refused by the old leader, kept by the new one',
   summary:
     'The leader is shut down in order while a write with acks=all waits. It ends in NOT_LEADER_OR_FOLLOWER, and the next leader has the record and commits it.',

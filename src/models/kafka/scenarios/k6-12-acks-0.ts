@@ -5,7 +5,7 @@ import { kafkaCluster } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'acks-0',
   number: 'K6.12',
-  chapter: 'Promises to producers',
+  chapter: 'Producer guarantees',
   title: 'acks=0: no answer, whatever happens',
   summary:
     'A producer with acks=0 is never told anything: not that its record is stored, nor that a wrong or a dead broker got it. Its records are read no sooner.',

@@ -8,7 +8,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'cut-to-high-watermark',
   number: 'K7.1',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'Cut to a late high watermark: a committed record is gone',
   summary:
     'Two leaders fail in a row. All three replicas had the record, and the new leader cuts it off.',

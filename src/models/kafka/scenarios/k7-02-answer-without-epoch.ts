@@ -8,7 +8,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'answer-without-epoch',
   number: 'K7.2',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'An answer without its epoch: replicas differ for good',
   summary:
     'Two leaders in turn append what nobody else gets. The follower is told an offset only, cuts too little and keeps a foreign record.',

@@ -8,7 +8,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'behind-the-epoch-start',
   number: 'K7.3',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'Measured with a late high watermark: an empty broker joins the ISR',
   summary:
     'A new leader knows less of the high watermark than the old one did. An empty broker reaches it at once, joins, and is elected.',

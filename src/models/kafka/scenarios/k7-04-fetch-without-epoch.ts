@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'fetch-without-epoch',
   number: 'K7.4',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'Fetches of a term long past are counted',
   summary:
     'A follower has missed two elections and fetches as ever. The leader counts it and commits a record, which the follower then cuts.',

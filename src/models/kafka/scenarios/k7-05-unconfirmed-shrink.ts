@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'unconfirmed-shrink',
   number: 'K7.5',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'A shrink counts before it is confirmed: the removed broker is elected',
   summary:
     'A leader takes a lagging follower out of its own ISR and acknowledges without it. The controller never hears of that and makes the follower leader.',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'fenced-in-the-isr',
   number: 'K7.6',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'A fenced broker joins the ISR: a member that cannot lead',
   summary:
     'A broker that comes back is let into the ISR while it is fenced. When the leader dies, nobody may lead.',

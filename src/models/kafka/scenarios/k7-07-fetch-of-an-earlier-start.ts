@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'fetch-of-an-earlier-start',
   number: 'K7.7',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'A fetch of an earlier start: an empty disk joins the ISR',
   summary:
     'A broker loses its disk and starts anew. One of its old fetches arrives late, the leader takes it for news, and the empty broker is let into the ISR.',

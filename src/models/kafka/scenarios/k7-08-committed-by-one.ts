@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'committed-by-one',
   number: 'K7.8',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'Committed by one: consumers read what the next leader lacks',
   summary:
     'The ISR has one member, and min.insync.replicas is 2. The high watermark moves all the same, and a consumer reads a record that has one copy.',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'a-late-answer',
   number: 'K7.9',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'An answer of the last epoch: a follower cuts a committed record',
   summary:
     'A leader tells a follower to cut its log and dies. The answer arrives an epoch later, when the record is committed, and the follower obeys.',

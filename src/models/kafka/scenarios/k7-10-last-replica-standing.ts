@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'last-replica-standing',
   number: 'K7.10',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'The last replica standing: elected again with an empty disk',
   summary:
     'The ISR has shrunk to one broker, and that one loses its disk. It stays the only one that may lead, although others hold every record.',

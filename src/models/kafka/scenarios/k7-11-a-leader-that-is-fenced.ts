@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'a-leader-that-is-fenced',
   number: 'K7.11',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'The last known leader is elected while it is fenced',
   summary:
     'Nobody leads, and the ELR becomes empty. The controller gives the partition to the last known leader without asking whether it may lead.',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'error-after-the-append',
   number: 'K7.12',
-  chapter: 'What older Kafkas got wrong',
+  chapter: 'Bugs fixed in earlier Kafka releases',
   title: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND: refused, and read at once',
   summary:
     'The story of K6.1 with the rule of before 3.7: the smaller ISR commits the waiting record, its producer is told an error, and consumers read it at that moment.',

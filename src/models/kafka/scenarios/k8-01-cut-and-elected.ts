@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'cut-and-elected',
   number: 'K8.1',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Five commands: a follower cuts its log and is elected',
   summary: 'An acknowledged record is lost, although no disk loses anything.',
   modelId: 'kafka',

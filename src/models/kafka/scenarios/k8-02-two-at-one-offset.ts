@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'two-at-one-offset',
   number: 'K8.2',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Nine commands: two records at one offset',
   summary: 'Two brokers freeze in turn, and end in one ISR with different records.',
   modelId: 'kafka',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'admitted-too-early',
   number: 'K8.3',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Seven commands: in the ISR before the record arrives',
   summary:
     'A broker with an empty log has reached the high watermark of a new leader, and is let in.',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'counted-across-epochs',
   number: 'K8.4',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Eight commands: a fetch of another epoch is counted',
   summary: 'A leader that still lives in epoch 0 commits a record by a fetch of epoch 2.',
   modelId: 'kafka',

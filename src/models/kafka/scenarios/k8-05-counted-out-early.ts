@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'counted-out-early',
   number: 'K8.5',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Three commands: a follower is counted out too early',
   summary: 'A leader commits without a follower that the controller still has in the ISR.',
   modelId: 'kafka',

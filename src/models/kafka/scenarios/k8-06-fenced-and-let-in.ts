@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'fenced-and-let-in',
   number: 'K8.6',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Two commands: fenced, and let in again',
   summary:
     'A broker whose heartbeats are lost goes on fetching, and returns to the ISR while it is fenced.',

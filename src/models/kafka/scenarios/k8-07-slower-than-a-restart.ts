@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'slower-than-a-restart',
   number: 'K8.7',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Six commands: a fetch that is slower than a restart',
   summary: 'A fetch from before a crash speaks for a log that is gone.',
   modelId: 'kafka',

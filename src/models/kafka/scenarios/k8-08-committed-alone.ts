@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'committed-alone',
   number: 'K8.8',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Three commands: the leader commits alone',
   summary: 'The only follower freezes, and the high watermark moves without it.',
   modelId: 'kafka',

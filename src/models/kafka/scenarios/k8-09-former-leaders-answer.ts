@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'former-leaders-answer',
   number: 'K8.9',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Eight commands: former leaders answer late',
   summary: 'Two leaders freeze in turn. When they wake up, their answers are still believed.',
   modelId: 'kafka',

@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'last-and-empty',
   number: 'K8.10',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Six commands: the last member comes back empty',
   summary: 'The broker that lost its log is the last to be fenced, so only it may lead.',
   modelId: 'kafka',

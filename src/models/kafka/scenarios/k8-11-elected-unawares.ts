@@ -5,7 +5,7 @@ import { olderKafka } from '../scenario-config';
 export const scenario = defineScenario({
   id: 'elected-unawares',
   number: 'K8.11',
-  chapter: 'Found by random walks',
+  chapter: 'Counterexamples found by random testing',
   title: 'Six commands: elected, fenced and unaware',
   summary: 'A broker that hears nothing from the controller becomes leader by registering.',
   modelId: 'kafka',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'shrink-recover-fence',
   number: '6.1',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Shrink, recover, fence',
   summary:
     'A follower falls out of the ISR and comes back, leadership moves, and a late request of the old epoch is harmless.',

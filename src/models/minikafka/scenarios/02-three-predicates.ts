@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'three-predicates',
   number: '6.2',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Three tests for the ISR',
   summary: 'A follower must be near, timely and covering; each test is shown at its very edge.',
   modelId: 'minikafka',

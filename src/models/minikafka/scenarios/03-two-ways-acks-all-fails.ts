@@ -7,7 +7,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'two-ways-acks-all-fails',
   number: '6.3',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Two ways acks=all fails',
   summary:
     'One error comes before the append and leaves no trace; the other comes after it and leaves a record.',

@@ -7,7 +7,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'captured-set',
   number: '6.4',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'The captured set',
   summary:
     'A request with acks=all remembers the ISR of its append, and nobody gets out of it by leaving.',

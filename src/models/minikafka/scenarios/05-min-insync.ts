@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'min-insync',
   number: '6.5',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'What min.insync covers',
   summary: 'min.insync.replicas is a condition of acks=all and of nothing else.',
   modelId: 'minikafka',

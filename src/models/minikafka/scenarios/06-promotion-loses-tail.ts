@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'promotion-loses-tail',
   number: '6.6',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Promotion cuts a tail',
   summary: 'A record acknowledged by the leader alone is lost when another broker takes over.',
   modelId: 'minikafka',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'fence-a-stale-leader',
   number: '6.7',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Fence a stale leader',
   summary: 'Requests that carry another leader epoch, older or newer, are turned away at the door.',
   modelId: 'minikafka',

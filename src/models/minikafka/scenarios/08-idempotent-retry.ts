@@ -7,7 +7,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'idempotent-retry',
   number: '6.8',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Idempotent retry',
   summary:
     'A sequence number makes the retry after an unknown outcome harmless, and tells what it does not tell.',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'restart-lowers-hw',
   number: '6.9',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'A restart lowers the HW',
   summary:
     'The high watermark is not stored; after a restart it starts from the shortest log of all.',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'old-leader-returns',
   number: '6.10',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'An old leader returns',
   summary:
     'A longer old leader is let in by a bare refresh and vouches for records that it does not have.',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'acked-and-lost',
   number: '6.11',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Acknowledged and lost',
   summary:
     'A record is acknowledged with acks=all above the high watermark, and a clean promotion loses it.',

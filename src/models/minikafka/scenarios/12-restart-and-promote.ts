@@ -7,7 +7,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'restart-and-promote',
   number: '6.12',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Restart, then promote',
   summary: 'A restart lowers the high watermark, and a promotion cuts the whole ISR down to it.',
   modelId: 'minikafka',

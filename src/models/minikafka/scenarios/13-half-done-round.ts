@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'half-done-round',
   number: '6.13',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'A half-done round',
   summary: 'One follower that cannot store a batch ends the round for everyone after it.',
   modelId: 'minikafka',

@@ -4,7 +4,7 @@ import { defineScenario } from '../../../lessons/scenario';
 export const scenario = defineScenario({
   id: 'same-length',
   number: '6.14',
-  chapter: '6 · ISR and fencing',
+  chapter: 'MiniKafka: ISR and fencing',
   title: 'Same length, other past',
   summary: 'Two logs of equal length differ, no length shows it, and a consumer reads two answers.',
   modelId: 'minikafka',
