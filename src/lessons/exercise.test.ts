@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
+import { nonStandardWording } from '../i18n/testing/dialect';
 import { miniKafka } from '../models/minikafka/model';
 import { appendStep, createTrack, frameCount, framesBetween } from '../engine/track';
 import { exercises } from './exercise';
@@ -43,6 +44,7 @@ describe('exercises', () => {
         expect(text.trim()).not.toBe('');
         expect(text.length, text).toBeLessThanOrEqual(400);
         expect(text).not.toMatch(/!|\s\s|["']/);
+        expect(nonStandardWording(text), text).toEqual([]);
       }
     }
   });

@@ -1,6 +1,6 @@
 import type { ExerciseTexts } from '../i18n/lesson-texts';
 
-/** Chinese of the exercises in content/exercise.ts, by id. */
+/** The exercises of exercise.ts in Chinese, by id. */
 export const exercises: Readonly<Record<string, ExerciseTexts>> = {
   'close-is-not-enough': {
     title: '离 leader 近还不够',

@@ -1,16 +1,16 @@
 import { messages } from '../../i18n/messages';
 
-/** Choices of a question that are words. */
+/** Labels for the answer choices that are not numbers, sets or error names. */
 export const grading = messages('grading', {
   nothing: 'nothing',
-  noAnswerYet: 'no answer yet',
-  waiting: 'waits',
+  noAnswerYet: 'no response yet',
+  waiting: 'still waiting',
   done: 'done',
   pending: 'pending',
   acknowledged: 'acknowledged',
-  refused: 'refused',
+  refused: 'rejected',
   fenced: 'fenced',
-  unknown: 'unknown',
-  unanswered: 'unanswered',
+  unknown: 'outcome unknown',
+  unanswered: 'no response',
   lost: 'lost',
 });

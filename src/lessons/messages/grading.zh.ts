@@ -1,10 +1,10 @@
 import type { grading as english } from './grading';
 import type { Translation } from '../../i18n/messages';
 
-/** Chinese of grading.ts. */
+/** grading.ts in Chinese. */
 export const grading: Translation<typeof english> = {
   nothing: '什么都没有',
-  noAnswerYet: '还没有应答',
+  noAnswerYet: '还没有响应',
   waiting: '等待',
   done: '完成',
   pending: '等待中',
@@ -12,6 +12,6 @@ export const grading: Translation<typeof english> = {
   refused: '被拒绝',
   fenced: '被隔离',
   unknown: '结果未知',
-  unanswered: '无应答',
+  unanswered: '无响应',
   lost: '丢失',
 };
