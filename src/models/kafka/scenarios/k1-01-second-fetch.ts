@@ -1,14 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules HW-2, HW-3, FF-8, FF-9, FF-14: a healthy commit, message by message. */
+/** Rules HW-2, HW-3, FF-8, FF-9, FF-14: a commit in a healthy cluster, message by message. */
 export const scenario = defineScenario({
   id: 'second-fetch',
   number: 'K1.1',
   chapter: 'Committing records',
-  title: 'One record, two rounds of fetches',
+  title: 'Committing a record takes two fetches',
   summary:
-    'The first fetch brings the record, the second one tells the leader so, and a third answer tells the followers.',
+    'The first fetch copies the record, the second confirms it to the leader, and a later response updates the followers’ high watermark.',
+  level: 'beginner',
+  keywords: [
+    'high watermark',
+    'log end offset',
+    'replication protocol',
+    'produce latency',
+    'fetch from follower',
+    'acks=all',
+    'replica.fetch.wait.max.ms',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/healthy' }],
   covers: ['healthy commit'],
@@ -17,7 +27,8 @@ export const scenario = defineScenario({
   opensAt: 'append',
   start: {
     label: 'start',
-    text: 'Broker 1 leads. Brokers 2 and 3 have asked it for records from offset 0, and their fetches wait there. Every log is empty, and every high watermark is 0.',
+    name: 'Followers wait for records',
+    text: 'Broker 1 is the leader, and all three logs are empty. Brokers 2 and 3 have each sent a fetch for offset 0. The leader holds these fetches until it has records to return.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -25,24 +36,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'append',
-        text: 'Round one. The leader has stored “a”, its log ends at 1, and both waiting fetches are answered with the record. The replies are on their way.',
+        name: 'Leader appends “a”',
+        text: 'The leader appends “a” and returns it to both waiting fetches. The leader’s log end offset is now 1, and the responses are in flight.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'stored',
-        text: 'Brokers 2 and 3 have stored “a”. All three logs end at 1. The leader cannot know that: it has heard nothing since, and its high watermark is 0.',
+        name: 'Followers append “a”',
+        text: 'Brokers 2 and 3 append “a”, but the leader does not know that yet. All three logs end at offset 1. The high watermark stays at 0 until the followers fetch again.',
       },
       question: {
-        ask: 'Brokers 2 and 3 are about to store “a”. What will the high watermark be before their next fetches reach the leader?',
+        ask: 'Brokers 2 and 3 are about to append “a”. What will the high watermark be before their next fetches reach the leader?',
         corrects: 'M30',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 0 },
           {
             answer: 1,
-            ifOnly: 'the leader saw the disks of its followers, not only their fetches',
+            ifOnly: 'the leader could see its followers’ logs without waiting for their fetches',
           },
         ],
       },
@@ -51,15 +64,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'counted',
-        text: 'Round two. Both followers fetch from offset 1, and this says that they have everything below 1. The high watermark of the leader moves to 1, and the answer to the producer leaves. The new fetches wait.',
+        name: 'Second fetch commits “a”',
+        text: 'Both followers fetch from offset 1, which confirms that they have “a”. The leader advances its high watermark to 1 and sends the acknowledgement. It holds the new fetches, because it has no new records.',
       },
       question: {
-        ask: 'The leader hears both fetches from offset 1 and moves its high watermark to 1. What is the high watermark of broker 2 at that moment?',
+        ask: 'Both followers are about to fetch from offset 1, and the leader will advance its high watermark to 1. What will broker 2’s high watermark be at that moment?',
         corrects: 'M29',
         about: { of: 'replicaHighWatermark', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'the fetch itself, not a reply, told the follower' },
+          {
+            answer: 1,
+            ifOnly: 'a follower advanced its high watermark without waiting for a fetch response',
+          },
         ],
       },
     },
@@ -67,7 +84,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'acked',
-        text: 'The producer has its answer 8 ms after it asked. That was four messages over the network for one record, besides the request and the answer.',
+        name: '“a” is acknowledged',
+        text: 'The producer receives its acknowledgement 8 ms after sending “a”. Replicating the record took two messages per follower: a fetch response and the next fetch request.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0, broker: 2 } },
@@ -75,7 +93,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read at 2',
-        text: 'A consumer that reads from broker 2 gets nothing yet: it is served up to the high watermark of the broker it asks, and broker 2 knows of 0. At the leader it would get “a”.',
+        name: 'Broker 2 returns no records',
+        text: 'A consumer that fetches from broker 2 gets no records yet. Each broker serves records up to its own high watermark, and broker 2’s is still 0. The leader would already return “a”.',
       },
     },
     { command: { type: 'advanceClock', ms: 185 } },
@@ -83,7 +102,8 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A second record, 200 ms after the first, and right behind it a consumer that asks the leader for everything from offset 0. The fetches of the followers still wait at the leader.',
+        name: 'Producer sends “b”',
+        text: 'The producer sends “b”, 200 ms after the first record. The followers’ fetches are still waiting at the leader. A consumer is about to fetch from offset 0.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -91,19 +111,25 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'carried',
-        text: 'The consumer met the leader with log end 2 and high watermark 1, and got “a”: offset 0 is below the high watermark, offset 1 is not. The replies with “b” carry the high watermark 1 to the followers.',
+        name: 'Consumer reads only “a”',
+        text: 'The consumer gets “a” but not “b”. Only offsets below the high watermark, which is 1, are readable. The fetch responses that deliver “b” also bring that high watermark to the followers.',
       },
       question: {
-        ask: 'The consumer is served right after the append of “b” at offset 1. The high watermark is 1. What is it given?',
+        ask: 'The leader will serve the consumer right after appending “b” at offset 1. The high watermark is 1. Which records will the consumer get?',
         corrects: 'M28',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a'] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'the high watermark were the last committed offset, not the one after it',
+            ifOnly:
+              'the high watermark were the last committed offset rather than the offset after it',
           },
-          { answer: [], ifOnly: '“a” had to be known as committed on every follower first' },
+          {
+            answer: [],
+            ifOnly:
+              'every follower had to know that “a” is committed before consumers could read it',
+          },
         ],
       },
     },
@@ -111,7 +137,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'b acked',
-        text: 'Their next fetches, from offset 2, move the leader’s high watermark to 2, and “b” is acknowledged. The followers are one step behind again: they know of 1.',
+        name: '“b” is acknowledged',
+        text: 'The followers fetch from offset 2, so “b” is committed and acknowledged. The leader’s high watermark is now 2. The followers are one step behind again, with a high watermark of 1.',
       },
     },
     { command: { type: 'advanceClock', ms: 290 } },
@@ -119,7 +146,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 250 },
       beat: {
         label: 'told',
-        text: 'No third record came. After replica.fetch.wait.max.ms, 500 ms, the waiting fetches are answered empty, with the high watermark 2. Now all three brokers agree.',
+        name: 'All high watermarks reach 2',
+        text: 'An empty fetch response brings the followers’ high watermarks up to 2. No more records arrived, so the leader held their fetches for replica.fetch.wait.max.ms (500 ms) before responding.',
       },
     },
   ],

@@ -8,7 +8,17 @@ export const scenario = defineScenario({
   chapter: 'Committing records',
   title: 'acks=all waits for the whole ISR',
   summary:
-    'Not for min.insync.replicas, and not for all replicas: for whoever is in the ISR at that time.',
+    'An acks=all write waits for every current ISR member, regardless of min.insync.replicas. Replicas outside the ISR do not delay it.',
+  level: 'beginner',
+  keywords: [
+    'produce latency',
+    'slow producer',
+    'quorum',
+    'acks=1',
+    'under-replicated',
+    'broker.session.timeout.ms',
+    'KIP-926',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/follower-crash' },
@@ -18,7 +28,8 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR. min.insync.replicas is 1, Kafka’s default.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR. min.insync.replicas is 1, which is Kafka’s default.',
   },
   steps: [
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -26,45 +37,60 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 3, state: 'held' },
       beat: {
         label: 'held',
-        text: 'Whatever broker 1 sends to the two followers is held back on the way.',
+        name: 'Replication is delayed',
+        text: 'The network holds up all messages from the leader to its two followers.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
-      beat: { label: 'all', text: 'One producer sends “a” with acks=all.' },
+      beat: {
+        label: 'all',
+        name: 'Producer sends “a”',
+        text: 'A producer sends “a” with acks=all.',
+      },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
-      beat: { label: 'one', text: 'Another sends “b” with acks=1.' },
+      beat: {
+        label: 'one',
+        name: 'Producer sends “b”',
+        text: 'Another producer sends “b” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'alone',
-        text: 'Both records are in the leader’s log. acks=1 is answered after 4 ms. acks=all waits, although the leader alone is as many as min.insync.replicas asks for.',
+        name: 'Only “b” is acknowledged',
+        text: 'The leader appends both records but acknowledges only “b”. The acks=1 request completes in 4 ms. The acks=all request keeps waiting, even though the leader alone satisfies min.insync.replicas.',
       },
       question: {
-        ask: 'min.insync.replicas is 1. Once the leader has appended both records, will the acks=all request for “a” be acknowledged?',
+        ask: 'min.insync.replicas is 1. Once the leader has appended both records, what will the status of the acks=all request for “a” be?',
         corrects: 'M03',
         about: { of: 'request', sentAt: 'all' },
         choices: [
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the ISR were {1}: only then acks=all asks for no more than acks=1',
+            ifOnly: 'the leader were the only member of the ISR',
           },
         ],
       },
     },
     {
       command: { type: 'setLink', from: 1, to: 2, state: 'open' },
-      beat: { label: 'open 2', text: 'The link to broker 2 is open again, and the records go on.' },
+      beat: {
+        label: 'open 2',
+        name: 'Link to broker 2 recovers',
+        text: 'Messages from the leader can reach broker 2 again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'two of 3',
-        text: 'Broker 2 has both records, and the leader knows it. Broker 3 is in the ISR and has none: the high watermark stays at 0, and acks=all waits.',
+        name: 'Two copies are not enough',
+        text: 'Broker 2 now has both records, but the acks=all request keeps waiting. Broker 3 is still in the ISR and has neither record, so the high watermark stays at 0.',
       },
       question: {
         ask: 'Broker 2 is about to receive “a”. That makes two copies, and min.insync.replicas is 1. What will the status of the request be?',
@@ -74,7 +100,8 @@ export const scenario = defineScenario({
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all waited for min.insync.replicas; KIP-926 proposed a setting that does',
+            ifOnly:
+              'acks=all waited for only min.insync.replicas copies, an option that KIP-926 proposed',
           },
         ],
       },
@@ -83,45 +110,53 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3 },
       beat: {
         label: 'crash',
-        text: 'Broker 3 dies, with nothing in its log. It is in the ISR still: the controller waits for the end of its session, 9 s after its last heartbeat, and looks every 1.125 s.',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes with an empty log. It stays in the ISR until the controller notices that its session has expired, at least 9 s after its last heartbeat.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9_500 },
       beat: {
         label: 'waits',
-        text: 'The producer has waited for 9.5 s, for a broker that is dead.',
+        name: 'Producer is still waiting',
+        text: 'The producer of “a” has now waited 9.5 s for a broker that is down.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'enough',
-        text: 'The controller has fenced broker 3, and the leader has learned that the ISR is {1, 2}. The high watermark jumps to 2, and “a” is acknowledged with two copies of three.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'The controller fences broker 3, and “a” is acknowledged with two copies. The ISR is now {1, 2}. Both members have both records, so the high watermark jumps to 2.',
       },
       question: {
-        ask: 'The controller takes the dead broker 3 out of the ISR and the leader hears of it. How does the request for “a” stand then?',
+        ask: 'The controller is about to remove broker 3 from the ISR. What will happen to the request for “a” when the leader finds out?',
         corrects: 'M02',
         about: { of: 'request', sentAt: 'all' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for all replicas of the assignment' },
+          { answer: 'pending', ifOnly: 'acks=all waited for every assigned replica' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas were 3, and the request came after the shrink',
+            ifOnly: 'min.insync.replicas were 3 and the request had arrived after the ISR shrank',
           },
         ],
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
-      beat: { label: 'send c', text: 'A third record, “c”, with acks=all.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'A producer sends a third record, “c”, with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'as usual',
-        text: 'It takes 8 ms again. Nobody waits for broker 3: it is in the assignment, and not in the ISR.',
+        name: 'Latency is back to normal',
+        text: 'The leader acknowledges “c” after the usual 8 ms. Broker 3 is still an assigned replica, but acks=all does not wait for replicas outside the ISR.',
       },
     },
   ],

@@ -1,19 +1,33 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules PR-2 row 5, PR-6, HW-1, HW-6: below min.insync.replicas. As recorded in named/below-min. */
+/**
+ * Rules PR-2 row 5, PR-6, HW-1, HW-6: writes and reads below min.insync.replicas. Follows the recording named/below-
+ * min.
+ */
 export const scenario = defineScenario({
   id: 'acked-and-invisible',
   number: 'K1.3',
   chapter: 'Committing records',
-  title: 'Acknowledged and invisible',
+  title: 'Below min.insync.replicas, acks=1 writes are not readable',
   summary:
-    'Below min.insync.replicas acks=all is refused, and acks=1 is taken, acknowledged and shown to nobody.',
+    'When the ISR is too small, acks=all writes are rejected. Writes with acks=1 are acknowledged, but consumers cannot see them.',
+  level: 'intermediate',
+  keywords: [
+    'consumer stuck',
+    'under min ISR',
+    'UnderMinIsrPartitionCount',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'delivery.timeout.ms',
+    'KAFKA-15583',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'The high watermark stands while the ISR is too small',
+      title: 'The high watermark does not advance while the ISR is too small',
       href: 'https://github.com/apache/kafka/pull/14594',
     },
     { of: 'recording', run: 'named/below-min' },
@@ -26,7 +40,8 @@ export const scenario = defineScenario({
   opensAt: 'all',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -34,54 +49,72 @@ export const scenario = defineScenario({
     { command: { type: 'crash', node: 2 } },
     {
       command: { type: 'crash', node: 3 },
-      beat: { label: 'crash', text: '“a” is on all three brokers. Then brokers 2 and 3 die.' },
+      beat: {
+        label: 'crash',
+        name: 'Both followers crash',
+        text: 'Brokers 2 and 3 crash after “a” is committed.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'The controller has fenced both. The ISR is {1}, one below min.insync.replicas. Broker 2 left last and is an eligible leader replica (ELR): it has everything that is committed.',
+        name: 'ISR shrinks to the leader',
+        text: 'The controller fences both followers, and the ISR drops below min.insync.replicas. Broker 2 left last, so it becomes an eligible leader replica (ELR): it is known to have every committed record.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'all', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'all',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS, after 4 ms, and the log is as it was. The broker does not wait for better times: to try again is up to the producer, for delivery.timeout.ms, 2 min by default.',
+        name: '“b” is rejected',
+        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS and does not append it. Retrying is up to the producer, which by default keeps trying for 2 minutes (delivery.timeout.ms).',
       },
       question: {
-        ask: 'The ISR is {1}, min.insync.replicas is 2. “b” comes with acks=all. Where does the leader’s log end then?',
+        ask: 'The ISR is {1}, and min.insync.replicas is 2. What will the leader’s log end offset be after “b” arrives with acks=all?',
         corrects: 'M07',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the leader kept “b” until there were replicas enough for it' },
+          {
+            answer: 2,
+            ifOnly: 'the leader appended “b” and kept it until enough replicas were back',
+          },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'one', text: 'Another producer sends “c” with acks=1.' },
+      beat: {
+        label: 'one',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'accepted',
-        text: '“c” is appended at offset 1 and acknowledged. The size of the ISR is checked for acks=all alone.',
+        name: '“c” is acknowledged',
+        text: 'The leader appends “c” at offset 1 and acknowledges it. Only acks=all writes are checked against min.insync.replicas.',
       },
       question: {
-        ask: 'The ISR is {1}, and “c” comes with acks=1. How does that request end?',
+        ask: 'The ISR is still {1}. What will happen to “c”, which was sent with acks=1?',
         corrects: 'M04',
         about: { of: 'request', sentAt: 'one' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas were a rule for every write, not for acks=all',
+            ifOnly: 'min.insync.replicas applied to every write, not just to acks=all',
           },
         ],
       },
@@ -91,10 +124,11 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'not read',
-        text: 'A consumer gets “a” and nothing else. The leader is the only member of the ISR and has “c”, yet since 3.7 the high watermark stands still while the ISR is below min.insync.replicas.',
+        name: 'Consumer cannot see “c”',
+        text: 'A consumer gets only “a”, even though “c” was acknowledged. Since Kafka 3.7, the high watermark does not advance while the ISR is smaller than min.insync.replicas.',
       },
       question: {
-        ask: '“c” is acknowledged, and the leader is the whole ISR. What does a consumer get that reads from offset 0?',
+        ask: '“c” is acknowledged, and the leader is the only ISR member. What will a consumer get when it reads from offset 0?',
         corrects: 'M05',
         about: { of: 'readValues' },
         choices: [
@@ -102,7 +136,7 @@ export const scenario = defineScenario({
           {
             answer: ['a', 'c'],
             ifOnly:
-              'this were Kafka before 3.7, or min.insync.replicas had been lowered to 1 just before “c”',
+              'this were a Kafka release before 3.7, or min.insync.replicas had been lowered to 1 just before “c”',
           },
         ],
       },
@@ -112,21 +146,23 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_060 },
       beat: {
         label: 'copied',
-        text: 'Broker 2 is started again, leaves the ELR because it had crashed, and copies “c” while it is still fenced. Two brokers have the record, and the high watermark stands at 1: what counts is the ISR.',
+        name: 'Broker 2 copies “c”',
+        text: 'Broker 2 restarts and copies “c” while it is still fenced. The unclean shutdown removes it from the ELR. The high watermark stays at 1, because the ISR is still too small.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 492 },
       beat: {
         label: 'proposed',
-        text: 'Broker 2 is unfenced and fetches once more: the leader asks for the ISR {1, 2}. It waits for broker 2 from now on, but min.insync.replicas is compared with the granted ISR, {1}.',
+        name: 'Leader proposes ISR {1, 2}',
+        text: 'Broker 2 is unfenced, and the leader asks the controller to add it to the ISR. The high watermark stays at 1, because only the confirmed ISR, {1}, counts toward min.insync.replicas.',
       },
       question: {
-        ask: 'Broker 2 has “c”. The leader is about to ask the controller to add it to the ISR. What will the high watermark be before the response arrives?',
+        ask: 'Broker 2 has “c”. The leader is about to ask the controller to add broker 2 to the ISR. What will the high watermark be before the response arrives?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the proposed ISR counted for min.insync.replicas too' },
+          { answer: 2, ifOnly: 'a proposed ISR member counted toward min.insync.replicas' },
         ],
       },
     },
@@ -134,7 +170,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 38 },
       beat: {
         label: 'visible',
-        text: 'The controller has agreed to the ISR {1, 2}, and with its answer the high watermark moves to 2.',
+        name: '“c” is committed',
+        text: 'The controller confirms the ISR {1, 2}, and the high watermark advances to 2.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -142,7 +179,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'Now a consumer reads “c”. Had broker 1 been lost before broker 2 had its copy, an acknowledged record would be gone that nobody ever saw.',
+        name: 'Consumer reads “c”',
+        text: 'A consumer can finally read “c”. If broker 1 had been lost before broker 2 copied “c”, an acknowledged record would have disappeared without ever being readable.',
       },
     },
   ],

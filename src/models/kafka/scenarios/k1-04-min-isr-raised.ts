@@ -6,14 +6,27 @@ export const scenario = defineScenario({
   id: 'min-isr-raised',
   number: 'K1.4',
   chapter: 'Committing records',
-  title: 'min.insync.replicas is raised',
+  title: 'Raising min.insync.replicas while a broker is down',
   summary:
-    'A larger minimum, set while one broker is away, refuses new writes and freezes those under way.',
+    'Raising the minimum above the size of the ISR blocks new acks=all writes and stalls those that are already waiting.',
+  level: 'intermediate',
+  keywords: [
+    'under min ISR',
+    'UnderMinIsrPartitionCount',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'REQUEST_TIMED_OUT',
+    'TimeoutException',
+    'request.timeout.ms',
+    'maintenance',
+    'KAFKA-15583',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'With a minimum of all replicas, one broker stops every acks=all write',
+      title:
+        'With min.insync.replicas equal to the replication factor, one broker outage blocks acks=all',
       href: 'https://github.com/thomhurst/Dekaf/issues/2252',
     },
     { of: 'proposal', id: 'KAFKA-15583' },
@@ -24,7 +37,8 @@ export const scenario = defineScenario({
   opensAt: 'raised',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2. Broker 3 is about to be shut down for maintenance.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Broker 3 is about to be shut down for maintenance.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -34,7 +48,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'two left',
-        text: 'Broker 3 has asked to stop, and the controller has taken it out of the ISR at once: {1, 2}. That is as many as min.insync.replicas asks for.',
+        name: 'Broker 3 shuts down',
+        text: 'Broker 3 shuts down cleanly, and the controller immediately removes it from the ISR. The remaining two members still satisfy min.insync.replicas.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -42,7 +57,8 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'], timeoutMs: 10_000 },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all and a request.timeout.ms of 10 s. What goes from broker 1 to broker 2 is held for a moment, so “b” will wait there.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all and a request.timeout.ms of 10 s. Messages from broker 1 to broker 2 are briefly held up, so the request will have to wait.',
       },
     },
     { command: { type: 'advanceClock', ms: 10 } },
@@ -50,7 +66,8 @@ export const scenario = defineScenario({
       command: { type: 'alterConfig', name: 'min.insync.replicas', value: 3 },
       beat: {
         label: 'raised',
-        text: 'For more safety somebody sets min.insync.replicas to 3, the number of replicas. The setting goes to the controller, and from there to the brokers with the metadata.',
+        name: 'Minimum is raised to 3',
+        text: 'An operator raises min.insync.replicas to 3, hoping for better durability. The minimum now equals the replication factor. The change goes to the controller and reaches the brokers through the metadata log.',
       },
     },
     { command: { type: 'advanceClock', ms: 50 } },
@@ -58,42 +75,49 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 2, state: 'open' },
       beat: {
         label: 'open',
-        text: 'The leader knows the new minimum by now. The partition got no record for it, so its epochs are as before. Then the link to broker 2 is open again.',
+        name: 'Link to broker 2 recovers',
+        text: 'The leader has applied the new minimum, and its messages can reach broker 2 again. The configuration change did not alter the partition’s state, so its epochs are unchanged.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'frozen',
-        text: 'Broker 2 has “b”, and the leader knows it. Everybody in the ISR has the record, yet the ISR has two members and the minimum is 3: the high watermark stands, and “b” waits.',
+        name: 'High watermark stays at 1',
+        text: 'Every ISR member has “b”, but the high watermark stays at 1. The ISR has two members and the minimum is now 3, so the request keeps waiting.',
       },
       question: {
         ask: 'Broker 2 is about to fetch “b”, so the whole ISR {1, 2} will have it. min.insync.replicas is now 3. What will the high watermark be?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the minimum of the time when “b” came counted for it' },
+          { answer: 2, ifOnly: 'the leader used the minimum that applied when “b” arrived' },
         ],
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
-      beat: { label: 'send c', text: 'A producer sends “c” with acks=all.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'A producer sends “c” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS. With a minimum of all replicas each restart of a broker stops every acks=all write. With 2 of 3 one broker may be away, and an acknowledged record still has two copies.',
+        name: '“c” is rejected',
+        text: 'The leader rejects “c” with NOT_ENOUGH_REPLICAS. When the minimum equals the replication factor, any broker restart blocks acks=all writes. A minimum of 2 tolerates one missing broker and still guarantees two copies.',
       },
       question: {
-        ask: 'min.insync.replicas is 3 of 3, and one broker is down for maintenance. How does “c”, with acks=all, end?',
+        ask: 'min.insync.replicas is 3, and one of the three brokers is down for maintenance. What will happen to “c”, which was sent with acks=all?',
         corrects: 'M10',
         about: { of: 'request', sentAt: 'send c' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'the minimum were 2 still' },
-          { answer: 'pending', ifOnly: 'the broker kept the record until the ISR has grown' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were still 2' },
+          { answer: 'pending', ifOnly: 'the leader held the request until the ISR grew' },
         ],
       },
     },
@@ -101,7 +125,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_000 },
       beat: {
         label: 'timed out',
-        text: 'After its 10 s the request for “b” ends with REQUEST_TIMED_OUT. The error says that the wait is over, not that the record is gone: it stands in two logs.',
+        name: 'Request for “b” times out',
+        text: 'After 10 s, the request for “b” fails with REQUEST_TIMED_OUT. The error only means that the leader stopped waiting. The record is still stored on brokers 1 and 2.',
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -111,15 +136,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'back',
-        text: 'Broker 3 is back, the ISR is {1, 2, 3}, and the high watermark moves to 2. A consumer reads “a” and “b”. A producer that has sent “b” again without idempotence would have it twice.',
+        name: 'Consumer reads “b” anyway',
+        text: 'Broker 3 rejoins the ISR, and a consumer reads both “a” and “b”. The high watermark has advanced to 2. If the producer had resent “b” without idempotence, the log would contain a duplicate.',
       },
       question: {
-        ask: 'The request for “b” ended with REQUEST_TIMED_OUT. Broker 3 is back in the ISR. What does a consumer read from offset 0?',
+        ask: 'The request for “b” failed with REQUEST_TIMED_OUT, and broker 3 is now back in the ISR. What will a consumer read from offset 0?',
         corrects: 'M08',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'an error meant that the record was not written' },
+          { answer: ['a'], ifOnly: 'an error always meant that the record was not written' },
         ],
       },
     },

@@ -2,16 +2,26 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules OP-5, ELR-6, HW-3: lowering the minimum moves nothing by itself. As recorded in named/inflight-min-lowered,
- * with its times: a lag limit of 3 s and sessions of 30 s.
+ * Rules OP-5, ELR-6, HW-3: lowering the minimum does not advance the high watermark by itself. Follows the recording
+ * named/inflight-min-lowered, including its lag limit of 3 s and session timeout of 30 s.
  */
 export const scenario = defineScenario({
   id: 'min-isr-lowered',
   number: 'K1.5',
   chapter: 'Committing records',
-  title: 'min.insync.replicas is lowered',
+  title: 'Lowering min.insync.replicas does not release a waiting write',
   summary:
-    'A smaller minimum is meant to let a waiting write go. It goes on waiting, until the next record comes.',
+    'An operator lowers the minimum to unblock an acks=all write, but the request keeps waiting until the next record is appended.',
+  level: 'advanced',
+  keywords: [
+    'producer stuck',
+    'under min ISR',
+    'UnderMinIsrPartitionCount',
+    'dynamic config',
+    'purgatory',
+    'high watermark stuck',
+    'ELR',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/inflight-min-lowered' },
@@ -25,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2. replica.lag.time.max.ms is 3 s here, and a session lasts 30 s, so that the leader is the one to shrink the ISR.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Here replica.lag.time.max.ms is 3 s and the session timeout is 30 s, so the leader notices a stalled follower before the controller does.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -36,45 +47,53 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 750 },
       beat: {
         label: 'paused',
-        text: '“a” is committed. Brokers 2 and 3 are paused: they fetch no more, and no fetch of theirs waits at the leader.',
+        name: 'Both followers freeze',
+        text: 'Brokers 2 and 3 freeze after “a” is committed. They stop fetching, and the leader has already responded to their last fetches.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. The ISR has three members, so it is accepted.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all. The ISR still has three members, so the leader will accept the write.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'waits',
-        text: 'The leader has taken both out of the ISR. The ISR is {1}, below the minimum: the high watermark stands at 1, and “b” waits in the log of the leader alone.',
+        name: 'ISR shrinks to the leader',
+        text: 'Both followers are removed from the ISR, and “b” is stuck on the leader. The ISR is now smaller than min.insync.replicas, so the high watermark stays at 1.',
       },
     },
     {
       command: { type: 'alterConfig', name: 'min.insync.replicas', value: 1 },
       beat: {
         label: 'lowered',
-        text: 'Somebody lowers min.insync.replicas to 1, so that “b” may go: the leader alone is enough then.',
+        name: 'Minimum is lowered to 1',
+        text: 'An operator lowers min.insync.replicas to 1 to unblock “b”. With that setting, the leader alone is enough to commit a record.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'still 1',
-        text: 'The controller has changed the setting and cleared the ELR, which belonged to the old minimum. The leader looked at its high watermark for that change of the partition, and took over the new minimum only afterwards. Nothing makes it look again.',
+        name: '“b” keeps waiting',
+        text: 'The new minimum takes effect, but “b” keeps waiting. The controller also cleared the ELR, which made the leader recheck its high watermark. However, that check ran just before the leader applied the new minimum.',
       },
       question: {
-        ask: 'The leader has learned that min.insync.replicas is 1, and the ISR is {1}. How does the request for “b” stand?',
+        ask: 'The leader is about to apply the new minimum of 1, and the ISR is {1}. What will the status of the request for “b” be?',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
-          { answer: 'acknowledged', ifOnly: 'a new setting made the leader look at what waits' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'a configuration change made the leader recheck waiting requests',
+          },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'this were Kafka before 3.7, and the shrink had just happened',
+            ifOnly: 'this were a Kafka release before 3.7 and the ISR had just shrunk',
           },
         ],
       },
@@ -83,47 +102,58 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: '5 s later',
-        text: 'There is no timer for it either. The producer of “b” has waited for 9 s.',
+        name: 'Still waiting after 9 s',
+        text: 'The producer of “b” has now waited for 9 s. The leader has no timer that rechecks the high watermark.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'send c', text: 'Somebody else sends “c” with acks=1.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'released',
-        text: 'An append makes the leader look: the high watermark jumps from 1 to 3, over “b” and “c”, and “b” is acknowledged. The leader is the only one to have it.',
+        name: 'Next append releases “b”',
+        text: 'Appending “c” makes the leader recheck its high watermark, which jumps from 1 to 3. The leader finally acknowledges “b”, although no other broker has a copy.',
       },
       question: {
-        ask: '“c” is appended at offset 2, with acks=1. What is the high watermark then?',
+        ask: 'The leader is about to append “c” at offset 2, with acks=1. What will the high watermark be afterwards?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 3 },
-          { answer: 1, ifOnly: 'only a write with acks=all could move it' },
-          { answer: 2, ifOnly: 'each append moved it by one record' },
+          { answer: 1, ifOnly: 'only acks=all writes could advance the high watermark' },
+          { answer: 2, ifOnly: 'each append advanced the high watermark by just one record' },
         ],
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['d'] },
-      beat: { label: 'send d', text: 'A producer sends “d” with acks=all.' },
+      beat: {
+        label: 'send d',
+        name: 'Producer sends “d”',
+        text: 'A producer sends “d” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'one copy',
-        text: 'Acknowledged after 4 ms, with one copy. acks=all, which clients use unless told otherwise, together with min.insync.replicas 1, the default, promises no more than this.',
+        name: '“d” has only one copy',
+        text: 'The leader acknowledges “d” after 4 ms, with only one copy stored. Kafka’s defaults, acks=all and min.insync.replicas=1, guarantee no more than that.',
       },
       question: {
-        ask: 'A default client asks for acks=all. min.insync.replicas is 1, and the ISR is {1}. How does “d” stand 10 ms later?',
+        ask: 'The producer uses the default, acks=all. min.insync.replicas is 1, and the ISR is {1}. What will the status of “d” be in 10 ms?',
         corrects: 'M12',
         about: { of: 'request', sentAt: 'send d' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for brokers outside the ISR' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the minimum were 2 still' },
+          { answer: 'pending', ifOnly: 'acks=all also waited for brokers outside the ISR' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were still 2' },
         ],
       },
     },

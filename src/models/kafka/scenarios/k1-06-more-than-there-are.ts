@@ -1,14 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules HW-1 (effective min ISR), PR-2 row 5. As recorded in named/min-isr-above-rf. */
+/** Rules HW-1 (effective min ISR), PR-2 row 5. Follows the recording named/min-isr-above-rf. */
 export const scenario = defineScenario({
   id: 'more-than-there-are',
   number: 'K1.6',
   chapter: 'Committing records',
-  title: 'A minimum that nobody could reach',
+  title: 'min.insync.replicas above the replication factor',
   summary:
-    'min.insync.replicas may be larger than the number of replicas. Kafka counts it as that number, and then no broker may be missing.',
+    'Kafka caps the effective minimum at the replication factor. Writes with acks=all succeed, but only while every replica is in sync.',
+  level: 'intermediate',
+  keywords: [
+    'effective min ISR',
+    'misconfiguration',
+    'under min ISR',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'replication factor 2',
+    'KIP-579',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/min-isr-above-rf' },
@@ -24,29 +34,35 @@ export const scenario = defineScenario({
   opensAt: 'send a',
   start: {
     label: 'start',
-    text: 'There are three brokers, and two of them, 1 and 2, have a replica. min.insync.replicas is 3. Nobody objected when it was set.',
+    name: 'Two replicas, minimum of 3',
+    text: 'The partition has only two replicas, but min.insync.replicas is 3. The replicas are on brokers 1 and 2. Kafka accepted this setting without an error.',
   },
   steps: [
     { command: { type: 'advanceClock', ms: 100 } },
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
-      beat: { label: 'send a', text: 'A producer sends “a” with acks=all.' },
+      beat: {
+        label: 'send a',
+        name: 'Producer sends “a”',
+        text: 'A producer sends “a” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'accepted',
-        text: '“a” is committed by brokers 1 and 2 and acknowledged. Since 3.7 the minimum that counts is the smaller of the setting and the number of replicas: 2.',
+        name: '“a” is acknowledged',
+        text: 'The leader acknowledges “a” once brokers 1 and 2 have it. Since Kafka 3.7, the effective minimum is capped at the replication factor, which is 2 here.',
       },
       question: {
-        ask: 'Two replicas, both in the ISR, and min.insync.replicas is 3. How does “a”, with acks=all, end?',
+        ask: 'Both replicas are in the ISR, and min.insync.replicas is 3. What will happen to “a”, which was sent with acks=all?',
         corrects: 'M11',
         about: { of: 'request', sentAt: 'send a' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the setting counted as it is written, as before 3.7',
+            ifOnly: 'the setting were applied without a cap, as it was before Kafka 3.7',
           },
         ],
       },
@@ -55,46 +71,61 @@ export const scenario = defineScenario({
       command: { type: 'shutdown', broker: 2 },
       beat: {
         label: 'stop 2',
-        text: 'Broker 2 is shut down, as in a test of what the partition survives.',
+        name: 'Broker 2 shuts down',
+        text: 'An operator shuts down broker 2 to test whether the partition tolerates a failure.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'one left',
-        text: 'The ISR is {1}. Broker 2 is an eligible leader replica: it could lead without loss. Broker 3 has no replica and does not step in.',
+        name: 'ISR shrinks to the leader',
+        text: 'The ISR shrinks to {1}. Broker 2 becomes an eligible leader replica, so it could later lead without losing committed records. Broker 3 has no replica of this partition and cannot replace it.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS: one of two is missing. Writes with acks=all survive as many failures as there are replicas above the minimum, and here that is none.',
+        name: '“b” is rejected',
+        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS. Writes with acks=all tolerate one failure for each replica above the effective minimum, and this partition has none to spare.',
       },
       question: {
-        ask: 'Two replicas; one of them has failed. How does “b”, with acks=all, end?',
+        ask: 'One of the two replicas is down. What will happen to “b”, which was sent with acks=all?',
         corrects: 'M38',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'n replicas kept writes going through n − 1 failures' },
-          { answer: 'pending', ifOnly: 'broker 2 had crashed, and were in the ISR still' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'a partition with n replicas always accepted writes after n − 1 failures',
+          },
+          { answer: 'pending', ifOnly: 'broker 2 had crashed and were still in the ISR' },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'send c', text: 'A producer sends “c” with acks=1.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'A producer sends “c” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'tail',
-        text: '“c” is acknowledged, and stays above the high watermark. It has one copy, which nobody may read.',
+        name: '“c” is not readable yet',
+        text: 'The leader acknowledges “c”, but consumers cannot read it. The record has only one copy, and the high watermark stays at 1.',
       },
     },
     { command: { type: 'start', node: 2 } },
@@ -102,7 +133,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: 'back',
-        text: 'Broker 2 has registered when its old session was over, has copied “c” and is in the ISR again: the high watermark moves to 2.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 restarts, copies “c” and rejoins the ISR. It could register only after its previous session had expired. The high watermark advances to 2.',
       },
     },
   ],
