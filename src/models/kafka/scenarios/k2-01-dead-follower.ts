@@ -2,16 +2,27 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules FN-2, FN-3, RG-5, UF-1, EX-3. A lag limit below the session, so that the leader has every occasion to take the
- * dead follower out and leaves it in by rule, not for lack of time.
+ * Rules FN-2, FN-3, RG-5, UF-1, EX-3. The lag limit is shorter than the session timeout. This shows that the leader
+ * keeps the crashed follower in the ISR by rule, and not because the controller acts first.
  */
 export const scenario = defineScenario({
   id: 'dead-follower',
   number: 'K2.1',
   chapter: 'Leaving the ISR',
-  title: 'A dead follower',
+  title: 'The controller removes a crashed follower from the ISR',
   summary:
-    'A follower of an idle partition dies. Its leader never misses it; the controller takes it out of the ISR and lets it back in.',
+    'A follower of an idle partition crashes. The leader sees no lag, so the ISR shrinks only when the broker’s session expires.',
+  level: 'beginner',
+  keywords: [
+    'broker crash',
+    'fencing',
+    'under-replicated',
+    'UnderReplicatedPartitions',
+    'ISR shrink',
+    'broker.session.timeout.ms',
+    'replica.lag.time.max.ms',
+    'AlterPartition',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/follower-crash' }],
   covers: ['dead idle follower'],
@@ -20,42 +31,48 @@ export const scenario = defineScenario({
   opensAt: 'crash',
   start: {
     label: 'start',
-    text: 'Apache Kafka 4.4: three brokers, a controller, and messages that take time. Broker 1 leads, and the fetches of brokers 2 and 3 wait at it for something to read.',
+    name: 'A healthy cluster',
+    text: 'This Kafka 4.4 cluster has three brokers and a controller. Broker 1 is the leader. It holds the fetches from brokers 2 and 3 until it has records to return.',
   },
   steps: [
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
       beat: {
         label: 'send',
-        text: 'A producer sends “a” with acks=all. Nothing happens until the clock runs: the request is on its way for 2 ms.',
+        name: 'Producer sends “a”',
+        text: 'A producer sends “a” with acks=all. The request takes 2 ms to reach the leader.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'append',
-        text: 'The leader has appended “a” and answers both waiting fetches with it. The record is on its way to the followers, and the high watermark stands at 0.',
+        name: 'Leader appends “a”',
+        text: 'The leader appends “a” and returns it to both waiting fetches. The responses are still in flight, so the high watermark stays at 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'commit',
-        text: 'Each follower stores “a” and fetches again, from offset 1. That next fetch is how the leader learns of it: now the high watermark moves to 1, and the answer to the producer leaves.',
+        name: '“a” is committed',
+        text: 'Both followers append “a” and fetch again from offset 1. These fetches tell the leader that the record is replicated, so it advances the high watermark to 1 and sends the acknowledgement.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'answer',
-        text: 'The producer has its answer. The followers do not know of the new high watermark yet: they hear of it with the reply to their next fetch.',
+        name: '“a” is acknowledged',
+        text: 'The producer receives its acknowledgement. The followers will not see the new high watermark until their next fetch response.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 591 },
       beat: {
         label: 'told',
-        text: 'After replica.fetch.wait.max.ms, half a second, the waiting fetches are answered with nothing but the high watermark. All three replicas agree.',
+        name: 'All high watermarks reach 1',
+        text: 'An empty fetch response brings the followers’ high watermarks up to 1. The leader held their fetches for replica.fetch.wait.max.ms (500 ms) before responding.',
       },
     },
     { command: { type: 'advanceClock', ms: 1_400 } },
@@ -63,24 +80,27 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3 },
       beat: {
         label: 'crash',
-        text: 'Broker 3 dies. Nobody tells the controller: what it notices is that heartbeats are missing. The last one came at 0.9 s.',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes. The controller can detect the crash only through missing heartbeats. Broker 3 sent its last one about a second ago.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'no shrink',
-        text: 'The leader has looked twice, every 2 s, and found broker 3 in sync. A follower whose log ends where the leader’s ends is never out of sync, however long it is silent.',
+        name: 'Broker 3 stays in the ISR',
+        text: 'Five seconds later, the leader still considers broker 3 in sync. A follower whose log end offset matches the leader’s passes every ISR check, no matter how long ago it last fetched.',
       },
       question: {
-        ask: 'Broker 3 is dead, and nobody produces. replica.lag.time.max.ms is 4 s here. What is the ISR after 5 s?',
+        ask: 'Broker 3 is down, and no records are being produced. replica.lag.time.max.ms is 4 s. What will the ISR be after 5 s?',
         corrects: 'M19',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'the leader judged by silence alone, or it had a record that broker 3 lacks',
+            ifOnly:
+              'the leader removed followers just for not fetching, or broker 3 were missing a record',
           },
         ],
       },
@@ -89,17 +109,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_640 },
       beat: {
         label: 'session',
-        text: 'The session of broker 3 expired at 9.9 s, 9 s after its last heartbeat. The controller has not noticed yet: it checks sessions every 1.1 s, next at 10.65 s.',
+        name: 'Broker 3’s session expires',
+        text: 'Broker 3’s session expired 9 s after its last heartbeat. The controller has not noticed yet, because it checks sessions only every 1.1 s.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'fenced',
-        text: 'The controller looks, takes broker 3 out of the ISR and fences it, in one batch of records. The partition epoch rises to 1, the leader epoch stays. Leader 1 does not know yet.',
+        name: 'Controller fences broker 3',
+        text: 'The controller fences broker 3 and removes it from the ISR. The partition epoch increases to 1, and the leader epoch stays at 0. The leader has not received the change yet.',
       },
       question: {
-        ask: 'The controller takes broker 3 out of the ISR and fences it. What is the leader epoch then?',
+        ask: 'The controller is about to fence broker 3 and remove it from the ISR. What will the leader epoch be afterwards?',
         corrects: 'M43',
         about: { of: 'leaderEpoch' },
         choices: [
@@ -107,7 +129,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the leader had died, or this were a version in which a shrink began a new epoch',
+              'the leader had crashed, or this were an older release in which the controller bumped the leader epoch on a shrink',
           },
         ],
       },
@@ -116,21 +138,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'learned',
-        text: 'The records are committed and reach the brokers, each at its own time. From here on leader 1 counts with the ISR {1, 2}.',
+        name: 'Leader applies the new ISR',
+        text: 'The change reaches the leader, which now uses the ISR {1, 2}. Each broker receives the controller’s updates separately, after they are committed.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. The ISR has two members, which is min.insync.replicas.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all. The two remaining ISR members satisfy min.insync.replicas.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'without 3',
-        text: '“b” is committed by brokers 1 and 2. Nobody waits for the dead one.',
+        name: '“b” is committed',
+        text: 'Record “b” is committed as soon as brokers 1 and 2 have it. The leader no longer waits for broker 3.',
       },
     },
     { command: { type: 'advanceClock', ms: 291 } },
@@ -138,7 +163,8 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 3 },
       beat: {
         label: 'restart',
-        text: 'The process of broker 3 is started. It needs 3 s until it asks the controller to register it.',
+        name: 'Broker 3 restarts',
+        text: 'Broker 3 restarts. It needs 3 s to start up before it can register with the controller.',
       },
     },
     { command: { type: 'advanceClock', ms: 3_000 } },
@@ -146,28 +172,31 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'registered',
-        text: 'The controller registers broker 3 with a new broker epoch. Registered is not unfenced: it may not join the ISR.',
+        name: 'Broker 3 registers',
+        text: 'The controller registers broker 3 with a new broker epoch. The broker is still fenced, so it cannot join the ISR yet.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'caught up',
-        text: 'Broker 3 learns who leads, fetches “b” and has everything. A fenced broker may fetch, and its progress is noted. The ISR is still {1, 2}.',
+        name: 'Broker 3 catches up',
+        text: 'Broker 3 fetches “b” and catches up with the leader. A fenced broker can still fetch, and the leader tracks its progress. The ISR is still {1, 2}.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 300 },
       beat: {
         label: 'unfenced',
-        text: 'The controller unfences broker 3, and that changes the ISR by nothing. A follower is let in on its own next fetch, and its last one still waits at the leader.',
+        name: 'Broker 3 is unfenced',
+        text: 'The controller unfences broker 3, but the ISR does not change. The leader considers adding a follower only when a new fetch arrives, and broker 3’s previous fetch is still waiting.',
       },
       question: {
-        ask: 'Broker 3 has every record, and the controller unfences it now. What is the ISR then?',
+        ask: 'Broker 3 has every record, and the controller is about to unfence it. What will the ISR be right afterwards?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'unfencing itself changed the ISR' },
+          { answer: [1, 2, 3], ifOnly: 'unfencing a broker also added it to the ISR' },
         ],
       },
     },
@@ -175,14 +204,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 197 },
       beat: {
         label: 'proposed',
-        text: 'The next fetch of broker 3 arrives: it has reached the high watermark and the start of the epoch. The leader asks the controller with AlterPartition and counts with {1, 2, 3} at once.',
+        name: 'Leader proposes broker 3',
+        text: 'Broker 3 fetches again, and the leader sends AlterPartition to add it to the ISR. Broker 3 has reached both the high watermark and the start of the leader epoch. From now on, new commits wait for it too.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 43 },
       beat: {
         label: 'back',
-        text: 'The controller has granted it: ISR {1, 2, 3}, partition epoch 2. The leader epoch is 0 as at the start, because the leader never changed.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'The controller accepts the change, and the ISR is {1, 2, 3} again. The partition epoch is now 2. The leader epoch is still 0, because the leader never changed.',
       },
     },
   ],

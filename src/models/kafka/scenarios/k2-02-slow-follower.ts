@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules HW-2, SH-1 to SH-3, ST-3, AP-1, LR-3, EX-3: the shrink that the leader asks for itself. */
+/** Rules HW-2, SH-1 to SH-3, ST-3, AP-1, LR-3, EX-3: an ISR shrink that the leader initiates. */
 export const scenario = defineScenario({
   id: 'slow-follower',
   number: 'K2.2',
   chapter: 'Leaving the ISR',
-  title: 'A follower falls behind',
+  title: 'A lagging follower is removed from the ISR',
   summary:
-    'The fetches of a living follower are lost. The leader asks for a smaller ISR, and the high watermark waits for the controller’s answer.',
+    'A running follower’s fetches are lost. The leader asks to shrink the ISR, and the high watermark waits until the controller confirms.',
+  level: 'beginner',
+  keywords: [
+    'slow follower',
+    'replica lag',
+    'under-replicated',
+    'UnderReplicatedPartitions',
+    'IsrShrinksPerSec',
+    'IsrExpandsPerSec',
+    'produce latency',
+    'replica.lag.time.max.ms',
+    'replica.socket.timeout.ms',
+    'AlterPartition',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/lag-shrink' }],
   covers: ['slow follower'],
@@ -17,7 +30,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR. replica.lag.time.max.ms is 10 s here, so the leader looks for followers that are out of sync every 5 s.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR. Here replica.lag.time.max.ms is 10 s, so the leader checks for lagging followers every 5 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -25,7 +39,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'healthy',
-        text: '“a” is on all three brokers, the high watermark is 1, and the producer has its answer after 8 ms.',
+        name: '“a” is committed',
+        text: 'Record “a” is replicated to all three brokers and acknowledged within 8 ms. The high watermark is 1.',
       },
     },
     { command: { type: 'advanceClock', ms: 1_991 } },
@@ -33,7 +48,8 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 3, to: 1, state: 'cut' },
       beat: {
         label: 'cut',
-        text: 'The link from broker 3 to broker 1 loses everything from now on. Broker 3 is alive and still reaches the controller, so it is not fenced.',
+        name: 'Broker 3’s fetches are lost',
+        text: 'The network starts dropping all messages from broker 3 to the leader. Broker 3 is still running and can reach the controller, so it will not be fenced.',
       },
     },
     { command: { type: 'advanceClock', ms: 1_000 } },
@@ -41,41 +57,52 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A second later, when the last fetch of broker 3 is answered and its next one is lost, a producer sends “b” with acks=all.',
+        name: 'Producer sends “b”',
+        text: 'A second later, a producer sends “b” with acks=all. The leader has already responded to the last fetch it received from broker 3, and the next one was lost.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'append b',
-        text: 'The leader has appended “b” and sends it to broker 2, whose fetch waited for it. No fetch of broker 3 waits here.',
+        name: 'Leader appends “b”',
+        text: 'The leader appends “b” and returns it to broker 2’s waiting fetch. Broker 3 has no fetch waiting, so it receives nothing.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'waits',
-        text: 'Broker 2 has “b” and has said so. Broker 3 is in the ISR and has not: the high watermark stays at 1, and the producer waits. Two of three are not enough, although min.insync.replicas is 2.',
+        name: '“b” waits for broker 3',
+        text: 'Broker 3 is still in the ISR but has not fetched “b”. The high watermark stays at 1, and the producer keeps waiting. Two copies are not enough, even though min.insync.replicas is 2.',
       },
       question: {
-        ask: 'min.insync.replicas is 2. What is the high watermark once brokers 1 and 2 have “b” and the leader knows it?',
+        ask: 'min.insync.replicas is 2. What will the high watermark be once brokers 1 and 2 have “b” and the leader knows it?',
         corrects: 'M01',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'acks=all waited for min.insync.replicas, not for the whole ISR' },
+          {
+            answer: 2,
+            ifOnly: 'a commit needed only min.insync.replicas copies rather than the whole ISR',
+          },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'send c', text: 'Another producer sends “c” with acks=1.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'acks=1',
-        text: '“c” is acknowledged at once: acks=1 asks for the leader alone. Acknowledged is not readable.',
+        name: '“c” is acknowledged',
+        text: 'The leader acknowledges “c” immediately, because acks=1 does not wait for followers. An acknowledged record is not always visible to consumers yet.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -83,36 +110,40 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'read',
-        text: 'A consumer gets “a” and no more. It reads up to the high watermark, whatever was acknowledged.',
+        name: 'Consumer reads only “a”',
+        text: 'A consumer gets only “a”. Consumers can read only up to the high watermark, even if later records have been acknowledged.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 7_635 },
       beat: {
         label: 'in time',
-        text: 'The leader has just run its ISR check. Broker 3 was caught up 9.1 s ago, within the limit of 10 s, so it stays, however many records it is behind.',
+        name: 'Lag is within the limit',
+        text: 'The leader runs its ISR check and keeps broker 3 in the ISR. Broker 3 was last caught up 9.1 s ago, within the 10 s limit. The number of missing records does not matter.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4_990 },
       beat: {
         label: 'before',
-        text: 'Five seconds later the leader is about to look again. The producer of “b” still waits, within its request.timeout.ms of 30 s.',
+        name: 'Next ISR check is due',
+        text: 'Five seconds later, the leader is about to run its next ISR check. The producer of “b” is still waiting, well within its request.timeout.ms of 30 s.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 6 },
       beat: {
         label: 'proposed',
-        text: 'The leader sends AlterPartition to remove broker 3 from the ISR. Broker 3 has lagged for 14 s, and the limit is 10 s. Until the controller confirms, the high watermark still waits for it.',
+        name: 'Leader proposes ISR {1, 2}',
+        text: 'The leader sends AlterPartition to remove broker 3 from the ISR. Broker 3 has lagged for 14 s, and the limit is 10 s. Until the controller confirms, the high watermark still waits for broker 3.',
       },
       question: {
-        ask: 'The leader finds broker 3 out of sync and asks the controller to take it out. What is the high watermark right after?',
+        ask: 'The leader is about to ask the controller to remove broker 3 from the ISR. What will the high watermark be right after it sends the request?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 3, ifOnly: 'a shrink counted from the moment it is asked for' },
+          { answer: 3, ifOnly: 'an ISR shrink took effect as soon as the leader requested it' },
         ],
       },
     },
@@ -120,34 +151,42 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'granted',
-        text: 'The controller has decided: ISR {1, 2}, partition epoch 1. Its answer arrives only after the record is committed. Until then the leader counts with broker 3, so the high watermark stands.',
+        name: 'Controller shrinks the ISR',
+        text: 'The controller shrinks the ISR to {1, 2} and increases the partition epoch to 1. It responds only after committing the change. Until then, the leader keeps waiting for broker 3.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 12 },
       beat: {
         label: 'answered',
-        text: 'The controller’s response arrives. The leader counts with {1, 2}, and the high watermark jumps from 1 to 3, over “b” and “c” at once.',
+        name: 'High watermark jumps to 3',
+        text: 'The controller’s response arrives, and the high watermark jumps from 1 to 3. The leader now uses the ISR {1, 2}, and both members already have “b” and “c”.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'ack b',
-        text: 'The producer of “b” has its answer, 12.7 s after it asked. The ISR is smaller, and it was the ISR that acks=all waited for.',
+        name: '“b” is acknowledged',
+        text: 'The producer of “b” receives its acknowledgement after 12.7 s. An acks=all write waits for the current ISR, which no longer includes broker 3.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 4 },
-      beat: { label: 'read all', text: 'A consumer reads all three records now.' },
+      beat: {
+        label: 'read all',
+        name: 'Consumer reads all records',
+        text: 'A consumer can now read all three records.',
+      },
     },
     { command: { type: 'advanceClock', ms: 4_310 } },
     {
       command: { type: 'setLink', from: 3, to: 1, state: 'open' },
       beat: {
         label: 'open',
-        text: 'The link is whole again. Broker 3 does not know: it waits for the answer to a fetch that was lost, for up to replica.socket.timeout.ms, 30 s.',
+        name: 'Network is restored',
+        text: 'The network is restored, but broker 3 does not fetch yet. It is still waiting for a response to the lost fetch, for up to replica.socket.timeout.ms (30 s).',
       },
     },
     { command: { type: 'advanceClock', ms: 12_000 } },
@@ -155,24 +194,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'gives up',
-        text: 'At 32 s, that fetch of broker 3 times out. It waits replica.fetch.backoff.ms, 1 s, before it tries again.',
+        name: 'Lost fetch times out',
+        text: 'Broker 3’s lost fetch finally times out after 30 s. The broker waits for replica.fetch.backoff.ms (1 s) before it tries again.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 27 },
       beat: {
         label: 'catches up',
-        text: 'Its fetch from offset 1 brings “b” and “c”. Its next one, from offset 3, shows that it has reached the high watermark: the leader asks the controller to add it, and counts with it at once.',
+        name: 'Broker 3 catches up',
+        text: 'Broker 3 catches up, and the leader asks the controller to add it to the ISR. Its fetch from offset 3 shows that it has reached the high watermark. From now on, new commits wait for broker 3 too.',
       },
       question: {
-        ask: 'Broker 3 is about to fetch the records that it lacks. Which ISR will the controller have when its next fetch reaches the leader?',
+        ask: 'Broker 3 is about to fetch the missing records. Which ISR will the controller have at the moment broker 3’s next fetch reaches the leader?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the leader changed the ISR by itself, without the controller',
+            ifOnly: 'the leader could change the ISR without the controller’s approval',
           },
         ],
       },
@@ -181,7 +222,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 33 },
       beat: {
         label: 'back',
-        text: 'The controller has granted it: ISR {1, 2, 3}, partition epoch 2. Two changes of the ISR, two partition epochs, and still leader epoch 0.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'The controller accepts the change, and the ISR is {1, 2, 3} again. Two ISR changes have brought the partition epoch to 2. The leader epoch is still 0.',
       },
     },
   ],

@@ -1,14 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules FF-6, SH-2, SH-4. As recorded in named/lag-idle, with its times. */
+/** Rules FF-6, SH-2, SH-4. Follows the recording named/lag-idle, including its timeouts. */
 export const scenario = defineScenario({
   id: 'idle-and-one-record',
   number: 'K2.3',
   chapter: 'Leaving the ISR',
-  title: 'Nothing is written, then one record',
+  title: 'A frozen follower stays in the ISR of an idle partition',
   summary:
-    'A follower is silent for four times the allowed lag and stays in the ISR. One record later it is out.',
+    'A follower stops fetching for four times the lag limit and stays in the ISR. A single new record then gets it removed.',
+  level: 'intermediate',
+  keywords: [
+    'GC pause',
+    'low traffic',
+    'ISR shrink',
+    'IsrShrinksPerSec',
+    'under-replicated',
+    'replica.lag.time.max.ms',
+    'lastCaughtUpTimeMs',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/lag-idle' }],
   internals: ['partitionEpoch'],
@@ -19,7 +29,8 @@ export const scenario = defineScenario({
   opensAt: 'pause',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 3 s here, so the leader looks for followers that are out of sync every 1.5 s. A session lasts 30 s: the controller is patient.',
+    name: 'Lag limit of 3 s',
+    text: 'Here replica.lag.time.max.ms is 3 s, so the leader checks for lagging followers every 1.5 s. The session timeout is 30 s, long enough that the controller will not fence any broker.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -27,56 +38,71 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'in sync',
-        text: '“a” is on all three brokers. All logs end at 1, and the high watermark is 1 everywhere.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers. Every log end offset and every high watermark is 1.',
       },
     },
     {
       command: { type: 'pause', node: 3 },
       beat: {
         label: 'pause',
-        text: 'Broker 3 freezes, as in a long pause for garbage collection: no fetches, no heartbeats. Nobody writes anything.',
+        name: 'Broker 3 freezes',
+        text: 'Broker 3 freezes, as it would in a long GC pause. It sends no fetches and no heartbeats. Meanwhile, no records are being produced.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: '12 s later',
-        text: 'The leader has looked eight times and found broker 3 in sync each time. Its log ends where the leader’s ends: it lacks nothing, so its silence does not matter.',
+        name: 'Broker 3 stays in the ISR',
+        text: 'After 12 s and eight ISR checks, broker 3 is still in the ISR. Its log end offset matches the leader’s, so it counts as in sync even without fetching.',
       },
       question: {
-        ask: 'Broker 3 does not fetch for 12 s. replica.lag.time.max.ms is 3 s, and nobody writes. What is the ISR?',
+        ask: 'Broker 3 will not fetch for 12 s. replica.lag.time.max.ms is 3 s, and no records are being produced. What will the ISR be then?',
         corrects: 'M19',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
-          { answer: [1, 2], ifOnly: 'the leader measured the time since the last fetch' },
+          {
+            answer: [1, 2],
+            ifOnly: 'the leader measured lag as the time since a follower’s last fetch',
+          },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
-      beat: { label: 'send b', text: 'Now one record, “b”, is sent with acks=1.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends a single record, “b”, with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'one behind',
-        text: 'The leader’s log ends at 2, that of broker 3 at 1. With this append broker 3 is out of sync, because it last had everything 12.5 s ago. It is in the ISR until the leader looks, and the high watermark waits for it.',
+        name: 'Broker 3 is out of sync',
+        text: 'Appending “b” immediately puts broker 3 out of sync. Its last caught-up fetch was 12.5 s ago. It stays in the ISR until the next check, and holds back the high watermark until then.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_500 },
       beat: {
         label: 'out',
-        text: 'At its next look the leader has asked for the ISR {1, 2}, and the controller has granted it. That was not 3 s after “b”: the clock of broker 3 ran all the time.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'The next ISR check removes broker 3, less than a second after “b” arrived. Lag is measured from the follower’s last caught-up fetch, not from the first record it missed.',
       },
       question: {
-        ask: '“b” was appended a moment ago, and broker 3 lacks it. The leader looks within the next 1.5 s. What is the ISR then?',
+        ask: 'Broker 3 is missing “b”, which was appended a moment ago. The next ISR check is due within 1.5 s. What will the ISR be afterwards?',
         corrects: 'M19',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'the 3 s began with the first record that it lacks' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'the 3 s lag limit were measured from the first record that a follower missed',
+          },
         ],
       },
     },
@@ -84,14 +110,16 @@ export const scenario = defineScenario({
       command: { type: 'resume', node: 3 },
       beat: {
         label: 'resume',
-        text: 'Broker 3 goes on. Its session never ended, so it was not fenced.',
+        name: 'Broker 3 resumes',
+        text: 'Broker 3 resumes. Its session never expired, so it was not fenced.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 200 },
       beat: {
         label: 'back',
-        text: 'One fetch brings “b”, the next one shows it, and the ISR is {1, 2, 3} again, less than 0.1 s after the pause. Out and in: partition epoch 2.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 fetches “b” and rejoins the ISR within 0.1 s. Leaving and rejoining have brought the partition epoch to 2.',
       },
     },
   ],

@@ -1,20 +1,31 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ST-3, ST-4, AP-1, HW-6. As recorded in named/controller-paused, with its times. */
+/** Rules ST-3, ST-4, AP-1, HW-6. Follows the recording named/controller-paused, including its timeouts. */
 export const scenario = defineScenario({
   id: 'no-answer',
   number: 'K2.4',
   chapter: 'Leaving the ISR',
-  title: 'The controller does not answer',
+  title: 'The ISR cannot shrink while the controller is unavailable',
   summary:
-    'A leader may not shrink the ISR by itself. While the controller is silent, everybody waits for a follower that is gone.',
+    'A leader cannot shrink the ISR on its own. While the controller is frozen, acks=all writes keep waiting for a stalled follower.',
+  level: 'intermediate',
+  keywords: [
+    'controller down',
+    'producer stuck',
+    'high watermark stuck',
+    'pending shrink',
+    'maximal ISR',
+    'AlterPartition',
+    'KIP-497',
+    'KAFKA-13091',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/controller-paused' },
     {
       of: 'case',
-      title: 'The answer to a shrink must move the high watermark',
+      title: 'The response to an ISR shrink must advance the high watermark',
       href: 'https://github.com/apache/kafka/pull/11245',
     },
     { of: 'proposal', id: 'KIP-497' },
@@ -29,7 +40,8 @@ export const scenario = defineScenario({
   opensAt: 'send b',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 3 s here. The leader looks for followers that are out of sync every 1.5 s; sessions last 30 s.',
+    name: 'Lag limit of 3 s',
+    text: 'Here replica.lag.time.max.ms is 3 s, so the leader checks for lagging followers every 1.5 s. The session timeout is 30 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -39,34 +51,44 @@ export const scenario = defineScenario({
       command: { type: 'pause', node: 'controller' },
       beat: {
         label: 'pauses',
-        text: '“a” is committed. Then two processes freeze: broker 3, and the controller.',
+        name: 'Two processes freeze',
+        text: 'Broker 3 and the controller both freeze after “a” is committed.',
       },
     },
     { command: { type: 'advanceClock', ms: 750 } },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'waits',
-        text: 'Brokers 1 and 2 have “b”. Broker 3 is in the ISR and has not: the high watermark is 1.',
+        name: '“b” waits for broker 3',
+        text: 'Broker 3 is still in the ISR but has not fetched “b”. Brokers 1 and 2 have the record, but the high watermark stays at 1.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'asked',
-        text: 'Broker 3 last had everything more than 3 s ago, and lacks “b”. The leader asks the controller for the ISR {1, 2}. The request waits at a process that does not run.',
+        name: 'Leader proposes ISR {1, 2}',
+        text: 'The leader asks the controller to remove broker 3 from the ISR. Broker 3 has lagged for more than 3 s. The controller is frozen, so the request sits in its queue.',
       },
       question: {
-        ask: 'The leader is about to find broker 3 out of sync and ask for the ISR {1, 2}. Which ISR will the controller have 3 s from now?',
+        ask: 'The leader is about to ask the frozen controller to shrink the ISR to {1, 2}. Which ISR will the controller have 3 s from now?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
-          { answer: [1, 2], ifOnly: 'the leader decided by itself who is in the ISR' },
+          {
+            answer: [1, 2],
+            ifOnly: 'the leader could change the ISR without the controller’s approval',
+          },
         ],
       },
     },
@@ -74,34 +96,41 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_000 },
       beat: {
         label: 'pending',
-        text: '8 s later the leader waits still, and counts with {1, 2, 3} as before. It asks for nothing else meanwhile: one change at a time. As long as broker 3 is in the registered ISR it may be elected, so nothing may be committed without it.',
+        name: 'Shrink is still pending',
+        text: 'Eight seconds later, the leader is still waiting for all three brokers. Broker 3 could be elected as long as it is in the controller’s ISR, so committing a record without it would be unsafe.',
       },
       question: {
-        ask: 'For 8 s the leader has been waiting for the answer. Brokers 1 and 2 have “b”, at offset 1. What is the high watermark?',
+        ask: 'Brokers 1 and 2 have “b” at offset 1. What will the high watermark be after another 8 s without a response from the controller?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'a shrink counted from the moment it is asked for' },
+          { answer: 2, ifOnly: 'an ISR shrink took effect as soon as the leader requested it' },
         ],
       },
     },
     {
       command: { type: 'resume', node: 'controller' },
-      beat: { label: 'resume', text: 'The controller goes on, and finds the request.' },
+      beat: {
+        label: 'resume',
+        name: 'Controller resumes',
+        text: 'The controller resumes and finds the AlterPartition request in its queue.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 15 },
       beat: {
         label: 'granted',
-        text: 'The registered ISR is {1, 2}, partition epoch 1. The record of it is being committed. The leader has not heard of it: nothing has changed for the producer.',
+        name: 'Controller shrinks the ISR',
+        text: 'The controller shrinks the ISR to {1, 2} and increases the partition epoch to 1. The change is still being committed, so the leader and the producer keep waiting.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'released',
-        text: 'The answer arrives, and by itself it moves the high watermark to 2: no further fetch is needed. “b” is acknowledged, after 11 s.',
+        name: '“b” is acknowledged',
+        text: 'The controller’s response arrives, and the leader acknowledges “b” after 11 s. The response itself advances the high watermark to 2, without waiting for another fetch.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -109,7 +138,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 200 },
       beat: {
         label: 'back',
-        text: 'Broker 3 goes on too, fetches “b” and is in the ISR again.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 resumes, fetches “b” and rejoins the ISR.',
       },
     },
   ],

@@ -1,14 +1,25 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ST-3, AP-1, LR-1, LR-7: the controller has decided, and the leader cannot know. */
+/** Rules ST-3, AP-1, LR-1, LR-7: the controller has changed the ISR, but the leader has no way of knowing. */
 export const scenario = defineScenario({
   id: 'the-answer-is-lost',
   number: 'K2.5',
   chapter: 'Leaving the ISR',
-  title: 'The answer is lost',
+  title: 'The AlterPartition response is lost',
   summary:
-    'The controller grants a smaller ISR and the leader never hears of it. It counts with the larger one, and that is safe.',
+    'The controller shrinks the ISR, but its response never reaches the leader. The leader stays safe by waiting for the larger ISR.',
+  level: 'advanced',
+  keywords: [
+    'asymmetric network partition',
+    'maximal ISR',
+    'high watermark stuck',
+    'REQUEST_TIMED_OUT',
+    'TimeoutException',
+    'Cached zkVersion',
+    'KIP-497',
+    'KAFKA-2729',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -25,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'granted',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 10 s here. Links may fail in one direction only, and that is what happens here.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and replica.lag.time.max.ms is 10 s. Two network links are about to fail, each in only one direction.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -34,7 +46,8 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 3, to: 1, state: 'cut' },
       beat: {
         label: 'cut 3',
-        text: '“a” is committed. Then the fetches of broker 3 do not reach broker 1 any more. Its heartbeats reach the controller.',
+        name: 'Broker 3’s fetches are lost',
+        text: 'After “a” is committed, broker 3’s fetches stop reaching the leader. Its heartbeats reach the controller as usual.',
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
@@ -42,6 +55,7 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'], timeoutMs: 20_000 },
       beat: {
         label: 'send b',
+        name: 'Producer sends “b”',
         text: 'A producer sends “b” with acks=all and a request.timeout.ms of 20 s.',
       },
     },
@@ -50,31 +64,34 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 'controller', to: 1, state: 'cut' },
       beat: {
         label: 'cut 1',
-        text: 'Brokers 1 and 2 have “b”; broker 3 has not and is in the ISR. Now what the controller sends to broker 1 is lost too. In the other direction all arrives: broker 1 is not fenced.',
+        name: 'Controller messages are lost',
+        text: 'The network now also drops all messages from the controller to the leader. The other direction still works, so broker 1 is not fenced. Record “b” is still waiting for broker 3.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'granted',
-        text: 'The leader has asked for the ISR {1, 2}, and the controller has granted it: partition epoch 1. Answer and metadata record went to broker 1 and were lost. Broker 2 knows.',
+        name: 'Controller shrinks the ISR',
+        text: 'The controller accepts the leader’s request for the ISR {1, 2}, but the response is lost. The metadata update with partition epoch 1 reaches broker 2, but not the leader.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'waits',
-        text: 'The leader knows that it does not know. It counts with the larger of both sets, {1, 2, 3}, and the high watermark stands at 1. Were it to count with {1, 2} and be wrong, broker 3 could be elected without “b”.',
+        name: 'Leader waits for broker 3',
+        text: 'The leader cannot tell whether the ISR changed, so it keeps waiting for all three brokers. If it wrongly assumed that the shrink had succeeded, it could commit “b” and broker 3 could still be elected without that record.',
       },
       question: {
-        ask: 'The registered ISR is {1, 2}, and brokers 1 and 2 have “b”. The leader has no answer. What is its high watermark?',
+        ask: 'The controller’s ISR is {1, 2}, and brokers 1 and 2 have “b”. The leader has received no response. What will its high watermark be in 5 s?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'the decision of the controller counted before the leader hears of it',
+            ifOnly: 'the leader could act on the controller’s decision before receiving it',
           },
         ],
       },
@@ -83,25 +100,34 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'timed out',
-        text: 'The request for “b” ends with REQUEST_TIMED_OUT after its 20 s. Slow and safe: the record is in both logs of the registered ISR.',
+        name: 'Request for “b” times out',
+        text: 'After 20 s, the request for “b” fails with REQUEST_TIMED_OUT. The record is not lost: both members of the controller’s ISR have it.',
       },
     },
     {
       command: { type: 'setLink', from: 'controller', to: 1, state: 'open' },
-      beat: { label: 'open', text: 'The link from the controller to broker 1 is whole again.' },
+      beat: {
+        label: 'open',
+        name: 'Controller link is restored',
+        text: 'Messages from the controller can reach the leader again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'settled',
-        text: 'The metadata record has come through. The leader takes over the ISR {1, 2} and drops its request, which is answered by this. The high watermark moves to 2. Leaders of the ZooKeeper era could stay stuck here until a restart.',
+        name: 'Leader applies the new ISR',
+        text: 'The metadata update reaches the leader, and the high watermark advances to 2. The leader adopts the ISR {1, 2} and drops its pending request. With ZooKeeper, a leader could stay stuck like this until it was restarted.',
       },
       question: {
-        ask: 'The leader reads in the metadata that the ISR is {1, 2}, partition epoch 1. It never got an answer to its request. What is the high watermark then?',
+        ask: 'The leader never got a response, but a metadata update with the ISR {1, 2} is about to reach it. What will the high watermark be then?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'only the answer to its own request could settle it' },
+          {
+            answer: 1,
+            ifOnly: 'only an AlterPartition response could complete a pending ISR change',
+          },
         ],
       },
     },

@@ -2,21 +2,34 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules SH-2, SH-3, HW-1, EX-3, EX-4. Fetches wait in front of broker 1, as behind a disk that stalls; its own clock
- * and its requests to the controller go on.
+ * Rules SH-2, SH-3, HW-1, EX-3, EX-4. Holding the fetches on their way to broker 1 simulates a stalled disk. The
+ * broker’s timers and its requests to the controller keep working.
  */
 export const scenario = defineScenario({
   id: 'the-leader-stalls',
   number: 'K2.6',
   chapter: 'Leaving the ISR',
-  title: 'The leader stalls, and the others are out',
+  title: 'A stalled leader removes healthy followers from the ISR',
   summary:
-    'The leader sees nobody fetch, because it reads no fetches. It has its healthy followers taken out, and is alone.',
+    'A leader with a stalled disk stops serving fetches, blames its followers for the lag, and ends up alone in the ISR.',
+  level: 'intermediate',
+  keywords: [
+    'slow disk',
+    'gray failure',
+    'under-replicated',
+    'under min ISR',
+    'UnderMinIsrPartitionCount',
+    'IsrShrinksPerSec',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'KIP-501',
+    'KAFKA-8733',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'A sick leader throws everyone else out',
+      title: 'A slow leader removes all of its followers from the ISR',
       href: 'https://issues.apache.org/jira/browse/KAFKA-8733',
     },
     { of: 'proposal', id: 'KIP-501' },
@@ -26,7 +39,8 @@ export const scenario = defineScenario({
   opensAt: 'tail',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 10 s here, and min.insync.replicas is 2. All three brokers are in the ISR.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR. Here replica.lag.time.max.ms is 10 s, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -36,7 +50,8 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 3, to: 1, state: 'held' },
       beat: {
         label: 'stalls',
-        text: '“a” is committed. Then the disk of broker 1 stalls: fetches arrive, wait in its queue and are not served. Brokers 2 and 3 are in perfect health.',
+        name: 'Leader stops serving fetches',
+        text: 'The leader’s disk stalls after “a” is committed. Fetches queue up without being served, although brokers 2 and 3 are perfectly healthy.',
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
@@ -45,22 +60,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'tail',
-        text: 'A write still gets through: “b” is appended and acknowledged with acks=1. Only the leader has it.',
+        name: '“b” is only on the leader',
+        text: 'One write still gets through: the leader appends “b” and acknowledges it with acks=1. Neither follower can fetch the record.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9_450 },
       beat: {
         label: 'blamed',
-        text: 'By the clock of the leader nobody has fetched for more than 10 s. It asks for both to be taken out, in one request, and the controller agrees: it knows of no other truth.',
+        name: 'Both followers are removed',
+        text: 'The leader asks to remove both followers from the ISR, and the controller agrees. The leader has not processed a fetch for over 10 s. The controller cannot tell that the leader itself is at fault.',
       },
       question: {
-        ask: 'Brokers 2 and 3 have asked for records all the time, and the leader has not read their fetches for 10 s. What is the ISR?',
+        ask: 'Brokers 2 and 3 have sent their fetches, but the leader will not process them for more than 10 s. What will the ISR be then?',
         about: { of: 'isr' },
         choices: [
           { answer: [1] },
-          { answer: [1, 2, 3], ifOnly: 'somebody but the leader could tell who is behind' },
-          { answer: [1, 2], ifOnly: 'the leader took out one follower at a time' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'the controller could check for itself which broker is at fault',
+          },
+          { answer: [1, 2], ifOnly: 'the leader removed only one follower at a time' },
         ],
       },
     },
@@ -68,17 +88,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 90 },
       beat: {
         label: 'frozen',
-        text: 'The leader counts with the ISR {1}. “b” is on every member of it, yet the ISR is smaller than min.insync.replicas, so the high watermark stands at 1. And those who left are the ELR: {2, 3}.',
+        name: 'High watermark stays at 1',
+        text: 'The leader is now alone in the ISR, and the high watermark stays at 1. Record “b” cannot be committed while the ISR is smaller than min.insync.replicas. Brokers 2 and 3 become eligible leader replicas (ELR).',
       },
       question: {
-        ask: 'Both laggards are out, and the leader knows it. Its log ends at 2. What is the high watermark?',
+        ask: 'The leader is about to receive confirmation that it is alone in the ISR. Its log end offset is 2. What will the high watermark be?',
         corrects: 'M32',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'the ISR {1} were large enough: before 3.7, or with min.insync.replicas 1',
+            ifOnly: 'min.insync.replicas were 1, or this were a Kafka release before 3.7',
           },
         ],
       },
@@ -88,7 +109,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'refused',
-        text: 'A write with acks=all is refused with NOT_ENOUGH_REPLICAS. Three brokers run, two of them in perfect health, and nothing can be committed because of the third, which leads.',
+        name: '“c” is rejected',
+        text: 'The leader rejects an acks=all write with NOT_ENOUGH_REPLICAS. All three brokers are running and two are healthy, but the stalled leader prevents any record from being committed.',
       },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'open' } },
@@ -96,24 +118,26 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 3, to: 1, state: 'open' },
       beat: {
         label: 'served',
-        text: 'The disk is well again, and the leader reads the fetches that waited, from offset 1. That is the high watermark.',
+        name: 'Leader’s disk recovers',
+        text: 'The disk recovers, and the leader can process the queued fetches. Both followers are fetching from offset 1, which equals the high watermark, so both qualify for the ISR.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 60 },
       beat: {
         label: 'first one',
-        text: 'Broker 2 came first: the leader asked for it, and it is in the ISR again. Broker 3 came in the same moment, while that request was under way: one change at a time.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 rejoins the ISR first, because its fetch was processed first. Broker 3 has to wait, since a partition can have only one ISR change in flight.',
       },
       question: {
-        ask: 'Brokers 2 and 3 are both eligible, and the leader reads their fetches in the same moment. What is the ISR 60 ms later?',
+        ask: 'Brokers 2 and 3 both qualify for the ISR, and the leader is about to process both fetches. What will the ISR be in 60 ms?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'the leader could ask for both in one request' },
+          { answer: [1, 2, 3], ifOnly: 'the leader added both followers in a single request' },
           {
             answer: [1],
-            ifOnly: 'followers were let in at the leader’s next look, not on a fetch',
+            ifOnly: 'followers were added by the periodic ISR check rather than when they fetch',
           },
         ],
       },
@@ -122,7 +146,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 540 },
       beat: {
         label: 'second one',
-        text: 'The next fetch of broker 3, half a second later, gets it in. Out together, back one by one: partition epoch 1 was the shrink, 2 and 3 are the returns.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 rejoins the ISR with its next fetch, half a second later. One request removed both followers, but adding them back took two. The partition epoch is now 3.',
       },
     },
   ],

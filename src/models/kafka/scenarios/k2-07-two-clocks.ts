@@ -1,14 +1,25 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules FN-2, SH-1, SH-2, SH-4: two ways out of the ISR, with Kafka's own defaults. */
+/** Rules FN-2, SH-1, SH-2, SH-4: the two timeouts that remove a follower from the ISR, at Kafka’s defaults. */
 export const scenario = defineScenario({
   id: 'two-clocks',
   number: 'K2.7',
   chapter: 'Leaving the ISR',
-  title: 'Two clocks',
+  title: 'Session timeout versus replica.lag.time.max.ms',
   summary:
-    'One broker dies and another loses its way to the leader, at the same moment. One is out within 10 s, the other after more than 30.',
+    'One follower crashes as another loses its link to the leader. The first leaves the ISR within 10 s, and the second after more than 30 s.',
+  level: 'intermediate',
+  keywords: [
+    'failure detection',
+    'network partition',
+    'under-replicated',
+    'IsrShrinksPerSec',
+    'broker.session.timeout.ms',
+    'request.timeout.ms',
+    'REQUEST_TIMED_OUT',
+    'TimeoutException',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/default-timeouts' },
@@ -19,7 +30,8 @@ export const scenario = defineScenario({
   opensAt: 'faults',
   start: {
     label: 'start',
-    text: 'Four brokers, all in the ISR, with Kafka’s defaults: a session of 9 s, checked by the controller, and replica.lag.time.max.ms of 30 s, checked by the leader every 15 s.',
+    name: 'Four brokers in the ISR',
+    text: 'All four brokers are in the ISR, with Kafka’s default timeouts. The controller enforces a session timeout of 9 s. The leader enforces replica.lag.time.max.ms, which is 30 s, with a check every 15 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -29,7 +41,8 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 4 },
       beat: {
         label: 'faults',
-        text: 'Broker 4 dies. At the same moment the link from broker 3 to broker 1 is cut: broker 3 lives, and its heartbeats arrive, but its fetches do not.',
+        name: 'Two followers fail',
+        text: 'Broker 4 crashes, and broker 3 loses its link to the leader at the same moment. Broker 3 keeps running. Its heartbeats reach the controller, but its fetches are lost.',
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
@@ -37,26 +50,31 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. It waits for four brokers, and two of them are silent for the leader.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all. The write needs all four ISR members, but two of them cannot fetch.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_400 },
       beat: {
         label: '12 s',
-        text: '12 s after the faults the dead broker is out. Its session was over 9 s after its last heartbeat, and the controller, which looks every 1.125 s, took it out and fenced it. The leader had no part in this.',
+        name: 'Broker 4 leaves the ISR',
+        text: 'The controller has fenced broker 4 and removed it from the ISR. Broker 4’s session expired 9 s after its last heartbeat. The leader played no part in this change.',
       },
       question: {
-        ask: 'It is 12 s after the faults: broker 4 is dead, and broker 3 is cut off from the leader. What is the ISR?',
+        ask: 'Broker 4 is down, and broker 3 cannot reach the leader. What will the ISR be 12 s after these failures?',
         corrects: 'M20',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
           {
             answer: [1, 2, 3, 4],
-            ifOnly: 'a dead broker too were left to replica.lag.time.max.ms, 30 s',
+            ifOnly: 'a crashed broker were also removed only after replica.lag.time.max.ms (30 s)',
           },
-          { answer: [1, 2], ifOnly: 'the controller knew that the fetches of broker 3 are lost' },
+          {
+            answer: [1, 2],
+            ifOnly: 'the controller could see that broker 3’s fetches are being lost',
+          },
         ],
       },
     },
@@ -64,21 +82,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 18_000 },
       beat: {
         label: '30 s',
-        text: '18 s later nothing has changed. The producer of “b” still waits for broker 3, which is alive and well for the controller.',
+        name: '“b” waits for broker 3',
+        text: 'Thirty seconds after the failures, “b” is still waiting for broker 3. From the controller’s point of view, broker 3 is healthy.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_445 },
       beat: {
         label: 'out',
-        text: 'The leader has looked: broker 3 last had everything 31.9 s ago, over the limit of 30 s. It could have been up to 45 s, depending on when the leader looks. The ISR is {1, 2} now. The request for “b” has just timed out, after 30 s.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'The leader’s ISR check finally removes broker 3, after 32 s of lag. Depending on when the check runs, this can take up to 45 s. The request for “b” timed out just before, after 30 s.',
       },
       question: {
-        ask: 'A follower may lag for 30 s, and the leader looks every 15 s. Broker 3 has lagged for 31.9 s when it looks. What is the ISR?',
+        ask: 'The lag limit is 30 s, and broker 3 will have lagged for 32 s at the leader’s next ISR check. What will the ISR be afterwards?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'a broker whose session lasts could not leave the ISR' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'a broker with a valid session could not be removed from the ISR',
+          },
         ],
       },
     },
@@ -87,7 +110,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'read',
-        text: 'With the smaller ISR the high watermark has moved to 2. A consumer reads “a” and “b”, the record whose producer was told of a time-out.',
+        name: 'Consumer reads “b” anyway',
+        text: 'A consumer reads “a” and “b”, even though the request for “b” timed out. The high watermark advanced to 2 when the ISR shrank.',
       },
     },
   ],

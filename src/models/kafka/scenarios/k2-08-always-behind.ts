@@ -1,21 +1,34 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules FF-6, SH-2, HW-2. A fetch brings one batch (replica.fetch.max.bytes is tiny) and takes 1.5 s. */
+/** Rules FF-6, SH-2, HW-2. Each fetch returns one batch (replica.fetch.max.bytes is tiny) and takes 1.5 s. */
 export const scenario = defineScenario({
   id: 'always-behind',
   number: 'K2.8',
   chapter: 'Leaving the ISR',
-  title: 'Always fetching, always behind',
+  title: 'A follower that keeps fetching can still leave the ISR',
   summary:
-    'A follower fetches without a break and is taken out all the same. What counts is when it last had everything.',
+    'A slow follower fetches continuously but is removed from the ISR anyway. What matters is how long ago it was last caught up.',
+  level: 'intermediate',
+  keywords: [
+    'slow follower',
+    'replica lag',
+    'traffic burst',
+    'under-replicated',
+    'IsrShrinksPerSec',
+    'replica.lag.time.max.ms',
+    'replica.fetch.max.bytes',
+    'replica.lag.max.messages',
+    'KIP-16',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-16' }],
   config: { ...kafkaCluster({ lagMs: 4_000 }), replicaFetchMaxBytes: 100 },
   opensAt: 'burst',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 4 s here: the leader looks every 2 s. A fetch brings one batch only, because replica.fetch.max.bytes is tiny.',
+    name: 'Lag limit of 4 s',
+    text: 'Here replica.lag.time.max.ms is 4 s, so the leader checks for lagging followers every 2 s. Each fetch returns only one batch, because replica.fetch.max.bytes is set very low.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -24,7 +37,8 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 1_500 },
       beat: {
         label: 'slow',
-        text: '“a” is committed. From now on each reply of the leader takes 1.5 s to reach broker 3.',
+        name: 'Link to broker 3 slows down',
+        text: 'After “a” is committed, fetch responses start taking 1.5 s to reach broker 3.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
@@ -36,7 +50,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'burst',
-        text: 'Five batches at once. Broker 2 has them within 20 ms. Broker 3 has one record of six, and will need five fetches, one after the other.',
+        name: 'Five batches arrive',
+        text: 'Five batches arrive in a burst, and broker 3 falls five records behind. Broker 2 copies them within 20 ms. Broker 3 will need five slow fetches, but it stays in the ISR for now.',
       },
       question: {
         ask: 'Five more records are about to reach brokers 1 and 2, but not broker 3. What will the ISR be right after that?',
@@ -47,7 +62,7 @@ export const scenario = defineScenario({
           {
             answer: [1, 2],
             ifOnly:
-              'a number of records put a follower out: replica.lag.max.messages, gone since 0.9',
+              'lag were measured in records, as with replica.lag.max.messages before Kafka 0.9',
           },
         ],
       },
@@ -56,15 +71,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_200 },
       beat: {
         label: 'behind',
-        text: 'Broker 3 has three records of six and is in the ISR. Members may lack records for a while; what every member has is all below the high watermark, and so the slowest sets the pace: 3.',
+        name: 'Broker 3 delays commits',
+        text: 'Broker 3 has only three of the six records but is still in the ISR. An ISR member is allowed to fall behind briefly. The high watermark follows the slowest member, so it is 3.',
       },
       question: {
-        ask: 'Broker 3 stays in the ISR and will fetch up to the third of the six records. Brokers 1 and 2 have all six. What will the high watermark be?',
+        ask: 'Broker 3 will stay in the ISR and copy the first three of the six records. Brokers 1 and 2 have all six. What will the high watermark be?',
         corrects: 'M16',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 3 },
-          { answer: 6, ifOnly: 'every member of the ISR had all of the leader’s records' },
+          { answer: 6, ifOnly: 'being in the ISR meant having all of the leader’s records' },
         ],
       },
     },
@@ -72,15 +88,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_500 },
       beat: {
         label: 'out',
-        text: 'Out, 4 s and more after it last had everything. It has fetched every 1.5 s and got a record each time. The high watermark jumps to 6.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'Broker 3 is removed from the ISR, even though it never stopped fetching. It has not been caught up for more than 4 s. Without broker 3, the high watermark jumps to 6.',
       },
       question: {
-        ask: 'Broker 3 has fetched every 1.5 s, without a break. It last had everything over 4 s ago. The leader looks. What is the ISR then?',
+        ask: 'Broker 3 keeps fetching every 1.5 s, but it will not have been caught up for over 4 s at the next ISR check. What will the ISR be then?',
         corrects: 'M18',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'to fetch within the time were enough to stay' },
+          { answer: [1, 2, 3], ifOnly: 'fetching regularly were enough to stay in the ISR' },
         ],
       },
     },
@@ -88,7 +105,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'back',
-        text: 'No more records come, so broker 3 gets to the end, and is let in again. Time had put it out, not a number of records.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'No more records arrive, so broker 3 catches up and rejoins the ISR. It was removed because of how long it lagged, not how many records it was missing.',
       },
     },
   ],

@@ -1,19 +1,29 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules FN-2, UF-1 to UF-3, EX-3, CT-2. As recorded in named/follower-pause-short and -long. */
+/** Rules FN-2, UF-1 to UF-3, EX-3, CT-2. Follows the recordings named/follower-pause-short and -long. */
 export const scenario = defineScenario({
   id: 'a-pause',
   number: 'K2.9',
   chapter: 'Leaving the ISR',
-  title: 'A pause of 5 s, and one of 12',
+  title: 'Short and long GC pauses on a follower',
   summary:
-    'A follower freezes twice. The first pause costs a producer some seconds, the second one a seat in the ISR.',
+    'A 5 s pause only delays a producer. A 12 s pause exceeds the session timeout, so the follower is fenced and leaves the ISR.',
+  level: 'intermediate',
+  keywords: [
+    'garbage collection',
+    'missed heartbeats',
+    'fencing',
+    'latency spike',
+    'under-replicated',
+    'UnderReplicatedPartitions',
+    'broker.session.timeout.ms',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'Fenced while alive: heartbeats come too late',
+      title: 'A running broker is fenced because its heartbeats are late',
       href: 'https://github.com/apache/kafka/pull/20331',
     },
     { of: 'recording', run: 'named/follower-pause-short' },
@@ -24,7 +34,8 @@ export const scenario = defineScenario({
   opensAt: 'pause 1',
   start: {
     label: 'start',
-    text: 'Three brokers with Kafka’s defaults: sessions of 9 s, and a lag limit of 30 s.',
+    name: 'Default timeouts',
+    text: 'All three brokers are in the ISR, with Kafka’s default timeouts. The session timeout is 9 s, and the lag limit is 30 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -32,17 +43,26 @@ export const scenario = defineScenario({
     { command: { type: 'pause', node: 3 } },
     {
       command: { type: 'advanceClock', ms: 600 },
-      beat: { label: 'pause 1', text: 'Broker 3 collects garbage and does nothing else.' },
+      beat: {
+        label: 'pause 1',
+        name: 'First GC pause begins',
+        text: 'Broker 3 freezes in a garbage collection pause.',
+      },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4_400 },
       beat: {
         label: 'waits',
-        text: 'The producer waits: broker 3 is in the ISR. Its session of 9 s is not over, and the lag limit of 30 s is far away.',
+        name: '“b” waits for broker 3',
+        text: 'The producer has to wait, because broker 3 is still in the ISR. The pause has exceeded neither the 9 s session timeout nor the 30 s lag limit.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -50,7 +70,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'nothing',
-        text: 'After 5 s broker 3 goes on, fetches “b”, and the producer has its answer. Neither controller nor leader has done anything: partition epoch 0.',
+        name: 'Broker 3 resumes in time',
+        text: 'Broker 3 resumes after 5 s and fetches “b”, so the leader acknowledges the record. The ISR never changed, and the partition epoch is still 0.',
       },
     },
     { command: { type: 'advanceClock', ms: 2_950 } },
@@ -58,21 +79,29 @@ export const scenario = defineScenario({
     { command: { type: 'advanceClock', ms: 600 } },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
-      beat: { label: 'send c', text: 'A second pause, and “c” with acks=all.' },
+      beat: {
+        label: 'send c',
+        name: 'Second GC pause begins',
+        text: 'Broker 3 freezes again, and a producer sends “c” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_400 },
       beat: {
         label: 'fenced',
-        text: 'This time the session ran out. The controller took broker 3 out of the ISR and fenced it, like a dead one, and “c” was acknowledged by brokers 1 and 2.',
+        name: 'Controller fences broker 3',
+        text: 'This time broker 3’s session expires, and the controller fences it. The broker is removed from the ISR just as if it had crashed. Record “c” is acknowledged with copies on brokers 1 and 2.',
       },
       question: {
-        ask: 'Broker 3 stays paused for 12 s. The lag limit is 30 s, and the session timeout is 9 s. What will the ISR be then?',
+        ask: 'This pause will last 12 s. The lag limit is 30 s, and the session timeout is 9 s. What will the ISR be when the pause ends?',
         corrects: 'M20',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'only the lag limit, 30 s, put a follower out' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'only the 30 s lag limit could remove a follower from the ISR',
+          },
         ],
       },
     },
@@ -81,26 +110,32 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 40 },
       beat: {
         label: 'unfenced',
-        text: 'Broker 3 goes on as if nothing had happened. Its first heartbeat unfences it: the same process with the same broker epoch, so no registration. It has “c” too, but it fetched a moment before the leader heard of the unfencing.',
+        name: 'Broker 3 is unfenced',
+        text: 'Broker 3 resumes, and the controller unfences it after its first heartbeat. It keeps its broker epoch and does not register again. It fetches “c” before the leader sees the unfencing, so it cannot rejoin the ISR yet.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'back',
-        text: 'Its next fetch, half a second later, brought it into the ISR again. Partition epoch 2: one change out, one in. The leader epoch is 0 as ever, because the leader never changed.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 rejoins the ISR with its next fetch, half a second later. Leaving and rejoining have brought the partition epoch to 2. The leader epoch is still 0, because the leader never changed.',
       },
       question: {
-        ask: 'Broker 3 was taken out of the ISR and comes back in. What is the leader epoch then?',
+        ask: 'Broker 3 was removed from the ISR and is about to rejoin. What will the leader epoch be afterwards?',
         corrects: 'M43',
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 0 },
           {
             answer: 2,
-            ifOnly: 'each change of the ISR raised it. That is the partition epoch, which is 2',
+            ifOnly: 'every ISR change increased the leader epoch, as it does the partition epoch',
           },
-          { answer: 1, ifOnly: 'a shrink by the controller raised it, as before 3.6' },
+          {
+            answer: 1,
+            ifOnly:
+              'the controller increased the leader epoch when it shrank the ISR, as it did before Kafka 3.6',
+          },
         ],
       },
     },

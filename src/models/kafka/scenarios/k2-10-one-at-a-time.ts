@@ -1,14 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ST-4, SH-3, AP-1: no second change of the ISR while one is under way. */
+/** Rules ST-4, SH-3, AP-1: the leader does not propose an ISR change while another one is in flight. */
 export const scenario = defineScenario({
   id: 'one-at-a-time',
   number: 'K2.10',
   chapter: 'Leaving the ISR',
-  title: 'One change at a time',
+  title: 'Only one ISR change can be in flight',
   summary:
-    'A request to shrink the ISR is slow, and a second follower falls behind meanwhile. The leader sees it and may not ask.',
+    'A second follower falls behind while an AlterPartition request is delayed. The leader cannot remove it until that request completes.',
+  level: 'advanced',
+  keywords: [
+    'slow controller',
+    'overloaded controller',
+    'pending shrink',
+    'high watermark stuck',
+    'under min ISR',
+    'IsrShrinksPerSec',
+    'replica.lag.time.max.ms',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -21,7 +31,8 @@ export const scenario = defineScenario({
   opensAt: 'asked',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 10 s here: the leader runs its ISR check every 5 s, starting at 0.65 s. min.insync.replicas is 2.',
+    name: 'Lag limit of 10 s',
+    text: 'Here replica.lag.time.max.ms is 10 s, so the leader checks for lagging followers every 5 s. min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -33,7 +44,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9_440 },
       beat: {
         label: 'cut 3',
-        text: '“a” is committed. Then the fetches of broker 3 are lost, and “b” is on brokers 1 and 2 only. The high watermark waits for broker 3.',
+        name: 'Broker 3’s fetches are lost',
+        text: 'After “a” is committed, broker 3’s fetches stop reaching the leader. Only brokers 1 and 2 have “b”, so the high watermark stays at 1.',
       },
     },
     {
@@ -43,7 +55,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'asked',
-        text: 'The leader has run its ISR check at 10.65 s, and asked for the ISR {1, 2}. The controller is overloaded: this request will be served 18 s later.',
+        name: 'Leader proposes ISR {1, 2}',
+        text: 'The leader asks the controller to remove broker 3 from the ISR. The controller is overloaded and will not process the request for another 18 s.',
       },
     },
     {
@@ -56,24 +69,29 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 40 },
       beat: {
         label: 'cut 2',
-        text: 'Now the fetches of broker 2 are lost as well, and “c” is on the leader alone.',
+        name: 'Broker 2’s fetches are lost',
+        text: 'Broker 2’s fetches now stop reaching the leader as well. The next record, “c”, is stored only on the leader.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 14_400 },
       beat: {
         label: 'no request',
-        text: 'At 25.65 s, the leader runs its third ISR check since then. Broker 2 has been behind for more than 10 s, and the leader asks for nothing: its first request is still under way.',
+        name: 'Second shrink has to wait',
+        text: 'Broker 2 exceeds the lag limit too, but the leader cannot ask to remove it. The first AlterPartition request is still in flight, three ISR checks after it was sent.',
       },
       question: {
-        ask: 'The request to take broker 3 out is 15 s old and not answered. Now broker 2 is out of sync as well, and the leader looks. What is the ISR?',
+        ask: 'The request to remove broker 3 will still be pending in 15 s, and by then broker 2 will be out of sync too. What will the ISR be?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
-          { answer: [1], ifOnly: 'the leader could ask again, for what it knows now' },
+          {
+            answer: [1],
+            ifOnly: 'the leader could send a second request while the first was pending',
+          },
           {
             answer: [1, 2],
-            ifOnly: 'the first request had been granted, and broker 2 had kept up',
+            ifOnly: 'the first request had been accepted and broker 2 had kept up',
           },
         ],
       },
@@ -82,15 +100,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_100 },
       beat: {
         label: 'answered',
-        text: 'The first answer is here: ISR {1, 2}. The high watermark moves over “b”, which both have, and no further: broker 2 is a member, long after it has stopped fetching.',
+        name: 'First shrink completes',
+        text: 'The controller finally confirms the ISR {1, 2}, and the high watermark advances to 2. That commits “b” but not “c”. Broker 2 is still in the ISR, long after its last successful fetch.',
       },
       question: {
-        ask: 'The leader is granted the ISR {1, 2}. Its log ends at 3, that of broker 2 at 2. What is the high watermark?',
+        ask: 'The controller is about to confirm the ISR {1, 2}. The leader’s log end offset is 3, and broker 2’s is 2. What will the high watermark be?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'a follower that is out of sync held nothing back' },
-          { answer: 1, ifOnly: 'the leader still counted with broker 3' },
+          { answer: 3, ifOnly: 'the high watermark ignored ISR members that are out of sync' },
+          { answer: 1, ifOnly: 'the leader were still waiting for broker 3' },
         ],
       },
     },
@@ -98,7 +117,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_950 },
       beat: {
         label: 'second',
-        text: 'At its next check, at 30.65 s, the leader asks for the ISR {1} and gets it: 20 s after broker 2 was disconnected, although the lag limit and the checks alone take at most 15 s. Below the minimum, “c” stays uncommitted.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'The next ISR check removes broker 2, a full 20 s after it was disconnected. Normally this takes at most 15 s. The ISR is now smaller than min.insync.replicas, so “c” stays uncommitted.',
       },
     },
   ],
