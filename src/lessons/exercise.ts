@@ -37,11 +37,11 @@ interface SolutionFrame {
 const closeIsNotEnough: Exercise = {
   id: 'close-is-not-enough',
   number: '1',
-  title: 'Close to the leader is not enough',
-  task: 'Make a run in which a follower is near enough and has fetched recently enough, and the ISR is computed without it all the same: the third condition alone keeps it out.',
-  hint: 'Open the Config tab, set the offset cap to 1, untick “Give the same commands again” and start the run: a follower that lacks one record is still near. Then give commands with the buttons: produce a record, and take the follower out (“more…”, then “remove from ISR”). What does the high watermark do, and what does the next refresh find?',
+  title: 'Why low lag is not enough to rejoin the ISR',
+  task: 'Keep a follower out of the ISR even though its lag is within the limit and it has fetched recently. Only the third condition, reaching the high watermark, may fail.',
+  hint: 'In the configuration, set the offset lag limit to 1 and start a run without replaying the commands. A follower may now be one record behind. Produce a record, then remove the follower from the ISR. What happens to the high watermark, and what does the next ISR refresh decide?',
   answer:
-    'Being near says nothing about the committed prefix, and nothing about freshness either. While the follower is out, the high watermark moves past its log end, and consumers may read up to there. If it came back now, the lowest log end of the ISR would lie below what was already promised. So a follower must also have LEO ≥ HW.',
+    'Low lag does not prove that a follower has every committed record, or that it has fetched recently. While the follower is out of the ISR, the high watermark can move past the end of its log. If the follower rejoined then, an ISR member would be missing records that consumers may already have read. That is why a follower also needs LEO ≥ HW.',
   modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event, before, after, step, commands }) => {
@@ -84,11 +84,11 @@ function onlyUncovered(view: ClusterView, follower: BrokerView): boolean {
 const minimumOfOne: Exercise = {
   id: 'minimum-of-one',
   number: '2',
-  title: 'A minimum of one',
-  task: 'Run the experiment with min.insync.replicas 1. Predict first: is “two”, sent with acks=all, still refused? Done when a run with that minimum shows what becomes of it while broker 1 is alone in the ISR.',
-  hint: 'Open the Config tab, set min.insync.replicas to 1, leave “Give the same commands again” ticked and start the run: every command stays, only the minimum changes.',
+  title: 'acks=all with min.insync.replicas=1',
+  task: 'Repeat the experiment with min.insync.replicas=1. Make a prediction first: is “two”, sent with acks=all, still rejected? You are done when your run shows what happens to that record while broker 1 is the only ISR member.',
+  hint: 'In the configuration, set min.insync.replicas to 1 and start a run that replays the same commands.',
   answer:
-    'It is accepted. The ISR {1} has one member, which is the new minimum, so the check before the append passes. The request captures that ISR, and the leader alone has the record at once, so it is answered in the same step. This is allowed, and it promises one copy only.',
+    'The record is accepted. The ISR has one member, which now satisfies min.insync.replicas, so the check before the append passes. The request waits only for the leader, so it is acknowledged in the same step. This is allowed, but the record has only one copy.',
   modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event, after, config }) => {
@@ -110,11 +110,11 @@ const minimumOfOne: Exercise = {
 const failureAfterAppend: Exercise = {
   id: 'failure-after-append',
   number: '3',
-  title: 'An error after the append',
-  task: 'Make a produce request with acks=all fail with NOT_ENOUGH_REPLICAS_AFTER_APPEND, and look where its record is then.',
-  hint: 'The request must be accepted first, so the ISR must be large enough: go to the start (Home) and use the produce button with acks=all. While it waits, take the follower that it waits for out of the ISR (“more…”, then “remove from ISR”).',
+  title: 'Make acks=all fail after the append',
+  task: 'Make a produce request with acks=all fail with NOT_ENOUGH_REPLICAS_AFTER_APPEND. Then find out what happened to its record.',
+  hint: 'The leader has to accept the request first, so the ISR must be large enough. Go back to the start (press Home) and produce a record with acks=all. While the request is waiting, remove the follower from the ISR.',
   answer:
-    'Produce with acks=all while the ISR is {1, 2} and the minimum is 2: the leader appends, and the request waits for broker 2. Then remove broker 2 from the ISR. The ISR is below the minimum, and the request fails. Its record stays in the log of the leader, and consumers can even read it: an error is no proof that nothing happened.',
+    'Produce with acks=all while the ISR is {1, 2} and min.insync.replicas is 2. The leader appends the record and waits for broker 2. Now remove broker 2 from the ISR, and the request fails because the ISR is too small. The record stays in the leader’s log, and consumers can even read it. An error does not prove that nothing was written.',
   modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
   solvedBy: ({ event }) =>
