@@ -1,15 +1,18 @@
 import { defineScenario } from './scenario';
 
 /**
- * Copy me to NN-name.ts: the number orders the list, the name is the id. Say on which recorded run it is based.
- * Then run the tests, read the golden text that they write, and commit it.
+ * To add a scenario, copy this file to NN-name.ts. The number sets its position in the list, and the name is its
+ * id. Name the recorded run that it is based on in this comment. Then run the tests, review the golden file that
+ * they write, and commit it.
  */
 export const scenario = defineScenario({
   id: 'template',
   number: '0.0',
   chapter: 'Templates',
   title: 'Template',
-  summary: 'One sentence: what one will see.',
+  summary: 'Say in one line what the scenario shows.',
+  level: 'beginner',
+  keywords: ['a symptom', 'AN_ERROR_NAME', 'a.config.key'],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2],
@@ -20,17 +23,29 @@ export const scenario = defineScenario({
     startMs: 0,
   },
   opensAt: 'append',
-  start: { label: 'start', text: 'One to three sentences: what to see here and why it matters.' },
+  start: {
+    label: 'start',
+    name: 'Two empty replicas',
+    text: 'The first sentence is the headline, with at most 16 words. Up to 30 words of explanation can follow.',
+  },
   steps: [
     {
       command: { type: 'produce', acks: '1', values: ['a'] },
-      beat: { label: 'append', text: 'A label has at most twelve characters.' },
+      beat: {
+        label: 'append',
+        name: 'The leader appends “a”',
+        text: 'A label appears in URLs and has at most twelve characters.',
+      },
     },
     {
       command: { type: 'fetchFollowers' },
-      beat: { label: 'fetch', text: 'A step without a beat is played, but not named.' },
+      beat: {
+        label: 'fetch',
+        name: 'Broker 2 fetches “a”',
+        text: 'A command without a caption still runs, but it is not listed as a step.',
+      },
       question: {
-        ask: 'What is the high watermark then?',
+        ask: 'What is the high watermark after broker 2 fetches?',
         about: { of: 'highWatermark' },
         choices: [{ answer: 1 }, { answer: 0, ifOnly: 'broker 2 had fetched nothing' }],
       },

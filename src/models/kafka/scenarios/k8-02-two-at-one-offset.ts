@@ -1,13 +1,23 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'two-at-one-offset',
   number: 'K8.2',
   chapter: 'Counterexamples found by random testing',
-  title: 'Nine commands: two records at one offset',
-  summary: 'Two brokers freeze in turn, and end in one ISR with different records.',
+  title: 'Minimal log divergence without KIP-279',
+  summary:
+    'In nine commands, two brokers pause in turn and end up in the same ISR with different records at one offset.',
+  level: 'advanced',
+  keywords: [
+    'log divergence',
+    'OffsetForLeaderEpoch',
+    'GC pause',
+    'inconsistent replicas',
+    'KIP-279',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-279' }],
   internals: ['epochCache'],
@@ -15,7 +25,8 @@ export const scenario = defineScenario({
   opensAt: 'first pause',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.2: a leader says where an epoch ended, but not which epoch it means. This is the shortest failure that random walks found for it.',
+    name: 'Without KIP-279',
+    text: 'In this run, a leader reports an epoch’s end offset without saying which epoch it means. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -24,7 +35,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'first pause',
-        text: 'Broker 1 froze before “a” reached it. Broker 2 leads in epoch 1.',
+        name: 'Broker 1 pauses',
+        text: 'Broker 1 pauses before it can process “a”. Broker 2 becomes the leader in epoch 1.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
@@ -34,7 +46,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'second pause',
-        text: 'Broker 2 froze before “b” reached it. Broker 1 woke up, appended “a” in epoch 0, and now leads in epoch 2.',
+        name: 'Broker 2 pauses',
+        text: 'Broker 2 pauses before it can process “b”. Broker 1 resumes, appends “a” in epoch 0, and then becomes the leader in epoch 2.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -42,15 +55,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'different',
-        text: 'Broker 2 appends “b” in epoch 1 and then follows. Leader 1 never had epoch 1, but its next epoch starts at offset 1, so nothing is cut. Below the high watermark one has “a” and the other “b”.',
+        name: 'The logs diverge',
+        text: 'The two in-sync replicas now have different records at offset 0. Broker 2 appended “b” in epoch 1, which broker 1 never saw. Broker 1’s next epoch starts at offset 1, so broker 2 truncated nothing.',
       },
       question: {
-        ask: 'Broker 2 wakes up, appends “b” and then follows broker 1. What does its log hold in the end?',
+        ask: 'Broker 2 resumes, appends “b” and then follows broker 1. What ends up in broker 2’s log?',
         about: { of: 'values', broker: 2 },
         choices: [
           {
             answer: ['a'],
-            ifOnly: 'the leader said that it means epoch 0, which broker 2 has no record of',
+            ifOnly: 'the leader’s response named epoch 0, for which broker 2 has no records',
           },
           { answer: ['b'] },
         ],

@@ -1,21 +1,31 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-7128. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-7128. The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'admitted-too-early',
   number: 'K8.3',
   chapter: 'Counterexamples found by random testing',
-  title: 'Seven commands: in the ISR before the record arrives',
+  title: 'Minimal early ISR expansion (KAFKA-7128)',
   summary:
-    'A broker with an empty log has reached the high watermark of a new leader, and is let in.',
+    'In seven commands, an empty broker joins the ISR because the new leader’s high watermark is out of date.',
+  level: 'advanced',
+  keywords: [
+    'ISR expansion',
+    'stale high watermark',
+    'disk loss',
+    'leader epoch start offset',
+    'KAFKA-7128',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-7128' }],
   config: olderKafka('epochStartCheck'),
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.3: a follower may join the ISR before it has reached the start of the leader’s epoch. This is the shortest failure that random walks found for it.',
+    name: 'Without the KAFKA-7128 fix',
+    text: 'In this run, a follower can join the ISR before reaching the leader epoch’s first offset. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.3.',
   },
   steps: [
     { command: { type: 'setLink', from: 3, to: 1, state: 'open', delayMs: 21 } },
@@ -25,22 +35,28 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'committed',
-        text: 'Broker 2 has stopped, and the link from broker 3 to broker 1 is slow. “a” is committed, but the high watermark of broker 3 is still 0.',
+        name: '“a” is committed',
+        text: 'The leader commits “a”, but broker 3’s high watermark is still 0. Broker 2 has shut down, and the link from broker 3 to the leader is slow.',
       },
     },
     { command: { type: 'crash', node: 1, keep: 0 } },
     {
       command: { type: 'start', node: 1 },
-      beat: { label: 'power cut', text: 'Leader 1 crashes, loses its log and starts again.' },
+      beat: {
+        label: 'power cut',
+        name: 'The leader loses its log',
+        text: 'The leader, broker 1, crashes and restarts with an empty log.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'admitted',
-        text: 'Broker 3 leads with high watermark 0, and lets the empty broker 1 into the ISR. For some milliseconds, until “a” arrives, a broker that lacks a committed record could be elected. Step back to see it.',
+        name: 'An empty broker joins',
+        text: 'Broker 3 becomes the leader and adds the empty broker 1 to the ISR. Its high watermark is still 0. For a few milliseconds, a broker without the committed “a” could be elected. Step back to see that moment.',
       },
       question: {
-        ask: 'Broker 1 comes back without its log. Who leads then?',
+        ask: 'Broker 1 comes back with an empty log. Which broker becomes the leader?',
         about: { of: 'leader' },
         choices: [
           { answer: 3 },

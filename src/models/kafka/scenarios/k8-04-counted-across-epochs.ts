@@ -1,20 +1,31 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'counted-across-epochs',
   number: 'K8.4',
   chapter: 'Counterexamples found by random testing',
-  title: 'Eight commands: a fetch of another epoch is counted',
-  summary: 'A leader that still lives in epoch 0 commits a record by a fetch of epoch 2.',
+  title: 'Minimal cross-epoch commit without KIP-320',
+  summary:
+    'In eight commands, a leader that is still in epoch 0 commits a record based on a fetch from epoch 2.',
+  level: 'advanced',
+  keywords: [
+    'stale leader',
+    'fetch fencing',
+    'UNKNOWN_LEADER_EPOCH',
+    'GC pause',
+    'KIP-320',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-320' }],
   config: olderKafka('fetchEpochCheck', { brokers: [1, 2] }),
   opensAt: 'nobody',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.4: nobody checks the leader epoch of a fetch. This is the shortest failure that random walks found for it.',
+    name: 'Without KIP-320',
+    text: 'In this run, leaders do not check the leader epoch of a fetch. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.4.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -26,7 +37,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Broker 2 has restarted and is out of the ISR. Broker 1 froze before “a” reached it, and is fenced. What the controller sends to it is held.',
+        name: 'The partition has no leader',
+        text: 'Broker 1 pauses before it can process “a”, and the controller fences it. Broker 2 has restarted and left the ISR, so there is no leader. Messages from the controller to broker 1 are being held.',
       },
     },
     { command: { type: 'resume', node: 1 } },
@@ -34,13 +46,14 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'counted',
-        text: 'Broker 1 is elected for epoch 2 and does not hear of it. It still goes by epoch 0 and the ISR {1, 2}, counts a fetch of epoch 2, and acknowledges “a” while the registered ISR is {1}.',
+        name: 'A stale leader commits “a”',
+        text: 'Broker 1, still in epoch 0, acknowledges “a” based on a fetch from epoch 2. Broker 1 does not know that it was re-elected. It still uses the ISR {1, 2}, while the controller’s ISR is {1}.',
       },
       question: {
-        ask: 'Broker 1 wakes up in epoch 0 and appends “a”. Broker 2 fetches it in epoch 2. What is the high watermark of broker 1 then?',
+        ask: 'Broker 1 resumes in epoch 0 and appends “a”. Broker 2 fetches the record in epoch 2. What is broker 1’s high watermark afterwards?',
         about: { of: 'replicaHighWatermark', broker: 1 },
         choices: [
-          { answer: 0, ifOnly: 'a leader refused fetches of an epoch that it has not heard of' },
+          { answer: 0, ifOnly: 'a leader rejected fetches with an epoch newer than its own' },
           { answer: 1 },
         ],
       },

@@ -1,14 +1,23 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-841. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KIP-841. The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'fenced-and-let-in',
   number: 'K8.6',
   chapter: 'Counterexamples found by random testing',
-  title: 'Two commands: fenced, and let in again',
+  title: 'Minimal case of a fenced broker joining the ISR',
   summary:
-    'A broker whose heartbeats are lost goes on fetching, and returns to the ISR while it is fenced.',
+    'In two commands, a broker whose heartbeats are lost keeps fetching and rejoins the ISR while it is still fenced.',
+  level: 'advanced',
+  keywords: [
+    'fenced broker',
+    'network partition',
+    'ISR expansion',
+    'INELIGIBLE_REPLICA',
+    'KIP-841',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-841' }],
   internals: ['partitionEpoch'],
@@ -16,24 +25,27 @@ export const scenario = defineScenario({
   opensAt: 'cut',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.6: a fenced broker may join the ISR. This is the shortest failure that random walks found for it.',
+    name: 'Without KIP-841',
+    text: 'In this run, a fenced broker is allowed to join the ISR. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.6.',
   },
   steps: [
     {
       command: { type: 'setLink', from: 1, to: 'controller', state: 'cut' },
       beat: {
         label: 'cut',
-        text: 'Nothing that leader 1 sends reaches the controller. All other links work.',
+        name: 'Broker 1 is disconnected',
+        text: 'Messages from the leader, broker 1, no longer reach the controller. All other links still work.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'admitted',
-        text: 'Broker 1 is fenced and follows broker 2. It lacks nothing, so a second later it is back in the ISR: a member that cannot be elected.',
+        name: 'A fenced broker joins',
+        text: 'Broker 1 is fenced, but it rejoins the ISR a second later. It is fully caught up with the new leader, broker 2. The ISR now has a member that cannot be elected.',
       },
       question: {
-        ask: 'The controller will fence broker 1, which then fetches from the new leader. Every change of leader or ISR raises the partition epoch. What will it be after 11 s?',
+        ask: 'The controller will fence broker 1, which then fetches from the new leader. Every leader or ISR change increases the partition epoch. What will that epoch be after 11 s?',
         about: { of: 'partitionEpoch' },
         choices: [
           { answer: 1, ifOnly: 'the leader and the controller kept fenced brokers out of the ISR' },

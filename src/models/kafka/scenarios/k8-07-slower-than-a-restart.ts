@@ -1,13 +1,23 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'slower-than-a-restart',
   number: 'K8.7',
   chapter: 'Counterexamples found by random testing',
-  title: 'Six commands: a fetch that is slower than a restart',
-  summary: 'A fetch from before a crash speaks for a log that is gone.',
+  title: 'Minimal case of a fetch with a stale broker epoch',
+  summary:
+    'In six commands, a fetch sent before a crash brings a broker with an empty log back into the ISR.',
+  level: 'advanced',
+  keywords: [
+    'stale broker epoch',
+    'delayed fetch',
+    'disk loss',
+    'ISR expansion',
+    'KIP-903',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-903' }],
   internals: ['brokerEpochs'],
@@ -15,7 +25,8 @@ export const scenario = defineScenario({
   opensAt: 'slow',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.7: nobody compares broker epochs, which tell one start of a broker from the next. This is the shortest failure that random walks found for it.',
+    name: 'Without KIP-903',
+    text: 'In this run, broker epochs are not checked, so fetches from before a restart still count. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.7.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -24,7 +35,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'slow',
-        text: 'Broker 2 has “a”. The fetch that says so takes 18 s to leader 1.',
+        name: 'A fetch is delayed',
+        text: 'Broker 2 has “a”, but its next fetch takes 18 s to reach the leader. Until that fetch arrives, the leader cannot commit the record.',
       },
     },
     { command: { type: 'crash', node: 2, keep: 0 } },
@@ -32,21 +44,26 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 2 },
       beat: {
         label: 'power cut',
-        text: 'Broker 2 crashes, loses its log and starts again. Its old fetch is still on the way.',
+        name: 'Broker 2 loses its log',
+        text: 'Broker 2 crashes and restarts with an empty log. The fetch that it sent before the crash is still in flight.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 20_000 },
       beat: {
         label: 'admitted',
-        text: 'The old fetch arrives and brings the empty broker 2 back into the ISR. “a” is acknowledged with acks=all, and only the leader has it.',
+        name: 'An empty broker joins',
+        text: 'The old fetch arrives, and the leader adds the empty broker 2 to the ISR. The leader then acknowledges “a” with acks=all, although it has the only copy.',
       },
       question: {
         ask: 'Broker 2 will leave the ISR and register again with an empty log. Then its old fetch arrives. What will the high watermark be?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'the leader saw that the fetch came from a previous broker epoch' },
+          {
+            answer: 0,
+            ifOnly: 'the leader noticed that the fetch came from a previous broker epoch',
+          },
         ],
       },
     },

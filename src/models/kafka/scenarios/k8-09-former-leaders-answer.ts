@@ -1,20 +1,32 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-18991. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-18991. The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'former-leaders-answer',
   number: 'K8.9',
   chapter: 'Counterexamples found by random testing',
-  title: 'Eight commands: former leaders answer late',
-  summary: 'Two leaders freeze in turn. When they wake up, their answers are still believed.',
+  title: 'Minimal truncation by a stale fetch response',
+  summary:
+    'In eight commands, two leaders pause in turn. When they resume, followers still act on their outdated fetch responses.',
+  level: 'advanced',
+  keywords: [
+    'stale fetch response',
+    'log truncation',
+    'zombie leader',
+    'GC pause',
+    'KAFKA-18991',
+    'KAFKA-18723',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-18991' }],
   config: olderKafka('staleFetchGuard'),
   opensAt: 'first pause',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.9: a follower takes an answer to a fetch of an epoch that is over. This is the shortest failure that random walks found for it.',
+    name: 'Without the KAFKA-18991 fix',
+    text: 'In this run, a follower accepts fetch responses from an earlier leader epoch. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.9.',
   },
   steps: [
     { command: { type: 'pause', node: 1 } },
@@ -23,7 +35,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'first pause',
-        text: 'Broker 1 froze before “a” reached it. Broker 2 leads in epoch 1.',
+        name: 'Broker 1 pauses',
+        text: 'Broker 1 pauses before it can process “a”. Broker 2 becomes the leader in epoch 1.',
       },
     },
     { command: { type: 'pause', node: 2 } },
@@ -32,14 +45,15 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'second pause',
-        text: 'Broker 2 froze. Broker 1 woke up, appended “a” and answered an old fetch, and broker 3 took the record. Now broker 3 leads in epoch 2, and “a” is committed.',
+        name: 'A stale response is accepted',
+        text: 'Broker 3 accepts “a” from broker 1, which is no longer the leader. Broker 1 resumed and responded to an old fetch while broker 2 was paused. Broker 3 then became the leader in epoch 2 and committed “a”.',
       },
       question: {
-        ask: 'Broker 2 is frozen. Broker 1 wakes up, appends “a” and answers the fetch that broker 3 sent in epoch 0. Where does the log of broker 3 end?',
+        ask: 'Broker 2 is paused. Broker 1 resumes, appends “a” and responds to the fetch that broker 3 sent in epoch 0. What will broker 3’s log end offset be?',
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'a follower ignored answers of an older epoch' },
+          { answer: 0, ifOnly: 'a follower ignored responses from an earlier leader epoch' },
         ],
       },
     },
@@ -48,7 +62,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'cut',
-        text: 'Broker 2 wakes up and answers a fetch of epoch 1: the logs part at offset 0. Broker 1, in the ISR, cuts the committed “a”, and lacks it until its next fetch. Step back to see it.',
+        name: 'Broker 1 truncates “a”',
+        text: 'A stale response from broker 2 makes broker 1 truncate the committed record “a”. Broker 1 stays in the ISR without the record until its next fetch. Step back to see that moment.',
       },
     },
   ],

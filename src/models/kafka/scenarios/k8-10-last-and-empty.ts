@@ -1,13 +1,16 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'last-and-empty',
   number: 'K8.10',
   chapter: 'Counterexamples found by random testing',
-  title: 'Six commands: the last member comes back empty',
-  summary: 'The broker that lost its log is the last to be fenced, so only it may lead.',
+  title: 'Minimal data loss without eligible leader replicas',
+  summary:
+    'In six commands, the last ISR member loses its log and is still the only broker that can be elected.',
+  level: 'advanced',
+  keywords: ['data loss', 'last replica standing', 'disk loss', 'ELR', 'KIP-966', 'random testing'],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KIP-966' }],
   internals: ['eligibleLeaderReplicas'],
@@ -15,13 +18,18 @@ export const scenario = defineScenario({
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.10: there are no eligible leader replicas, and the last member of the ISR stays in it. This is the shortest failure that random walks found for it.',
+    name: 'Without KIP-966',
+    text: 'In this run, there are no eligible leader replicas, and the ISR never becomes empty. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.10.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 2_000 },
-      beat: { label: 'committed', text: 'Both brokers have “a”, and it is acknowledged.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is acknowledged',
+        text: 'Both brokers have “a”, and the leader has acknowledged it.',
+      },
     },
     { command: { type: 'pause', node: 1 } },
     { command: { type: 'crash', node: 2, keep: 0 } },
@@ -29,17 +37,19 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 2 },
       beat: {
         label: 'both fail',
-        text: 'Leader 1 freezes. Broker 2 crashes, loses its log and starts again.',
+        name: 'Both brokers fail',
+        text: 'The leader pauses, and broker 2 crashes and restarts with an empty log.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'lost',
-        text: 'Broker 1 is fenced first, so broker 2 is the last member of the ISR. It comes back and leads with an empty log, while broker 1 still has “a”.',
+        name: 'An empty broker is elected',
+        text: 'Broker 2 becomes the leader with an empty log, and “a” is lost. Broker 1 still has the record, but it was fenced first, which left broker 2 as the last ISR member.',
       },
       question: {
-        ask: 'Broker 1 is fenced, then broker 2. Broker 2 comes back empty. Who leads?',
+        ask: 'The controller will fence broker 1 and then broker 2. Broker 2 comes back empty. Which broker becomes the leader?',
         about: { of: 'leader' },
         choices: [
           {

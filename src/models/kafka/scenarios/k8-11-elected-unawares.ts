@@ -1,13 +1,23 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-19522. Cluster and commands are those of a shrunk random walk: found-by-walks.test.ts. */
+/** KAFKA-19522. The cluster and commands come from a minimized random walk; see found-by-walks.test.ts. */
 export const scenario = defineScenario({
   id: 'elected-unawares',
   number: 'K8.11',
   chapter: 'Counterexamples found by random testing',
-  title: 'Six commands: elected, fenced and unaware',
-  summary: 'A broker that hears nothing from the controller becomes leader by registering.',
+  title: 'Minimal election of a fenced broker (KAFKA-19522)',
+  summary:
+    'In six commands, a broker that receives nothing from the controller is elected as soon as it registers.',
+  level: 'advanced',
+  keywords: [
+    'fenced leader',
+    'last known leader',
+    'partition unavailable',
+    'ELR',
+    'KAFKA-19522',
+    'random testing',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'proposal', id: 'KAFKA-19522' }],
   internals: ['eligibleLeaderReplicas'],
@@ -15,7 +25,8 @@ export const scenario = defineScenario({
   opensAt: 'restart',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, that of K7.11: the last known leader may be elected although it is fenced. This is the shortest failure that random walks found for it.',
+    name: 'Without the KAFKA-19522 fix',
+    text: 'In this run, the last known leader can be elected even while it is fenced. Everything else works as in Kafka 4.4. This is the shortest failure that random testing found for the rule in scenario K7.11.',
   },
   steps: [
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'held' } },
@@ -26,21 +37,26 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 2 },
       beat: {
         label: 'restart',
-        text: 'Both brokers crash and start again. What the controller sends to broker 1 is held.',
+        name: 'Both brokers restart',
+        text: 'Both brokers crash and restart. Messages from the controller to broker 1 are being held.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 35_000 },
       beat: {
         label: 'elected',
-        text: 'Their crashes cost both their places in ISR and ELR. So broker 1, the last known leader, is elected as it registers. It is fenced, knows of no partition, and refuses every fetch.',
+        name: 'A fenced broker is elected',
+        text: 'The controller elects broker 1, the last known leader, while it is still fenced. The crashes removed both brokers from the ISR and the ELR. Broker 1 does not know about the partition and rejects every fetch.',
       },
       question: {
-        ask: 'Fencing broker 1 will leave the partition without a leader, in leader epoch 1. Broker 1, which led last, then registers but stays fenced. What will the leader epoch be?',
+        ask: 'Fencing broker 1 will leave the partition without a leader, in leader epoch 1. Broker 1 then registers again but stays fenced. What will the leader epoch be?',
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the last known leader had to be unfenced before it is elected' },
+          {
+            answer: 1,
+            ifOnly: 'the last known leader had to be unfenced before it could be elected',
+          },
         ],
       },
     },

@@ -1,13 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 
-/** The chapter's experiment, command by command (recorded run chapter-experiment-shrink-recover-fence). */
+/** The MiniKafka chapter's experiment. Based on the recorded run chapter-experiment-shrink-recover-fence. */
 export const scenario = defineScenario({
   id: 'shrink-recover-fence',
   number: '6.1',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Shrink, recover, fence',
+  title: 'ISR shrink, recovery and fencing in MiniKafka',
   summary:
-    'A follower falls out of the ISR and comes back, leadership moves, and a late request of the old epoch is harmless.',
+    'A follower leaves the ISR and rejoins, the leader changes, and a request with the old leader epoch is rejected.',
+  level: 'beginner',
+  keywords: [
+    'under-replicated',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'FENCED_LEADER_EPOCH',
+    'FencedLeaderEpochException',
+    'min.insync.replicas',
+    'replica_lag_max_offsets',
+    'experiment',
+  ],
   modelId: 'minikafka',
   internals: ['savedState'],
   config: {
@@ -21,31 +32,34 @@ export const scenario = defineScenario({
   opensAt: 'refuse',
   start: {
     label: 'start',
-    text: 'Two brokers hold one partition, and both logs are empty. A fresh set starts with every replica that is level with the leader in the ISR, so the ISR is {1, 2}. The offset cap is 0: a follower may not lag by a single record.',
+    name: 'Both replicas are in sync',
+    text: 'Two brokers store one empty partition, and both are in the ISR. The offset lag limit is 0, so a follower that falls even one record behind is out of sync.',
   },
   steps: [
     {
       command: { type: 'produce', acks: '1', values: ['one'] },
       beat: {
         label: 'append',
-        text: 'acks=1 is answered after the leader’s own append, before anyone has a copy. Broker 2 now lags by 1, yet the ISR still says {1, 2}: appending does not compute it again. The record is above the high watermark, so nobody can read it.',
+        name: 'The leader appends “one”',
+        text: 'The leader appends “one” and acknowledges it immediately, because the producer uses acks=1. Broker 2 is now behind, but an append does not refresh the ISR. Consumers cannot read the record until the high watermark advances.',
       },
     },
     {
       command: { type: 'refreshIsr' },
       beat: {
         label: 'shrink',
-        text: 'The refresh compares broker 2 with three conditions, and a lag of 1 is over the cap of 0. With broker 1 alone in the ISR the lowest log end is 1, so the high watermark moves and “one” becomes readable, with a single copy. Kafka today has no such cap: it goes by time.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'An ISR refresh removes broker 2, which is one record behind. The high watermark now depends only on the leader, so “one” becomes readable with a single copy. Unlike MiniKafka, Kafka measures lag only in time.',
       },
       question: {
-        ask: 'The ISR is computed again. Who is in it?',
+        ask: 'Broker 2 is one record behind. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'the cap allowed a lag of 1, or broker 2 had fetched first' },
+          { answer: [1, 2], ifOnly: 'the limit allowed a lag of 1, or broker 2 had fetched first' },
           { answer: [1] },
           {
             answer: [2],
-            ifOnly: 'a leader could leave its own ISR, and it never does',
+            ifOnly: 'a leader could be removed from its own ISR',
           },
         ],
       },
@@ -54,14 +68,15 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['two'] },
       beat: {
         label: 'refuse',
-        text: 'acks=all asks for 2 in-sync replicas before anything is written, and there is 1. The log has not changed, so the producer may simply try again later. acks=1 would have been accepted here: the minimum is not for it.',
+        name: 'acks=all is rejected',
+        text: 'The leader rejects an acks=all write with NOT_ENOUGH_REPLICAS. The ISR has one member, and min.insync.replicas is 2. Nothing was appended, so the producer can safely retry. A write with acks=1 would have been accepted.',
       },
       question: {
-        ask: '“two” is sent with acks=all, and min.insync.replicas is 2. What is the answer?',
+        ask: 'The producer sends “two” with acks=all, and min.insync.replicas is 2. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'the minimum were 1: then the leader alone is enough' },
-          { answer: 'waiting', ifOnly: 'broker 2 were still in the ISR when the request arrives' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 1' },
+          { answer: 'waiting', ifOnly: 'broker 2 were still in the ISR when the request arrived' },
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -74,15 +89,16 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'recover',
-        text: 'Broker 2 fetches “one”. It is near, it has fetched just now, and its log reaches the high watermark: all three conditions hold, and it is in the ISR again. Only a round like this moves records here; no thread works in the background.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 fetches “one” and rejoins the ISR. It meets all three conditions: low lag, a recent fetch, and a log that reaches the high watermark. MiniKafka replicates only when you run a fetch round.',
       },
       question: {
-        ask: 'Every follower fetches once. What is the ISR then?',
+        ask: 'Every follower fetches once. Which brokers are in the ISR afterwards?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1], ifOnly: 'the fetch had left broker 2 behind by at least one record' },
+          { answer: [1], ifOnly: 'broker 2 were still at least one record behind after its fetch' },
           { answer: [1, 2] },
-          { answer: [2], ifOnly: 'leadership moved; a fetch moves records only' },
+          { answer: [2], ifOnly: 'a fetch could change the leader' },
         ],
       },
     },
@@ -90,24 +106,26 @@ export const scenario = defineScenario({
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 may lead because it is in the ISR. The leader epoch rises to 1 and is saved, and the ISR starts again with the new leader alone. Kafka decides this in its controller, and a new leader there keeps its whole log.',
+        name: 'Broker 2 becomes the leader',
+        text: 'Broker 2 is promoted to leader, which its ISR membership allows. The leader epoch increases to 1 and is saved. MiniKafka resets the ISR to just the new leader. In Kafka, the controller elects the leader.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['stale'], leaderEpoch: 0 },
       beat: {
         label: 'fence',
-        text: 'A late request still carries epoch 0. The numbers differ, so it is rejected before anything else is looked at. Nobody had to hope that the old leader has stopped: comparing a generation is enough.',
+        name: 'A stale request is fenced',
+        text: 'The leader rejects a late request from epoch 0 with FENCED_LEADER_EPOCH. The epoch is checked before anything else. This is called fencing, and it works even if the old leader is still running.',
       },
       question: {
-        ask: '“stale” is sent with acks=1 and carries leader epoch 0. What is the answer?',
+        ask: 'The producer sends “stale” with acks=1 and leader epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged', ifOnly: 'the request carried epoch 1, or no epoch at all' },
           { answer: 'FENCED_LEADER_EPOCH' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'it asked for acks=all and carried epoch 1: the epoch is compared first',
+            ifOnly: 'the request used acks=all and carried epoch 1',
           },
         ],
       },

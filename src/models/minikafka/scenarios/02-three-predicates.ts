@@ -5,8 +5,17 @@ export const scenario = defineScenario({
   id: 'three-predicates',
   number: '6.2',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Three tests for the ISR',
-  summary: 'A follower must be near, timely and covering; each test is shown at its very edge.',
+  title: 'MiniKafka’s three conditions for ISR membership',
+  summary:
+    'A follower needs low lag, a recent fetch and every committed record. Each condition is tested at its limit.',
+  level: 'beginner',
+  keywords: [
+    'follower lag',
+    'ISR shrink',
+    'replica.lag.time.max.ms',
+    'replica.lag.max.messages',
+    'replica_lag_max_offsets',
+  ],
   modelId: 'minikafka',
   internals: ['fetchTimers'],
   config: {
@@ -20,7 +29,8 @@ export const scenario = defineScenario({
   opensAt: 'late',
   start: {
     label: 'start',
-    text: 'Here the cap is 1 record and the time limit 10 seconds. A refresh asks three things of broker 2: is its lag at most the cap, is its last fetch at most 10 seconds old, and does its log reach the high watermark?',
+    name: 'The three conditions',
+    text: 'An ISR refresh checks three conditions for each follower. Here, broker 2 may lag by at most one record. Its last fetch is allowed to be 10 s old, and its log must reach the high watermark.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -28,14 +38,15 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'near',
-        text: 'Broker 2 lags by 1, and the cap is 1: at most means that the edge counts as inside. It stays, and because it has nothing, it holds the high watermark at 0.',
+        name: 'Lag is at the limit',
+        text: 'Broker 2 stays in the ISR, because a lag equal to the limit is allowed. Its log is still empty, so the high watermark stays at 0.',
       },
       question: {
-        ask: 'Broker 2 lags by 1, and the cap is 1. What is the ISR after the refresh?',
+        ask: 'Broker 2 is one record behind, and the lag limit is 1. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1], ifOnly: 'the lag had to be below the cap; equal is allowed' },
+          { answer: [1], ifOnly: 'the lag had to be strictly below the limit' },
         ],
       },
     },
@@ -44,14 +55,16 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'far',
-        text: 'One more record, and a lag of 2 is over the cap. The ISR shrinks to the leader, so the high watermark jumps to 2 although nobody but broker 1 has the records.',
+        name: 'Lag exceeds the limit',
+        text: 'Broker 2 falls two records behind and leaves the ISR. With only the leader in the ISR, the high watermark jumps to 2, even though no other broker has the records.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'back',
-        text: 'One round brings both records, and the round ends with a refresh of its own. All three tests hold again.',
+        name: 'Broker 2 catches up',
+        text: 'Broker 2 fetches both records and rejoins the ISR. Every fetch round ends with an ISR refresh, and broker 2 meets all three conditions again.',
       },
     },
     { command: { type: 'advanceClock', ms: 10_000 } },
@@ -59,7 +72,8 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'on time',
-        text: 'The last fetch is 10000 ms old, and the limit is 10000 ms: the edge counts as inside here, too. Moving the clock did nothing by itself, only the refresh looks at it.',
+        name: '10 s without a fetch',
+        text: 'Broker 2 stays in the ISR after exactly 10 s without a fetch. Again, a value equal to the limit is allowed. MiniKafka checks the time only during an ISR refresh.',
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -67,13 +81,17 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'late',
-        text: 'One millisecond more is too late. Broker 2 has every record and leaves all the same: the second test asks when it fetched, not what it has. Kafka renews the time when a follower has caught up; MiniKafka renews it at any visit.',
+        name: 'The time limit is exceeded',
+        text: 'One millisecond later, broker 2 leaves the ISR, even though it has every record. MiniKafka checks only when the follower last fetched. Kafka checks when the follower was last caught up.',
       },
       question: {
-        ask: 'Broker 2 has every record. Its last fetch is 10001 ms old. What is the ISR?',
+        ask: 'Broker 2 has every record, but its last fetch is now 1 ms older than the limit. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'the limit were 10001 ms or more, or only the log counted' },
+          {
+            answer: [1, 2],
+            ifOnly: 'the time limit were longer, or only the contents of the log mattered',
+          },
           { answer: [1] },
         ],
       },
@@ -82,14 +100,16 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'visit',
-        text: 'There is nothing to copy, but the visit itself renews the fetch time. That is enough to come back.',
+        name: 'An empty fetch is enough',
+        text: 'Broker 2 rejoins the ISR after a fetch that returns no records. There was nothing to copy, but the fetch updated its last fetch time.',
       },
     },
     {
       command: { type: 'removeFromIsr', broker: 2 },
       beat: {
         label: 'removed',
-        text: 'Now broker 2 is taken out by command. It still passes all three tests, and a refresh at this moment would let it in again without any fetch.',
+        name: 'Broker 2 is removed manually',
+        text: 'A command removes broker 2 from the ISR. Broker 2 still meets all three conditions, so a refresh right now would add it back without a fetch.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['c'] } },
@@ -97,13 +117,14 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'uncovered',
-        text: 'Broker 2 is near (lag 1, cap 1) and timely, and it stays out: its log ends at 2, and the high watermark is 3 since “c” was committed by the leader alone. With it in the ISR, the set would vouch for a record that one member lacks.',
+        name: 'Behind the high watermark',
+        text: 'Broker 2 stays out of the ISR because its log ends below the high watermark. Its lag and fetch time are within the limits. However, the leader committed “c” on its own, and every ISR member must have every committed record.',
       },
       question: {
-        ask: 'Broker 2 lags by 1 and has fetched just now. The high watermark is 3, its LEO is 2. What is the ISR?',
+        ask: 'Broker 2 fetched recently and is one record behind. Its log ends at 2, and the high watermark is 3. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'the high watermark were still 2 when the ISR is computed' },
+          { answer: [1, 2], ifOnly: 'the high watermark were still 2 at the time of the refresh' },
           { answer: [1] },
         ],
       },
@@ -112,7 +133,8 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'covering',
-        text: 'The fetch brings “c”. Being close was not enough; holding all that was promised is.',
+        name: 'All three conditions are met',
+        text: 'Broker 2 fetches “c” and rejoins the ISR. Low lag was not enough. The follower also needed every committed record.',
       },
     },
   ],

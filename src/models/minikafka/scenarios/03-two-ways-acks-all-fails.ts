@@ -8,9 +8,18 @@ export const scenario = defineScenario({
   id: 'two-ways-acks-all-fails',
   number: '6.3',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Two ways acks=all fails',
+  title: 'acks=all can fail before or after the append',
   summary:
-    'One error comes before the append and leaves no trace; the other comes after it and leaves a record.',
+    'NOT_ENOUGH_REPLICAS writes nothing. NOT_ENOUGH_REPLICAS_AFTER_APPEND leaves the record in the log, so a retry duplicates it.',
+  level: 'beginner',
+  keywords: [
+    'duplicates',
+    'retry',
+    'unknown outcome',
+    'NotEnoughReplicasException',
+    'NotEnoughReplicasAfterAppendException',
+    'min.insync.replicas',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2],
@@ -23,7 +32,8 @@ export const scenario = defineScenario({
   opensAt: 'after',
   start: {
     label: 'start',
-    text: 'acks=all asks for 2 in-sync replicas, and the cap of 0 makes it easy to fall out. Watch the log of broker 1 at each of the two errors: that is where they differ.',
+    name: 'Two replicas are required',
+    text: 'Writes with acks=all need two in-sync replicas in this cluster. The lag limit is 0, so broker 2 drops out easily. Two writes will fail. Watch broker 1’s log to see how the failures differ.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -31,21 +41,23 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'shrink',
-        text: '“a” went in with acks=1, and the refresh leaves broker 1 alone in the ISR. The next request asks for more than that.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'Broker 2 has not fetched “a”, so a refresh removes it from the ISR. The leader alone does not satisfy min.insync.replicas.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'before',
-        text: 'The first way: the size of the ISR is tested before anything is written. The log still ends at 1, and the producer knows for certain that “b” is nowhere.',
+        name: 'Rejected before the append',
+        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS before appending anything. The log still ends at offset 1, and the producer knows for certain that “b” was not written.',
       },
       question: {
-        ask: '“b” is sent with acks=all while the ISR is {1}. Where does the log of broker 1 end then?',
+        ask: 'The producer sends “b” with acks=all while the ISR is {1}. What is broker 1’s log end offset afterwards?',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the size of the ISR were tested after the append' },
+          { answer: 2, ifOnly: 'the leader checked the size of the ISR only after the append' },
         ],
       },
     },
@@ -53,41 +65,46 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'recover',
-        text: 'Broker 2 catches up and is in the ISR again. For the refused request this is all it takes.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 catches up and rejoins the ISR. The producer can now retry the rejected write.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'retry',
-        text: 'The retry passes the test. “b” is appended, the request captures the ISR {1, 2}, and it waits until both logs reach 2.',
+        name: 'The producer retries “b”',
+        text: 'The producer retries, and this time the leader appends “b”. The request captures the current ISR, {1, 2}, and waits until both brokers have the record.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'answer',
-        text: 'Broker 2 has “b”, so the request is answered with offset 1. A refusal before the append is easily repaired.',
+        name: '“b” is acknowledged',
+        text: 'Broker 2 fetches “b”, and the leader acknowledges it at offset 1. It is always safe to retry a write that was rejected before the append.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
       beat: {
         label: 'wait',
-        text: '“c” is in the log of broker 1, and its producer waits. This is the window in which the second error can happen.',
+        name: '“c” waits for broker 2',
+        text: 'The leader appends “c”, and the request waits for broker 2. The second kind of failure can happen during this wait.',
       },
     },
     {
       command: { type: 'refreshIsr' },
       beat: {
         label: 'after',
-        text: 'The second way: a lag of 1 is over the cap, the ISR falls to {1}, and the waiting request fails. In the same step the high watermark moves to 3: consumers can read the very record whose producer was told of an error.',
+        name: 'Failed after the append',
+        text: 'Broker 2 leaves the ISR, and the waiting request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. In the same step, the high watermark advances to 3. The record becomes readable even though its producer received an error.',
       },
       question: {
-        ask: 'The refresh takes broker 2 out while “c” waits. What is the high watermark then?',
+        ask: 'A refresh removes broker 2 from the ISR while “c” is waiting. What is the high watermark afterwards?',
         about: { of: 'highWatermark' },
         choices: [
-          { answer: 2, ifOnly: 'a failed request took its record back out of the log' },
+          { answer: 2, ifOnly: 'the leader removed the record of a failed request from its log' },
           { answer: 3 },
         ],
       },
@@ -96,19 +113,21 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 2, max: 10 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “c” from offset 2. The error said that too few replicas had it; it did not say that it is gone.',
+        name: 'A consumer reads “c”',
+        text: 'A consumer reads “c” at offset 2. The error meant only that too few replicas had the record. The leader did not delete it.',
       },
       question: {
-        ask: 'A consumer reads from offset 2. What does it get?',
+        ask: 'A consumer reads from offset 2. Which records does it get?',
         about: { of: 'readValues' },
-        choices: [{ answer: [], ifOnly: 'the high watermark still stood at 2' }, { answer: ['c'] }],
+        choices: [{ answer: [], ifOnly: 'the high watermark were still 2' }, { answer: ['c'] }],
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'survives',
-        text: 'The round copies “c” like any other record. Its producer still holds an error in its hand.',
+        name: 'Broker 2 copies “c”',
+        text: 'Broker 2 replicates “c” like any other record. As far as the producer knows, the write failed.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -116,7 +135,8 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'twice',
-        text: 'The producer tries again, as it should, and “c” is stored twice. After such an error a retry is safe only if the leader can recognise it: see 6.8.',
+        name: 'The retry duplicates “c”',
+        text: 'The producer retries, and the log now contains “c” twice. After this kind of error, a retry is safe only if the leader can detect duplicates. Scenario 6.8 shows how.',
       },
     },
   ],

@@ -2,15 +2,23 @@ import { defineScenario } from '../../../lessons/scenario';
 
 /**
  * Based on the recorded runs acks-all-captured-set-outlives-removal and acks-all-younger-waiter-may-finish-first.
- * Rounds of some followers only: with whole rounds the removed follower fetches too.
+ * Some fetch rounds include only broker 2, because a full round would let the removed follower catch up.
  */
 export const scenario = defineScenario({
   id: 'captured-set',
   number: '6.4',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'The captured set',
+  title: 'acks=all waits for the ISR captured at append time',
   summary:
-    'A request with acks=all remembers the ISR of its append, and nobody gets out of it by leaving.',
+    'In MiniKafka, an acks=all request keeps waiting for a follower even after that follower has left the ISR.',
+  level: 'intermediate',
+  keywords: [
+    'captured set',
+    'AckWaiter',
+    'producer stuck',
+    'acknowledgement order',
+    'request timeout',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2, 3],
@@ -23,34 +31,41 @@ export const scenario = defineScenario({
   opensAt: 'readable',
   start: {
     label: 'start',
-    text: 'Three replicas, all in the ISR. acks=all does not wait for a number of copies: it waits for certain brokers, and this is about which.',
+    name: 'Three replicas are in sync',
+    text: 'All three replicas are in the ISR. A write with acks=all waits for specific brokers, not for a number of copies. This scenario shows which brokers those are in MiniKafka.',
   },
   steps: [
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
       beat: {
         label: 'capture',
-        text: 'Broker 1 appends “a” and captures the ISR {1, 2, 3}. The request is answered when all three have reached log end 1, no matter what the ISR is by then.',
+        name: 'The request captures the ISR',
+        text: 'The leader appends “a”, and the request captures the current ISR, {1, 2, 3}. The request waits until all three brokers have the record, even if the ISR changes in the meantime.',
       },
     },
     {
       command: { type: 'removeFromIsr', broker: 3 },
       beat: {
         label: 'remove',
-        text: 'Broker 3 leaves the ISR. The ISR has 2 members still, which is the minimum, so the request does not fail. It does not get easier either: broker 3 stays in its captured set.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'Broker 3 leaves the ISR, but the request keeps waiting for it. The two remaining members satisfy min.insync.replicas, so the request does not fail.',
       },
     },
     {
       command: { type: 'fetchFollowers', only: [2] },
       beat: {
         label: 'readable',
-        text: 'Broker 2 fetches, and the whole ISR {1, 2} has “a”: the high watermark moves to 1. The producer still waits, for broker 3. A record can be readable before its producer hears of it.',
+        name: '“a” is committed',
+        text: 'Broker 2 fetches “a”, and the high watermark advances to 1. Both ISR members have the record, so consumers can read it. The producer is still waiting for broker 3.',
       },
       question: {
-        ask: 'Only broker 2 fetches. What is the high watermark then?',
+        ask: 'Only broker 2 fetches. What is the high watermark afterwards?',
         about: { of: 'highWatermark' },
         choices: [
-          { answer: 0, ifOnly: 'the high watermark asked the captured set; it asks the ISR' },
+          {
+            answer: 0,
+            ifOnly: 'the high watermark depended on the captured set instead of the current ISR',
+          },
           { answer: 1 },
         ],
       },
@@ -59,24 +74,27 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a”. In Kafka the answer of acks=all comes from the high watermark, so there the producer would have heard by now.',
+        name: 'A consumer reads “a”',
+        text: 'A consumer reads “a” before the producer gets its acknowledgement. Kafka acknowledges acks=all writes when the high watermark passes them, so it would have responded by now.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'younger',
-        text: 'A second request captures the ISR of its own moment, which is {1, 2}. Two requests wait now, for different brokers.',
+        name: '“b” captures a smaller ISR',
+        text: 'The leader appends “b”, and this request captures the smaller ISR, {1, 2}. Two requests are now waiting for different sets of brokers.',
       },
     },
     {
       command: { type: 'fetchFollowers', only: [2] },
       beat: {
         label: 'overtakes',
-        text: '“b” is answered, and the older “a” is not: broker 3 belongs to its set and has nothing. Requests need not end in the order in which they were sent.',
+        name: '“b” is acknowledged first',
+        text: 'The leader acknowledges “b” while the earlier write of “a” is still waiting. Only the earlier request needs broker 3, which has not fetched anything. In MiniKafka, requests can complete out of order.',
       },
       question: {
-        ask: 'Only broker 2 fetches again. What will the status of the request for “b” be?',
+        ask: 'Again, only broker 2 fetches. What is the status of the request for “b” afterwards?',
         about: { of: 'request', sentAt: 'younger' },
         choices: [
           { answer: 'acknowledged' },
@@ -91,20 +109,22 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_000 },
       beat: {
         label: 'no time-out',
-        text: 'Ten seconds pass and nothing happens. MiniKafka has no time-out for a request. Kafka ends one that waits too long with REQUEST_TIMED_OUT.',
+        name: 'The request never times out',
+        text: 'Ten seconds pass, and the first request is still waiting. MiniKafka has no request timeout. Kafka would eventually fail the request with REQUEST_TIMED_OUT.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'complete',
-        text: 'A whole round visits broker 3 as well. The last captured broker has “a”, and the oldest request is answered at last.',
+        name: '“a” is acknowledged',
+        text: 'Broker 3 finally fetches, and the leader acknowledges “a”. Every broker in the captured set now has the record.',
       },
       question: {
-        ask: 'Now every follower fetches. What is the ISR after the round?',
+        ask: 'Now every follower fetches. Which brokers are in the ISR afterwards?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1, 2], ifOnly: 'a removal lasted longer than until the next refresh' },
+          { answer: [1, 2], ifOnly: 'a manual removal still applied after the next ISR refresh' },
           { answer: [1, 2, 3] },
         ],
       },

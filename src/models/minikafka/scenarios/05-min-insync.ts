@@ -5,8 +5,18 @@ export const scenario = defineScenario({
   id: 'min-insync',
   number: '6.5',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'What min.insync covers',
-  summary: 'min.insync.replicas is a condition of acks=all and of nothing else.',
+  title: 'min.insync.replicas applies only to acks=all',
+  summary:
+    'With one in-sync replica left, MiniKafka rejects acks=all but still accepts writes with acks=1 and acks=0.',
+  level: 'beginner',
+  keywords: [
+    'under min ISR',
+    'under-replicated',
+    'single copy',
+    'durability',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2, 3],
@@ -19,7 +29,8 @@ export const scenario = defineScenario({
   opensAt: 'refused',
   start: {
     label: 'start',
-    text: 'Three replicas and a minimum of 2. The setting sounds like a property of the partition; see which requests it looks at.',
+    name: 'min.insync.replicas is 2',
+    text: 'The partition has three replicas, and min.insync.replicas is 2. You might expect that setting to protect every write. Watch which requests it actually affects.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -27,22 +38,24 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'one copy',
-        text: 'Both followers lag by 1, over the cap of 0, and the ISR shrinks to broker 1. That is below the minimum, and nobody is told.',
+        name: 'The ISR shrinks to broker 1',
+        text: 'Both followers fall behind, and the ISR shrinks to broker 1. The ISR is now smaller than min.insync.replicas, but nothing notifies the producers.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
       beat: {
         label: 'acks=1',
-        text: 'acks=1 is accepted and answered as on any good day. With the leader alone in the ISR, “b” is even readable at once, from a single copy. Kafka 4 would hold the high watermark while the ISR is below the minimum.',
+        name: 'acks=1 is accepted',
+        text: 'The leader accepts and acknowledges an acks=1 write as usual. In MiniKafka, “b” is immediately readable with only one copy. Kafka 4 does not advance the high watermark while the ISR is below min.insync.replicas.',
       },
       question: {
-        ask: 'The ISR is {1} and the minimum is 2. “b” is sent with acks=1. What is the answer?',
+        ask: 'The ISR is {1}, and min.insync.replicas is 2. What happens when the producer sends “b” with acks=1?',
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'it asked for acks=all' },
-          { answer: 'waiting', ifOnly: 'it asked for acks=all and the ISR had 2 members' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the request used acks=all' },
+          { answer: 'waiting', ifOnly: 'the request used acks=all and the ISR had two members' },
         ],
       },
     },
@@ -50,21 +63,23 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: '0', values: ['c'] },
       beat: {
         label: 'acks=0',
-        text: 'acks=0 is appended as well, and the producer asks for no answer at all. Someone who only watches the rate of requests sees nothing wrong here.',
+        name: 'acks=0 is accepted',
+        text: 'The leader also appends an acks=0 write, which gets no response. If you monitored only the request rate, the partition would look healthy.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['d'] },
       beat: {
         label: 'refused',
-        text: 'Only acks=all is held to the minimum. Its error says more than that one request failed: at this moment the promise that it asks for cannot be kept at all.',
+        name: 'acks=all is rejected',
+        text: 'The leader rejects an acks=all write with NOT_ENOUGH_REPLICAS. Only acks=all is checked against min.insync.replicas. Every new acks=all write will fail until the ISR grows.',
       },
       question: {
-        ask: 'Now “d” is sent with acks=all. Where does the log of broker 1 end then?',
+        ask: 'Now the producer sends “d” with acks=all. What is broker 1’s log end offset afterwards?',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 3 },
-          { answer: 4, ifOnly: 'the request had been refused after its append' },
+          { answer: 4, ifOnly: 'the leader had rejected the request after appending the record' },
         ],
       },
     },
@@ -72,27 +87,30 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: '1', values: ['e'] },
       beat: {
         label: 'goes on',
-        text: 'The next request with acks=1 is accepted again. The log grows while every careful producer is turned away.',
+        name: 'acks=1 still works',
+        text: 'The leader accepts the next acks=1 write. The log keeps growing, while producers that ask for durability get errors.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'A consumer reads four records. One disk holds them all.',
+        name: 'Four records, one copy',
+        text: 'A consumer reads four records that exist only on broker 1.',
       },
       question: {
-        ask: 'A consumer reads from offset 0. What does it get?',
+        ask: 'A consumer reads from offset 0. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
           {
             answer: [],
-            ifOnly: 'the high watermark stood still while the ISR is below the minimum',
+            ifOnly:
+              'the high watermark could not advance while the ISR was below min.insync.replicas',
           },
           { answer: ['a', 'b', 'c', 'e'] },
           {
             answer: ['a', 'b', 'c', 'd', 'e'],
-            ifOnly: '“d” had been written before it was refused',
+            ifOnly: 'the leader had appended “d” before rejecting it',
           },
         ],
       },
@@ -101,21 +119,24 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'recover',
-        text: 'One round brings both followers to log end 4 and back into the ISR.',
+        name: 'Both followers rejoin',
+        text: 'Both followers fetch all four records and rejoin the ISR.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['d'] },
       beat: {
         label: 'again',
-        text: 'The same request as before is now accepted. It waits for the three brokers of the ISR, not for 2: the minimum is a floor, not a target.',
+        name: 'The retry is accepted',
+        text: 'The producer retries the acks=all write, and the leader accepts it. The request waits for all three ISR members. min.insync.replicas is only a lower bound on the size of the ISR.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'answer',
-        text: 'Both followers have “d”, and the producer gets its offset 4.',
+        name: '“d” is acknowledged',
+        text: 'Both followers fetch “d”, and the leader acknowledges it at offset 4.',
       },
     },
   ],

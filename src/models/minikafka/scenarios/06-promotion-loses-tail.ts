@@ -5,8 +5,11 @@ export const scenario = defineScenario({
   id: 'promotion-loses-tail',
   number: '6.6',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Promotion cuts a tail',
-  summary: 'A record acknowledged by the leader alone is lost when another broker takes over.',
+  title: 'An acks=1 record is lost when the leader changes',
+  summary:
+    'A record that only the leader stored is acknowledged, then lost when another broker is promoted.',
+  level: 'beginner',
+  keywords: ['data loss', 'failover', 'log truncation', 'promotion', 'offset reuse'],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2],
@@ -19,44 +22,49 @@ export const scenario = defineScenario({
   opensAt: 'promote',
   start: {
     label: 'start',
-    text: 'Two replicas and a generous cap: broker 2 stays in the ISR even while it lags. Compare the fates of two records, one sent with acks=all and one with acks=1.',
+    name: 'Two replicas are in sync',
+    text: 'This scenario follows one acks=all record and one acks=1 record through a leader change. The lag limit is high, so broker 2 stays in the ISR even when it is behind.',
   },
   steps: [
     {
       command: { type: 'produce', acks: 'all', values: ['safe'] },
       beat: {
         label: 'safe',
-        text: '“safe” asks for every in-sync replica and waits for broker 2, although the minimum is only 1.',
+        name: '“safe” waits for broker 2',
+        text: 'The producer sends “safe” with acks=all, and the request waits for broker 2. The request needs every in-sync replica, even though min.insync.replicas is only 1.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'answer',
-        text: 'Both have it: the producer hears of offset 0, and the high watermark is 1.',
+        name: '“safe” is acknowledged',
+        text: 'Broker 2 fetches “safe”, and the leader acknowledges it at offset 0. The high watermark advances to 1.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['paid'] },
       beat: {
         label: 'paid',
-        text: '“paid” is answered as soon as the leader has it. Its producer holds the same kind of answer, but the record stands above the high watermark, on one broker.',
+        name: '“paid” is acknowledged',
+        text: 'The leader acknowledges “paid” right after appending it, because this write uses acks=1. The response looks the same to the producer, but the record is uncommitted and exists on only one broker.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'Consumers see “safe” only. An answer with acks=1 says nothing about what can be read.',
+        name: 'Only “safe” is readable',
+        text: 'A consumer can read “safe” but not “paid”. An acks=1 acknowledgement does not mean that the record is committed.',
       },
       question: {
-        ask: 'Both records were acknowledged. What can a consumer read?',
+        ask: 'Both records have been acknowledged. Which of them can a consumer read?',
         about: { of: 'readValues' },
         choices: [
           { answer: ['safe'] },
           {
             answer: ['safe', 'paid'],
-            ifOnly: 'broker 2 had fetched “paid”, or was out of the ISR',
+            ifOnly: 'broker 2 had fetched “paid” or had left the ISR',
           },
         ],
       },
@@ -65,15 +73,16 @@ export const scenario = defineScenario({
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 takes over with what it has. “paid” is in no leader’s log any more: the ledger marks it as lost and will not forget. Nobody sends the producer a second message.',
+        name: 'Broker 2 becomes the leader',
+        text: 'Broker 2 becomes the leader without “paid”, so that record is lost. The producer already has its acknowledgement and is never notified of the loss.',
       },
       question: {
-        ask: 'Broker 2 becomes leader. Where does the log of broker 1 end then?',
+        ask: 'Broker 2 is about to be promoted. What is broker 1’s log end offset right after the promotion?',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           {
             answer: 1,
-            ifOnly: 'a promotion cut the followers, too; it touches the new leader only',
+            ifOnly: 'a promotion also truncated the followers’ logs',
           },
           { answer: 2 },
         ],
@@ -83,23 +92,25 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'gone',
-        text: 'A consumer reads from the new leader and finds “safe”. Old leader 1 still keeps “paid” on its disk, where nobody looks.',
+        name: 'Consumers never see “paid”',
+        text: 'A consumer reads from the new leader and gets only “safe”. Broker 1 still has “paid” on disk, but consumers read only from the leader.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'cut',
-        text: 'Broker 1 is longer than its leader, so it is cut to the high watermark before it fetches, and the last copy of “paid” is gone. Kafka finds the same cut by comparing leader epochs instead of lengths.',
+        name: 'Broker 1 truncates “paid”',
+        text: 'Broker 1 truncates its log to the high watermark, deleting the last copy of “paid”. MiniKafka does this when a follower’s log is longer than the leader’s. Kafka finds the same offset by comparing leader epochs.',
       },
       question: {
-        ask: 'Broker 1 fetches from its new leader. Where does its log end then?',
+        ask: 'Broker 1 fetches from the new leader. What is broker 1’s log end offset afterwards?',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'it were not longer than its leader: a log of equal length is never cut',
+            ifOnly: 'its log were no longer than the leader’s',
           },
         ],
       },
@@ -108,7 +119,8 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['next'] },
       beat: {
         label: 'reuse',
-        text: 'Offset 1 is given away a second time. Whoever noted that offset 1 is “paid” now points at something else.',
+        name: 'Offset 1 is reused',
+        text: 'The new leader assigns offset 1 to a different record. An application that saved offset 1 as the position of “paid” now points to “next”.',
       },
     },
   ],

@@ -5,8 +5,17 @@ export const scenario = defineScenario({
   id: 'fence-a-stale-leader',
   number: '6.7',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Fence a stale leader',
-  summary: 'Requests that carry another leader epoch, older or newer, are turned away at the door.',
+  title: 'Fencing requests with the wrong leader epoch',
+  summary: 'MiniKafka rejects a write whose leader epoch is older or newer than the current one.',
+  level: 'beginner',
+  keywords: [
+    'stale leader',
+    'zombie leader',
+    'split brain',
+    'FENCED_LEADER_EPOCH',
+    'FencedLeaderEpochException',
+    'UNKNOWN_LEADER_EPOCH',
+  ],
   modelId: 'minikafka',
   internals: ['savedState'],
   config: {
@@ -20,7 +29,8 @@ export const scenario = defineScenario({
   opensAt: 'late',
   start: {
     label: 'start',
-    text: 'Broker 1 leads in epoch 0. A client that believes so may keep believing it for a long time after it has become wrong.',
+    name: 'Broker 1 leads in epoch 0',
+    text: 'Broker 1 is the leader in epoch 0. After a leader change, a client may keep using the old epoch for a long time.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -28,39 +38,46 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'level',
-        text: 'All three replicas hold “a”, and the high watermark is 1.',
+        name: '“a” is committed',
+        text: 'All three replicas have “a”, and the high watermark is 1.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'], leaderEpoch: 0 },
       beat: {
         label: 'tail',
-        text: 'A client sends “b” for epoch 0, and that is the current epoch: accepted. Broker 1 now has a tail that nobody else has.',
+        name: 'Epoch 0 is accepted',
+        text: 'The leader accepts “b”, because the request carries the current epoch, 0. No follower has fetched this record yet.',
       },
     },
     {
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 leads in epoch 1, and the new epoch is saved, so that a restart keeps it. Broker 1 was not asked and need not have stopped.',
+        name: 'Broker 2 leads in epoch 1',
+        text: 'Broker 2 becomes the leader in epoch 1. The new epoch is saved, so it survives a restart. The promotion does not need broker 1 to agree or to stop.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['late'], leaderEpoch: 0 },
       beat: {
         label: 'late',
-        text: 'The same client sends again for epoch 0. The epochs differ, and the request is rejected before producer, ISR or log are looked at.',
+        name: 'An older epoch is rejected',
+        text: 'The leader rejects a write that still carries epoch 0 with FENCED_LEADER_EPOCH. The leader checks the epoch first, before the producer’s state, the ISR or the log.',
       },
       question: {
-        ask: '“late” is sent with acks=1 for leader epoch 0. What is the answer?',
+        ask: 'The client sends “late” with acks=1 and leader epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
           {
             answer: 'acknowledged',
-            ifOnly: 'the request carried no epoch: then nothing is compared',
+            ifOnly: 'the request carried no epoch',
           },
           { answer: 'FENCED_LEADER_EPOCH' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'it carried epoch 1 and asked for acks=all' },
+          {
+            answer: 'NOT_ENOUGH_REPLICAS',
+            ifOnly: 'the request carried epoch 1 and used acks=all',
+          },
         ],
       },
     },
@@ -68,13 +85,14 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: '1', values: ['early'], leaderEpoch: 2 },
       beat: {
         label: 'early',
-        text: 'An epoch from the future is rejected with the same error: MiniKafka asks for equality. In Kafka a write carries no leader epoch, and such a fetch gets UNKNOWN_LEADER_EPOCH.',
+        name: 'A newer epoch is rejected',
+        text: 'The leader also rejects epoch 2, because MiniKafka requires an exact match. In Kafka, produce requests carry no leader epoch, and a fetch with a newer epoch gets UNKNOWN_LEADER_EPOCH.',
       },
       question: {
-        ask: 'And a request for leader epoch 2, which does not exist yet?',
+        ask: 'What happens to a request with leader epoch 2, which does not exist yet?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'only older epochs were turned away' },
+          { answer: 'acknowledged', ifOnly: 'the leader rejected only older epochs' },
           { answer: 'FENCED_LEADER_EPOCH' },
         ],
       },
@@ -83,28 +101,31 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'cut',
-        text: 'Broker 1 follows now. It is longer than its leader, so its tail above the high watermark is cut, and it is in the ISR again. “b” is lost: it was acknowledged by a leader that had it alone.',
+        name: 'Broker 1 truncates “b”',
+        text: 'Broker 1, now a follower, truncates its log to the high watermark and rejoins the ISR. The old leader had acknowledged “b” without replicating it, so that record is lost.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'], leaderEpoch: 1 },
       beat: {
         label: 'current',
-        text: 'A client that has learned of epoch 1 is accepted. Each record keeps the epoch of the leader that wrote it: “a” has 0, “c” has 1.',
+        name: 'Epoch 1 is accepted',
+        text: 'The leader accepts a write that carries the current epoch, 1. Each record stores the epoch in which it was written: epoch 0 for “a” and epoch 1 for “c”.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['d'] },
       beat: {
         label: 'no epoch',
-        text: 'A request without an epoch is not compared with anything. Fencing protects only those commands that carry the generation they believe in.',
+        name: 'No epoch, no check',
+        text: 'The leader accepts a write that carries no epoch. There is nothing to compare, so fencing cannot protect such a request.',
       },
       question: {
-        ask: '“d” is sent without any leader epoch. What is the answer?',
+        ask: 'The client sends “d” without a leader epoch. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'a missing epoch counted as epoch 0' },
+          { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'a missing epoch were treated as epoch 0' },
         ],
       },
     },
@@ -112,7 +133,8 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'settled',
-        text: 'Both followers have “c” and “d”, and the waiting request is answered. All three logs are the same again.',
+        name: 'All three logs match',
+        text: 'Both followers fetch “c” and “d”, and the leader acknowledges the waiting write. All three logs are identical again.',
       },
     },
   ],

@@ -8,9 +8,21 @@ export const scenario = defineScenario({
   id: 'idempotent-retry',
   number: '6.8',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Idempotent retry',
+  title: 'Idempotent retries in MiniKafka',
   summary:
-    'A sequence number makes the retry after an unknown outcome harmless, and tells what it does not tell.',
+    'Sequence numbers let the leader detect a retry, reject a gap and avoid duplicates. A newer producer epoch fences the old one.',
+  level: 'intermediate',
+  keywords: [
+    'idempotence',
+    'duplicates',
+    'exactly once',
+    'zombie producer',
+    'OUT_OF_ORDER_SEQUENCE',
+    'OutOfOrderSequenceException',
+    'PRODUCER_FENCED',
+    'ProducerFencedException',
+    'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  ],
   modelId: 'minikafka',
   internals: ['producerState'],
   config: {
@@ -24,14 +36,16 @@ export const scenario = defineScenario({
   opensAt: 'retry',
   start: {
     label: 'start',
-    text: 'In 6.3 a plain retry stored a record twice. Here the producer numbers its records, so that the leader can recognise a repeat.',
+    name: 'An idempotent producer',
+    text: 'An idempotent producer numbers its records so that the leader can detect retries. In scenario 6.3, a retry without sequence numbers wrote the same record twice.',
   },
   steps: [
     {
       command: { type: 'openProducer', name: 'shop' },
       beat: {
         label: 'open',
-        text: 'The producer “shop” gets id 1 and producer epoch 0. Every batch it sends carries id, producer epoch and the sequence of its first record.',
+        name: 'The producer gets an ID',
+        text: 'The producer “shop” gets producer ID 1 and producer epoch 0. Every batch carries both values, along with the sequence number of its first record.',
       },
     },
     {
@@ -43,14 +57,16 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'send',
-        text: '“a” has sequence 0. The leader appends it and waits for broker 2.',
+        name: '“a” is sent with sequence 0',
+        text: 'The leader appends “a” with sequence 0 and waits for broker 2.',
       },
     },
     {
       command: { type: 'removeFromIsr', broker: 2 },
       beat: {
         label: 'fail',
-        text: 'The ISR falls below the minimum, and the request fails after its append. Was it written? The producer cannot know, and tries again.',
+        name: 'The write fails after append',
+        text: 'Broker 2 leaves the ISR, and the request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. The producer cannot tell whether the record will survive, so it retries.',
       },
     },
     {
@@ -62,20 +78,21 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'retry',
-        text: 'Sequence 0 again is the latest batch again: the stored offset is the answer, and nothing is appended. It is given without asking the ISR, so success here does not say that “a” has a second copy.',
+        name: 'The retry is deduplicated',
+        text: 'The leader recognizes the retry and returns the original offset without appending anything. MiniKafka skips the ISR check for duplicates, so this acknowledgement does not mean that “a” has a second copy.',
       },
       question: {
-        ask: 'The same batch is sent again with acks=all, while the ISR is {1}. What is the answer?',
+        ask: 'The producer resends the same batch with acks=all while the ISR is {1}. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'it were a new batch: repeats are recognised before the ISR is counted',
+            ifOnly: 'the request contained a new batch',
           },
           {
             answer: 'OUT_OF_ORDER_SEQUENCE',
-            ifOnly: 'its sequence were neither the last nor the next',
+            ifOnly: 'its sequence number were neither the last one nor the next one',
           },
         ],
       },
@@ -89,12 +106,17 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'refused',
-        text: 'A new batch is held to the minimum as always. The refusal uses up no sequence number: 1 is still the next.',
+        name: 'A new batch is rejected',
+        text: 'The leader rejects the new record “b” with NOT_ENOUGH_REPLICAS. A rejected batch does not use up a sequence number, so the leader still expects sequence 1.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
-      beat: { label: 'recover', text: 'Broker 2 fetches “a”, once, and is in the ISR again.' },
+      beat: {
+        label: 'recover',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 fetches the single copy of “a” and rejoins the ISR.',
+      },
     },
     {
       command: {
@@ -103,11 +125,19 @@ export const scenario = defineScenario({
         values: ['b'],
         producer: { producerId: 1, producerEpoch: 0, sequence: 1 },
       },
-      beat: { label: 'next', text: 'Now “b” with sequence 1 is appended and waits for broker 2.' },
+      beat: {
+        label: 'next',
+        name: 'The producer retries “b”',
+        text: 'The leader now appends “b” with sequence 1 and waits for broker 2.',
+      },
     },
     {
       command: { type: 'fetchFollowers' },
-      beat: { label: 'answer', text: 'Both logs hold “a” and “b”, each once, after two retries.' },
+      beat: {
+        label: 'answer',
+        name: 'No duplicates',
+        text: 'Both logs contain “a” and “b” exactly once, despite two retries.',
+      },
     },
     {
       command: {
@@ -118,15 +148,16 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'gap',
-        text: 'Sequence 3 comes, and 2 is missing. The leader refuses: a gap means that something was lost on the way.',
+        name: 'A sequence gap is rejected',
+        text: 'The leader rejects sequence 3 with OUT_OF_ORDER_SEQUENCE, because it expects sequence 2. A gap means that an earlier batch never arrived.',
       },
       question: {
-        ask: 'The last sequence was 1. “d” comes with sequence 3. What is the answer?',
+        ask: 'The last sequence number was 1. What happens when “d” arrives with sequence 3?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'waiting', ifOnly: 'sequences only had to rise' },
+          { answer: 'waiting', ifOnly: 'sequence numbers only had to increase' },
           { answer: 'OUT_OF_ORDER_SEQUENCE' },
-          { answer: 'PRODUCER_FENCED', ifOnly: 'a newer producer epoch had been announced' },
+          { answer: 'PRODUCER_FENCED', ifOnly: 'a newer producer epoch had been issued' },
         ],
       },
     },
@@ -134,7 +165,8 @@ export const scenario = defineScenario({
       command: { type: 'openProducer', name: 'shop' },
       beat: {
         label: 'reopen',
-        text: '“shop” is opened a second time, perhaps by its own replacement. It keeps id 1 and gets producer epoch 1, and that shuts out epoch 0.',
+        name: 'A second producer starts',
+        text: 'A second instance of “shop” starts and gets producer epoch 1. It keeps producer ID 1, so the first instance is now fenced.',
       },
     },
     {
@@ -146,15 +178,19 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'fenced',
-        text: 'The first “shop” is still alive and sends the right sequence, in vain. It is the same idea as the leader epoch, one level up.',
+        name: 'The old producer is fenced',
+        text: 'The leader rejects a write from the first instance with PRODUCER_FENCED. The sequence number is correct, but the producer epoch is stale. Producer epochs fence old producers just as leader epochs fence old leaders.',
       },
       question: {
-        ask: 'The first “shop” sends “c” with sequence 2, in producer epoch 0. What is the answer?',
+        ask: 'The first instance sends “c” with sequence 2 and producer epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'waiting', ifOnly: 'producer epoch 1 had not been announced' },
+          { answer: 'waiting', ifOnly: 'producer epoch 1 had not been issued' },
           { answer: 'PRODUCER_FENCED' },
-          { answer: 'OUT_OF_ORDER_SEQUENCE', ifOnly: 'the sequence were checked before the epoch' },
+          {
+            answer: 'OUT_OF_ORDER_SEQUENCE',
+            ifOnly: 'the sequence number were wrong and were checked before the epoch',
+          },
         ],
       },
     },

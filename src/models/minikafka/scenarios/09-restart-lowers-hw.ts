@@ -5,9 +5,17 @@ export const scenario = defineScenario({
   id: 'restart-lowers-hw',
   number: '6.9',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'A restart lowers the HW',
+  title: 'A restart moves MiniKafka’s high watermark back',
   summary:
-    'The high watermark is not stored; after a restart it starts from the shortest log of all.',
+    'MiniKafka does not save the high watermark. After a restart, committed records can be temporarily unreadable.',
+  level: 'intermediate',
+  keywords: [
+    'high watermark regression',
+    'checkpoint',
+    'empty read',
+    'records disappear',
+    'non-monotonic reads',
+  ],
   modelId: 'minikafka',
   internals: ['savedState'],
   config: {
@@ -21,7 +29,8 @@ export const scenario = defineScenario({
   opensAt: 'restart',
   start: {
     label: 'start',
-    text: 'While the cluster runs, its high watermark only rises. A restart ends that: watch what is computed anew, and from what.',
+    name: 'Two empty replicas',
+    text: 'MiniKafka’s high watermark never decreases while the cluster is running. A restart is different, because MiniKafka has to recompute the high watermark from the logs.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -30,25 +39,31 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'shrink',
-        text: 'Broker 2 lags by 2 and leaves the ISR. The leader alone commits both records, and the high watermark is 2.',
+        name: 'The leader commits alone',
+        text: 'Broker 2 falls two records behind and leaves the ISR. The leader commits both records on its own, and the high watermark advances to 2.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
-      beat: { label: 'read', text: 'A consumer reads “a” and “b” and may act on them.' },
+      beat: {
+        label: 'read',
+        name: 'A consumer reads both',
+        text: 'A consumer reads “a” and “b” and may already be acting on them.',
+      },
     },
     {
       command: { type: 'restartCluster', how: 'clean' },
       beat: {
         label: 'restart',
-        text: 'The logs are on disk, the high watermark is not. It is computed anew as the lowest log end of all replicas, even of those outside the ISR: broker 2 is empty, so it is 0. Kafka stores it in a checkpoint file.',
+        name: 'The high watermark drops',
+        text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log of any replica, even one outside the ISR. Kafka saves the high watermark in a checkpoint file.',
       },
       question: {
-        ask: 'The cluster stops and opens again. The log ends are 2 and 0. What is the high watermark?',
+        ask: 'The logs end at offsets 2 and 0. What is the high watermark after the cluster restarts?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 0 },
-          { answer: 2, ifOnly: 'it were stored, or computed from the ISR alone' },
+          { answer: 2, ifOnly: 'the high watermark were saved, or computed from the ISR only' },
         ],
       },
     },
@@ -56,14 +71,15 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'hidden',
-        text: 'The same consumer asks again and gets nothing. No record is lost; what was promised as readable is only hidden for a while.',
+        name: 'The records are hidden',
+        text: 'The same consumer reads again and gets nothing. Both records are still in the leader’s log, but they are no longer below the high watermark.',
       },
       question: {
-        ask: 'The consumer reads from offset 0 again. What does it get?',
+        ask: 'The consumer reads from offset 0 again. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
-          { answer: ['a', 'b'], ifOnly: 'reads went by the log end of the leader' },
+          { answer: ['a', 'b'], ifOnly: 'consumers could read up to the end of the leader’s log' },
         ],
       },
     },
@@ -71,30 +87,43 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'refresh',
-        text: 'A refresh finds broker 2 too far behind, the leader is alone, and the high watermark is 2 as before.',
+        name: 'The high watermark recovers',
+        text: 'An ISR refresh moves the high watermark back up to 2. Broker 2 is still too far behind to join, so only the leader’s log counts.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'visible',
-        text: 'The records are back. To the consumer it looked as if they had been gone in between.',
+        name: 'The records are visible',
+        text: 'The consumer can read both records again. From its point of view, they disappeared and then came back.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
-      beat: { label: 'level', text: 'Broker 2 catches up; both logs end at 2.' },
+      beat: {
+        label: 'level',
+        name: 'Broker 2 catches up',
+        text: 'Broker 2 catches up, and both logs end at offset 2.',
+      },
     },
     {
       command: { type: 'restartCluster', how: 'crash' },
       beat: {
         label: 'harmless',
-        text: 'Another restart, by a crash this time, changes nothing: the shortest log has all that was committed. The danger is a replica that lags at the moment of a restart. See 6.12 for what a promotion makes of it.',
+        name: 'A harmless restart',
+        text: 'The cluster crashes and restarts, but this time the high watermark stays at 2. A restart lowers the high watermark only if a replica is missing committed records. Scenario 6.12 shows how that can lose data.',
       },
       question: {
-        ask: 'The cluster crashes and opens again. Both log ends are 2. What is the high watermark?',
+        ask: 'Both logs now end at offset 2. What is the high watermark after a crash and restart?',
         about: { of: 'highWatermark' },
-        choices: [{ answer: 0, ifOnly: 'it were set to the start of the log' }, { answer: 2 }],
+        choices: [
+          {
+            answer: 0,
+            ifOnly: 'a restart always reset the high watermark to the start of the log',
+          },
+          { answer: 2 },
+        ],
       },
     },
   ],

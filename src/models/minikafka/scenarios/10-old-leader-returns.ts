@@ -5,9 +5,18 @@ export const scenario = defineScenario({
   id: 'old-leader-returns',
   number: '6.10',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'An old leader returns',
+  title: 'A former leader rejoins the ISR with a diverged log',
   summary:
-    'A longer old leader is let in by a bare refresh and vouches for records that it does not have.',
+    'MiniKafka compares only log lengths, so a former leader counts as a copy of a record that it does not have.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'log divergence',
+    'inconsistent reads',
+    'negative lag',
+    'acks=all',
+    'KIP-101',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2],
@@ -20,38 +29,49 @@ export const scenario = defineScenario({
   opensAt: 'answered',
   start: {
     label: 'start',
-    text: 'All three tests for the ISR compare lengths and times. None compares what is in the logs. Here is what that costs.',
+    name: 'Logs are never compared',
+    text: 'MiniKafka’s ISR conditions check offsets and times, but never the contents of a log. This scenario shows how that can lose an acknowledged record.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
     {
       command: { type: 'fetchFollowers' },
-      beat: { label: 'level', text: 'Both brokers hold “a”, and the high watermark is 1.' },
+      beat: {
+        label: 'level',
+        name: '“a” is committed',
+        text: 'Both brokers have “a”, and the high watermark is 1.',
+      },
     },
     {
       command: { type: 'produce', acks: '1', values: ['old'] },
-      beat: { label: 'tail', text: 'Broker 1 appends “old” at offset 1, and no one fetches it.' },
+      beat: {
+        label: 'tail',
+        name: 'Broker 1 appends “old”',
+        text: 'Broker 1 appends “old” at offset 1, and broker 2 does not fetch it.',
+      },
     },
     {
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 leads in epoch 1 from offset 1 on. Broker 1 keeps “old” at the same offset, from epoch 0, and is longer than its leader.',
+        name: 'Broker 2 becomes the leader',
+        text: 'Broker 2 becomes the leader in epoch 1, without “old”. Broker 1 still has that record at offset 1, so its log is longer than the new leader’s.',
       },
     },
     {
       command: { type: 'refreshIsr' },
       beat: {
         label: 'readmit',
-        text: 'A bare refresh, no fetch: the lag of broker 1 is −1, which is under any cap, its fetch time is recent, and its log reaches the high watermark. It is in the ISR with a tail that the leader does not have.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'A refresh adds broker 1 to the ISR without truncating its log. Its lag is −1, its fetch time is recent, and its log reaches the high watermark. Nothing detects the extra record.',
       },
       question: {
-        ask: 'Broker 1 has one record more than leader 2 and has not fetched since. What is the ISR after a refresh?',
+        ask: 'Broker 1 has one more record than the new leader and has not fetched from it. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
           {
             answer: [2],
-            ifOnly: 'the refresh compared leader epochs as well as lengths',
+            ifOnly: 'the refresh compared leader epochs as well as log lengths',
           },
           { answer: [1, 2] },
         ],
@@ -61,15 +81,16 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['new'] },
       beat: {
         label: 'answered',
-        text: '“new” goes to offset 1, and acks=all is answered in the same moment: both captured logs have reached 2. Broker 1 counts with “old”, a different record. Two invariants break here.',
+        name: '“new” is acknowledged early',
+        text: 'The leader acknowledges “new” with acks=all, although no follower has fetched it. Both logs end at offset 2, so MiniKafka mistakes broker 1’s “old” for a copy of “new”. This violates two invariants.',
       },
       question: {
-        ask: '“new” is sent with acks=all, and nobody has fetched it. What is the answer?',
+        ask: 'The producer sends “new” with acks=all, and no follower fetches. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
           {
             answer: 'waiting',
-            ifOnly: 'the leader asked what is at offset 1, not only how long a log is',
+            ifOnly: 'the leader checked which record broker 1 has at offset 1',
           },
           { answer: 'acknowledged' },
           { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the ISR were {2}' },
@@ -80,33 +101,40 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'unnoticed',
-        text: 'A whole round does not help. Both logs end at 2, so broker 1 asks for offset 2 and finds nothing new. Kafka sends the epoch of the last record along with the fetch, and the difference would be found here.',
+        name: 'The divergence is missed',
+        text: 'A fetch round does not detect that the logs have diverged. Broker 1 fetches from offset 2 and gets nothing. In Kafka, the fetch includes the last record’s epoch, which would reveal the divergence.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
-      beat: { label: 'read', text: 'Consumers read “a” and “new” from leader 2.' },
+      beat: {
+        label: 'read',
+        name: 'A consumer reads “new”',
+        text: 'A consumer reads “a” and “new” from broker 2.',
+      },
     },
     {
       command: { type: 'promote', broker: 1 },
       beat: {
         label: 'back',
-        text: 'Leadership goes back to broker 1, a member of the ISR, by the book. “new” was acknowledged with acks=all and has been read, and it is lost.',
+        name: '“new” is lost',
+        text: 'Broker 1 becomes the leader again, and “new” is lost. The promotion was allowed because broker 1 is in the ISR. Yet “new” had been acknowledged with acks=all and read by a consumer.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'other',
-        text: 'Offset 1 was “new” and is now “old”. Two consumers at the same committed offset have seen different records.',
+        name: 'A consumer reads “old”',
+        text: 'A consumer now reads “old” at offset 1, where it read “new” before. The same committed offset has returned two different records.',
       },
       question: {
-        ask: 'A consumer reads from offset 0 of leader 1. What does it get?',
+        ask: 'A consumer reads from offset 0 on broker 1. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
-          { answer: ['a', 'new'], ifOnly: 'broker 1 had copied what leader 2 had at offset 1' },
+          { answer: ['a', 'new'], ifOnly: 'broker 1 had copied broker 2’s record at offset 1' },
           { answer: ['a', 'old'] },
-          { answer: ['a'], ifOnly: 'the high watermark had gone back to 1' },
+          { answer: ['a'], ifOnly: 'the high watermark had dropped to 1' },
         ],
       },
     },

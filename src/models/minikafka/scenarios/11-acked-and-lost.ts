@@ -1,13 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 
-/** The recorded run acks-all-answered-record-lost-by-clean-promotion: whole rounds and MiniKafka’s own calls only. */
+/**
+ * Based on the recorded run acks-all-answered-record-lost-by-clean-promotion. It uses only full fetch rounds and
+ * MiniKafka's own API.
+ */
 export const scenario = defineScenario({
   id: 'acked-and-lost',
   number: '6.11',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Acknowledged and lost',
+  title: 'MiniKafka loses a record acknowledged with acks=all',
   summary:
-    'A record is acknowledged with acks=all above the high watermark, and a clean promotion loses it.',
+    'An acks=all write is acknowledged before it is committed, and promoting an in-sync replica then loses it.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'captured set',
+    'clean election',
+    'log truncation',
+    'replica_fetch_max_bytes',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2, 3],
@@ -20,7 +31,8 @@ export const scenario = defineScenario({
   opensAt: 'answered',
   start: {
     label: 'start',
-    text: 'Two things are set for this run: a byte budget of 1, so that a round moves one batch for each follower, and a cap of 5. Nobody does anything forbidden here, and a record acknowledged with acks=all is lost.',
+    name: 'One batch per fetch',
+    text: 'MiniKafka can lose an acks=all record through ordinary operations alone. In this run, each fetch returns only one batch, and a follower may lag by five records.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -28,14 +40,16 @@ export const scenario = defineScenario({
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 takes over with an empty log. Broker 1 keeps “a” at offset 0, which was acknowledged with acks=1 and is lost now.',
+        name: 'Broker 2 becomes the leader',
+        text: 'Broker 2 becomes the leader with an empty log. Only broker 1 has “a”, so that acks=1 record is lost.',
       },
     },
     {
       command: { type: 'refreshIsr' },
       beat: {
         label: 'readmit',
-        text: 'All three are in the ISR again, broker 1 with one record more than its leader. A negative lag is under any cap.',
+        name: 'Both followers join the ISR',
+        text: 'A refresh brings both followers back into the ISR. Broker 1 has one more record than the leader, and a negative lag is always within the limit.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
@@ -44,32 +58,36 @@ export const scenario = defineScenario({
       command: { type: 'rejoin', broker: 3 },
       beat: {
         label: 'rejoin',
-        text: 'Broker 3 rejoins and is out of the ISR until the next refresh. The ISR is {1, 2}, just enough for acks=all.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'The rejoin command removes broker 3 from the ISR until the next refresh. The ISR is now {1, 2}, which is just enough for acks=all.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['z'] },
       beat: {
         label: 'capture',
-        text: '“z” captures {1, 2} and waits for both to reach log end 3. The append has moved the high watermark to 1, over offset 0, where broker 1 holds “a” and the others hold or will get “b”: two invariants break on the way.',
+        name: '“z” waits for broker 1',
+        text: 'The leader appends “z” with acks=all, and the request captures the ISR {1, 2}. The high watermark advances past offset 0, where broker 1 has “a” and the leader has “b”. This violates two invariants.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'round one',
-        text: 'One batch each: broker 1 stands at 2, broker 3 at 1. Broker 3 is near enough and covers the high watermark of 1, so it is back in the ISR, but “z” does not wait for it: it was not captured.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Each follower fetches one batch, and broker 3 rejoins the ISR. Its log now reaches the high watermark. The request for “z” does not wait for broker 3, which is not in the captured set.',
       },
       question: {
-        ask: 'Each follower fetches one batch. What is the ISR after the round?',
+        ask: 'Each follower fetches one batch. Which brokers are in the ISR afterwards?',
         about: { of: 'isr' },
         choices: [
           {
             answer: [1, 2],
-            ifOnly: 'broker 3 did not reach the high watermark, or lagged by more than 5',
+            ifOnly:
+              'broker 3 were still below the high watermark, or more than five records behind',
           },
           { answer: [1, 2, 3] },
-          { answer: [2], ifOnly: 'the cap were 0: both followers still lag' },
+          { answer: [2], ifOnly: 'the lag limit were 0' },
         ],
       },
     },
@@ -77,16 +95,17 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'answered',
-        text: 'Broker 1 reaches 3, so both captured brokers have “z”, and its producer is told success. Broker 3 stands at 2 and holds the high watermark there: the answer came while the record is not committed.',
+        name: 'Acknowledged but uncommitted',
+        text: 'The leader acknowledges “z” before the record is committed. Both captured brokers have “z”. Broker 3 does not, so the high watermark stops at 2.',
       },
       question: {
-        ask: 'One batch more for each. “z” stands at offset 2. What is the high watermark after the round?',
+        ask: '“z” is at offset 2, and each follower fetches one more batch. What is the high watermark afterwards?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'the round left broker 3 out of the ISR, or brought it two batches',
+            ifOnly: 'broker 3 had left the ISR, or had fetched two batches',
           },
         ],
       },
@@ -95,16 +114,17 @@ export const scenario = defineScenario({
       command: { type: 'promote', broker: 3 },
       beat: {
         label: 'lost',
-        text: 'Broker 3 is in the ISR, so it may lead, and it does not have “z”. A member of the ISR took over in good order, and a record acknowledged with acks=all is lost.',
+        name: '“z” is lost',
+        text: 'Broker 3 becomes the leader without “z”, so an acknowledged acks=all record is lost. The promotion was allowed because broker 3 is in the ISR.',
       },
       question: {
-        ask: 'Broker 3 is in the ISR and is about to be promoted. What will become of “z”, which was acknowledged with acks=all?',
+        ask: 'Broker 3 is in the ISR and is about to be promoted. What happens to “z”, which was acknowledged with acks=all?',
         about: { of: 'request', sentAt: 'capture' },
         choices: [
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'only a broker with every acknowledged record could become leader',
+            ifOnly: 'only a broker with every acknowledged record could become the leader',
           },
         ],
       },
@@ -113,14 +133,16 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'cut',
-        text: 'Brokers 1 and 2 are longer than their leader and are cut to the high watermark 2. The last two copies of “z” go.',
+        name: 'The followers truncate “z”',
+        text: 'Brokers 1 and 2 truncate their logs to the high watermark, offset 2. Their logs were longer than the new leader’s. The last two copies of “z” are gone.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'Consumers read “b” and “c”. In Kafka acks=all is answered from the high watermark, so an acknowledged record is on every member that may lead.',
+        name: 'Consumers never see “z”',
+        text: 'A consumer reads “b” and “c”, but never “z”. Kafka acknowledges an acks=all write only after the high watermark passes it, so every ISR member has the record.',
       },
     },
   ],

@@ -2,14 +2,17 @@ import { defineScenario } from '../../../lessons/scenario';
 
 /**
  * Based on the recorded runs restart-then-promote-loses-acknowledged-records and
- * promote-discards-data-on-all-isr-replicas-after-restart. One round of broker 2 only.
+ * promote-discards-data-on-all-isr-replicas-after-restart. The first fetch round includes only broker 2.
  */
 export const scenario = defineScenario({
   id: 'restart-and-promote',
   number: '6.12',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Restart, then promote',
-  summary: 'A restart lowers the high watermark, and a promotion cuts the whole ISR down to it.',
+  title: 'A restart and a promotion lose committed data',
+  summary:
+    'A restart lowers MiniKafka’s high watermark, and the next leader truncates a committed record that the whole ISR had.',
+  level: 'advanced',
+  keywords: ['data loss', 'leader truncation', 'high watermark regression', 'acks=all', 'failover'],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2, 3],
@@ -22,47 +25,59 @@ export const scenario = defineScenario({
   opensAt: 'promote',
   start: {
     label: 'start',
-    text: 'In 6.9 a restart lowered the high watermark, and nothing was lost. Here a promotion follows it.',
+    name: 'Three replicas are in sync',
+    text: 'In MiniKafka, a restart followed by a promotion can lose committed records. Scenario 6.9 showed the restart alone, which lowered the high watermark but lost nothing.',
   },
   steps: [
     {
       command: { type: 'removeFromIsr', broker: 3 },
       beat: {
         label: 'outside',
-        text: 'Broker 3 is taken out of the ISR: a disk is slow, say. {1, 2} is enough for acks=all.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'Broker 3 is removed from the ISR, as if it had a slow disk. Brokers 1 and 2 are still enough for acks=all.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['paid'] },
-      beat: { label: 'send', text: '“paid” captures the ISR {1, 2} and waits for broker 2.' },
+      beat: {
+        label: 'send',
+        name: '“paid” waits for broker 2',
+        text: 'The leader appends “paid” with acks=all and waits for broker 2. The request captures the ISR {1, 2}.',
+      },
     },
     {
       command: { type: 'fetchFollowers', only: [2] },
       beat: {
         label: 'answer',
-        text: 'Broker 2 has it: the high watermark moves to 1, and the producer is told success. Two copies, as promised. Broker 3 lags by 1 and stays out.',
+        name: '“paid” is acknowledged',
+        text: 'Broker 2 fetches “paid”, and the leader acknowledges the write. The record has two copies, and the high watermark advances to 1. Broker 3 is still behind and stays out of the ISR.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “paid”. The record is committed in every sense of the word.',
+        name: 'A consumer reads “paid”',
+        text: 'A consumer reads “paid”, which is now both committed and acknowledged.',
       },
     },
     {
       command: { type: 'restartCluster', how: 'clean' },
       beat: {
         label: 'restart',
-        text: 'After the restart the high watermark is the lowest log end of all replicas. Broker 3, outside the ISR and empty, pulls it down to 0. The ISR is {1, 2}, and both still hold “paid”.',
+        name: 'The high watermark drops',
+        text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log, and broker 3’s log is empty. Both ISR members still have “paid”.',
       },
       question: {
-        ask: 'The cluster stops and opens again. The log ends are 1, 1 and 0. What is the ISR?',
+        ask: 'The three logs end at offsets 1, 1 and 0. Which brokers are in the ISR after the cluster restarts?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'a fresh set began with every replica, level or not' },
-          { answer: [1], ifOnly: 'the followers had to fetch before they count' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'a restart put every replica in the ISR, even one that is behind',
+          },
+          { answer: [1], ifOnly: 'followers had to fetch before they could join the ISR' },
         ],
       },
     },
@@ -70,14 +85,15 @@ export const scenario = defineScenario({
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'MiniKafka cuts a new leader to the high watermark before it leads, and that is 0: broker 2 throws “paid” away. In Kafka a new leader keeps its log and the followers align to it, the very opposite.',
+        name: 'The new leader truncates',
+        text: 'Broker 2 is promoted and truncates its own log to the high watermark, deleting “paid”. Kafka does the opposite: the new leader keeps its whole log, and the followers adjust theirs to match.',
       },
       question: {
-        ask: 'Broker 2 holds “paid” and is promoted, with the high watermark at 0. Where does its log end then?',
+        ask: 'Broker 2 has “paid” and is promoted while the high watermark is 0. What is its log end offset afterwards?',
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'a new leader kept its own log, as in Kafka' },
+          { answer: 1, ifOnly: 'a new leader kept its whole log, as it does in Kafka' },
         ],
       },
     },
@@ -85,23 +101,25 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'cut',
-        text: 'Broker 1 is longer than its leader now and is cut to 0 as well. Every member of the ISR had the record, and no broker has it any more.',
+        name: 'The last copy is deleted',
+        text: 'Broker 1 also truncates its log, which is now longer than the leader’s. Every ISR member had “paid”, and now no broker does.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'empty',
-        text: 'A consumer finds an empty log. acks=all, two copies, a clean stop, a promotion inside the ISR: each step is allowed, and together they lose a committed record.',
+        name: 'The log is empty',
+        text: 'A consumer now finds an empty log. The write used acks=all, the shutdown was clean, and the new leader came from the ISR. MiniKafka still lost a committed record.',
       },
       question: {
-        ask: 'A consumer reads from offset 0. What does it get?',
+        ask: 'A consumer reads from offset 0. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
           {
             answer: ['paid'],
-            ifOnly: 'a refresh had raised the high watermark before the promotion',
+            ifOnly: 'an ISR refresh had raised the high watermark before the promotion',
           },
         ],
       },

@@ -1,12 +1,21 @@
 import { defineScenario } from '../../../lessons/scenario';
 
-/** The recorded run fetch-error-leaves-a-half-done-round, without its step of the clock. */
+/** Based on the recorded run fetch-error-leaves-a-half-done-round, without the command that advances the clock. */
 export const scenario = defineScenario({
   id: 'half-done-round',
   number: '6.13',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'A half-done round',
-  summary: 'One follower that cannot store a batch ends the round for everyone after it.',
+  title: 'One follower’s fetch error blocks replication',
+  summary:
+    'A follower whose log ends in the middle of a batch aborts every MiniKafka fetch round, so later followers never catch up.',
+  level: 'advanced',
+  keywords: [
+    'replication stuck',
+    'under-replicated',
+    'INVALID_RECORD',
+    'batch boundary',
+    'log divergence',
+  ],
   modelId: 'minikafka',
   config: {
     brokers: [3, 1, 2, 4],
@@ -19,40 +28,48 @@ export const scenario = defineScenario({
   opensAt: 'half done',
   start: {
     label: 'start',
-    text: 'Four brokers. Broker 3 is listed first and so leads first. A round visits the followers by id, one after the other, and computes the ISR at its end.',
+    name: 'Broker 3 is the leader',
+    text: 'The partition has four replicas, and broker 3 is the first leader. In a fetch round, the followers fetch one at a time in order of broker ID. The round ends with an ISR refresh.',
   },
   steps: [
     {
       command: { type: 'produce', acks: '1', values: ['old'] },
-      beat: { label: 'tail', text: 'Broker 3 appends “old” at offset 0, a batch of one record.' },
+      beat: {
+        label: 'tail',
+        name: 'Broker 3 appends “old”',
+        text: 'Broker 3 appends “old” at offset 0, as a batch of one record.',
+      },
     },
     {
       command: { type: 'promote', broker: 1 },
       beat: {
         label: 'promote',
-        text: 'Broker 1 leads in epoch 1 with an empty log. Broker 3 keeps “old”.',
+        name: 'Broker 1 becomes the leader',
+        text: 'Broker 1 becomes the leader in epoch 1 with an empty log. Broker 3 still has “old”.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['n1', 'n2'] },
       beat: {
         label: 'batch',
-        text: 'Broker 1 appends one batch of two records, offsets 0 and 1. Alone in the ISR it commits them at once, and offset 0 is now two different records below the high watermark.',
+        name: 'A batch of two records',
+        text: 'Broker 1 appends a batch of two records and commits it immediately. No other broker is in the ISR. Brokers 1 and 3 now have different records at offset 0, below the high watermark.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'half done',
-        text: 'Broker 2 gets the batch. Broker 3 ends at 1, in the middle of it; batches are never split, so its fetch fails and ends the round. Broker 4 is not visited, and there is no refresh: broker 2 has everything and is not in the ISR.',
+        name: 'The fetch round aborts',
+        text: 'Broker 3’s fetch fails because its log ends in the middle of the leader’s batch. The error aborts the round. Broker 4 never fetches, and broker 2 is caught up but stays out of the ISR because no refresh runs.',
       },
       question: {
-        ask: 'A round: broker 2 is empty, broker 3 ends at 1, broker 4 is empty. Where does the log of broker 4 end then?',
+        ask: 'A fetch round starts. Brokers 2 and 4 are empty, and broker 3 has one record. What is broker 4’s log end offset afterwards?',
         about: { of: 'logEndOffset', broker: 4 },
         choices: [
           { answer: 0 },
-          { answer: 2, ifOnly: 'an error at one follower did not end the round for the others' },
-          { answer: 1, ifOnly: 'batches were split, and a round moved one record' },
+          { answer: 2, ifOnly: 'the round continued after one follower’s fetch failed' },
+          { answer: 1, ifOnly: 'batches could be split and each fetch returned one record' },
         ],
       },
     },
@@ -60,15 +77,16 @@ export const scenario = defineScenario({
       command: { type: 'refreshIsr' },
       beat: {
         label: 'refresh',
-        text: 'A refresh by hand makes up for it: broker 2 is let in. Broker 4 is near and timely but does not reach the high watermark, and neither does broker 3.',
+        name: 'Broker 2 joins the ISR',
+        text: 'A manual ISR refresh adds broker 2. Brokers 3 and 4 are within the lag and time limits, but their logs do not reach the high watermark.',
       },
       question: {
-        ask: 'The ISR is computed now. The log ends are 2, 2, 1 and 0, the high watermark is 2. Who is in it?',
+        ask: 'The logs end at offsets 2, 2, 1 and 0, and the high watermark is 2. Which brokers are in the ISR after a refresh?',
         about: { of: 'isr' },
         choices: [
-          { answer: [1], ifOnly: 'broker 2 had got nothing in the half-done round' },
+          { answer: [1], ifOnly: 'broker 2 had fetched nothing before the round aborted' },
           { answer: [1, 2] },
-          { answer: [1, 2, 3, 4], ifOnly: 'being near and timely were enough' },
+          { answer: [1, 2, 3, 4], ifOnly: 'low lag and a recent fetch were enough' },
         ],
       },
     },
@@ -76,20 +94,22 @@ export const scenario = defineScenario({
       command: { type: 'rejoin', broker: 3 },
       beat: {
         label: 'rejoin',
-        text: 'Rejoining cuts a follower that is above the high watermark. Broker 3 ends at 1, below 2, so “old” stays where it is.',
+        name: 'Rejoining does not help',
+        text: 'The rejoin command does not remove “old” from broker 3’s log. The command truncates only to the high watermark, 2, and this log ends at offset 1.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'stuck',
-        text: 'The next round ends at broker 3 again, and so would every other. Broker 4, healthy and empty, is never reached.',
+        name: 'Replication is stuck',
+        text: 'The next fetch round fails at broker 3 again. Every later round would fail in the same way, so broker 4 cannot catch up even though it is healthy.',
       },
       question: {
-        ask: 'Another round. How does it end?',
+        ask: 'Another fetch round starts. What is the result?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'done', ifOnly: 'rejoining had cut “old” from the log of broker 3' },
+          { answer: 'done', ifOnly: 'the rejoin command had removed “old” from broker 3’s log' },
           { answer: 'INVALID_RECORD' },
         ],
       },
@@ -98,21 +118,24 @@ export const scenario = defineScenario({
       command: { type: 'restartCluster', how: 'clean' },
       beat: {
         label: 'restart',
-        text: 'A restart puts the high watermark to the lowest log end, 0. Two invariants break, and that is the way out.',
+        name: 'The high watermark drops',
+        text: 'A restart drops the high watermark to 0, the end of the shortest log. This violates two invariants, but it also makes it possible to repair broker 3.',
       },
     },
     {
       command: { type: 'rejoin', broker: 3 },
       beat: {
         label: 'cut',
-        text: 'Broker 3 is above the high watermark now, and rejoining cuts “old”.',
+        name: 'Broker 3 truncates “old”',
+        text: 'This time, the rejoin command truncates “old” from broker 3’s log. The record is no longer below the high watermark.',
       },
     },
     {
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'healed',
-        text: 'The round goes through: all four logs are equal, all four brokers are in the ISR, and the high watermark is 2 again. Kafka finds such a tail by its leader epoch and cuts it at the first fetch.',
+        name: 'All four logs match',
+        text: 'The fetch round completes, and all four brokers are in the ISR with identical logs. The high watermark is 2 again. Kafka would have detected the divergence from the leader epochs and truncated “old” on the first fetch.',
       },
     },
   ],

@@ -5,8 +5,11 @@ export const scenario = defineScenario({
   id: 'same-length',
   number: '6.14',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'Same length, other past',
-  summary: 'Two logs of equal length differ, no length shows it, and a consumer reads two answers.',
+  title: 'Logs of equal length diverge undetected',
+  summary:
+    'Two MiniKafka replicas have different records at the same offset, and a consumer reads first one and then the other.',
+  level: 'intermediate',
+  keywords: ['log divergence', 'data loss', 'inconsistent reads', 'leader epoch', 'KIP-101'],
   modelId: 'minikafka',
   config: {
     brokers: [1, 2],
@@ -19,36 +22,40 @@ export const scenario = defineScenario({
   opensAt: 'unnoticed',
   start: {
     label: 'start',
-    text: 'MiniKafka compares log ends and never what stands before them. The shortest way to trouble has four commands.',
+    name: 'Only lengths are compared',
+    text: 'MiniKafka compares the lengths of logs, but never their contents. It takes only four commands to get two in-sync replicas with different records.',
   },
   steps: [
     {
       command: { type: 'produce', acks: '1', values: ['old'] },
       beat: {
         label: 'old',
-        text: 'Broker 1 appends “old” at offset 0, in epoch 0. Broker 2 has not fetched it.',
+        name: 'Broker 1 appends “old”',
+        text: 'Broker 1 appends “old” at offset 0 in epoch 0. Broker 2 has not fetched the record.',
       },
     },
     {
       command: { type: 'promote', broker: 2 },
       beat: {
         label: 'promote',
-        text: 'Broker 2 leads in epoch 1 from offset 0 on. “old” was acknowledged with acks=1 and is lost, as acks=1 allows.',
+        name: 'Broker 2 becomes the leader',
+        text: 'Broker 2 becomes the leader in epoch 1 with an empty log. The acknowledged record “old” is lost, which is a known risk of acks=1.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['new'] },
       beat: {
         label: 'new',
-        text: 'Broker 2 appends “new” at offset 0, in epoch 1. It is alone in the ISR and the minimum is 1, so acks=all is answered at once. Offset 0 is committed, and the two logs differ there.',
+        name: 'The logs diverge',
+        text: 'Broker 2 appends “new” at offset 0 and acknowledges the acks=all write immediately. The leader alone satisfies min.insync.replicas=1. Offset 0 is now committed, but the two brokers have different records there.',
       },
       question: {
-        ask: '“new” is sent with acks=all; the ISR is {2} and the minimum is 1. What is the answer?',
+        ask: 'The ISR is {2}, and min.insync.replicas is 1. What happens when the producer sends “new” with acks=all?',
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'waiting', ifOnly: 'broker 1 were in the ISR and shorter' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the minimum were 2' },
+          { answer: 'waiting', ifOnly: 'broker 1 were in the ISR and had a shorter log' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were 2' },
         ],
       },
     },
@@ -56,41 +63,48 @@ export const scenario = defineScenario({
       command: { type: 'fetchFollowers' },
       beat: {
         label: 'unnoticed',
-        text: 'Broker 1 ends at 1, and so does its leader: it fetches from 1 and finds nothing new. It passes all three tests and is in the ISR with “old” where “new” was promised. Kafka compares leader epochs at this point and would cut “old”.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 rejoins the ISR with “old” where the leader has “new”. Both logs end at offset 1, so broker 1 appears to be caught up. Kafka would compare leader epochs here and truncate “old”.',
       },
       question: {
-        ask: 'Broker 1 holds “old”, leader 2 holds “new”, both logs end at 1. What is the ISR after the round?',
+        ask: 'Broker 1 has “old” and the leader has “new”, both at offset 0. Which brokers are in the ISR after a fetch round?',
         about: { of: 'isr' },
         choices: [
-          { answer: [2], ifOnly: 'the round compared the records, or the epochs that wrote them' },
+          { answer: [2], ifOnly: 'the fetch compared the records or their leader epochs' },
           { answer: [1, 2] },
         ],
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
-      beat: { label: 'read', text: 'A consumer reads “new” from leader 2.' },
+      beat: {
+        label: 'read',
+        name: 'A consumer reads “new”',
+        text: 'A consumer reads “new” from the leader, broker 2.',
+      },
     },
     {
       command: { type: 'promote', broker: 1 },
       beat: {
         label: 'back',
-        text: 'Broker 1 is in the ISR and takes over. “new”, acknowledged with acks=all and read, is in no leader’s log any more.',
+        name: '“new” is lost',
+        text: 'Broker 1 becomes the leader again, and “new” is lost. That record had been acknowledged with acks=all and read by a consumer.',
       },
     },
     {
       command: { type: 'read', offset: 0, max: 10 },
       beat: {
         label: 'other',
-        text: 'The same offset answers “old” now. This is what comparing leader epochs is for: an offset alone does not name a record.',
+        name: 'A consumer reads “old”',
+        text: 'A consumer now reads “old” at the same offset. An offset alone does not identify a record, which is why Kafka also compares leader epochs.',
       },
       question: {
-        ask: 'A consumer reads from offset 0 again. What does it get?',
+        ask: 'A consumer reads from offset 0 again. Which records does it get?',
         about: { of: 'readValues' },
         choices: [
-          { answer: ['new'], ifOnly: 'broker 1 had been cut and had fetched “new”' },
+          { answer: ['new'], ifOnly: 'broker 1 had truncated its log and fetched “new”' },
           { answer: ['old'] },
-          { answer: [], ifOnly: 'the high watermark had gone back to 0' },
+          { answer: [], ifOnly: 'the high watermark had dropped to 0' },
         ],
       },
     },

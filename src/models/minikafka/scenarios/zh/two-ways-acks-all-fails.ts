@@ -2,66 +2,67 @@ import type { scenario } from '../03-two-ways-acks-all-fails';
 import type { LabelOf } from '../../../../lessons/scenario';
 import type { ScenarioTexts } from '../../../../i18n/lesson-texts';
 
-/** Chinese of the scenario 6.3. */
+/** Scenario 6.3 in Chinese. */
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
-  title: 'acks=all 失败的两种方式',
-  summary: '一种错误发生在追加之前，不留痕迹；另一种发生在追加之后，会留下一条记录。',
+  title: 'acks=all 可能在追加之前或之后失败',
+  summary:
+    'NOT_ENOUGH_REPLICAS 不写入任何内容。NOT_ENOUGH_REPLICAS_AFTER_APPEND 会把记录留在日志中，重试就会造成重复。',
   beats: {
     start: {
-      name: '开始',
-      text: 'acks=all 要求有 2 个同步副本，而上限 0 使副本很容易掉出 ISR。出现这两种错误时，请看 broker 1 的日志：区别就在那里。',
+      name: '需要两个副本',
+      text: '在这个集群中，acks=all 写入需要两个同步副本。滞后上限是 0，broker 2 很容易掉出 ISR。将有两次写入失败，请看 broker 1 的日志有何不同。',
     },
     shrink: {
-      name: '收缩',
-      text: '“a”以 acks=1 写入，刷新之后 ISR 里只剩 broker 1。下一个请求的要求不止于此。',
+      name: 'broker 2 离开 ISR',
+      text: 'broker 2 还没有拉取“a”，刷新把它移出 ISR。只有 leader 不满足 min.insync.replicas。',
     },
     before: {
-      name: '追加之前',
-      text: '第一种方式：在写入任何东西之前检查 ISR 的大小。日志末端仍然是 1，生产者可以确定“b”哪里都没有。',
+      name: '追加之前被拒绝',
+      text: 'leader 在追加之前就以 NOT_ENOUGH_REPLICAS 拒绝了“b”。日志末端仍是 1，生产者可以确定“b”没有写入。',
       question: {
         ask: 'ISR 是 {1} 时以 acks=all 发送“b”。之后 broker 1 的日志末端在哪里？',
         ifOnly: [null, 'ISR 的大小是在追加之后才检查的'],
       },
     },
     recover: {
-      name: '恢复',
-      text: 'broker 2 追上，又回到 ISR。对被拒绝的请求来说，只需要这些。',
+      name: 'broker 2 回到 ISR',
+      text: 'broker 2 追上并回到 ISR。生产者现在可以重试被拒绝的写入。',
     },
     retry: {
-      name: '重试',
-      text: '重试通过了检查。“b”被追加，请求捕获当时的 ISR {1, 2}，并一直等到两份日志都到达 2。',
+      name: '生产者重试“b”',
+      text: '生产者重试，这次 leader 追加了“b”。请求捕获当前的 ISR {1, 2}，等待两个 broker 都拥有这条记录。',
     },
     answer: {
-      name: '应答',
-      text: 'broker 2 有了“b”，于是请求得到应答，偏移量是 1。追加之前的拒绝很容易补救。',
+      name: '“b”得到确认',
+      text: 'broker 2 拉取“b”，leader 确认它位于偏移量 1。重试在追加之前被拒绝的写入总是安全的。',
     },
     wait: {
-      name: '等待',
-      text: '“c”已在 broker 1 的日志里，它的生产者在等待。第二种错误就可能发生在这段时间里。',
+      name: '“c”等待 broker 2',
+      text: 'leader 追加“c”，请求等待 broker 2。第二种失败就可能发生在这段等待中。',
     },
     after: {
-      name: '追加之后',
-      text: '第二种方式：落后 1 条超过上限，ISR 缩到 {1}，等待中的请求失败。在同一步里高水位移到 3：生产者被告知出错的那条记录，消费者恰恰可以读到。',
+      name: '追加之后失败',
+      text: 'broker 2 离开 ISR，等待中的请求以 NOT_ENOUGH_REPLICAS_AFTER_APPEND 失败。在同一步里，高水位推进到 3。生产者收到了错误，这条记录却变得可读。',
       question: {
         ask: '“c”还在等待时，刷新把 broker 2 移出。之后高水位是多少？',
         ifOnly: ['失败的请求会把它的记录从日志里收回', null],
       },
     },
     read: {
-      name: '读取',
-      text: '消费者从偏移量 2 读到“c”。错误说的是拥有它的副本太少，并没有说它已经不在了。',
+      name: '消费者读到“c”',
+      text: '消费者在偏移量 2 读到“c”。错误只表示拥有这条记录的副本太少，leader 并没有删除它。',
       question: {
         ask: '消费者从偏移量 2 开始读。它得到什么？',
         ifOnly: ['高水位仍停在 2', null],
       },
     },
     survives: {
-      name: '保留下来',
-      text: '这一轮像复制其他记录一样复制了“c”。它的生产者手里拿着的仍然是一个错误。',
+      name: 'broker 2 复制“c”',
+      text: 'broker 2 像复制其他记录一样复制了“c”。在生产者看来，这次写入失败了。',
     },
     twice: {
-      name: '两份',
-      text: '生产者照理重试，“c”便存了两份。遇到这种错误之后，只有当 leader 能认出重试时，重试才是安全的：见 6.8。',
+      name: '重试使“c”重复',
+      text: '生产者重试，日志中现在有两条“c”。遇到这种错误之后，只有 leader 能识别重复，重试才是安全的。做法见场景 6.8。',
     },
   },
 };
