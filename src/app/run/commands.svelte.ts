@@ -35,7 +35,7 @@ export class Commands {
   readonly branch = (): void => {
     this.player.stop();
     void this.session.branch().then((done) => {
-      if (done) this.say(t().aBranchStartsAfter(this.session.run?.forkedFrom?.frame ?? 0));
+      if (done) this.say(t().branchStarted(this.session.run?.forkedFrom?.frame ?? 0));
     });
   };
 
@@ -124,7 +124,7 @@ export class Commands {
     if (until !== null) this.runClock(until);
     else if (this.session.run?.commandTypes.includes('runUntil') === true) {
       this.choose('runUntil');
-    } else this.say(t().nothingHappensByItself);
+    } else this.say(t().noTimers);
   };
 
   /** Runs an action and announces an exercise that it solved. */
@@ -136,6 +136,6 @@ export class Commands {
     const before = solved();
     await action();
     const newlySolved = solved().find((number) => !before.includes(number));
-    if (newlySolved !== undefined) this.say(t().exerciseIsSolvedBy(newlySolved));
+    if (newlySolved !== undefined) this.say(t().exerciseSolved(newlySolved));
   }
 }

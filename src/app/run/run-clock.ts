@@ -13,15 +13,15 @@ export async function clockCommand(
   to: number | RunCondition | null,
 ): Promise<Command | string> {
   const { run, moment, index } = session;
-  if (run === null || moment === null) return t().noRunIsOpen;
+  if (run === null || moment === null) return t().noRun;
   if (!moment.frame.view.capabilities.network) {
-    return t().nothingIsOnIts(run.modelTitle);
+    return t().noMessagesInFlight(run.modelTitle);
   }
   if (typeof to === 'number') return { type: 'advanceClock', ms: to };
   // A time chosen during a replay may have passed by the end of it.
-  if (to?.kind === 'time' && to.atMs < moment.frame.view.nowMs) return t().momentIsOver;
+  if (to?.kind === 'time' && to.atMs < moment.frame.view.nowMs) return t().timeAlreadyPassed;
   if (to !== null) return { type: 'runUntil', until: to, limitMs: RUN_LIMIT_MS };
   const next = await session.request({ type: 'nextEvent', after: index });
-  if (next.ms === null) return t().nothingButRoutineHappens;
+  if (next.ms === null) return t().onlyBackgroundTraffic;
   return { type: 'advanceClock', ms: next.ms };
 }

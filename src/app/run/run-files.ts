@@ -19,7 +19,7 @@ export async function importFile(session: Session, file: File): Promise<boolean>
   let isOpen = false;
   await session.attempt(async () => {
     if (file.size > RUN_FILE_BYTES_MAX) {
-      const reason = t().hasBytesAtMost(file.name, file.size, RUN_FILE_BYTES_MAX);
+      const reason = t().fileTooLarge(file.name, file.size, RUN_FILE_BYTES_MAX);
       session.failure = { kind: 'input', field: 'file', reason, advice: t().nothingWasChanged };
       return;
     }

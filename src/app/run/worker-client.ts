@@ -35,11 +35,11 @@ export class SimulatorClient {
       this.receive(data);
     };
     port.onmessageerror = () => {
-      this.breakDown(t().aMessageOfThe);
+      this.breakDown(t().workerMessageUnreadable);
     };
     port.onerror = (event) => {
       event.preventDefault();
-      this.breakDown(event.message || t().theWorkerCouldNot);
+      this.breakDown(event.message || t().workerStartFailed);
     };
   }
 
@@ -77,7 +77,7 @@ export class SimulatorClient {
       kind: 'bug',
       field: null,
       reason,
-      advice: t().reloadThePageWhat,
+      advice: t().reloadAdvice,
     };
     this.broken = failure;
     for (const resolve of this.waiting.values()) resolve({ type: 'failed', failure });

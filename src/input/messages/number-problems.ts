@@ -4,7 +4,6 @@ import { messages, type Value } from '../../i18n/messages';
 export const numberProblems = messages('number-problems', {
   notWhole: (text: Value) => `“${text}” is not a whole number`,
   tooLarge: (text: Value) => `${text} is too large`,
-  belowMinimum: (value: Value, least: Value) => `${value} is below ${least}`,
-  aboveMaximum: (limitMs: number, clusterStepMsMax: number) =>
-    `${limitMs} is above ${clusterStepMsMax}, the most that one command passes`,
+  belowMinimum: (given: Value, limit: Value) => `${given} is below the minimum of ${limit}`,
+  aboveMaximum: (given: Value, limit: Value) => `${given} is above the maximum of ${limit}`,
 });

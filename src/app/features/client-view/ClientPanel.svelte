@@ -70,7 +70,7 @@
             >{/each}</pre>
         <label class="choose"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
         <p class="quiet">
-          {t().asBrokerHasApplied(
+          {t().describeNote(
             asked,
             described.description.leaderEpoch,
             described.description.offlineReplicas.length === 0
@@ -79,31 +79,33 @@
           )}
         </p>
       {:else}
-        <p data-testid="describe">{t().broker2(asked, described.reason)}</p>
+        <p data-testid="describe">{described.reason}</p>
       {/if}
     </section>
     <section aria-labelledby="client-consumer">
-      <h2 id="client-consumer">{t().aConsumerWouldRead}</h2>
+      <h2 id="client-consumer">{t().consumerHeading}</h2>
       <p class="quiet">
-        {t().fetchAtOffsetAnd(
-          frame.readableEnd,
-          epoch === null ? t().withoutALeaderEpoch : t().withLeaderEpochFrom(epoch),
-        )}
+        {epoch === null
+          ? t().consumerRequestsWithoutEpoch(frame.readableEnd)
+          : t().consumerRequests(frame.readableEnd, epoch)}
       </p>
       <table>
-        <caption class="visually-hidden">{t().whatEachBrokerWould}</caption>
+        <caption class="visually-hidden">{t().consumerTableCaption}</caption>
         <thead>
           <tr
-            ><th scope="col">{t().broker3}</th><th scope="col">{t().readableEnd}</th><th scope="col"
-              >{t().fetch}</th
-            ><th scope="col">{t().latest}</th></tr
+            ><th scope="col">{t().brokerColumn}</th><th scope="col">{t().readableColumn}</th><th
+              scope="col">{t().fetch}</th
+            ><th scope="col">{t().latestOffsetColumn}</th></tr
           >
         </thead>
         <tbody>
           {#each lines as line (line.broker)}
             <tr>
-              <th scope="row">{line.broker}{line.leads ? t().leads : ''}</th>
-              <td>{line.readableEnd === null ? t().none : t().of(line.readableEnd, line.logEnd)}</td
+              <th scope="row">{line.leads ? t().leaderRow(line.broker) : line.broker}</th>
+              <td
+                >{line.readableEnd === null
+                  ? t().none
+                  : t().readableOfLogEnd(line.readableEnd, line.logEnd)}</td
               >
               <td><ClientResponseText answer={line.fetch} /></td>
               <td><ClientResponseText answer={line.latest} /></td>
@@ -113,9 +115,9 @@
       </table>
     </section>
     <section aria-labelledby="client-hidden">
-      <h2 id="client-hidden">{t().whatNoToolShows}</h2>
+      <h2 id="client-hidden">{t().hiddenStateHeading}</h2>
       {#if facts.length === 0}
-        <p class="quiet">{t().nothingAtThisFrame}</p>
+        <p class="quiet">{t().noHiddenState}</p>
       {:else}
         <dl data-testid="hidden">
           {#each facts as { what, fact } (fact)}
@@ -129,7 +131,7 @@
     </section>
   {:else}
     <p class="quiet">
-      {t().minikafkaIsALibrary(frame.readableEnd, view.reader)}
+      {t().minikafkaNote(frame.readableEnd, view.reader)}
     </p>
   {/if}
   <section aria-labelledby="client-produces">

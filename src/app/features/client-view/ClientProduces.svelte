@@ -6,10 +6,10 @@
 </script>
 
 {#if lines.length === 0}
-  <p class="quiet">{t().noneWasSentYet}</p>
+  <p class="quiet">{t().noProduceRequests}</p>
 {:else}
   {#if lines.length < total}
-    <p class="quiet">{t().ofThoseThatAre(lines.length, total)}</p>
+    <p class="quiet">{t().requestsShown(lines.length, total)}</p>
   {/if}
   <ol>
     {#each lines as line (line.request)}
@@ -21,8 +21,8 @@
         </p>
         {#if line.message !== null}<!-- Kafka’s own words. -->
           <p class="message" lang="en">“{line.message}”</p>{/if}
-        <p><b>{t().client}</b> {line.client}</p>
-        <p><b>{t().record}</b> {line.written}</p>
+        <p><b>{t().clientLabel}</b> {line.client}</p>
+        <p><b>{t().recordLabel}</b> {line.written}</p>
         {#if line.stands !== null}<p class="quiet">{line.stands}</p>{/if}
       </li>
     {/each}

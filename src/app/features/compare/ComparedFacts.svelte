@@ -40,7 +40,7 @@
       <tr class:differs={row.differs}>
         <th scope="row">
           {row.name}{#if row.differs}<b class="mark" title={t().differs}>≠</b><span
-              class="visually-hidden">{t().differs2}</span
+              class="visually-hidden">{t().differsSuffix}</span
             >{/if}
         </th>
         {@render cell(row.before)}
@@ -48,7 +48,7 @@
       </tr>
     {/each}
     <tr class="end">
-      <th scope="row">{t().howItEnds}</th>
+      <th scope="row">{t().outcomeRow}</th>
       <td>{before.outcome}</td>
       <td>{after.outcome}</td>
     </tr>

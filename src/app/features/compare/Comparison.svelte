@@ -66,7 +66,7 @@
 <div class="wide" {@attach follow}>
   {#if shown !== null}
     {@const { comparison, before, after, parts } = shown}
-    <p class="up"><a href="#/kips">{t().allChanges}</a></p>
+    <p class="up"><a href="#/kips">{t().backToChanges}</a></p>
     <h1 tabindex="-1" lang={foreign('en')}>{comparison.title}</h1>
     <p class="claim" lang={foreign('en')}>
       {comparison.claim}
@@ -91,14 +91,14 @@
     <ComparedFacts facts={shown.facts} before={comparison.before} after={comparison.after} />
     <p class="more">
       {#if story !== null}
-        {t().theStoryAtLength} <a href={story.href}>{story.text}</a>.
+        {t().fullScenarioLabel} <a href={story.href}>{story.text}</a>.
       {/if}
       {#if comparison.recordings.length > 0}
         {t().recordedOnRealClusters} <span class="mono">{comparison.recordings.join(', ')}</span>.
-        {comparison.recorded ? t().theCommandsHereAre : ''}
+        {comparison.recorded ? t().recordingNote : ''}
       {/if}
       {#if !comparison.recorded}
-        {t().allRulesButThis}
+        {t().singleRuleNote}
       {/if}
     </p>
     <InstantSlider
@@ -109,8 +109,8 @@
       onseek={seek}
     />
   {:else if runs.refusal !== null}
-    <h1 tabindex="-1">{t().thereIsNoSuch}</h1>
-    <p role="alert">{runs.refusal}. <a href="#/kips">{t().allChanges2}</a></p>
+    <h1 tabindex="-1">{t().notFoundTitle}</h1>
+    <p role="alert">{runs.refusal}. <a href="#/kips">{t().allChangesLink}</a></p>
   {:else}
     <p role="status">{t().runningBoth}</p>
   {/if}

@@ -17,9 +17,9 @@
     onseek: (at: number) => void;
   } = $props();
   const where = $derived.by(() => {
-    if (parts === null) return t().theyNeverPart;
-    if (at === parts) return t().hereTheyPart;
-    return at < parts ? t().stillTheSame : t().afterTheyParted;
+    if (parts === null) return t().neverDiverge;
+    if (at === parts) return t().divergeHere;
+    return at < parts ? t().beforeDivergence : t().afterDivergence;
   });
   const label = $derived(`t = ${milliseconds(nowMs)}, ${where}`);
   const last = $derived(instants - 1);
@@ -28,8 +28,8 @@
 <div class="bar" role="group" aria-label={t().bothRuns}>
   <button
     type="button"
-    aria-label={t().oneFrameBackLeft}
-    title={t().oneFrameBackLeft}
+    aria-label={t().previousFrameButton}
+    title={t().previousFrameButton}
     aria-disabled={at === 0}
     onclick={() => {
       onseek(at - 1);
@@ -37,8 +37,8 @@
   >
   <button
     type="button"
-    aria-label={t().oneFrameOnRight}
-    title={t().oneFrameOnRight}
+    aria-label={t().nextFrameButton}
+    title={t().nextFrameButton}
     aria-disabled={at === last}
     onclick={() => {
       onseek(at + 1);
@@ -47,7 +47,7 @@
   <span class="track">
     <input
       type="range"
-      aria-label={t().frameOfBothRuns}
+      aria-label={t().sliderName}
       min="0"
       max={last}
       aria-valuetext={label}
@@ -61,7 +61,7 @@
       ></i>
     {/if}
   </span>
-  <span class="label" data-testid="instant">{t().of(at + 1, instants, label)}</span>
+  <span class="label" data-testid="instant">{t().position(at + 1, instants, label)}</span>
   {#if parts !== null}
     <button
       type="button"
@@ -69,9 +69,9 @@
       onclick={() => {
         onseek(parts);
       }}
-      aria-label={t().whereTheyPart}
-      title={t().whereTheyPart}
-      ><span class="short" aria-hidden="true">≠</span><span class="long">{t().whereTheyPart}</span
+      aria-label={t().goToDivergence}
+      title={t().goToDivergence}
+      ><span class="short" aria-hidden="true">≠</span><span class="long">{t().goToDivergence}</span
       ></button
     >
   {/if}

@@ -56,7 +56,7 @@
 
 <form onsubmit={create} data-testid="config">
   <p class="quiet">
-    {t().aRunKeepsIts}
+    {t().settingsNote}
   </p>
   {#each fields as field, index (field.name)}
     {@const reason = reasonOf(field.name)}
@@ -103,14 +103,14 @@
           onedit();
         }}
       />
-      <span>{t().giveTheSameCommands}</span>
+      <span>{t().replayCommands}</span>
     </label>
   {/if}
   {#if problem !== null}<p class="bad" role="alert">
       {fields.find(({ name }) => problem.field?.startsWith(`config.${name}`) === true)?.label ??
-        t().theRun}: {problem.reason}
+        t().wholeRunField}: {problem.reason}
     </p>{/if}
-  <button type="submit" class="primary" disabled={wrong !== null}>{t().startARunWith}</button>
+  <button type="submit" class="primary" disabled={wrong !== null}>{t().startRunButton}</button>
 </form>
 
 <style>

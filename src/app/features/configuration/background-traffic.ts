@@ -3,20 +3,21 @@ import { configuration as t } from './messages/configuration';
 import { modelOf } from '../../../models';
 import type { ClusterConfig } from '../../../core/config';
 
-/** End of the title of a run that shows routine. */
-const routineWords = () => t().routineShown;
+/** Stored runs may end in one of these instead of the current suffix. */
+const STORED_SUFFIX = /(?:, routine shown|，显示例行事件)$/;
 
 /**
- * Starts a run with the commands of the open one, in which routine (heartbeats, empty fetches, checks) has frames or
- * has none, and shows it at the same step. Nothing happens where the model has no routine.
+ * Replays the open run with background traffic (heartbeats, empty fetches, periodic checks) shown or hidden, and
+ * opens it at the same step. Does nothing if the model has no background traffic.
  */
 export async function showBackgroundTraffic(session: Session, shown: boolean): Promise<void> {
   const { run, index } = session;
   if (run === null) return;
   const config = modelOf(run.modelId).backgroundTraffic?.withShown(run.config, shown);
   if (config === undefined) return;
-  const stem = run.title.replace(routineWords(), '');
-  const title = shown ? `${stem}${routineWords()}` : stem;
+  const suffix = t().backgroundTrafficSuffix;
+  const stem = run.title.replace(suffix, '').replace(STORED_SUFFIX, '');
+  const title = shown ? `${stem}${suffix}` : stem;
   const { modelId, scenarioId } = run;
   await session.create(modelId, config, { scenarioId, title, copyAt: index });
 }

@@ -78,7 +78,7 @@
 </script>
 
 <Dialog title={t().embedThisScenario} {onclose}>
-  <p>{t().whatItIs}</p>
+  <p>{t().introduction}</p>
   <fieldset aria-describedby={parts.length === 0 ? 'embed-parts-problem' : undefined}>
     <legend>{t().parts}</legend>
     {#each PARTS as part (part)}
@@ -106,9 +106,9 @@
       >
         <option value="frame">{t().thisFrame(index)}</option>
         {#if narrative.reachedStep !== null}<option value="beat"
-            >{t().thisBeat(narrative.reachedStep.name)}</option
+            >{t().thisStep(narrative.reachedStep.name)}</option
           >{/if}
-        <option value="opening">{t().whereItOpens}</option>
+        <option value="opening">{t().defaultStart}</option>
       </select>
     </label>
     <label>
@@ -142,7 +142,7 @@
           language = chosenOf(event, TONGUES);
         }}
       >
-        <option value="">{t().ofTheReader}</option>
+        <option value="">{t().browserLanguage}</option>
         <option value="en">{t().english}</option>
         <option value="zh">{t().chinese}</option>
       </select>
@@ -159,7 +159,7 @@
         aria-describedby={isWidth ? undefined : 'embed-width-problem'}
       />
       {#if !isWidth}
-        <small id="embed-width-problem">{t().isNotASize(SIZES.width.min, SIZES.width.max)}</small>
+        <small id="embed-width-problem">{t().invalidSize(SIZES.width.min, SIZES.width.max)}</small>
       {/if}
     </label>
     <label>
@@ -174,7 +174,8 @@
         aria-describedby={isHeight ? undefined : 'embed-height-problem'}
       />
       {#if !isHeight}
-        <small id="embed-height-problem">{t().isNotASize(SIZES.height.min, SIZES.height.max)}</small
+        <small id="embed-height-problem"
+          >{t().invalidSize(SIZES.height.min, SIZES.height.max)}</small
         >
       {/if}
     </label>
@@ -189,7 +190,7 @@
         aria-invalid={!isOrigin}
         aria-describedby={isOrigin ? undefined : 'embed-origin-problem'}
       />
-      {#if !isOrigin}<small id="embed-origin-problem">{t().isNotAnOrigin}</small>{/if}
+      {#if !isOrigin}<small id="embed-origin-problem">{t().invalidOrigin}</small>{/if}
     </label>
   </div>
   <label class="switch"

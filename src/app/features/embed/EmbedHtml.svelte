@@ -26,7 +26,7 @@
     }}>{t().copy}</button
   >
   <span role="status">
-    {#if outcome?.html === html}{outcome.done ? t().copied : t().copyByHand}{/if}
+    {#if outcome?.html === html}{outcome.done ? t().copied : t().copyFailed}{/if}
   </span>
 </p>
 

@@ -124,8 +124,8 @@ class Reading {
   constructor(search: string) {
     this.given = new URLSearchParams(search);
     for (const field of new Set(this.given.keys())) {
-      if (!KNOWN.includes(field)) this.say(field, t().isNoParameter);
-      else if (this.given.getAll(field).length > 1) this.say(field, t().isGivenTwice);
+      if (!KNOWN.includes(field)) this.say(field, t().unknownParameter);
+      else if (this.given.getAll(field).length > 1) this.say(field, t().repeatedParameter);
     }
   }
 
@@ -137,7 +137,7 @@ class Reading {
     const given = this.given.get(field);
     if (given === null) return null;
     const found = values.find((value) => value === given) ?? null;
-    if (found === null) this.say(field, t().isNotOneOf(given, values.join(', ')));
+    if (found === null) this.say(field, t().invalidChoice(given, values.join(', ')));
     return found;
   }
 
@@ -147,7 +147,7 @@ class Reading {
     const names = given.split(',');
     for (const name of names) {
       if (PARTS.every((part) => part !== name)) {
-        this.say('parts', t().isNotOneOf(name, PARTS.join(', ')));
+        this.say('parts', t().invalidChoice(name, PARTS.join(', ')));
       }
     }
     const found = PARTS.filter((part) => names.includes(part));
@@ -159,23 +159,23 @@ class Reading {
     const given = this.given.get('lang');
     if (given === null) return null;
     const found = LANGUAGES.find((language) => language === given.toLowerCase().split('-')[0]);
-    if (found === undefined) this.say('lang', t().isNotOneOf(given, LANGUAGES.join(', ')));
+    if (found === undefined) this.say('lang', t().invalidChoice(given, LANGUAGES.join(', ')));
     return found ?? null;
   }
 
   /** A place that cannot be read is the start. */
   place(): EmbedPosition['at'] {
     const [frame, beat] = [this.given.get('frame'), this.given.get('beat')];
-    if (frame !== null && beat !== null) this.say('beat', t().isBesideFrame);
-    if (frame === null) return beat === '' ? this.start('beat', t().isNotABeat('')) : beat;
-    return FRAME.test(frame) ? Number(frame) : this.start('frame', t().isNotAFrame(frame));
+    if (frame !== null && beat !== null) this.say('beat', t().overriddenByFrame);
+    if (frame === null) return beat === '' ? this.start('beat', t().invalidStep('')) : beat;
+    return FRAME.test(frame) ? Number(frame) : this.start('frame', t().invalidFrame(frame));
   }
 
   origin(): string | null {
     const given = this.given.get('origin');
     if (given === null) return null;
     const origin = originOf(given);
-    if (origin === null) this.say('origin', t().isNotAnOrigin(given));
+    if (origin === null) this.say('origin', t().invalidOrigin(given));
     return origin;
   }
 

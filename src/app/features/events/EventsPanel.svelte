@@ -42,14 +42,14 @@
 </script>
 
 <div class="events" data-testid="events" {@attach loadSentences}>
-  <p class="quiet"><a href="#/transcript">{t().theWholeRunAs}</a></p>
+  <p class="quiet"><a href="#/transcript">{t().transcriptLink}</a></p>
   {#if sentences.length === 0}
-    <p class="quiet">{t().loadingTheEvents}</p>
+    <p class="quiet">{t().loading}</p>
   {:else}
     {@const first = sentences[0]?.index ?? 0}
     {@const last = sentences.at(-1)?.index ?? 0}
     {#if blankAfter === null && (first > 0 || last < frames - 1)}
-      <p class="quiet">{t().framesToOfAround(first, last, frames - 1)}</p>
+      <p class="quiet">{t().visibleRange(first, last, frames - 1)}</p>
     {/if}
     <ol>
       {#each sentences as line, place (line.index)}
@@ -59,7 +59,7 @@
             <p class="time">
               {milliseconds(line.nowMs)}{passed < LONG_MS
                 ? ''
-                : t().afterWithoutAnEvent(durationText(passed))}
+                : t().idleSuffix(durationText(passed))}
             </p>
           {/if}
           <button

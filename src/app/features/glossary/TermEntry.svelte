@@ -14,7 +14,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <section
   tabindex="-1"
-  aria-label={t().glossary(term.title)}
+  aria-label={t().entryName(term.title)}
   data-testid="term"
   onkeydown={(event) => {
     if (event.key !== 'Escape') return;
@@ -25,7 +25,7 @@
 >
   <p><b>{term.title}:</b> <InlineText text={term.meaning} /></p>
   <p class="ways">
-    <a href={`#/glossary/${term.id}`}>{t().glossary2}</a>
+    <a href={`#/glossary/${term.id}`}>{t().glossaryLink}</a>
     <button type="button" onclick={onclose}>{t().close}</button>
   </p>
 </section>

@@ -10,12 +10,14 @@
 </script>
 
 <table>
-  <caption class="visually-hidden">{t().valuesInTheFrame(group.name)}</caption>
+  <caption class="visually-hidden">{t().tableCaption(group.name)}</caption>
   <thead>
     <tr
-      ><th scope="col">{group.isBeans ? t().of : t().number}</th><th scope="col">{t().was}</th><th
-        scope="col">{t().now}</th
-      ><th scope="col">{t().change}</th><th scope="col">{t().since}</th></tr
+      ><th scope="col">{group.isBeans ? t().sourceColumn : t().metricColumn}</th><th scope="col"
+        >{t().beforeColumn}</th
+      ><th scope="col">{t().now}</th><th scope="col">{t().change}</th><th scope="col"
+        >{t().since}</th
+      ></tr
     >
   </thead>
   {#each group.entries as entry (entry.name)}
@@ -45,10 +47,9 @@
               {@const { since } = line}
               <button
                 type="button"
-                aria-label={t().frameLastChangeOf(
+                aria-label={t().goToLastChange(
                   since,
-                  group.isBeans ? t().of2(entry.name) : '',
-                  line.label,
+                  group.isBeans ? t().metricOfOwner(entry.name, line.label) : line.label,
                 )}
                 onclick={() => {
                   onseek(since);

@@ -55,7 +55,7 @@
   }
 
   function said({ changed }: MetricGroup): string {
-    return changed === 0 ? t().unchanged : t().changed(changed);
+    return changed === 0 ? t().unchanged : t().changedCount(changed);
   }
 </script>
 
@@ -71,32 +71,32 @@
     >
       <option value="all">{t().allBrokers}</option>
       {#each brokers as id (id)}
-        <option value={String(id)}>{t().brokerAndTheController(id)}</option>
+        <option value={String(id)}>{t().brokerFilter(id)}</option>
       {/each}
     </select>
   </label>
   <p class="news" data-testid="changed">
     {#if changes.length === 0}
-      {step === null ? t().noMetricChangesWith : t().asBeforeThisStep}
+      {step === null ? t().noChangeInFrame : t().noChangeInStep}
     {:else}
-      {#if step?.before}{t().withThisStep(step.before.index)}{:else}{beans === 0
-          ? t().noMbeanChangesWith
-          : t().withThisFrame}{/if}
+      {#if step?.before}{t().stepChangesLabel(step.before.index)}{:else}{beans === 0
+          ? t().modelChangesLabel
+          : t().frameChangesLabel}{/if}
       {#each changes.slice(0, MOST) as { name, was, now }, place (name)}
         {place === 0 ? '' : t().newsSeparator}{name} <b>{was} → {now}</b>{/each}{changes.length >
       MOST
-        ? t().andMore(changes.length - MOST)
+        ? t().moreChanges(changes.length - MOST)
         : t().newsEnd}
     {/if}
   </p>
   {#if notes.length > 0}
-    <ul class="notes" aria-label={t().whatTheseNumbersDo}>
+    <ul class="notes" aria-label={t().caveatsName}>
       {#each notes as note (note)}<li>{note}</li>{/each}
     </ul>
   {/if}
   {#if hasBeans}
     <p class="quiet">
-      {t().metersPersecAreCountsSince}
+      {t().metersNote}
     </p>
   {/if}
   {#each groups as group (group.name)}

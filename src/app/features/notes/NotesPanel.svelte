@@ -23,7 +23,7 @@
 <div class="notes" data-testid="notes">
   {#if told.length === 0}
     <p>
-      {t().thisRunHasNo}
+      {t().noNotes}
     </p>
   {:else}
     <ol lang={foreign(run.language)}>
@@ -47,9 +47,9 @@
   {#if run.sources.length > 0}
     <Sources sources={run.sources} />
   {/if}
-  <h3>{t().whatIsKept}</h3>
+  <h3>{t().persistenceHeading}</h3>
   <p>
-    {t().reloadingThisPageChanges(run.modelTitle)}
+    {t().persistenceNote(run.modelTitle)}
   </p>
 </div>
 

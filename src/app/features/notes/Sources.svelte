@@ -9,7 +9,7 @@
 </script>
 
 <section aria-labelledby="taken-from" data-testid="sources">
-  <h3 id="taken-from">{t().takenFrom}</h3>
+  <h3 id="taken-from">{t().sourcesHeading}</h3>
   <ul>
     {#each links as { text, href } (text)}
       <li>
@@ -18,7 +18,7 @@
         {:else}
           <a {href} target="_blank" rel="noopener"
             >{text}<span class="arrow" aria-hidden="true">↗</span><span class="visually-hidden"
-              >{t().opensANewTab}</span
+              >{t().newTabSuffix}</span
             ></a
           >
         {/if}

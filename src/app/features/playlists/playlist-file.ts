@@ -79,7 +79,7 @@ export function problemOf(
     return { field: 'modelId', reason: t().notItsModel(modelId, scenarioId) };
   }
   if (!scenario.beats.some(({ label }) => label === beat)) {
-    return { field: 'beat', reason: t().notItsBeat(beat, scenarioId) };
+    return { field: 'beat', reason: t().unknownStep(beat, scenarioId) };
   }
   return null;
 }

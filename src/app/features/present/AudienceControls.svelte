@@ -17,7 +17,7 @@
   }
   const BUTTONS: readonly Button[] = $derived([
     {
-      name: t().back2,
+      name: t().backControl,
       title: t().pageUp,
       path: 'M26 15l-8 7 8 7',
       action: { do: 'go', direction: -1 },
@@ -30,12 +30,12 @@
     },
     {
       name: t().zoom,
-      title: t().zOrTheNumber,
+      title: t().zoomShortcut,
       path: 'M20.5 14a6.5 6.5 0 1 0 .01 0M25.5 25.5l5 5M17.5 20.5h6M20.5 17.5v6',
       action: { do: 'zoom' },
     },
     {
-      name: t().presentersWindow,
+      name: t().presenterView,
       title: 'o',
       path: 'M14 15h16v11H14zM22 26v4M17 30h10',
       action: { do: 'window' },
@@ -46,7 +46,12 @@
       path: 'M15 19v-4h4M25 15h4v4M29 25v4h-4M19 29h-4v-4',
       action: { do: 'full' },
     },
-    { name: t().leave, title: t().pOrEsc, path: 'M16 16l12 12M28 16L16 28', action: null },
+    {
+      name: t().exitButton,
+      title: t().exitShortcut,
+      path: 'M16 16l12 12M28 16L16 28',
+      action: null,
+    },
   ]);
 </script>
 

@@ -70,7 +70,7 @@
     const hash = session.run === null ? '' : frameHash(session.run, session.index, view.current);
     if (!refused && openPresenter(presentation.link.room ?? '', hash)) return;
     if (refused) presentation.notes = !presentation.notes;
-    else toast.show(t().theBrowserOpenedNo);
+    else toast.show(t().popupBlocked);
     refused = true;
   }
 
@@ -112,7 +112,7 @@
     class="lower"
     data-scrolls={small.current ? '' : undefined}
     role={small.current ? 'group' : undefined}
-    aria-label={small.current ? t().sentenceAndBeats : undefined}
+    aria-label={small.current ? t().captionAndStepsName : undefined}
     tabindex={small.current ? 0 : undefined}
   >
     {#if navigation.question !== null}
@@ -140,7 +140,7 @@
     <button
       type="button"
       class="black"
-      aria-label={t().blackScreenShowThe}
+      aria-label={t().endBlackoutButton}
       onclick={() => presentation.act({ do: 'black' })}
     ></button>
   {/if}

@@ -65,15 +65,17 @@
   });
 
   function nameOf(stop: Stop | null): string {
-    if (presentation.branched && stop === null) return t().backToTheBeat;
+    if (presentation.branched && stop === null) return t().backToStep;
     if (stop === null) {
       const { nextBeat } = navigation;
       if (nextBeat === null) return t().theEnd;
-      return `${asksElsewhere ? t().itsQuestion : ''}${at + 2} ${nextBeat.name}`;
+      const step = `${at + 2} ${nextBeat.name}`;
+      return asksElsewhere ? t().questionBeforeNamedStep(step) : step;
     }
     if (stop.asks !== null) return t().askQuestion(questions.indexOf(stop.asks) + 1);
     const number = navigation.askedFor === null ? at + 2 : navigation.askedFor + 1;
-    return `${navigation.question === null ? '' : t().reveal}${number} ${stop.beat?.name ?? t().answer}`;
+    const step = `${number} ${stop.beat?.name ?? t().answer}`;
+    return navigation.question === null ? step : t().revealStep(step);
   }
 
   function act(action: PresentAction): void {
@@ -104,7 +106,7 @@
 >
   <header class="top">
     <div>
-      <h1 data-testid="beat-number">{t().beatOf(at + 1, navigation.beats.length)}</h1>
+      <h1 data-testid="beat-number">{t().stepPosition(at + 1, navigation.beats.length)}</h1>
       <small>{run?.scenarioNumber ?? ''} · {run?.title ?? ''}</small>
     </div>
     <div class="rail">
@@ -129,7 +131,7 @@
           <p
             class="body"
             role="group"
-            aria-label={t().notesOfThisBeat}
+            aria-label={t().stepNotesName}
             tabindex="0"
             data-testid="notes"
           >
@@ -149,17 +151,17 @@
           number={questions.indexOf(question) + 1}
           total={questions.length}
           state={navigation.question !== null
-            ? t().theRoomIsAsked
+            ? t().questionOnScreen
             : navigation.hasSeen(question)
-              ? t().theRoomHasSeen
-              : t().theRoomHasNot}
+              ? t().questionShown
+              : t().questionNotShown}
         />
       {:else}
         {#await foreseen}
           {@render noQuestion(t().questionElsewhere)}
         {:then coming}
           {#if coming === null}
-            {@render noQuestion(t().noQuestionComesAfter)}
+            {@render noQuestion(t().noQuestion)}
           {:else}
             {@const { question: asked, number, total } = coming}
             <PresenterQuestion question={asked} {number} {total} state={t().inTheNextScenario} />
@@ -172,7 +174,7 @@
   </div>
   <footer>
     <PresenterControls
-      back={presentation.branched ? t().backToTheBeat : t().theStopBefore}
+      back={presentation.branched ? t().backToStep : t().previousStop}
       next={nameOf(navigation.next)}
       black={presentation.black}
       zoomed={presentation.zoom !== null}

@@ -25,42 +25,42 @@
 
 <PresenterButtons
   id="drive-title"
-  title={t().driveTheRoom}
+  title={t().controlsTitle}
   columns="minmax(0, 16fr) minmax(0, 21fr) repeat(4, minmax(0, 10fr))"
 >
   <button
     type="button"
     onclick={() => {
       onact({ do: 'go', direction: -1 });
-    }}>{t().back} <small>PgUp · {back}</small></button
+    }}>{t().previousButton} <small>PgUp · {back}</small></button
   >
   <button
     type="button"
     class="primary"
     onclick={() => {
       onact({ do: 'go', direction: 1 });
-    }}>{t().next3} <small>PgDn · {next}</small></button
+    }}>{t().nextButton} <small>PgDn · {next}</small></button
   >
   <button
     type="button"
     aria-pressed={black}
     onclick={() => {
       onact({ do: 'black' });
-    }}>{t().black2} <small>{black ? t().bShow : 'B'}</small></button
+    }}>{t().blackoutButton} <small>{black ? t().endBlackoutShortcut : 'B'}</small></button
   >
   <button
     type="button"
     aria-pressed={pointing}
     onclick={() => {
       onlaser(!pointing);
-    }}>{t().laser} <small>{t().holdL}</small></button
+    }}>{t().laser} <small>{t().laserShortcut}</small></button
   >
   <button
     type="button"
     aria-pressed={zoomed}
     onclick={() => {
       onact({ do: 'zoom' });
-    }}>{t().zoom} <small>{zoomed ? t().zWhole : 'Z'}</small></button
+    }}>{t().zoom} <small>{zoomed ? t().zoomOutShortcut : 'Z'}</small></button
   >
   <button
     type="button"

@@ -18,7 +18,7 @@
   const asked = $derived(
     faults.map(({ name, command }) => ({ name, command, outcome: outcomeAt(index, command) })),
   );
-  const title = $derived(t().faultsStartABranch(presentation.branched ? t().backReturnsToThe : ''));
+  const title = $derived(presentation.branched ? t().faultsHintOnBranch : t().faultsHint);
   /** Keys that repeat pass many frames: the model is asked where one stays. */
   const STAY_MS = 250;
 
@@ -30,7 +30,7 @@
 
   function textOf({ error, changes, later }: Preview): string {
     const first = changes.find((change) => !change.startsWith('clock')) ?? changes[0];
-    return error ?? first ?? later?.error ?? t().noChangeAtOnce;
+    return error ?? first ?? later?.error ?? t().noImmediateChange;
   }
 </script>
 
@@ -43,7 +43,9 @@
       }}
     >
       <span>{name}</span>
-      <small>{#await outcome then text}<BreakableName {text} />{:catch}{t().notKnown}{/await}</small
+      <small
+        >{#await outcome then text}<BreakableName {text} />{:catch}{t()
+            .previewUnavailable}{/await}</small
       >
     </button>
   {/each}

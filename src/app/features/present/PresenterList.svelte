@@ -22,7 +22,7 @@
 
 <PresenterPane label={t().playlist}>
   {#snippet head()}{navigation.playlist?.title ?? ''}{/snippet}
-  {#snippet aside()}<span>{t().beats2(navigation.beats.length)}</span>{/snippet}
+  {#snippet aside()}<span>{t().stepCount(navigation.beats.length)}</span>{/snippet}
   <ol data-testid="playlist">
     {#each navigation.beats as { key, name, begins }, at (key)}
       {#if begins !== null}

@@ -13,7 +13,7 @@
   const frame = $derived(nextBeat?.frame ?? null);
   const { run } = $derived(session);
   const sentence = $derived(
-    frame === null || run === null ? t().anotherScenarioBegins : sentenceAt(run, frame),
+    frame === null || run === null ? t().nextScenario : sentenceAt(run, frame),
   );
 
   async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
@@ -28,13 +28,13 @@
 
 <PresenterPane label={t().next}>
   {#snippet head()}
-    <b class="to-come">{t().next2}</b>
+    <b class="to-come">{t().nextHeading}</b>
     {nextBeat === null ? t().nothing : `${navigation.at + 2} ${nextBeat.name}`}
   {/snippet}
   {#snippet aside()}<span>{navigation.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
   <div class="body">
     {#if nextBeat === null}
-      <p>{t().thisIsTheLast}</p>
+      <p>{t().lastStep}</p>
     {:else}
       {#await sentence then caption}
         {@const narration = nextBeat.text}
@@ -43,7 +43,7 @@
         <p>{caption}</p>
         {#if rest !== ''}<p class="second">{rest}</p>{/if}
       {:catch}
-        <p>{t().notKnown}</p>
+        <p>{t().previewUnavailable}</p>
         <p class="second">{nextBeat.text}</p>
       {/await}
     {/if}

@@ -14,15 +14,15 @@
   const { width, height } = PROJECTOR_STAGE;
   const room = $derived(
     [
-      presentation.link.connected ? t().roomWindowConnected : t().noRoomWindow,
-      ...(presentation.black ? [t().black] : []),
-      ...(presentation.zoom === null ? [] : [t().zoomOnBroker2(presentation.zoom)]),
+      presentation.link.connected ? t().audienceConnected : t().audienceDisconnected,
+      ...(presentation.black ? [t().blackedOut] : []),
+      ...(presentation.zoom === null ? [] : [t().zoomedOnBroker(presentation.zoom)]),
     ].join(t().comma),
   );
 </script>
 
 <PresenterPane label={t().now}>
-  {#snippet head()}<b>{t().now2}</b>
+  {#snippet head()}<b>{t().nowHeading}</b>
     {navigation.at + 1}
     {navigation.beats[navigation.at]?.name ?? ''}{/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span>{/snippet}

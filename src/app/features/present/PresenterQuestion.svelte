@@ -17,7 +17,7 @@
 </script>
 
 <PresenterPane label={t().question}>
-  {#snippet head()}{t().questionOf(number, total)}{/snippet}
+  {#snippet head()}{t().questionPosition(number, total)}{/snippet}
   {#snippet aside()}<span>{state}</span>{/snippet}
   <div class="body">
     <p class="ask">{question.ask}</p>
@@ -26,14 +26,14 @@
         <li class:right={index === question.right}>
           <b>{letterOf(index)}</b>
           <span>{choice.label}</span>
-          {#if index === question.right}<i>{t().right}</i>{/if}
+          {#if index === question.right}<i>{t().correctMark}</i>{/if}
         </li>
       {/each}
     </ol>
     {#if belief !== null}
-      <p class="note">{t().oftenBelieved(belief.claim, belief.right)}</p>
+      <p class="note">{t().misconception(belief.claim, belief.right)}</p>
     {:else}
-      <p class="note">{t().computedByTheModel(right?.label ?? '')}</p>
+      <p class="note">{t().computedAnswer(right?.label ?? '')}</p>
     {/if}
   </div>
 </PresenterPane>

@@ -28,24 +28,21 @@
   <b data-testid="elapsed" class:late>{clockText(passed)}</b>
   <div>
     <label
-      >{t().of}
+      >{t().targetTimeLabel}
       <input
         type="number"
         min="1"
         max="600"
         value={presentation.targetMinutes}
-        aria-label={t().minutesTheTalkMay}
+        aria-label={t().targetTimeName}
         onchange={(event) => {
           presentation.setTarget(Number(event.currentTarget.value));
         }}
       />
-      {t().min}</label
+      {t().minutesUnit}</label
     >
-    <button type="button" onclick={presentation.restart}>{t().startAgain}</button>
-    <small
-      >{late ? t().lateThisBeatWas : t().thisBeatMayLast}
-      {clockText(until)}</small
-    >
+    <button type="button" onclick={presentation.restart}>{t().resetTimer}</button>
+    <small>{(late ? t().stepOverdue : t().stepDue)(clockText(until))}</small>
   </div>
 </div>
 

@@ -42,7 +42,7 @@
   }
 </script>
 
-<ol aria-label={t().beats} class:more={part.to < beats.length} class:before={part.from > 0}>
+<ol aria-label={t().stepsName} class:more={part.to < beats.length} class:before={part.from > 0}>
   {#each shown as { key, index, number, name, isAsked, begins } (key)}
     <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
       {#if isAsked}
@@ -52,7 +52,7 @@
           class="question"
           class:passed={index <= at || on}
           class:on
-          aria-label={t().questionBeforeBeat(number)}
+          aria-label={t().questionBeforeStep(number)}
           aria-current={on ? 'step' : undefined}
           onclick={() => {
             onjump(index, 'question');

@@ -46,14 +46,14 @@ export function faultsOf(
     ...(leader === null
       ? []
       : of(member, (broker) => ({
-          name: t().cutFetchesTo(broker, leader),
+          name: t().blockFetches(broker, leader),
           command: { type: 'setLink', from: broker, to: leader, state: 'cut' },
         }))),
     ...of(down, (broker) => ({
       name: t().startBroker(broker),
       command: { type: 'start', node: broker },
     })),
-    { name: t().clockS, command: { type: 'advanceClock', ms: CLOCK_MS } },
+    { name: t().advanceClock, command: { type: 'advanceClock', ms: CLOCK_MS } },
     { name: t().restartCluster, command: { type: 'restartCluster', how: 'clean' } },
     { name: t().crashCluster, command: { type: 'restartCluster', how: 'crash' } },
   ];

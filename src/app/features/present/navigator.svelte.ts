@@ -232,7 +232,7 @@ export class PresentationNavigator {
     // The beat would give the answer away: a question is reached from the beat before it.
     const before = direction === 1 && beats[index]?.isAsked ? beats[index - 1]?.label : undefined;
     const done = await session.open({ type: 'openScenario', scenarioId, at: before ?? beat });
-    if (!done) this.toast.show(session.failure?.reason ?? t().thisItemCannotBe);
+    if (!done) this.toast.show(session.failure?.reason ?? t().openFailed);
     else if (itemOf(this.following) === item) this.arrive(direction);
   }
 

@@ -53,7 +53,7 @@ export class Presentation {
   });
   /** The speaker notes: the playlist's note, or else the narration of the last step reached. */
   readonly spoken: string = $derived.by(
-    () => this.navigation.note || (this.context.narrative.reachedStep?.text ?? t().thisBeatHasNo),
+    () => this.navigation.note || (this.context.narrative.reachedStep?.text ?? t().noNotes),
   );
   /** Whether an injected fault is on screen. Back then returns to the step where it was injected. */
   readonly branched: boolean = $derived.by(() => this.origin !== null);

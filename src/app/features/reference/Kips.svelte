@@ -18,15 +18,15 @@
 </script>
 
 <p class="lead">
-  {t().theSameCommandsRun}
+  {t().kipsIntroduction}
 </p>
 {#await asked}
-  <p role="status">{t().loadingTheChanges}</p>
+  <p role="status">{t().loading}</p>
 {:then { comparisons }}
   <section aria-labelledby="real-clusters">
-    <h2 id="real-clusters">{t().whatRealClustersDid}</h2>
+    <h2 id="real-clusters">{t().recordedHeading}</h2>
     <p class="note">
-      {t().recordedOnClustersOf}
+      {t().recordedNote}
     </p>
     <ul class="cards">
       {#each comparisons.filter(({ recorded }) => recorded) as comparison (comparison.id)}
@@ -46,14 +46,14 @@
   <section aria-labelledby="versions">
     <h2 id="versions">{t().versionByVersion}</h2>
     <p class="note">
-      {t().oneRuleAtA}
+      {t().versionsNote}
     </p>
     <table>
       <thead>
         <tr>
           <th scope="col">{t().generation}</th>
           <th scope="col">{t().change}</th>
-          <th scope="col">{t().whatItChanged}</th>
+          <th scope="col">{t().effectColumn}</th>
         </tr>
       </thead>
       <tbody>
@@ -62,7 +62,7 @@
           <td></td>
           <td>
             <p>
-              {t().whereItBeginsNo}
+              {t().baselineNote}
             </p>
           </td>
         </tr>
@@ -89,7 +89,7 @@
     </table>
   </section>
 {:catch}
-  <p role="alert">{t().theChangesCouldNot}</p>
+  <p role="alert">{t().loadFailed}</p>
 {/await}
 
 <style>

@@ -20,14 +20,14 @@
 
   const VERDICTS: Readonly<Record<Verdict, { readonly sign: string; readonly words: string }>> =
     $derived({
-      right: { sign: '✓', words: t().right },
-      loose: { sign: '≈', words: t().notTheWholeStory },
-      wrong: { sign: '≠', words: t().notSoInKafka },
+      right: { sign: '✓', words: t().verdictCorrect },
+      loose: { sign: '≈', words: t().verdictIncomplete },
+      wrong: { sign: '≠', words: t().verdictWrong },
     });
 </script>
 
 <p class="lead">
-  {t().howDoesAFollower}
+  {t().questionsIntroduction}
 </p>
 <ul class="contents">
   {#each questionGroups as { id, title, questions } (id)}
@@ -46,7 +46,7 @@
           <a href={`#/questions/${question.id}`} lang={foreign('en')}>{question.ask}</a>
         </h3>
         <p class="claim">
-          <span class="who">{t().oneReads}</span>
+          <span class="who">{t().commonExplanationLabel}</span>
           <span>
             <span lang={foreign('en')}>{question.claim}</span>
             <span class="verdict {question.verdict}"
@@ -55,9 +55,10 @@
           </span>
         </p>
         <p>
-          <span class="who">{t().kafka}</span> <span lang={foreign('en')}>{question.exact}</span>
+          <span class="who">{t().kafkaLabel}</span>
+          <span lang={foreign('en')}>{question.exact}</span>
         </p>
-        <ul class="shown" aria-label={t().seeIt}>
+        <ul class="shown" aria-label={t().scenarioLinksName}>
           {#each question.shown as shown, place (place)}
             {@const link = shownLink(shown, { catalogue, comparisons })}
             {#if link !== null}

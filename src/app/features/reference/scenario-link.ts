@@ -22,7 +22,7 @@ export function scenarioLink(
   const text = `${scenario.number} ${scenario.title}`;
   return {
     href: `#/${parts.map(encodeURIComponent).join('/')}`,
-    text: beat === null ? text : t().at(text, nameOf(scenario, beat)),
+    text: beat === null ? text : t().stepLink(text, nameOf(scenario, beat)),
   };
 }
 
@@ -55,6 +55,6 @@ export function shownLink(shown: Shown, known: Known): PlaceLink | null {
   const { id, title, before, after } = comparison;
   return {
     href: formatContentRoute({ page: 'kips', id, at: null }),
-    text: t().and(title, before.name, after.name),
+    text: t().comparisonLink(title, before.name, after.name),
   };
 }

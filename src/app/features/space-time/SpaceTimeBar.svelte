@@ -48,15 +48,15 @@
     <button
       type="button"
       disabled={tooLong}
-      title={tooLong ? t().runsOfMoreThan(PRINTED_MAX) : null}
+      title={tooLong ? t().tooLongToPrint(PRINTED_MAX) : null}
       onclick={() => {
         void onprintrun(STRIP);
-      }}>{t().printTheRun}</button
+      }}>{t().printRunButton}</button
     >
   </span>
   {#if !phone}
     <p>
-      {hasController ? t().secondsStepsAreEven : t().minikafkasCallsAreAtomic}
+      {hasController ? t().axisNote : t().atomicCallsNote}
     </p>
   {/if}
 </div>

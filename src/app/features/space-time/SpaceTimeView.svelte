@@ -103,7 +103,7 @@
   }}
 >
   <p class="print-title">
-    {run.title}, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().framesToOfPlayhead(
+    {run.title}, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().printedRange(
         shown.from,
         shown.to - 1,
         run.frames,
@@ -156,7 +156,7 @@
     {/if}
     <TextList {data} blankAfter={predictions.blankAfter} />
   {:else}
-    <p class="loading" role="status">{t().drawingSpaceTime}</p>
+    <p class="loading" role="status">{t().loading}</p>
   {/if}
   {#if printed.length > 0}
     <SpaceTimePrint pages={printed} {size} blankAfter={predictions.blankAfter} />

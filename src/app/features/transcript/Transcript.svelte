@@ -53,18 +53,18 @@
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(transcriptText(title, parts));
-      said = t().linesWereCopied(sentences.length);
+      said = t().copied(sentences.length);
     } catch {
-      said = t().theBrowserDoesNot;
+      said = t().copyFailed;
     }
   }
 </script>
 
 {#if run === null}
-  <p>{t().noRunIsOpen}</p>
+  <p>{t().noRun}</p>
 {:else}
   <p class="of">
-    <b>{title}</b>{t().framesTheFramesNumber(run.modelTitle, run.frames)}
+    <b>{title}</b>{t().summary(run.modelTitle, run.frames)}
   </p>
   <p class="tools">
     <button type="button" disabled={!isWhole} onclick={() => void copy()}>{t().copyAsText}</button>

@@ -11,7 +11,10 @@
 
 {#if next !== null}
   <p title={next.sentence}>
-    {t().next(next.inMs === 0 ? t().now : t().dueIn(durationText(next.inMs ?? 0)), next.sentence)}
+    {t().nextEvent(
+      next.inMs === 0 ? t().now : t().dueIn(durationText(next.inMs ?? 0)),
+      next.sentence,
+    )}
   </p>
 {/if}
 

@@ -26,8 +26,8 @@
   const hasNetwork = $derived(view.capabilities.network);
 
   function when({ inMs }: Upcoming): string {
-    if (inMs === null) return t().waits;
-    return inMs === 0 ? t().now : t().in(durationText(inMs));
+    if (inMs === null) return t().waiting;
+    return inMs === 0 ? t().now : t().dueIn(durationText(inMs));
   }
 </script>
 
@@ -42,7 +42,7 @@
           <button
             type="button"
             aria-label={t().runUntil(milliseconds(at), line.sentence)}
-            title={t().runUntil2(milliseconds(at))}
+            title={t().runUntilTooltip(milliseconds(at))}
             onclick={() => {
               commands.runUntil({ kind: 'time', atMs: at });
             }}>▸</button
@@ -54,31 +54,31 @@
 {/snippet}
 
 <div class="next" data-testid="next">
-  <p class="clock">{t().theClockShows} <b>{milliseconds(view.nowMs)}</b>.</p>
+  <p class="clock">{t().clockLabel} <b>{milliseconds(view.nowMs)}</b>.</p>
   {#if !hasNetwork}
     <p class="note">
-      {t().hasNoTimersAnd(run.modelTitle)}
+      {t().noTimersNote(run.modelTitle)}
     </p>
   {:else if predicting}
     <p class="note">{common().restOnceYouPredict}</p>
   {:else}
-    <h3>{t().due}</h3>
+    <h3>{t().scheduledHeading}</h3>
     {#if told.length === 0}
-      <p class="note">{t().nothingButRoutine}</p>
+      <p class="note">{t().onlyBackgroundTraffic}</p>
     {:else}
       {@render lines(told)}
     {/if}
-    <h3>{t().routine}</h3>
+    <h3>{t().backgroundHeading}</h3>
     {@render lines(quiet)}
     <p class="note">
-      {routineShown ? t().heartbeatsEmptyFetchesAnd : t().heartbeatsEmptyFetchesAndChecks}
+      {routineShown ? t().backgroundShownNote : t().backgroundHiddenNote}
     </p>
     <button
       type="button"
       onclick={() => {
         player.stop();
         void showBackgroundTraffic(session, !routineShown);
-      }}>{routineShown ? t().theSameRunWithout : t().theSameRunWith}</button
+      }}>{routineShown ? t().hideBackgroundButton : t().showBackgroundButton}</button
     >
   {/if}
 </div>

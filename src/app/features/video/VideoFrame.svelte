@@ -74,7 +74,7 @@
     {#if question !== null}
       <AudienceQuestion {question} />
       {#if words.kind === 'question' && words.left !== null}
-        <p class="left" aria-label={t().sLeft(words.left)}>{words.left}</p>
+        <p class="left" aria-label={t().secondsLeft(words.left)}>{words.left}</p>
       {/if}
     {:else}
       <CaptionBand {moment}>

@@ -11,7 +11,7 @@ export function captionHeadingOf(
   questions: readonly QuestionInfo[],
 ): string {
   if (words.kind !== 'told') return '';
-  if (frame < words.at) return t().byTheEndOf;
+  if (frame < words.at) return t().endOfStepLabel;
   const answered = questions.find(({ answeredAt }) => answeredAt === words.at);
   return answered === undefined || words.letter === null ? '' : answerLine(answered);
 }

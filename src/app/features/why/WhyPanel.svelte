@@ -70,7 +70,7 @@
       case 'isr':
         return selected.broker === null ? t().theIsr : t().brokerAndTheIsr(selected.broker);
       case 'request':
-        return t().theRequestOfStep(selected.request);
+        return t().selectedRequest(selected.request);
       case 'message':
         return t().aMessage;
       case 'controller':
@@ -80,9 +80,9 @@
       case 'client':
         return selected.role === 'producer' ? t().theProducer : t().theConsumer;
       case 'metadata':
-        return t().recordOfTheMetadata(selected.offset);
+        return t().selectedMetadataRecord(selected.offset);
       case 'parkedFetch':
-        return t().theFetchOfBroker(selected.follower, selected.broker);
+        return t().selectedFetch(selected.follower, selected.broker);
       default:
         return selected satisfies never;
     }
@@ -93,11 +93,11 @@
   {#if !isFrame}
     <p class="selected">
       <span>{t().selected} <b>{nameOf(selection)}</b></span>
-      <button type="button" onclick={onclear}>{t().backToTheFrame}</button>
+      <button type="button" onclick={onclear}>{t().clearSelection}</button>
     </p>
   {/if}
   {#if answer === null}
-    <p>{t().thereIsNothingTo(nameOf(selection))}</p>
+    <p>{t().noExplanation(nameOf(selection))}</p>
   {:else}
     <h2 class:clock={isClock && (beat?.text ?? null) !== null}>
       <Terms text={answer.sentence} onterm={open} />
@@ -111,7 +111,7 @@
     </div>
     {#each answer.notes as note, index (index)}<p><Terms text={note} onterm={open} /></p>{/each}
     {#if (answer.facts ?? []).length > 0}
-      <dl class="facts" aria-label={t().inDetail}>
+      <dl class="facts" aria-label={t().detailsName}>
         {#each answer.facts ?? [] as { name, value }, index (index)}
           <dt>{name}</dt>
           <dd>{value}</dd>
@@ -137,8 +137,7 @@
       <span aria-hidden="true">⊠</span>
       <span>
         <b>{invariant.claim}</b>
-        {t().thisBreaksHere(
-          invariant.broken?.expected === true ? t().asThisScenarioMeans : '',
+        {(invariant.broken?.expected === true ? t().expectedViolation : t().violation)(
           invariant.broken?.finding ?? '',
         )}
       </span>
@@ -146,7 +145,7 @@
   {/each}
   {#if isFrame && beat !== null && beat.text !== null}
     <p class="narration" lang={foreign(language)}>
-      {#if ahead}<span class="ahead">{t().byTheEndOf}</span>{/if}
+      {#if ahead}<span class="ahead">{t().endOfStepLabel}</span>{/if}
       <Terms text={beat.text} onterm={open} />
     </p>
   {/if}
@@ -156,7 +155,7 @@
       class="steps"
       onclick={() => {
         onseek(beat.firstFrame);
-      }}>{t().ofThisStepOne(before === 1 ? t().theEvent : t().events(before))}</button
+      }}>{t().replayStepEvents(before)}</button
     >
   {/if}
 </div>

@@ -1,22 +1,22 @@
-import { messages } from '../../../i18n/messages';
+import { messages, type Value } from '../../../i18n/messages';
 
 /** Messages about commands, run files and the worker. */
 export const run = messages('run', {
-  aBranchStartsAfter: (frame: number) =>
-    `A branch starts after frame ${frame}. The run it left is kept.`,
+  branchStarted: (frame: Value) =>
+    `Started a branch after frame ${frame}. The original run is unchanged.`,
   commandUndone: (name: string) => `Undone: ${name}.`,
   commandRedone: (name: string) => `Redone: ${name}.`,
-  nothingHappensByItself: 'Nothing happens by itself in this model: there is nothing to wait for.',
-  exerciseIsSolvedBy: (news: string) => `Exercise ${news} is solved by this run.`,
-  aMessageOfThe: 'a message of the worker could not be read',
-  theWorkerCouldNot: 'the worker could not be started',
-  reloadThePageWhat: 'Reload the page; what was stored is still there.',
-  momentIsOver: 'Your last command has let the clock run past that moment.',
-  noRunIsOpen: 'No run is open.',
-  nothingIsOnIts: (modelTitle: string) =>
-    `Nothing is on its way in ${modelTitle}: each of its calls is complete at once.`,
-  nothingButRoutineHappens: 'Nothing but routine happens within a minute.',
-  hasBytesAtMost: (name: string, size: number, runFileBytesMax: number) =>
-    `${name} has ${size} bytes, at most ${runFileBytesMax} are read.`,
+  noTimers: 'This model has no timers, so nothing happens until the next command.',
+  exerciseSolved: (exercise: Value) => `You solved exercise ${exercise}.`,
+  workerMessageUnreadable: 'the simulation sent a message that could not be read',
+  workerStartFailed: 'the simulation could not be started',
+  reloadAdvice: 'Reload the page. Your saved runs are not affected.',
+  timeAlreadyPassed: 'Your last command already advanced the clock past that time.',
+  noRun: 'No run is open.',
+  noMessagesInFlight: (model: Value) =>
+    `${model} has no messages in flight, because every call completes immediately.`,
+  onlyBackgroundTraffic: 'Only background traffic is scheduled for the next minute.',
+  fileTooLarge: (name: Value, size: Value, limit: Value) =>
+    `${name} is too large (${size} bytes). Choose a run file of at most ${limit} bytes.`,
   nothingWasChanged: 'Nothing was changed.',
 });

@@ -26,7 +26,7 @@
     href={ownUrl(run === null ? '' : frameHash(run, session.index, view.current), language)}
     target="_blank"
     rel="noopener"
-    title={t().inANewTab}>{t().openInIsrscope}</a
+    title={t().newTabHint}>{t().openInIsrscope}</a
   >
 </div>
 

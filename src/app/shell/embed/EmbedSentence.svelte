@@ -37,11 +37,11 @@
   {#if narrates}
     <div class="room">
       <p class="told" data-testid="told">
-        {#if isAhead && told !== ''}{whyTexts().byTheEndOf}{/if}
+        {#if isAhead && told !== ''}{whyTexts().endOfStepLabel}{/if}
         <span lang={narrated ? foreign(run.language) : undefined}>{told}</span>
       </p>
       {#each narrations as text, at (at)}
-        <p class="told ruler" aria-hidden="true">{whyTexts().byTheEndOf} {text}</p>
+        <p class="told ruler" aria-hidden="true">{whyTexts().endOfStepLabel} {text}</p>
       {/each}
     </div>
   {/if}

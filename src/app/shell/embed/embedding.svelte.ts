@@ -144,7 +144,7 @@ export class Embedding {
     if (await session.open({ type: 'openScenario', scenarioId, at })) {
       const { run } = session;
       if (run === null || run.modelId === modelId) return { opened: true, problems: [] };
-      const reason = t().isNotItsModel(modelId, run.modelTitle);
+      const reason = t().wrongModel(modelId, run.modelTitle);
       return { opened: true, problems: [{ field: 'model', reason }] };
     }
     if (generation !== this.generation) return NOTHING;
@@ -155,7 +155,10 @@ export class Embedding {
     }
     const wrong = typeof at === 'number' ? 'frame' : 'beat';
     const { opened, problems } = await this.openPlace({ ...place, at: 0 }, generation);
-    return { opened, problems: [{ field: wrong, reason: t().cannotBeShown(reason) }, ...problems] };
+    return {
+      opened,
+      problems: [{ field: wrong, reason: t().startsFromBeginning(reason) }, ...problems],
+    };
   }
 
   private async loadSentences(): Promise<void> {

@@ -2,7 +2,8 @@ import { messages } from '../../../i18n/messages';
 
 /** Texts that several features share, and the errors for chunks that could not be loaded. */
 export const common = messages('common', {
-  chunkLoadFailed: 'This part of the page could not be loaded. Check the network and try again.',
+  chunkLoadFailed:
+    'This part of the page could not be loaded. Check your connection and try again.',
   restOnceYouPredict: 'Answer the question under the stage to see the rest.',
   cancel: 'Cancel',
   close: 'Close',

@@ -54,7 +54,7 @@ function refusal(broker: BrokerView<LogEnd>, asks: ConsumerRequest): ConsumerRes
   if (isDown(broker) || internals === null) {
     return { kind: 'none', reason: t().noConnection };
   }
-  if (state === 'paused') return { kind: 'none', reason: t().noAnswerYet };
+  if (state === 'paused') return { kind: 'none', reason: t().noResponseYet };
   const partition = internals.applied?.partition ?? null;
   if (partition === null) return { kind: 'error', error: 'UNKNOWN_TOPIC_OR_PARTITION' };
   if (!partition.replicas.includes(brokerId)) {
@@ -97,7 +97,7 @@ export function responseText(answer: ConsumerResponse): string {
     case 'error':
       return answer.error;
     case 'fetched':
-      return `${answer.records} ${answer.records === 1 ? t().record2 : t().records}, HW ${answer.highWatermark}`;
+      return t().fetchResult(answer.records, answer.highWatermark);
     case 'offset':
       return t().offset(answer.offset);
     default:

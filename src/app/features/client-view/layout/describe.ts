@@ -25,15 +25,16 @@ export type DescribeResult =
 /** Asks a broker for the topic. Throws nothing: a broker that cannot answer is told with its reason. */
 export function describeTopic(view: ClusterView<LogEnd>, brokerId: BrokerId): DescribeResult {
   const broker = brokerOf(view, brokerId);
-  if (broker === undefined || broker.internals === null) return silent(t().isNoKafkaBroker);
+  if (broker === undefined || broker.internals === null)
+    return silent(t().describeNotKafka(brokerId));
   if (broker.state === 'crashed' || broker.state === 'stopped') {
-    return silent(t().isDownTheConnection);
+    return silent(t().describeBrokerDown(brokerId));
   }
-  if (broker.state === 'paused') return silent(t().isPausedNoAnswer);
+  if (broker.state === 'paused') return silent(t().describeBrokerPaused(brokerId));
   const { applied } = broker.internals;
   const partition = applied?.partition ?? null;
   if (applied === null || partition === null) {
-    return silent(t().hasNoMetadataYet);
+    return silent(t().describeNoMetadata(brokerId));
   }
   const { leader, leaderEpoch, replicas, isr, elr, lastKnownLeader } = partition;
   return {

@@ -1,4 +1,4 @@
-import { milliseconds, series } from '../../../../i18n/words';
+import { milliseconds, paragraph, series } from '../../../../i18n/words';
 import type { BrokerId } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
@@ -35,11 +35,14 @@ function zombies(view: View): readonly HiddenFact[] {
   const { leader, leaderEpoch } = view.partition;
   return view.brokers.flatMap(({ brokerId, internals, believes }) => {
     if (internals?.role !== 'leader' || brokerId === leader) return [];
-    const now = leader === null ? t().nobodyLeads : t().brokerLeads(leader);
+    const staleEpoch = believes?.leaderEpoch ?? '?';
     return [
       {
-        what: t().aLeaderThatWas,
-        fact: t().brokerStillBelievesThat(brokerId, believes?.leaderEpoch ?? '?', now, leaderEpoch),
+        what: t().deposedLeaderTitle,
+        fact:
+          leader === null
+            ? t().deposedWithoutSuccessor(brokerId, staleEpoch, leaderEpoch)
+            : t().deposedLeader(brokerId, staleEpoch, leader, leaderEpoch),
       },
     ];
   });
@@ -50,16 +53,16 @@ function proposals(view: View): readonly HiddenFact[] {
     const proposal = internals?.proposal ?? null;
     if (internals === null || proposal === null) return [];
     const asked: HiddenFact = {
-      what: t().aPendingAlterpartition,
-      fact: t().leaderHasAskedFor(brokerId, set(proposal.isr)),
+      what: t().pendingIsrChangeTitle,
+      fact: t().pendingIsrChange(brokerId, set(proposal.isr)),
     };
     const { isr, maximalIsr } = internals;
     if (maximalIsr.length <= isr.length) return [asked];
     return [
       asked,
       {
-        what: t().theMaximalIsr,
-        fact: t().theHighWatermarkOf(brokerId, set(maximalIsr), set(isr)),
+        what: t().maximalIsrTitle,
+        fact: t().maximalIsr(brokerId, set(maximalIsr), set(isr)),
       },
     ];
   });
@@ -76,17 +79,14 @@ function tails({ view, ledger }: FrameData): readonly HiddenFact[] {
     ({ status, nextOffset }) =>
       status === 'acknowledged' && nextOffset !== null && nextOffset > highWatermark,
   ).length;
-  const what = tail === 1 ? t().recordStands : t().recordsStand;
+
   return [
     {
-      what: t().theTailAboveThe,
-      fact: t().inTheLogOf(
-        tail,
-        what,
-        brokerId,
-        highWatermark,
-        told === 0 ? '' : t().ofTheRequestsShown(told, told === 1 ? t().is : t().are),
-      ),
+      what: t().uncommittedTitle,
+      fact: paragraph([
+        t().uncommittedRecords(tail, brokerId, highWatermark),
+        ...(told === 0 ? [] : [t().uncommittedButAcknowledged(told)]),
+      ]),
     },
   ];
 }
@@ -95,11 +95,13 @@ function highWatermarks(view: View): readonly HiddenFact[] {
   const held = view.brokers.filter(({ state }) => state === 'running' || state === 'paused');
   const marks = new Set(held.map(({ highWatermark }) => highWatermark));
   if (marks.size < 2) return [];
-  const each = held.map(({ brokerId, highWatermark }) => t().broker4(brokerId, highWatermark));
+  const each = held.map(({ brokerId, highWatermark }) =>
+    t().replicaWatermark(brokerId, highWatermark),
+  );
   return [
     {
-      what: t().theHighWatermarkOfEach,
-      fact: t().thereIsNoMbean(series(each)),
+      what: t().replicaWatermarksTitle,
+      fact: t().replicaWatermarks(series(each)),
     },
   ];
 }
@@ -112,8 +114,8 @@ function staleMetadata(view: View): readonly HiddenFact[] {
     if (known.partitionEpoch >= partitionEpoch) return [];
     return [
       {
-        what: t().metadataThatHasNot,
-        fact: t().brokerDescribesPartitionEpoch(brokerId, known.partitionEpoch, partitionEpoch),
+        what: t().staleMetadataTitle,
+        fact: t().staleMetadata(brokerId, known.partitionEpoch, partitionEpoch),
       },
     ];
   });
@@ -124,16 +126,17 @@ function silent(view: View): readonly HiddenFact[] {
     if (state === 'running') return [];
     const known = view.controller?.brokers.find((broker) => broker.brokerId === brokerId);
     if (known === undefined || known.fenced) return [];
-    const word = state === 'paused' ? t().paused : t().down;
-    const member = view.partition.isr.includes(brokerId) ? t().andInTheIsr : '';
+    const failure =
+      state === 'paused' ? t().pausedButUnfenced(brokerId) : t().downButUnfenced(brokerId);
+    const member = view.partition.isr.includes(brokerId) ? t().stillInIsr : '';
     const ends =
       known.sessionEndsMs === null || view.controller?.state === 'crashed'
         ? ''
         : t().itsSessionLastsForMore(milliseconds(Math.max(0, known.sessionEndsMs - view.nowMs)));
     return [
       {
-        what: t().aBrokerThatIs,
-        fact: t().brokerIsItIs(brokerId, word, member, ends),
+        what: t().undetectedFailureTitle,
+        fact: paragraph([failure, member, ends].filter((sentence) => sentence !== '')),
       },
     ];
   });
@@ -148,8 +151,8 @@ function shortLogs({ brokers, partition }: View): readonly HiddenFact[] {
   return members
     .filter(({ log }) => log.endOffset < committed)
     .map(({ brokerId, log }) => ({
-      what: t().aMemberThatLacks,
-      fact: t().logEndsBelow(
+      what: t().missingCommittedTitle,
+      fact: t().missingCommitted(
         brokerId,
         isr.includes(brokerId) ? 'ISR' : 'ELR',
         log.endOffset,
@@ -160,12 +163,12 @@ function shortLogs({ brokers, partition }: View): readonly HiddenFact[] {
 
 function losses({ ledger }: FrameData): readonly HiddenFact[] {
   const { lost } = ledger.counts;
-  return lost === 0 ? [] : [{ what: t().lostWrites, fact: t().nobodyIsTold(lost) }];
+  return lost === 0 ? [] : [{ what: t().lostWritesTitle, fact: t().lostWrites(lost) }];
 }
 
 function divergences({ divergences: differing }: FrameData): readonly HiddenFact[] {
   return differing.map(({ brokers: [one, other], offset }) => ({
-    what: t().logsThatDiffer,
-    fact: t().brokersAndHoldDifferent(one, other, offset),
+    what: t().divergedLogsTitle,
+    fact: t().divergedLogs(one, other, offset),
   }));
 }

@@ -1,4 +1,4 @@
-import { series } from '../../../../i18n/words';
+import { brokersNamed } from '../../../../i18n/words';
 import type { BrokerId, StepNumber } from '../../../../core/ids';
 import type { TrackedProduce } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
@@ -47,11 +47,10 @@ export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[
 
 /** A producer with acks=0 waits for nothing and sends nothing again. */
 function untold({ status, error }: TrackedProduce): Pick<ProduceLine, 'answer' | 'client'> {
-  if (status === 'unknown')
-    return { answer: t().noAnswerTheConnection, client: t().noticesNothing };
+  if (status === 'unknown') return { answer: t().connectionLost, client: t().noticesNothing };
   return {
-    answer: error === null ? t().acksNoAnswerComes : t().closesTheConnection,
-    client: t().takesTheRecordAs,
+    answer: error === null ? t().noResponseExpected : t().connectionClosed,
+    client: t().assumesSent,
   };
 }
 
@@ -60,14 +59,16 @@ function answerOf(promise: TrackedProduce): string {
   if (error !== null) return error;
   switch (status) {
     case 'pending':
-      return t().noAnswerYet;
+      return t().noResponseYet;
     case 'acknowledged':
     case 'lost':
-      return t().acknowledgedAtOffset(baseOffset ?? '?', duplicate ? t().asAnEarlierOne : '');
+      return (duplicate ? t().acknowledgedAsDuplicate : t().acknowledgedAtOffset)(
+        baseOffset ?? '?',
+      );
     case 'unanswered':
-      return t().acksNoAnswerComes;
+      return t().noResponseExpected;
     default:
-      return t().noAnswerTheConnection;
+      return t().connectionLost;
   }
 }
 
@@ -78,47 +79,47 @@ function nextOf({ status, error }: TrackedProduce, view: FrameData['view']): str
   if (error === null) {
     switch (status) {
       case 'pending':
-        return view.capabilities.network ? t().waitsAfterRequestTimeout : t().waitsWithoutTimeout;
+        return view.capabilities.network ? t().waitsThenRetries : t().waitsWithoutTimeout;
       case 'unanswered':
-        return t().takesTheRecordAs;
+        return t().assumesSent;
       case 'unknown':
-        return t().sendsTheBatchAgain;
+        return t().retries;
       default:
-        return t().isDone;
+        return t().sendSucceeds;
     }
   }
   const known = clientError(error);
-  if (known === null) return t().thisModelsOwnError;
+  if (known === null) return t().modelSpecificError;
   if (error === RETRIED_IDEMPOTENTLY) {
-    return t().theExceptionIsNot;
+    return t().retriesIfIdempotent;
   }
-  if (known.refreshesMetadata) return t().refreshesMetadataThenSends;
-  return known.retriable ? t().sendsTheBatchAgain : t().failsTheBatch;
+  if (known.refreshesMetadata) return t().refreshesAndRetries;
+  return known.retriable ? t().retries : t().failsBatch;
 }
 
 function writtenOf({ status, error, baseOffset, duplicate, turns }: TrackedProduce): string {
-  const offset = baseOffset === null ? '' : t().atOffset(baseOffset);
+  const offset = baseOffset ?? '?';
   switch (error) {
     case 'REQUEST_TIMED_OUT':
     case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
-      return t().writtenAllTheSame(offset);
+      return t().writtenDespiteError(offset);
     case 'NOT_LEADER_OR_FOLLOWER':
-      return baseOffset === null ? t().notWrittenRefusedBefore : t().writtenByALeader(offset);
+      return baseOffset === null ? t().rejectedBeforeAppend : t().writtenByDeposedLeader(offset);
     case 'FENCED_LEADER_EPOCH':
-      return status === 'unknown' ? t().writtenAndFencedAfter(offset) : t().notWrittenRefusedBefore;
+      return status === 'unknown' ? t().fencedAfterAppend(offset) : t().rejectedBeforeAppend;
     case null:
       break;
     default:
-      return t().notWrittenRefusedBefore;
+      return t().rejectedBeforeAppend;
   }
   switch (status) {
     case 'acknowledged':
-      if (turns !== undefined) return t().writtenAndBack;
-      return duplicate ? t().writtenBeforeByThe : t().written;
+      if (turns !== undefined) return t().writtenAndRecovered;
+      return duplicate ? t().writtenByFirstAttempt : t().written;
     case 'lost':
-      return t().writtenAndAcknowledgedAnd;
+      return t().acknowledgedButLost;
     default:
-      return t().mayBeWrittenNothing;
+      return t().outcomeUnknown;
   }
 }
 
@@ -136,7 +137,6 @@ function standsOf(promise: TrackedProduce, view: FrameData['view']): string | nu
       log.records.some(({ offset, value }) => offset === baseOffset && value === values[0]),
     )
     .map(({ brokerId }) => brokerId);
-  if (holding.length === 0) return t().atOffsetNoLog(baseOffset);
-  const logs = holding.length === 1 ? t().broker(holding.join()) : t().brokers(series(holding));
-  return t().atOffsetThisValue(baseOffset, logs);
+  if (holding.length === 0) return t().storedNowhere(baseOffset);
+  return t().storedOn(baseOffset, brokersNamed(holding));
 }

@@ -4,131 +4,116 @@ import { messages, type Value } from '../../../../i18n/messages';
 export const client = messages('client', {
   metadataFrom: 'Metadata from',
   broker: (id: Value) => `broker ${id}`,
-  wrapLines: 'Wrap the lines',
+  wrapLines: 'Wrap lines',
   kafkaTopicsDescribe: 'kafka-topics --describe',
   none: 'none',
-  asBrokerHasApplied: (asked: Value, leaderEpoch: Value, value: Value) =>
-    `As broker ${asked} has applied the metadata log. Leader epoch ${leaderEpoch}; offline replicas (in the answer, not printed): ${value}. Left out: TopicId, and settings that are not in the model.`,
-  broker2: (asked: Value, reason: Value) => `Broker ${asked} ${reason}.`,
-  aConsumerWouldRead: 'A consumer would read',
-  withoutALeaderEpoch: 'without a leader epoch: there is no metadata',
-  withLeaderEpochFrom: (epoch: Value) => `with leader epoch ${epoch} from that metadata`,
-  fetchAtOffsetAnd: (readableEnd: Value, value: Value) =>
-    `Fetch at offset ${readableEnd} and ListOffsets latest, ${value}.`,
-  whatEachBrokerWould: 'What each broker would answer a consumer now',
-  broker3: 'broker',
-  readableEnd: 'readable end',
+  describeNote: (broker: Value, leaderEpoch: Value, offlineReplicas: Value) =>
+    `This output reflects the metadata that broker ${broker} has applied. The response also contains the leader epoch (${leaderEpoch}) and the offline replicas (${offlineReplicas}), which the tool does not print. TopicId and settings that are not modelled are omitted.`,
+  consumerHeading: 'What a consumer would read',
+  consumerRequests: (offset: Value, leaderEpoch: Value) =>
+    `The consumer sends a Fetch at offset ${offset} and a ListOffsets for the latest offset, both with leader epoch ${leaderEpoch} from this metadata.`,
+  consumerTableCaption: 'How each broker would respond to a consumer now',
+  brokerColumn: 'Broker',
+  readableColumn: 'Readable',
   fetch: 'Fetch',
-  latest: 'latest',
-  leads: ', leads',
-  of: (readableEnd: Value, logEnd: Value) => `${readableEnd} of ${logEnd}`,
-  whatNoToolShows: 'What no tool shows',
-  nothingAtThisFrame: 'Nothing at this frame.',
-  minikafkaIsALibrary: (readableEnd: Value, reader: Value) =>
-    `MiniKafka is a library in one process: it has no metadata that could be late, no tools and one high watermark. A consumer reads the first ${readableEnd} offsets of broker ${reader}.`,
+  latestOffsetColumn: 'Latest offset',
+  leaderRow: (broker: Value) => `${broker} (leader)`,
+  readableOfLogEnd: (readableEnd: Value, logEnd: Value) => `${readableEnd} of ${logEnd}`,
+  hiddenStateHeading: 'What Kafka’s tools do not show',
+  noHiddenState: 'Nothing is hidden at this frame.',
+  minikafkaNote: (readableEnd: Value, broker: Value) =>
+    `MiniKafka is a single-process library, so it has one high watermark, no stale metadata and no command-line tools. A consumer can read the records below offset ${readableEnd} on broker ${broker}.`,
   produceRequests: 'Produce requests',
-  noneWasSentYet: 'None was sent yet.',
-  ofThoseThatAre: (count: Value, total: Value) =>
-    `${count} of ${total}: those that are open, lost or recent.`,
-  client: 'Client:',
-  record: 'Record:',
+  noProduceRequests: 'No produce request has been sent yet.',
+  requestsShown: (count: Value, total: Value) =>
+    `Showing ${count} of ${total} requests: the pending, lost and most recent ones.`,
+  clientLabel: 'Client:',
+  recordLabel: 'Record:',
   noConnection: 'no connection',
-  noAnswerYet: 'no answer yet',
-  record2: 'record',
-  records: 'records',
+  noResponseYet: 'no response yet',
+  fetchResult: (count: number, highWatermark: Value) =>
+    `${count} ${count === 1 ? 'record' : 'records'}, HW ${highWatermark}`,
   offset: (offset: number) => `offset ${offset}`,
-  isNoKafkaBroker: 'is no Kafka broker',
-  isDownTheConnection: 'is down: the connection is refused',
-  isPausedNoAnswer: 'is paused: no answer comes before it goes on',
-  hasNoMetadataYet: 'has no metadata yet: it does not know the topic',
-  nobodyLeads: 'nobody leads',
-  brokerLeads: (leader: number) => `broker ${leader} leads`,
-  aLeaderThatWas: 'A leader that was replaced',
-  brokerStillBelievesThat: (
-    brokerId: number,
-    leaderEpoch: Value,
-    now: string,
-    leaderEpoch2: number,
-  ) =>
-    `Broker ${brokerId} still believes that it leads in epoch ${leaderEpoch}; registered is that ${now} in epoch ${leaderEpoch2}.`,
-  aPendingAlterpartition: 'A pending AlterPartition',
-  leaderHasAskedFor: (brokerId: number, set: string) =>
-    `Leader ${brokerId} has asked for the ISR ${set} and has no confirmation yet: until then it asks for no other change.`,
-  theMaximalIsr: 'The maximal ISR',
-  theHighWatermarkOf: (brokerId: number, set: string, set2: string) =>
-    `The high watermark of leader ${brokerId} waits for ${set}; its gauges show the committed ISR ${set2}.`,
-  recordStands: 'record stands',
-  recordsStand: 'records stand',
-  theTailAboveThe: 'The tail above the high watermark',
-  is: 'is',
-  are: 'are',
-  ofTheRequestsShown: (told: number, value: string) =>
-    `; ${told} of the requests shown below ${value} acknowledged all the same`,
-  inTheLogOf: (
-    tail: number,
-    what: string,
-    brokerId: number,
-    highWatermark: number,
-    value: string,
-  ) =>
-    `${tail} ${what} in the log of leader ${brokerId} from offset ${highWatermark} on that no consumer reads and no tool counts${value}.`,
-  paused: 'paused',
-  broker4: (brokerId: number, highWatermark: number) => `broker ${brokerId}: ${highWatermark}`,
-  theHighWatermarkOfEach: 'The high watermark of each replica',
-  thereIsNoMbean: (value: string) => `There is no MBean for it, and it differs: ${value}.`,
-  metadataThatHasNot: 'Metadata that has not arrived',
-  brokerDescribesPartitionEpoch: (
-    brokerId: number,
-    partitionEpoch: number,
-    partitionEpoch2: number,
-  ) =>
-    `Broker ${brokerId} describes partition epoch ${partitionEpoch}; the controller has registered ${partitionEpoch2}. Nothing in its answer says so.`,
-  down: 'down',
-  andInTheIsr: ', and in the ISR',
-  aBrokerThatIs: 'A broker that is gone',
-  brokerIsItIs: (brokerId: number, word: string, member: string, ends: string) =>
-    `Broker ${brokerId} is ${word}; it is described as live${member}, since it is not fenced yet.${ends}`,
-  aMemberThatLacks: 'A member that lacks committed records',
-  logEndsBelow: (broker: number, set: string, end: number, committed: number) =>
+  describeNotKafka: (broker: Value) => `Broker ${broker} is not a Kafka broker.`,
+  describeBrokerDown: (broker: Value) => `Broker ${broker} is down, so the tool cannot connect.`,
+  describeBrokerPaused: (broker: Value) =>
+    `Broker ${broker} is paused and will not respond until it resumes.`,
+  describeNoMetadata: (broker: Value) =>
+    `Broker ${broker} has no metadata yet, so it does not know the topic.`,
+  deposedLeaderTitle: 'A deposed leader',
+  deposedLeader: (broker: Value, staleEpoch: Value, leader: Value, leaderEpoch: Value) =>
+    `Broker ${broker} still thinks it is the leader in epoch ${staleEpoch}, but the controller has elected broker ${leader} in epoch ${leaderEpoch}.`,
+  pendingIsrChangeTitle: 'A pending AlterPartition',
+  pendingIsrChange: (leader: Value, proposedIsr: Value) =>
+    `Broker ${leader} has proposed the ISR ${proposedIsr} and is waiting for confirmation. It proposes no other change until then.`,
+  maximalIsrTitle: 'The maximal ISR',
+  maximalIsr: (leader: Value, maximalIsr: Value, committedIsr: Value) =>
+    `The high watermark on broker ${leader} waits for ${maximalIsr}, but its metrics report the committed ISR ${committedIsr}.`,
+  uncommittedTitle: 'Records above the high watermark',
+  uncommittedButAcknowledged: (count: number) =>
+    `Even so, ${count} of the requests for them ${count === 1 ? 'was' : 'were'} acknowledged.`,
+  uncommittedRecords: (count: number, leader: Value, highWatermark: Value) =>
+    `Broker ${leader} has ${count} uncommitted ${count === 1 ? 'record' : 'records'}, starting at offset ${highWatermark}. Consumers cannot read uncommitted records, and no tool counts them.`,
+  replicaWatermark: (brokerId: number, highWatermark: number) =>
+    `broker ${brokerId}: ${highWatermark}`,
+  replicaWatermarksTitle: 'The high watermark of each replica',
+  replicaWatermarks: (watermarks: Value) =>
+    `The replicas have different high watermarks (${watermarks}), and no MBean reports them.`,
+  staleMetadataTitle: 'Stale metadata',
+  staleMetadata: (broker: Value, knownEpoch: Value, currentEpoch: Value) =>
+    `Broker ${broker} reports partition epoch ${knownEpoch}, but the controller is at ${currentEpoch}. Nothing in the response shows that it is stale.`,
+  undetectedFailureTitle: 'An undetected broker failure',
+  downButUnfenced: (broker: Value) =>
+    `Broker ${broker} is down, but it is listed as live because the controller has not fenced it yet.`,
+  missingCommittedTitle: 'A replica that is missing committed records',
+  missingCommitted: (broker: number, set: string, end: number, committed: number) =>
     `Broker ${broker} is in the ${set}, but its log ends at ${end} and the high watermark has reached ${committed}. The controller does not know.`,
-  lostWrites: 'Acknowledged writes that are lost',
-  nobodyIsTold: (count: number) =>
-    `${count} so far. No metric counts them, and no producer is told.`,
-  logsThatDiffer: 'Logs that differ',
-  brokersAndHoldDifferent: (one: number, other: number, offset: number) =>
-    `Brokers ${one} and ${other} hold different records at offset ${offset}: their log ends say nothing of it.`,
-  asAnEarlierOne: ', as an earlier one',
-  acknowledgedAtOffset: (baseOffset: Value, value: string) =>
-    `acknowledged at offset ${baseOffset}${value}`,
-  acksNoAnswerComes: 'acks=0: no answer comes',
-  closesTheConnection: 'acks=0: no answer, the broker closes the connection',
-  noAnswerTheConnection: 'no answer: the connection was lost',
-  waitsWithoutTimeout: 'waits; MiniKafka has no timeout.',
-  waitsAfterRequestTimeout: 'waits; after request.timeout.ms it sends the batch again.',
-  takesTheRecordAs: 'takes the record as sent.',
-  noticesNothing: 'notices nothing.',
-  sendsTheBatchAgain: 'sends the batch again after a back-off.',
-  isDone: 'is done.',
-  thisModelsOwnError: 'This model’s own error: what a Kafka client would do is not shown.',
-  theExceptionIsNot:
-    'The exception is not retriable; an idempotent producer tries again all the same, with a new epoch if need be. Another one fails the batch.',
-  refreshesMetadataThenSends: 'refreshes metadata, then sends the batch again.',
-  failsTheBatch: 'fails the batch.',
-  atOffset: (baseOffset: number) => ` at offset ${baseOffset}`,
-  writtenAllTheSame: (offset: string) =>
-    `Written all the same${offset}: it can be read once the high watermark passes it, unless a later leader lacks it.`,
-  notWrittenRefusedBefore: 'Not written by this request: refused before the append.',
-  writtenByALeader: (offset: string) =>
-    `Written${offset} by a leader that was replaced: kept only if the new leader has it.`,
-  writtenAndFencedAfter: (offset: string) => `Written${offset}, and fenced after the append.`,
-  writtenBeforeByThe: 'Written before, by the first attempt.',
-  written: 'Written.',
-  writtenAndAcknowledgedAnd: 'Written and acknowledged, and not in the log of the newest leader.',
-  writtenAndBack: 'Written. A leader in between lacked it; the newest one has it.',
-  mayBeWrittenNothing: 'May be written: nothing tells the client.',
-  atOffsetNoLog: (baseOffset: number) => `At offset ${baseOffset} no log has this value.`,
-  brokers: (value: string) => `brokers ${value}`,
-  atOffsetThisValue: (baseOffset: number, logs: string) =>
-    `At offset ${baseOffset} this value stands in the log of ${logs}.`,
-  itsSessionLastsForMore: (milliseconds: string) => ` Its session lasts for ${milliseconds} more.`,
+  lostWritesTitle: 'Lost acknowledged writes',
+  lostWrites: (count: number) =>
+    `${count} acknowledged ${count === 1 ? 'write has' : 'writes have'} been lost so far. No metric counts lost writes, and the producer is not notified.`,
+  divergedLogsTitle: 'Diverged logs',
+  divergedLogs: (one: Value, other: Value, offset: Value) =>
+    `Brokers ${one} and ${other} have different records at offset ${offset}. Their log end offsets do not reveal this.`,
+  acknowledgedAtOffset: (offset: Value) => `acknowledged at offset ${offset}`,
+  noResponseExpected: 'no response (acks=0)',
+  connectionClosed: 'no response (acks=0); the broker closes the connection',
+  connectionLost: 'no response; the connection was lost',
+  waitsWithoutTimeout: 'The producer keeps waiting, because MiniKafka has no timeout.',
+  waitsThenRetries: 'The producer waits, and retries the batch after request.timeout.ms.',
+  assumesSent: 'The producer treats the record as sent.',
+  noticesNothing: 'The producer does not notice.',
+  retries: 'The producer retries the batch after a backoff.',
+  sendSucceeds: 'The send succeeds.',
+  modelSpecificError:
+    'This error exists only in this model, so no Kafka client behaviour is shown.',
+  retriesIfIdempotent:
+    'The exception is not retriable, but an idempotent producer retries anyway, with a new epoch if needed. Any other producer fails the batch.',
+  refreshesAndRetries: 'The producer refreshes its metadata and retries the batch.',
+  failsBatch: 'The producer fails the batch.',
+  writtenDespiteError: (offset: Value) =>
+    `The record was written at offset ${offset} despite the error. It becomes readable once the high watermark passes it, unless a later leader does not have it.`,
+  rejectedBeforeAppend: 'This request wrote nothing, because it was rejected before the append.',
+  writtenByDeposedLeader: (offset: Value) =>
+    `A deposed leader wrote the record at offset ${offset}. It survives only if the new leader has it.`,
+  fencedAfterAppend: (offset: Value) =>
+    `The record was written at offset ${offset}, and the request was fenced after the append.`,
+  writtenByFirstAttempt: 'The first attempt had already written the record.',
+  written: 'The record was written.',
+  acknowledgedButLost:
+    'The record was written and acknowledged, but it is not in the latest leader’s log.',
+  writtenAndRecovered:
+    'The record was written. An interim leader did not have it, but the latest leader does.',
+  outcomeUnknown: 'The record may have been written. The client cannot tell.',
+  storedNowhere: (offset: Value) => `No replica has this value at offset ${offset}.`,
+  storedOn: (offset: Value, brokers: Value) =>
+    `This value is stored at offset ${offset} on ${brokers}.`,
+  itsSessionLastsForMore: (duration: Value) => `Its session expires in ${duration}.`,
+  consumerRequestsWithoutEpoch: (offset: Value) =>
+    `The consumer sends a Fetch at offset ${offset} and a ListOffsets for the latest offset. It has no metadata, so it sends no leader epoch.`,
+  deposedWithoutSuccessor: (broker: Value, staleEpoch: Value, leaderEpoch: Value) =>
+    `Broker ${broker} still thinks it is the leader in epoch ${staleEpoch}, but the partition has no leader in epoch ${leaderEpoch}.`,
+  pausedButUnfenced: (broker: Value) =>
+    `Broker ${broker} is paused, but it is listed as live because the controller has not fenced it yet.`,
+  stillInIsr: 'It is still in the ISR.',
+  acknowledgedAsDuplicate: (offset: Value) => `acknowledged as a duplicate at offset ${offset}`,
 });

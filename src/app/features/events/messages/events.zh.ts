@@ -2,9 +2,9 @@ import type { Translation } from '../../../../i18n/messages';
 import type { events as english } from './events';
 
 export const events: Translation<typeof english> = {
-  loadingTheEvents: '正在加载事件…',
-  framesToOfAround: (first, last, value) =>
+  loading: '正在加载事件…',
+  visibleRange: (first, last, value) =>
     `共 ${value} 帧，这里是播放头附近的第 ${first} 到 ${last} 帧。`,
-  afterWithoutAnEvent: (duration) => `，此前 ${duration} 没有事件`,
-  theWholeRunAs: '整个运行的文字版',
+  idleSuffix: (duration) => `，此前 ${duration} 没有事件`,
+  transcriptLink: '整个运行的文字版',
 };

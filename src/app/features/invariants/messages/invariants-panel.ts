@@ -4,9 +4,9 @@ import { messages } from '../../../../i18n/messages';
 export const invariantsPanel = messages('invariants-panel', {
   recordsLost: (values: string) => `Acknowledged, then lost: ${values}`,
   lossWithoutViolation:
-    'This loss violates no invariant. The invariants cover only what this cluster promises with these settings and this acks value.',
+    'This loss violates no invariant. The invariants cover only what the cluster guarantees with these settings and this acks value.',
   violatedHeading: 'Violated',
-  expectedViolation: 'This scenario sets out to show the violation.',
+  expectedViolation: 'This scenario demonstrates the violation on purpose.',
   goToViolation: (frame: number) => `Go to frame ${frame}`,
   checkedHeading: 'Not violated up to this frame',
 });

@@ -119,7 +119,7 @@ export function changesOf(groups: readonly MetricGroup[]): readonly MetricChange
   return groups.flatMap(({ isBeans: isBean, entries }) =>
     entries.flatMap(({ name, lines }) =>
       lines.filter(isChanged).map(({ label, was, now }) => {
-        return { name: isBean ? t().beanOf(name, label) : label, was, now, isBean };
+        return { name: isBean ? t().metricOfOwner(name, label) : label, was, now, isBean };
       }),
     ),
   );
@@ -147,7 +147,7 @@ function told(name: string): string {
 function numberOf(item: Measured): MetricEntry {
   const { broker } = item.metric;
   const name = told(item.metric.name);
-  const label = broker === null ? name : t().ofBroker(name, broker);
+  const label = broker === null ? name : t().metricOfBroker(name, broker);
   return { name: label, meaning: '', lines: [lineOf(label, item)] };
 }
 
@@ -199,6 +199,6 @@ function textOf(value: MetricValue): string {
 
 function changeOf(was: MetricValue, now: MetricValue): string {
   if (was === now) return '';
-  if (was === null || now === null) return t().changed2;
+  if (was === null || now === null) return t().changedCell;
   return `${now > was ? '+' : '−'}${Math.abs(now - was)}`;
 }

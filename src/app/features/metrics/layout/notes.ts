@@ -1,4 +1,4 @@
-import { series } from '../../../../i18n/words';
+import { brokersNamed } from '../../../../i18n/words';
 import type { BrokerId } from '../../../../core/ids';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
@@ -7,7 +7,7 @@ import { metrics as t } from '../messages/metrics';
 /** Why the metrics of this frame do not show what one may look for in them. Empty where they do. */
 export function metricNotes({ frame }: Pick<Moment, 'frame'>): readonly string[] {
   if (!frame.view.capabilities.controller) {
-    return [t().minikafkaReportsNoMetrics];
+    return [t().minikafkaNote];
   }
   return [
     ...leaderNotes(frame),
@@ -30,21 +30,13 @@ function leaderNotes(frame: FrameData): readonly string[] {
   const { leader } = frame.view.partition;
   const leaders = leadersByBelief(frame);
   if (leaders.length === 0) {
-    const why = leader === null ? t().thePartitionHasNo : t().brokerIsToLead(leader);
-    return [
-      t().itCountsInNone(
-        why,
-        leader === null
-          ? t().offlinepartitionscountOfTheController
-          : t().offlinepartitionscountIsSinceOne,
-      ),
-    ];
+    return [leader === null ? t().leaderlessNote : t().leaderNotActingNote(leader)];
   }
   const zombies = leaders.filter((broker) => broker !== leader);
   return zombies.map((broker) =>
     leader === null
-      ? t().brokerStillCountsThe(broker)
-      : t().brokerStillCountsThePartition(broker, leader),
+      ? t().deposedWithoutSuccessorNote(broker)
+      : t().deposedLeaderNote(broker, leader),
   );
 }
 
@@ -53,7 +45,7 @@ function pendingNotes({ view }: FrameData): readonly string[] {
   return view.brokers.flatMap(({ brokerId, internals }) => {
     const proposal = internals?.proposal ?? null;
     if (internals === null || proposal === null) return [];
-    return [t().leaderHasAskedFor(brokerId, set(proposal.isr), set(internals.isr))];
+    return [t().pendingIsrChangeNote(brokerId, set(proposal.isr), set(internals.isr))];
   });
 }
 
@@ -64,24 +56,22 @@ function eventNotes({ event }: FrameData): readonly string[] {
     event.by === 'metadata' &&
     set(event.before) !== set(event.isr)
   ) {
-    return [t().leaderHearsOfThis(event.leader)];
+    return [t().uncountedIsrChangeNote(event.leader)];
   }
   if (event.type !== 'PartitionChanged' || event.cause === 'alterPartition') return [];
   const lost = (event.before?.isr ?? []).filter((broker) => !event.after.isr.includes(broker));
   if (lost.length === 0) return [];
-  return [
-    t().theControllerItselfTook(lost.length === 1 ? t().broker2 : t().brokers2, series(lost)),
-  ];
+  return [t().removedByControllerNote(brokersNamed(lost))];
 }
 
 /** Processes that report nothing. */
 function silenceNotes({ view }: FrameData): readonly string[] {
   const nodes = [
-    ...view.brokers.map(({ brokerId, state }) => ({ name: t().broker3(brokerId), state })),
-    { name: t().theController, state: view.controller?.state ?? 'running' },
+    ...view.brokers.map(({ brokerId, state }) => ({ name: t().brokerSubject(brokerId), state })),
+    { name: t().controllerSubject, state: view.controller?.state ?? 'running' },
   ];
   return nodes.flatMap(({ name, state }) => {
     if (state === 'running') return [];
-    return [state === 'paused' ? t().isPausedNobodyGets(name) : t().isDownAndReports(name)];
+    return [state === 'paused' ? t().pausedNote(name) : t().downNote(name)];
   });
 }

@@ -3,117 +3,114 @@ import { messages, type Value } from '../../../../i18n/messages';
 /** The panel Metrics. */
 export const metrics = messages('metrics', {
   unchanged: 'unchanged',
-  changed: (changed: Value) => `${changed} changed`,
+  changedCount: (count: Value) => `${count} changed`,
   show: 'Show',
   allBrokers: 'all brokers',
-  brokerAndTheController: (id: Value) => `broker ${id} and the controller`,
-  whatTheseNumbersDo: 'What these numbers do not show',
-  valuesInTheFrame: (name: Value) => `${name}: values before and now, and when each last changed`,
-  of: 'of',
-  number: 'number',
-  was: 'was',
+  brokerFilter: (id: Value) => `broker ${id} and the controller`,
+  caveatsName: 'What these metrics do not show',
+  tableCaption: (group: Value) => `${group}: previous value, current value and last change`,
+  sourceColumn: 'source',
+  metricColumn: 'metric',
+  beforeColumn: 'before',
   now: 'now',
   change: 'change',
   since: 'since',
   clock: 'clock',
   start: 'start',
   here: 'here',
-  of2: (name: Value) => `${name} of `,
-  frameLastChangeOf: (since: Value, value: Value, label: Value) =>
-    `Frame ${since}: last change of ${value}${label}`,
-  beanOf: (name: Value, whose: Value) => `${name} of ${whose}`,
-  ofBroker: (name: string, broker: number) => `${name} of broker ${broker}`,
+  goToLastChange: (frame: Value, metric: Value) =>
+    `Go to frame ${frame}, where ${metric} last changed`,
+  metricOfOwner: (name: Value, whose: Value) => `${name} of ${whose}`,
+  metricOfBroker: (name: string, broker: number) => `${name} of broker ${broker}`,
   controller: 'controller',
   broker: (value: string) => `broker ${value}`,
   brokers: (value: string) => `brokers ${value}`,
   none: 'none',
-  changed2: 'changed',
-  countedWhenThisLeader:
-    'Counted when this leader handles the controller’s answer while its shrink is still pending: once for each proposal, however many replicas it removes. A change whose metadata record came first is not counted, nor is a removal by the controller.',
-  countedWhenThisLeaderHandles:
-    'Counted when this leader handles the controller’s answer while its expansion is still pending. A change whose metadata record came first is not counted.',
-  answersToAlterpartitionThat:
-    'Answers to AlterPartition that did not settle the proposal, each retry included, and proposals not sent because an earlier one is still under way. An answer that comes after the metadata record is none.',
-  partitionsLedHereWhose:
-    'Partitions led here whose committed ISR is smaller than the assignment. While an expansion is pending the old ISR counts.',
-  partitionsLedHereWhoseCommitted:
-    'Partitions led here whose committed ISR is smaller than min.insync.replicas, which counts as the replication factor where it is larger.',
-  partitionsLedHereWhoseCommittedIsr:
-    'Partitions led here whose committed ISR is exactly min.insync.replicas, or the replication factor where that is smaller.',
-  partitionsThatThisBroker:
-    'Partitions that this broker leads as far as it knows. A leader that was replaced and has not heard of it counts as well.',
-  replicasThatThisBroker: 'Replicas that this broker hosts, led or not.',
-  replicasInFailedLog:
-    'Replicas in failed log directories; the model has none. A partition without a leader is not one.',
-  partitionsLedHereThat: 'Partitions led here that are being moved; the model moves none.',
-  producerIdsOfWhich: 'Producer ids of which the log holds a sequence.',
-  onTheLeaderWhile:
-    '1 on the leader while the committed ISR is smaller than the assignment, else 0.',
-  onTheLeaderWhileThe: '1 on the leader while the committed ISR is below the minimum, else 0.',
-  onTheLeaderWhileTheCommitted:
-    '1 on the leader while the committed ISR is exactly the minimum, else 0.',
-  sizeOfTheCommitted: 'Size of the committed ISR on the leader, 0 elsewhere.',
-  sizeOfTheAssignment: 'Size of the assignment on the leader, 0 elsewhere.',
-  withoutTransactionsAlways: 'Without transactions always 0.',
-  largestLagOfThis:
-    'Largest lag of this broker’s fetchers: high watermark in the leader’s last reply less the own log end. It is not measured from the leader’s log end, so it is small below a frozen high watermark.',
-  partitionsThatAreNot:
-    'Partitions that are not fetched any more until new metadata comes: the leader refused their epoch as too old.',
-  theSameLagFor:
-    'The same lag for the partition, as of the last good reply; L is the leader’s id. Without such a reply from this leader there is no MBean.',
-  requestsThatWaitAcks:
-    'Requests that wait: acks=all produces, or long polls. A real broker can count one that is over until its key is looked at again.',
-  requestsWhoseTimeWas:
-    'Requests whose time was over: produces that ended in REQUEST_TIMED_OUT, or long polls answered without records (about two a second for each idle follower). Consumers do not wait in the model.',
-  firstOffsetOfThe: 'First offset of the log; the model deletes nothing.',
-  theOffsetThatThe: 'The offset that the next record gets (LEO). No MBean has the high watermark.',
-  onTheControllerThat: '1 on the controller that is active; the model has one.',
-  partitionsWithoutALeader: 'Partitions without a leader. No ISR gauge of a broker counts them.',
-  partitionsWhoseLeaderIs:
-    'Partitions whose leader is not the first replica of the assignment; one without a leader counts.',
-  registeredBrokersThatAre:
-    'Registered brokers that are not fenced, those in controlled shutdown included.',
-  registeredBrokersThatAreFenced: 'Registered brokers that are fenced.',
-  registrationsMarkedAsIn:
-    'Registrations marked as in controlled shutdown. The mark stays after the fencing, until the broker registers again.',
-  fencedInControlledShutdown: '10 fenced, 20 in controlled shutdown, 30 active.',
-  millisecondsSinceTheLast: 'Milliseconds since the last heartbeat, at most the session timeout.',
-  recordsThatSetThe:
-    'Records that set the recovery state to RECOVERING: unclean elections, and the election of a last known leader.',
-  electionsOfABroker: 'Elections of a broker that was in the ELR.',
-  minikafkaReportsNoMetrics:
-    'MiniKafka reports no metrics of its own: these are its numbers as the simulator reads them.',
-  thePartitionHasNo: 'The partition has no leader',
-  brokerIsToLead: (leader: number) => `Broker ${leader} is to lead and does not do it`,
-  offlinepartitionscountOfTheController: 'OfflinePartitionsCount of the controller shows it.',
-  offlinepartitionscountIsSinceOne: 'OfflinePartitionsCount is 0, since one is registered.',
-  itCountsInNone: (why: string, value: string) =>
-    `${why}: it counts in none of UnderReplicatedPartitions, UnderMinIsrPartitionCount and AtMinIsrPartitionCount, which leaders report. ${value}`,
-  brokerStillCountsThe: (broker: number) =>
-    `Broker ${broker} still counts the partition as its own: the controller has registered no leader.`,
-  brokerStillCountsThePartition: (broker: number, leader: number) =>
-    `Broker ${broker} still counts the partition as its own: it has not heard that broker ${leader} leads.`,
-  leaderHasAskedFor: (brokerId: number, set: string, set2: string) =>
-    `Leader ${brokerId} has asked for the ISR ${set}: until the answer its gauges count the committed one, ${set2}.`,
-  leaderHearsOfThis: (leader: number) =>
-    `Leader ${leader} hears of this change of the ISR by the metadata record, not by the answer to a proposal: it is counted by neither IsrShrinksPerSec nor IsrExpandsPerSec.`,
-  broker2: 'broker',
-  brokers2: 'brokers',
-  theControllerItselfTook: (value: string, value2: string) =>
-    `The controller itself took ${value} ${value2} out of the ISR: no meter counts that.`,
-  broker3: (brokerId: number) => `Broker ${brokerId}`,
-  theController: 'The controller',
-  isPausedNobodyGets: (name: string) =>
-    `${name} is paused: nobody gets an answer from it; shown is what it holds.`,
-  isDownAndReports: (name: string) => `${name} is down and reports nothing.`,
-  noMetricChangesWith: 'No metric changes with this frame.',
-  noMbeanChangesWith: 'No MBean changes with this frame; the model’s own numbers do:',
-  asBeforeThisStep: 'Every metric is as it was before this step.',
-  withThisStep: (before: Value) => `With this step, since frame ${before}:`,
-  withThisFrame: 'With this frame:',
+  changedCell: 'changed',
+  isrShrinksHelp:
+    'Counts a shrink when the leader handles the controller’s response while the shrink is still pending: once per proposal, however many replicas it removes. It misses changes whose metadata record arrives first, and removals by the controller.',
+  isrExpandsHelp:
+    'Counts an expansion when the leader handles the controller’s response while the expansion is still pending. It misses changes whose metadata record arrives first.',
+  failedIsrUpdatesHelp:
+    'Counts failed AlterPartition attempts, including each retry, and proposals that were not sent because another was in flight. A response that arrives after the metadata record is not counted.',
+  underReplicatedPartitionsHelp:
+    'Partitions led by this broker whose committed ISR is smaller than the replica set. A pending expansion does not count yet.',
+  underMinIsrPartitionsHelp:
+    'Partitions led by this broker whose committed ISR is smaller than min.insync.replicas (capped at the replication factor).',
+  atMinIsrPartitionsHelp:
+    'Partitions led by this broker whose committed ISR size equals min.insync.replicas (capped at the replication factor).',
+  leaderCountHelp:
+    'Partitions that this broker thinks it leads. A deposed leader counts a partition until it learns of the change.',
+  partitionCountHelp: 'Replicas hosted on this broker, as leader or follower.',
+  offlineReplicasHelp:
+    'Replicas in failed log directories, which are not modelled. A leaderless partition does not count.',
+  reassigningPartitionsHelp:
+    'Partitions led by this broker that are being reassigned. Reassignment is not modelled.',
+  producerIdCountHelp: 'Producer ids for which the log holds a sequence number.',
+  underReplicatedHelp:
+    '1 on the leader while the committed ISR is smaller than the replica set, otherwise 0.',
+  underMinIsrHelp:
+    '1 on the leader while the committed ISR is smaller than min.insync.replicas, otherwise 0.',
+  atMinIsrHelp:
+    '1 on the leader while the committed ISR size equals min.insync.replicas, otherwise 0.',
+  inSyncReplicasCountHelp: 'The size of the committed ISR on the leader, and 0 on followers.',
+  replicasCountHelp: 'The number of assigned replicas on the leader, and 0 on followers.',
+  lastStableOffsetLagHelp: 'Always 0, because transactions are not modelled.',
+  maxLagHelp:
+    'The largest lag of this broker’s replica fetchers: the high watermark in the last fetch response minus the local log end offset. It ignores the leader’s log end offset, so it stays small while the high watermark is stuck.',
+  failedPartitionsHelp:
+    'Partitions that this broker has stopped fetching until new metadata arrives, because the leader rejected its leader epoch as stale.',
+  consumerLagHelp:
+    'The fetcher’s lag for this partition as of the last successful response, where L is the leader’s id. The MBean exists only after such a response from the current leader.',
+  purgatorySizeHelp:
+    'Requests waiting in purgatory: acks=all produce requests or long-polling fetches. A real broker may keep counting a completed request until its key is checked again.',
+  expiresHelp:
+    'Expired requests: produce requests that ended in REQUEST_TIMED_OUT, or long-polling fetches that returned no records (about two per second for each idle follower). Consumer fetches never wait in the model.',
+  logStartOffsetHelp: 'The first offset in the log. Retention is not modelled.',
+  logEndOffsetHelp:
+    'The offset of the next record to be appended (LEO). No MBean reports the high watermark.',
+  activeControllerHelp: '1 on the active controller. The model has only one controller.',
+  offlinePartitionsHelp: 'Partitions without a leader. No broker counts them in its ISR gauges.',
+  preferredReplicaImbalanceHelp:
+    'Partitions not led by their preferred replica (the first in the assignment), including leaderless partitions.',
+  activeBrokersHelp:
+    'Registered brokers that are not fenced, including those in controlled shutdown.',
+  fencedBrokersHelp: 'Registered brokers that are fenced.',
+  controlledShutdownBrokersHelp:
+    'Brokers marked as in controlled shutdown. The mark remains after fencing, until the broker registers again.',
+  registrationStateHelp: '10 means fenced, 20 means in controlled shutdown, and 30 means active.',
+  timeSinceHeartbeatHelp: 'Milliseconds since the last heartbeat, capped at the session timeout.',
+  uncleanElectionsHelp:
+    'Elections that set the leader recovery state to RECOVERING: unclean elections and elections of the last known leader.',
+  elrElectionsHelp: 'Elections of a leader from the eligible leader replicas (ELR).',
+  minikafkaNote: 'MiniKafka reports no metrics. The simulator reads these values from its state.',
+  leaderNotActingNote: (leader: Value) =>
+    `Broker ${leader} is the elected leader but is not acting as one, so no broker counts the partition in UnderReplicatedPartitions, UnderMinIsrPartitionCount or AtMinIsrPartitionCount. OfflinePartitionsCount is 0, because the controller has a leader on record.`,
+  leaderlessNote:
+    'The partition has no leader, so no broker counts it in UnderReplicatedPartitions, UnderMinIsrPartitionCount or AtMinIsrPartitionCount. The controller counts it in OfflinePartitionsCount.',
+  deposedWithoutSuccessorNote: (broker: Value) =>
+    `Broker ${broker} still reports metrics as the leader, although the controller has left the partition without one.`,
+  deposedLeaderNote: (broker: Value, leader: Value) =>
+    `Broker ${broker} still reports metrics as the leader, because it has not learned that broker ${leader} was elected.`,
+  pendingIsrChangeNote: (leader: Value, proposedIsr: Value, committedIsr: Value) =>
+    `Broker ${leader} has proposed the ISR ${proposedIsr}. Until the controller responds, its gauges use the committed ISR ${committedIsr}.`,
+  uncountedIsrChangeNote: (leader: Value) =>
+    `Broker ${leader} learns of this ISR change from the metadata log, not from an AlterPartition response, so neither IsrShrinksPerSec nor IsrExpandsPerSec counts it.`,
+  removedByControllerNote: (brokers: Value) =>
+    `The controller itself removed ${brokers} from the ISR, and no meter counts that.`,
+  brokerSubject: (brokerId: number) => `Broker ${brokerId}`,
+  controllerSubject: 'The controller',
+  pausedNote: (node: Value) =>
+    `${node} is paused and cannot be queried. These are the values it holds in memory.`,
+  downNote: (node: Value) => `${node} is down and reports no metrics.`,
+  noChangeInFrame: 'No metric changed in this frame.',
+  modelChangesLabel: 'No MBean changed in this frame, but these model values did:',
+  noChangeInStep: 'No metric changed in this step.',
+  stepChangesLabel: (frame: Value) => `Changed in this step (since frame ${frame}):`,
+  frameChangesLabel: 'Changed in this frame:',
   newsSeparator: '; ',
   newsEnd: '.',
-  andMore: (value: Value) => `; and ${value} more.`,
-  metersPersecAreCountsSince:
-    'Meters (…PerSec) are counts since the start of the process that reports them; its restart begins at 0. “none”: nobody reports it now.',
+  moreChanges: (count: Value) => `; and ${count} more.`,
+  metersNote:
+    'Meters (…PerSec) show the total count since the process started, and reset to 0 on restart. “none” means that no process currently reports the metric.',
 });

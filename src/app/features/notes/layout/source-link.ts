@@ -16,10 +16,10 @@ export function sourceLink(source: Source): SourceLink {
     case 'case':
       return { text: source.title, href: source.href };
     case 'recording':
-      return { text: t().recordedRunOfA(source.run), href: null };
+      return { text: t().recordingSource(source.run), href: null };
     case 'proposal':
       return source.id.startsWith('KIP-')
-        ? { text: t().inTheListOf(source.id), href: PROPOSALS }
+        ? { text: t().kipSource(source.id), href: PROPOSALS }
         : { text: source.id, href: `${ISSUES}${source.id}` };
     default:
       return source satisfies never;

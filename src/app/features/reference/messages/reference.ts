@@ -1,30 +1,30 @@
-import { messages } from '../../../../i18n/messages';
+import { messages, type Value } from '../../../../i18n/messages';
 
 /** The pages on KIPs, questions and fidelity. */
 export const reference = messages('reference', {
-  theSameCommandsRun:
-    'The same commands, run by the model with the rules before a change and with the rules after it, side by side. Each opens at the frame where the two runs part.',
-  loadingTheChanges: 'Loading the changes…',
-  whatRealClustersDid: 'What real clusters did',
-  recordedOnClustersOf:
-    'Seen on clusters of 0.10, 1.1, 3.6, 4.0 and 4.4. Both sides are computed by the model, also those of versions between them.',
+  kipsIntroduction:
+    'Each comparison runs the same commands side by side, before and after a change to Kafka. It opens at the frame where the two runs diverge.',
+  loading: 'Loading comparisons…',
+  recordedHeading: 'Observed on real clusters',
+  recordedNote:
+    'These behaviours were observed on Kafka 0.10, 1.1, 3.6, 4.0 and 4.4. The model computes both sides, including for the versions in between.',
   versionByVersion: 'Version by version',
-  oneRuleAtA:
-    'One rule at a time: all others are those of Kafka 4.4 (of 4.0 for the unclean setting).',
+  versionsNote:
+    'Each comparison changes one rule. All other rules are those of Kafka 4.4 (4.0 for the unclean election setting).',
   generation: 'Generation',
   change: 'Change',
-  whatItChanged: 'What it changed',
-  whereItBeginsNo:
-    'Where it begins: no leader epochs. Followers truncate their logs to their own high watermark, and the leader itself writes the ISR to ZooKeeper (in the model, what it asks for counts at once).',
-  theChangesCouldNot: 'The changes could not be loaded. Reload the page.',
-  right: 'right',
-  notTheWholeStory: 'not the whole story',
-  notSoInKafka: 'not so in Kafka 4',
-  howDoesAFollower:
-    'How does a follower fall out of the ISR and come back, who decides, and who is told? What one usually reads, what is exact for Kafka 4, and the place where one can watch it.',
-  oneReads: 'One reads',
-  kafka: 'Kafka 4',
-  seeIt: 'See it',
-  at: (text: string, beat: string) => `${text}, at “${beat}”`,
-  and: (title: string, name: string, name2: string) => `${title}: ${name} and ${name2}`,
+  effectColumn: 'What it changed',
+  baselineNote:
+    'The baseline has no leader epochs. Followers truncate their logs to their own high watermark, and the leader writes the ISR to ZooKeeper itself (in the model, its changes take effect immediately).',
+  loadFailed: 'The comparisons could not be loaded. Reload the page.',
+  verdictCorrect: 'correct',
+  verdictIncomplete: 'incomplete',
+  verdictWrong: 'not true in Kafka 4',
+  questionsIntroduction:
+    'How does a follower fall out of the ISR and rejoin it, who decides, and who is notified? Each entry gives the common explanation, what Kafka 4 really does, and a scenario that shows it.',
+  commonExplanationLabel: 'Often said',
+  kafkaLabel: 'Kafka 4',
+  scenarioLinksName: 'Scenarios that show this',
+  stepLink: (scenario: Value, step: Value) => `${scenario}, step “${step}”`,
+  comparisonLink: (title: Value, before: Value, after: Value) => `${title}: ${before} vs. ${after}`,
 });

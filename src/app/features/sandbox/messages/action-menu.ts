@@ -53,7 +53,7 @@ export const actionMenu = messages('action-menu', {
   needsMessageInFlight: 'This message is not in flight at this frame.',
   isIsolated: 'The process is already isolated.',
   isDisconnected: 'This link is already disconnected.',
-  isHeld: 'This link already holds its messages.',
+  isHeld: 'This link is already holding messages.',
   opensForm: 'Opens a form that previews the result.',
   startsBranch: 'Starts a branch. The original stays as it is.',
 });

@@ -5,11 +5,13 @@ export const commandForm = messages('command-form', {
   brokerChoice: (id: number) => `broker ${id}`,
   controllerChoice: 'the controller',
   clientChoice: 'the clients',
-  emptyChoice: 'not given',
-  emptyRecord: (place: Value, count: Value) =>
-    `record ${place} of ${count} is empty: take out the extra comma`,
-  tooManyRecords: (count: Value, most: Value) => `${count} records, at most ${most} fit a batch`,
-  recordTooLong: (length: Value, most: Value) =>
-    `a record of ${length} characters, at most ${most} fit`,
-  textTooLong: (length: Value, most: Value) => `${length} characters, at most ${most} fit`,
+  emptyChoice: 'not set',
+  emptyRecord: (position: Value, count: Value) =>
+    `Record ${position} of ${count} is empty. Remove the extra comma.`,
+  tooManyRecords: (count: Value, limit: Value) =>
+    `A batch holds at most ${limit} records, and you entered ${count}.`,
+  recordTooLong: (length: Value, limit: Value) =>
+    `A record can have at most ${limit} characters, and this one has ${length}.`,
+  textTooLong: (length: Value, limit: Value) =>
+    `Use at most ${limit} characters. You entered ${length}.`,
 });

@@ -14,7 +14,7 @@ export const sandboxBar = messages('sandbox-bar', {
   untilLeaderChange: 'The leader changes',
   untilHighWatermark: 'The high watermark moves',
   untilSettled: 'The cluster settles',
-  untilCustom: 'A time, or another limit…',
+  untilCustom: 'Custom time or condition…',
   undo: 'Undo',
   undoCommand: (name: Value) => `Undo: ${name}`,
   redo: 'Redo',

@@ -1,3 +1,4 @@
+import { paragraph } from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import type { EndPoint, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
@@ -146,21 +147,17 @@ function nodeName(end: EndPoint): string {
 
 /** All about a message, in one sentence. */
 export function sentenceOf({ kind, from, to, saying, sent, wait, end, count }: Journey): string {
-  const what = t().fromTo(kind, nodeName(from), nodeName(to), labelText(saying));
-  const times = count > 1 ? t().times(count) : '';
-  const waits =
-    wait === null
-      ? ''
-      : wait.why !== 'paused'
-        ? t().heldSince(seconds(wait.from.ms))
-        : t().waitsAtAPaused(seconds(wait.from.ms));
-  const ends =
-    end === null
-      ? t().onItsWay
-      : end.how === 'lost'
-        ? t().lostAt(seconds(end.ms))
-        : t().arrivedAt(seconds(end.ms));
-  return t().sentAt(what, times, seconds(sent.ms), waits, ends);
+  const sentences = [
+    t().messageSent(kind, nodeName(from), nodeName(to), labelText(saying), seconds(sent.ms)),
+  ];
+  if (count > 1) sentences.push(t().messageRepeated(count));
+  if (wait !== null) {
+    const waited = wait.why === 'paused' ? t().messageAtPausedReceiver : t().messageHeld;
+    sentences.push(waited(seconds(wait.from.ms)));
+  }
+  if (end === null) sentences.push(t().messageInFlight);
+  else sentences.push((end.how === 'lost' ? t().messageLost : t().messageArrived)(seconds(end.ms)));
+  return paragraph(sentences);
 }
 
 function seconds(ms: number): string {

@@ -49,7 +49,7 @@ export function headMarks(
 
 function nameOf(node: EndPoint, short: boolean): string {
   if (node === 'client') return t().clients;
-  if (node === 'controller') return short ? t().contr : 'controller';
+  if (node === 'controller') return short ? t().controllerShort : 'controller';
   return t().broker(node);
 }
 

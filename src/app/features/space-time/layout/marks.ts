@@ -186,7 +186,7 @@ export function recordMarks(
     number: fact.number,
     ...(boxes[index] ?? { box: boxOf(layout, ZERO, ZERO), text: '' }),
     isPartition: row.kind === 'PartitionChanged',
-    label: t().record(fact.number, fact.says.join(', ')),
+    label: t().metadataRecord(fact.number, fact.says.join(', ')),
     words: saysWords({ row, says: fact.says }, { layout, placer, across }),
   }));
 }
@@ -247,7 +247,7 @@ export function divergenceMarks(
       const key = `${broker} ${fact.offset}`;
       if (said.has(key)) return [];
       said.add(key);
-      const text = layout.turned ? `≠ ${fact.offset}` : t().offset(fact.offset);
+      const text = layout.turned ? `≠ ${fact.offset}` : t().divergenceMark(fact.offset);
       const size = SIZE * k;
       const width = textWidth(text, { size, bold: true }) + 12 * k;
       const { x, y } = pointOf(
@@ -255,7 +255,7 @@ export function divergenceMarks(
         alongOf(layout, row.frame),
         lineOf(layout, broker)?.across ?? 0,
       );
-      const label = t().theLogsOfBrokers(one, other, fact.offset);
+      const label = t().divergenceName(one, other, fact.offset);
       for (const [dx, dy] of [
         [0, 24],
         [0, -24],

@@ -93,12 +93,12 @@ type Outcome = Omit<NonNullable<ProduceMark['outcome']>, 'x'>;
 function outcomeOf({ settled }: Span): Outcome | null {
   if (settled === null) return null;
   const { status, offset, error } = settled;
-  const at = offset === null ? '' : t().offset2(offset);
+  const acknowledged = offset === null ? '✓' : t().acknowledgedAt(offset);
   switch (status) {
     case 'acknowledged':
-      return { text: `✓${at}`, lostText: t().lost(at), tone: 'ok' };
+      return { text: acknowledged, lostText: t().acknowledgedThenLost(acknowledged), tone: 'ok' };
     case 'unanswered':
-      return { text: t().noAnswerAsked, lostText: t().noAnswerAsked, tone: 'ink2' };
+      return { text: t().noResponse, lostText: t().noResponse, tone: 'ink2' };
     case 'unknown':
       return { text: `? ${error ?? 'unknown'}`, lostText: `? ${error ?? 'unknown'}`, tone: 'ink2' };
     default:

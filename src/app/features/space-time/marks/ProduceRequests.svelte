@@ -22,7 +22,7 @@
   {@const isLost = turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0}
   {@const later = sentFrame > index}
   <Pick
-    label={t().request(
+    label={t().requestName(
       title,
       isOpen || outcome === null ? '' : isLost ? outcome.lostText : outcome.text,
     )}

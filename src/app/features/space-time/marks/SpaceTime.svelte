@@ -66,7 +66,7 @@
   height={layout.height}
   viewBox="0 0 {layout.width} {layout.height}"
   role="group"
-  aria-label={t().spaceTimeOfFrames(data.from, data.to - 1)}
+  aria-label={t().diagramName(data.from, data.to - 1)}
   data-from={data.from}
   data-to={data.to}
 >

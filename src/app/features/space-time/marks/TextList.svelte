@@ -16,11 +16,11 @@
   const known = $derived(blankAfter === null ? data : knownUntil(data, blankAfter));
 </script>
 
-<section class="visually-hidden" aria-label={t().spaceTimeInWords} data-testid="space-time-words">
+<section class="visually-hidden" aria-label={t().textVersionName} data-testid="space-time-words">
   <ol start={known.from}>
     {#each known.rows as { frame, nowMs, sentence, isr, leader, highWatermark } (frame)}
       <li>
-        {t().frameSLeaderIsr(
+        {t().frameDescription(
           frame,
           timeText(nowMs),
           sentence,

@@ -2,15 +2,15 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** Accessible names and tooltips of the stage. */
 export const descriptions = messages('descriptions', {
-  noLeader: 'No broker leads.',
-  leader: (broker: number, epoch: number) => `Broker ${broker} leads in epoch ${epoch}.`,
+  noLeader: 'The partition has no leader.',
+  leader: (broker: number, epoch: number) => `Broker ${broker} is the leader in epoch ${epoch}.`,
   isr: (members: string, minimum: number) =>
     `In-sync replicas: ${members}; at least ${minimum} needed for acks=all.`,
   enclosure:
     'The in-sync replicas (ISR): the replicas that must have a record before it is committed.',
   highWatermark: (offset: number) => `High watermark ${offset}.`,
   logEnd: (broker: number, offset: number) => `broker ${broker} at ${offset}`,
-  logEnds: (list: string) => `Log ends: ${list}.`,
+  logEnds: (list: Value) => `Log end offsets: ${list}.`,
   inIsr: 'in the ISR',
   notInIsr: 'not in the ISR',
   offsets: (end: number, highWatermark: number) =>
@@ -22,7 +22,7 @@ export const descriptions = messages('descriptions', {
   justTruncated: 'truncated',
   leaderWatermark: (offset: number) => `High watermark ${offset}: records below it are committed.`,
   replicaWatermark: (broker: number, offset: number) =>
-    `The high watermark that broker ${broker} knows is ${offset}.`,
+    `Broker ${broker}’s local high watermark is ${offset}.`,
   pin: (follower: number, offset: number) =>
     `The leader knows that broker ${follower} has the records before offset ${offset}.`,
   pinWaiting: (epoch: number) => `Its fetch in leader epoch ${epoch} waits for new records.`,
@@ -33,7 +33,7 @@ export const descriptions = messages('descriptions', {
     `Partition epoch ${epoch}. Eligible leader replicas: ${eligible}. Last known leader: ${lastLeader}.`,
   recovering: 'The partition is recovering.',
   messagesInFlight: 'Messages in flight',
-  windowName: 'Window of the logs',
+  windowName: 'Visible offsets',
   window: (first: number, last: number, count: number) =>
     `Offsets ${first} to ${last} of ${count} records`,
 });

@@ -5,7 +5,7 @@ export const details = messages('details', {
   logEndOffset: (offset: number) => `Log end offset ${offset}`,
   highWatermark: (offset: number) => `High watermark ${offset}`,
   metadataApplied: (applied: number, all: number) => `Metadata applied: ${applied} of ${all}`,
-  knowsNoLeader: 'Knows no leader',
+  knowsNoLeader: 'No known leader',
   follows: (leader: number) => `Follows broker ${leader}`,
   partitionEpoch: (epoch: number) => `Partition epoch ${epoch}`,
   maximalIsr: (members: string) => `Maximal ISR ${members}`,

@@ -24,8 +24,8 @@ export const traffic = messages('traffic', {
   response: 'Response',
   responseTo: (api: string) => `${api} response`,
   lost: '✗ lost',
-  held: 'held up',
-  heldMany: (count: number) => `${count} held up`,
+  held: 'held',
+  heldMany: (count: number) => `${count} held`,
   message: (kind: string, from: string, to: string, content: string) =>
     `${kind} from ${from} to ${to}: ${content}`,
   rejectedInEpoch: (epoch: number) => `Rejected: the epoch is now ${epoch}`,

@@ -9,8 +9,8 @@ export const glyphs = messages('glyphs', {
   rejected: 'a command is rejected',
   elected: 'a leader is elected',
   leaderless: 'no broker can become leader',
-  learned: 'a broker learns who leads',
-  crashed: 'a process crashes or a disk loses something',
+  learned: 'a broker learns of a new leader',
+  crashed: 'a process crashes or a disk loses data',
   paused: 'a process pauses or shuts down',
   started: 'a process starts or resumes',
   fenced: 'the controller fences a broker',
@@ -38,6 +38,6 @@ export const glyphs = messages('glyphs', {
   read: 'a consumer reads',
   producer: 'a producer registers',
   fetch: 'a follower fetches',
-  isrKept: 'the ISR stays as it is',
+  isrKept: 'the ISR does not change',
   clock: 'time passes',
 });

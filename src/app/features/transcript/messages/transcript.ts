@@ -2,13 +2,13 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** The transcript page. */
 export const transcript = messages('transcript', {
-  linesWereCopied: (count: Value) => `${count} lines were copied.`,
-  theBrowserDoesNot: 'The browser does not let the page copy: select the text, or print it.',
-  noRunIsOpen: 'No run is open.',
-  framesTheFramesNumber: (modelTitle: Value, frames: Value) =>
-    `, ${modelTitle}, ${frames} frames. The frame’s number leads to it.`,
+  copied: (count: Value) => `Copied ${count} lines.`,
+  copyFailed: 'The browser blocked clipboard access. Select the text and copy it manually.',
+  noRun: 'No run is open.',
+  summary: (model: Value, frames: Value) =>
+    ` (${model}, ${frames} frames). Click a frame number to open that frame.`,
   copyAsText: 'Copy as text',
   print: 'Print',
   frame: (index: Value) => `Frame ${index}`,
-  moreFrames: (count: Value) => `${count} more frames`,
+  moreFrames: (count: Value) => `Show ${count} more frames`,
 });

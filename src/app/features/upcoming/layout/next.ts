@@ -56,17 +56,15 @@ const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatRepl
 function messages(view: View): readonly Found[] {
   return view.messages.map(({ id, kind, from, to, dueMs, saying }) => {
     const held = dueMs === null || linkState(view, from, to) === 'held';
-    const waits =
-      stateOf(view, to) === 'paused' ? t().waitsUntilItResumes : held ? t().isHeld : null;
+    const paused = stateOf(view, to) === 'paused';
     return {
       key: `message ${id}`,
-      atMs: waits === null ? dueMs : null,
+      atMs: paused || held ? null : dueMs,
       sentence: () => {
         const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
-        const fate = waits ?? (isDown ? t().findsItDown : null);
-        const goes = isDown ? t().ofIsFor : t().ofArrivesAt;
-        const words = t().saying(goes(kind, nodeNamed(from), nodeNamed(to)), labelText(saying));
-        return fate === null ? words : `${words}; ${fate}`;
+        const delivery = isDown ? t().messageLost : t().messageArrives;
+        const describe = paused ? t().messageWaits : held ? t().messageHeld : delivery;
+        return describe(kind, nodeNamed(from), nodeNamed(to), labelText(saying));
       },
       isQuiet: QUIET_MESSAGES.has(kind),
     };
@@ -94,7 +92,7 @@ function timers(view: View): readonly Found[] {
     return {
       key: `timer ${owner} ${name}`,
       atMs: paused ? null : dueMs,
-      sentence: () => (paused ? t().waitsUntilItResumes2(sentence) : sentence),
+      sentence: () => (paused ? t().timerWaits(sentence) : sentence),
       isQuiet,
     };
   });
@@ -110,7 +108,7 @@ function sessions({ controller }: View): readonly Found[] {
           {
             key: `session ${brokerId}`,
             atMs: sessionEndsMs,
-            sentence: () => t().theSessionOfBroker(brokerId),
+            sentence: () => t().sessionExpires(brokerId),
             isQuiet: true,
           },
         ],

@@ -60,9 +60,9 @@
   }
 </script>
 
-<Dialog title={t().exportAVideo} onclose={leave}>
+<Dialog title={t().dialogTitle} onclose={leave}>
   {#await asked}
-    <p role="status">{t().askingTheBrowserWhat}</p>
+    <p role="status">{t().checkingSupport}</p>
   {:then { script, support }}
     {#if exporter.phase.kind === 'working'}
       <ExportProgress phase={exporter.phase} oncancel={exporter.reset} />
@@ -71,7 +71,7 @@
     {:else}
       {#if exporter.phase.kind === 'failed'}
         <p class="failed" role="alert">
-          {t().nothingWasSavedAnother(exporter.phase.reason)}
+          {t().exportFailed(exporter.phase.reason)}
         </p>
       {/if}
       <ExportForm
@@ -93,7 +93,7 @@
     {/if}
   {:catch error}
     <p class="failed" role="alert">
-      {t().theRunCouldNot(error instanceof Error ? `: ${error.message}` : '')}
+      {t().runUnreadable(error instanceof Error ? error.message : String(error))}
     </p>
   {/await}
 </Dialog>

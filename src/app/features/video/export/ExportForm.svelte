@@ -34,9 +34,9 @@
     $props();
 
   const FORMATS: readonly (readonly [VideoFormat, string, string])[] = $derived([
-    ['webm', 'WebM', t().smallEveryBrowserPlays],
-    ['mp4', 'MP4', t().forSlidesAndEditors],
-    ['gif', 'GIF', t().aShortLoopFor],
+    ['webm', 'WebM', t().webmHint],
+    ['mp4', 'MP4', t().mp4Hint],
+    ['gif', 'GIF', t().gifHint],
   ]);
   const last = $derived(script.frames.length - 1);
   const range = $derived(rangeOf(asked, beat, last));
@@ -96,7 +96,7 @@
           onask({ ...asked, part: 'all' });
         }}
       />
-      <span>{t().theWholeRun} <small>{t().to(last)}</small></span>
+      <span>{t().wholeRun} <small>{t().frameRange(0, last)}</small></span>
     </label>
     <label class="choice" class:off={beat === null}>
       <input
@@ -109,9 +109,12 @@
         }}
       />
       {#if beat === null}
-        <span>{t().thisBeat} <small>{t().theFrameAtThe}</small></span>
+        <span>{t().currentStep} <small>{t().noCurrentStep}</small></span>
       {:else}
-        <span>{t().theBeat(beat.name)} <small>{t().to2(beat.firstFrame, beat.frame)}</small></span>
+        <span
+          >{t().namedStep(beat.name)}
+          <small>{t().frameRange(beat.firstFrame, beat.frame)}</small></span
+        >
       {/if}
     </label>
     <div class="choice">
@@ -124,7 +127,7 @@
             onask({ ...asked, part: 'frames' });
           }}
         />
-        <span>{t().frames2}</span>
+        <span>{t().customRange}</span>
       </label>
       <input
         class="number"
@@ -135,7 +138,7 @@
           onask({ ...asked, part: 'frames', from: event.currentTarget.value });
         }}
       />
-      {t().to3}
+      {t().rangeSeparator}
       <input
         class="number"
         inputmode="numeric"
@@ -162,7 +165,7 @@
       </select>
     </label>
     <label>
-      <span>{t().framesASecond}</span>
+      <span>{t().frameRate}</span>
       <select
         value={choices.fps}
         onchange={(event) => {
@@ -197,12 +200,12 @@
     </label>
   </div>
   <p class="note">
-    {t().thePictureIsThe}
-    {#if choices.format !== 'gif'}{t().captionsAndChaptersCome}{/if}
+    {t().contentNote}
+    {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
   <p class="sum" class:bad={problem !== null} aria-live="polite" data-testid="export-plan">
     {#if problem === null}
-      {t().about(lengthText(plan.ms), bytesText(plan.bytes))}
+      {t().estimate(lengthText(plan.ms), bytesText(plan.bytes))}
     {:else}
       {problem}
     {/if}

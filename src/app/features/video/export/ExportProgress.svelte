@@ -18,15 +18,17 @@
 </script>
 
 <p id="export-progress">
-  {t().frameOf(
-    phase.done,
-    phase.total,
-    percent,
-    phase.secondsLeft === null ? '' : t().left(lengthText(phase.secondsLeft * 1_000)),
-  )}
+  {phase.secondsLeft === null
+    ? t().progress(phase.done, phase.total, percent)
+    : t().progressWithEstimate(
+        phase.done,
+        phase.total,
+        percent,
+        lengthText(phase.secondsLeft * 1_000),
+      )}
 </p>
 <progress value={phase.done} max={phase.total} aria-labelledby="export-progress"></progress>
-<p class="note">{t().itIsDrawnAnd}</p>
+<p class="note">{t().keepOpenNote}</p>
 <button type="button" onclick={oncancel} {@attach focused}>{t().cancel}</button>
 
 <style>

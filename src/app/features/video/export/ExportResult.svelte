@@ -10,7 +10,7 @@
   }
   const { phase, onagain, onclose }: Props = $props();
 
-  const NAMES = ['film', 'captions', 'chapters'] as const;
+  const names = $derived([t().videoFile, t().captionsFile, t().chaptersFile]);
   const film = $derived(phase.files[0]);
 
   /** The button that was pressed last is gone. */
@@ -23,15 +23,15 @@
 
 {#if film !== undefined}
   {#if phase.isGif}
-    <img src={film.url} alt={t().theAnimationThatWas} />
+    <img src={film.url} alt={t().gifPreviewName} />
   {:else}
-    <video src={film.url} controls muted aria-label={t().theFilmThatWas}>
+    <video src={film.url} controls muted aria-label={t().videoPreviewName}>
       {#each phase.files.slice(1) as { url, name }, at (name)}
         <track
           kind={at === 0 ? 'captions' : 'chapters'}
           src={url}
           srclang="en"
-          label={NAMES[at + 1] ?? name}
+          label={names[at + 1] ?? name}
         />
       {/each}
     </video>
@@ -41,14 +41,14 @@
   {#each phase.files as { name, url, bytes }, at (name)}
     <li>
       <a class:primary={at === 0} href={url} download={name} {@attach focusedIf(at === 0)}
-        >{t().saveThe(phase.isGif ? t().gif : (NAMES[at] ?? ''))}</a
+        >{t().saveButton(phase.isGif ? t().gif : (names[at] ?? ''))}</a
       >
       <span>{name}, {bytesText(bytes)}</span>
     </li>
   {/each}
 </ul>
 <div class="buttons">
-  <button type="button" onclick={onagain}>{t().anotherOne}</button>
+  <button type="button" onclick={onagain}>{t().exportAgainButton}</button>
   <button type="button" onclick={onclose}>{t().close}</button>
 </div>
 

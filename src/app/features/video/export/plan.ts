@@ -63,7 +63,7 @@ export function planOf(script: VideoScript, range: FrameRange, choices: ExportCh
       shots: [],
       ms: 0,
       bytes: 0,
-      problem: t().giveTwoFrames(last),
+      problem: t().invalidRange(last),
     };
   }
   if (ms <= most) return { shots, ms, bytes, problem: null };

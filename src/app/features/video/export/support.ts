@@ -16,7 +16,7 @@ export async function supportOf(): Promise<Support> {
   if (nothing !== null) return { webm: nothing, mp4: nothing, gif: nothing };
   const missing = missingEncoder();
   const [webm, mp4] = await Promise.all([
-    missing ?? problemOf('webm', t().vp9OrVp8),
+    missing ?? problemOf('webm', t().webmCodecs),
     missing ?? problemOf('mp4', 'H.264'),
   ]);
   return { webm, mp4, gif: null };
@@ -39,5 +39,5 @@ async function problemOf(format: 'webm' | 'mp4', name: string): Promise<string |
     }));
     if (supported === true) return null;
   }
-  return t().noEncoderFor(name);
+  return t().codecUnsupported(name);
 }

@@ -17,7 +17,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
   const lines = [
     `# ${scenario.number} ${scenario.title}`,
     '',
-    t().about(modelTitle, scenario.summary),
+    t().transcriptSummary(modelTitle, scenario.summary),
   ];
   const told = new Set(shots.map(({ words }) => (words.kind === 'told' ? words.text : null)));
   const answers = new Set(
@@ -65,7 +65,7 @@ function questionOf({ ask, choices }: QuestionInfo): readonly string[] {
 }
 
 function answerOf({ right, choices }: QuestionInfo): string {
-  return t().answerIs(letterOf(right), choices[right]?.label ?? '');
+  return t().transcriptAnswer(letterOf(right), choices[right]?.label ?? '');
 }
 
 /** Minutes and seconds of the film. */

@@ -6,6 +6,6 @@ export const videoCaptions = messages('video-captions', {
   frame: (index: Value, time: Value, sentence: Value) => `Frame ${index}, ${time}: ${sentence}`,
   end: 'End',
   question: (ask: Value) => `**Question.** ${ask}`,
-  answerIs: (letter: Value, label: Value) => `**Answer ${letter}:** ${label}`,
-  about: (model: Value, summary: Value) => `${model}. ${summary}`,
+  transcriptAnswer: (letter: Value, label: Value) => `**Answer ${letter}:** ${label}`,
+  transcriptSummary: (model: Value, summary: Value) => `${model}. ${summary}`,
 });

@@ -7,6 +7,6 @@ export const videoCaptions: Translation<typeof english> = {
   frame: (index, time, sentence) => `第 ${index} 帧，${time}：${sentence}`,
   end: '结尾',
   question: (ask) => `**问题。** ${ask}`,
-  answerIs: (letter, label) => `**答案 ${letter}：** ${label}`,
-  about: (model, summary) => `${model}。${summary}`,
+  transcriptAnswer: (letter, label) => `**答案 ${letter}：** ${label}`,
+  transcriptSummary: (model, summary) => `${model}。${summary}`,
 };
