@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules CS-1, CS-2, CS-7, ELR-1, ELR-4, EL-4, EL-7, UF-1, RG-4, HW-1: everybody stops in order. */
+/**
+ * All three brokers shut down cleanly, and the next leader comes from the ELR. Rules CS-1, CS-2,
+ * CS-7, ELR-1, ELR-4, EL-4, EL-7, UF-1, RG-4, HW-1.
+ */
 export const scenario = defineScenario({
   id: 'one-after-another',
   number: 'K5.1',
   chapter: 'Losing every in-sync replica',
-  title: 'Everybody stops in order',
+  title: 'Controlled shutdown of every broker',
   summary:
-    'Three brokers are shut down one after the other. The ISR becomes empty, the ELR remembers who holds every committed record, and one of those leads next.',
+    'Three brokers shut down in turn. The ISR becomes empty, and the next leader is elected from the eligible leader replicas (ELR).',
+  level: 'intermediate',
+  keywords: [
+    'offline partition',
+    'empty ISR',
+    'data loss',
+    'acks=1',
+    'min.insync.replicas',
+    'cluster restart',
+    'OfflinePartitionsCount',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/elr-election' },
@@ -19,20 +33,26 @@ export const scenario = defineScenario({
   opensAt: 'stop 2',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 2. Below that the controller keeps a list of eligible leader replicas, the ELR; now it is empty.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. If the ISR falls below that minimum, the controller tracks eligible leader replicas (ELR), which can still be elected safely. The ELR is empty for now.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'shutdown', broker: 3 } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'stop 3',
-        text: 'Broker 3 has stopped in order: ISR {1, 2}. Two members can go on committing without it, so it is not remembered.',
+        name: 'Broker 3 shuts down',
+        text: 'Broker 3 shuts down cleanly and leaves the ISR. Brokers 1 and 2 can keep committing records without it, so broker 3 is not added to the ELR.',
       },
     },
     { command: { type: 'shutdown', broker: 2 } },
@@ -40,37 +60,52 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'stop 2',
-        text: 'Broker 2 has stopped: ISR {1}, ELR {2}. One member is less than min.insync.replicas, so the high watermark stands from now on, and broker 2 holds everything below it, however long it is away.',
+        name: 'Broker 2 moves to the ELR',
+        text: 'Broker 2 shuts down and moves from the ISR to the ELR. The ISR is now below min.insync.replicas, so the high watermark cannot advance. Broker 2 will have every committed record no matter how long it stays down.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=1.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'ack b',
-        text: '“b” is appended and acknowledged; min.insync.replicas is asked of acks=all only. It is above the high watermark 1, where nobody can read it.',
+        name: '“b” is acknowledged',
+        text: 'The leader acknowledges “b”, because min.insync.replicas applies only to acks=all. The high watermark stays at 1, so consumers cannot read the record.',
       },
     },
     {
       command: { type: 'shutdown', broker: 1 },
-      beat: { label: 'stop 1', text: 'Broker 1, the last one, asks whether it may shut down.' },
+      beat: {
+        label: 'stop 1',
+        name: 'Broker 1 starts to shut down',
+        text: 'Broker 1, the last running broker, requests a controlled shutdown.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'nobody',
-        text: 'It may, at once. Nobody leads, in epoch 1. The ISR is empty, the ELR is {1, 2}, and broker 1 is noted as the last known leader.',
+        name: 'The partition goes offline',
+        text: 'Broker 1 shuts down, leaving the partition without a leader. The ISR is empty and the ELR is {1, 2}. The controller records broker 1 as the last known leader.',
       },
       question: {
-        ask: 'Broker 1, the only member of the ISR, stops in order. What is the ISR then?',
+        ask: 'Broker 1 is the only member of the ISR. What will the ISR be after it shuts down cleanly?',
         corrects: 'M26',
         about: { of: 'isr' },
         choices: [
           { answer: [] },
-          { answer: [1], ifOnly: 'the last member were kept, as without eligible leader replicas' },
+          {
+            answer: [1],
+            ifOnly:
+              'Kafka kept the last member in the ISR, as it does when eligible leader replicas are disabled',
+          },
         ],
       },
     },
@@ -79,15 +114,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9_000 },
       beat: {
         label: '3 is back',
-        text: 'Broker 3 is back, registered and unfenced, with “a” in its log. It is neither in the ISR nor in the ELR: nobody leads.',
+        name: 'Broker 3 is not eligible',
+        text: 'Broker 3 restarts, but the partition stays offline. Although broker 3 has “a”, it is in neither the ISR nor the ELR, so the controller cannot elect it.',
       },
       question: {
-        ask: 'ISR {}, ELR {1, 2}. Broker 3 is the first to come back. Who leads?',
+        ask: 'The ISR is empty and the ELR is {1, 2}. If broker 3 restarts first, who will be the leader?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 3, ifOnly: 'the first broker that comes back were elected' },
+          { answer: 3, ifOnly: 'the controller elected whichever broker came back first' },
         ],
       },
     },
@@ -96,17 +132,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: '2 leads',
-        text: 'Broker 2 is in the ELR and stopped cleanly: it is elected when it is unfenced, and that is a clean election. Broker 3 has joined it, and with two members in the ISR the ELR is empty again. Neither has “b”.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 2 restarts and is elected from the ELR in a clean election. Broker 3 joins the ISR, which meets min.insync.replicas again, so the ELR is cleared. Neither broker has “b”.',
       },
       question: {
-        ask: 'Broker 2 comes back; it is in the ELR {1, 2} and stopped cleanly. “b”, acknowledged below min.insync.replicas, is on broker 1 alone. What becomes of “b”?',
+        ask: 'Only broker 1 has the acknowledged record “b”. Broker 2 is in the ELR and now restarts after a clean shutdown. What happens to “b”?',
         corrects: 'M06',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the partition waited for broker 1, the last leader',
+            ifOnly: 'the controller waited for broker 1, the previous leader',
           },
         ],
       },
@@ -116,13 +153,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: '1 is back',
-        text: 'Broker 1 comes back as a follower and cuts “b”. It stopped in order, as everybody did, and still an acknowledged record is lost: acks=1 below min.insync.replicas is a loan.',
+        name: 'Broker 1 truncates “b”',
+        text: 'Broker 1 returns as a follower and truncates “b” from its log. Every shutdown was clean, yet an acknowledged record is lost. An acks=1 write is not safe while the ISR is below min.insync.replicas.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a”: all that was ever committed.' },
+      beat: {
+        label: 'read',
+        name: 'Consumer reads “a”',
+        text: 'A consumer reads “a”, the only record that was ever committed.',
+      },
     },
   ],
   checks: [

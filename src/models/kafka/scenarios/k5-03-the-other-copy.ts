@@ -2,16 +2,29 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * The last replica standing, with ELR enabled (ELR-1, RG-3, RG-4, EL-4, HW-1). K7.10 is the same without the ELR.
- * Broker 3 freezes, so that it comes back with a whole disk and no new registration.
+ * The last replica standing, with the ELR enabled. K7.10 shows the same failure without it. Broker
+ * 3 freezes instead of crashing, so it returns with an intact log and does not register again.
+ * Rules ELR-1, RG-3, RG-4, EL-4, HW-1.
  */
 export const scenario = defineScenario({
   id: 'the-other-copy',
   number: 'K5.3',
   chapter: 'Losing every in-sync replica',
-  title: 'The last replica standing loses its disk',
+  title: 'The ELR prevents data loss when the last replica crashes',
   summary:
-    'The last in-sync replica crashes and comes back with an empty log. The ELR knows of another copy, and Kafka waits for that one.',
+    'The last in-sync replica crashes and restarts with an empty log. The controller waits for an eligible replica that still has the data.',
+  level: 'advanced',
+  keywords: [
+    'last replica standing',
+    'unclean shutdown',
+    'power failure',
+    'page cache',
+    'fsync',
+    'offline partition',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -31,24 +44,37 @@ export const scenario = defineScenario({
   internals: ['eligibleLeaderReplicas', 'savedState'],
   config: kafkaCluster(),
   opensAt: 'b',
-  start: { label: 'start', text: 'Three brokers in the ISR, min.insync.replicas 2.' },
+  start: {
+    label: 'start',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
+  },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'crash', node: 2 } },
     {
       command: { type: 'advanceClock', ms: 10_000 },
-      beat: { label: '2 is out', text: 'Broker 2 has died, and the ISR is {1, 3}.' },
+      beat: {
+        label: '2 is out',
+        name: 'Broker 2 crashes',
+        text: 'Broker 2 crashes, and the ISR shrinks to {1, 3}.',
+      },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'b',
-        text: '“b” is committed on brokers 1 and 3: two copies, as min.insync.replicas asks. Both are in memory; no broker has written it to its disk before it answered.',
+        name: '“b” is committed',
+        text: 'Record “b” is committed on brokers 1 and 3. Two copies satisfy min.insync.replicas. Both are only in the page cache, because brokers do not flush to disk before a record is acknowledged.',
       },
     },
     { command: { type: 'pause', node: 3 } },
@@ -56,15 +82,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_500 },
       beat: {
         label: 'alone',
-        text: 'Broker 3 has frozen: ISR {1}, ELR {3}. It was in the ISR until the ISR became too small, and from then on nothing is committed that it could lack. Broker 2 left while two remained, and lacks “b”.',
+        name: 'Broker 3 moves to the ELR',
+        text: 'Broker 3 freezes and moves from the ISR to the eligible leader replicas (ELR). Nothing can be committed below min.insync.replicas, so broker 3 has every committed record. Broker 2 is not eligible, because it left earlier and missed “b”.',
       },
       question: {
-        ask: 'min.insync.replicas is 2. Broker 2 left the ISR {1, 2, 3}, and now broker 3 leaves the ISR {1, 3}. Who is in the ELR?',
+        ask: 'With min.insync.replicas=2, broker 2 left the ISR first, and now broker 3 drops out too. Which brokers will be in the ELR?',
         about: { of: 'elr' },
         choices: [
           { answer: [3] },
-          { answer: [2, 3], ifOnly: 'everybody who was ever in the ISR were remembered' },
-          { answer: [], ifOnly: 'there were no eligible leader replicas' },
+          { answer: [2, 3], ifOnly: 'every former ISR member stayed eligible' },
+          { answer: [], ifOnly: 'eligible leader replicas were disabled' },
         ],
       },
     },
@@ -73,21 +100,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'refused',
-        text: '“c” with acks=all is refused with NOT_ENOUGH_REPLICAS, before it is written.',
+        name: '“c” is rejected',
+        text: 'The leader rejects “c” with NOT_ENOUGH_REPLICAS. The request uses acks=all and the ISR is too small, so nothing is written.',
       },
     },
     {
       command: { type: 'crash', node: 1, keep: 0 },
       beat: {
         label: 'crash 1',
-        text: 'Power fails at broker 1, and nothing of its log was on disk: “a” and “b” are gone there.',
+        name: 'Broker 1 loses its log',
+        text: 'Broker 1 loses power before any of its log is flushed to disk. Its copies of “a” and “b” are gone.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'The session is over: ISR {}, ELR {1, 3}. The controller does not know yet what broker 1 lost, and nobody in the ELR is alive.',
+        name: 'The partition goes offline',
+        text: 'Broker 1’s session expires, and the partition goes offline. The ELR is {1, 3}, but neither broker is available. The controller does not know that broker 1 has lost data.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -95,10 +125,11 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '1 is back',
-        text: 'Broker 1 registers without a clean-shutdown file. Nobody can know what it lost, so it leaves the ELR before it is registered: ELR {3}. It is alive and does not lead.',
+        name: 'Broker 1 leaves the ELR',
+        text: 'Broker 1 restarts, but the controller removes it from the ELR instead of electing it. Broker 1 has no clean-shutdown marker, so its log may be incomplete. Only broker 3 is still eligible.',
       },
       question: {
-        ask: 'ELR {1, 3}. Broker 1, the last leader, comes back from a crash; broker 3 is frozen. Who leads?',
+        ask: 'The ELR is {1, 3}, and broker 3 is still frozen. Who will be the leader after broker 1 restarts from its crash?',
         corrects: 'M13',
         about: { of: 'leader' },
         choices: [
@@ -106,7 +137,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the controller trusted a log after a crash, as it does without eligible leader replicas',
+              'the controller trusted a broker’s log after a crash, as it does when eligible leader replicas are disabled',
           },
         ],
       },
@@ -116,7 +147,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: '3 leads',
-        text: 'Broker 3 goes on, is unfenced and leads: a clean election, from the ELR. Broker 1 copies “a” and “b” from it and is back in the ISR.',
+        name: 'Broker 3 is elected',
+        text: 'Broker 3 resumes and is elected from the ELR in a clean election. Broker 1 fetches “a” and “b” from the new leader and rejoins the ISR.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -124,7 +156,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” and “b”. One dead broker, one frozen, one that lost its disk, and no committed record is lost.',
+        name: 'No committed record is lost',
+        text: 'A consumer reads “a” and “b”. One broker crashed, one froze and one lost its log, yet every committed record survived.',
       },
     },
   ],

@@ -2,16 +2,29 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules SH-2, SH-3, HW-1, PR-9, ELR-1, EL-3, EL-4. What the leader sends to its followers is lost, as when its disk is
- * too slow to read from.
+ * The leader’s fetch responses are dropped, which stands for a disk that is too slow to read from.
+ * Rules SH-2, SH-3, HW-1, PR-9, ELR-1, EL-3, EL-4.
  */
 export const scenario = defineScenario({
   id: 'sick-leader',
   number: 'K5.4',
   chapter: 'Losing every in-sync replica',
-  title: 'A sick leader throws everybody out',
+  title: 'A failing leader removes healthy followers from the ISR',
   summary:
-    'The leader serves no fetches, and from where it stands its followers are the slow ones. It is left alone in the ISR, dies, and is replaced by one of those it threw out.',
+    'A leader stops serving fetches, shrinks the ISR to itself and then crashes. One of the removed followers is elected from the ELR.',
+  level: 'advanced',
+  keywords: [
+    'slow disk',
+    'disk failure',
+    'gray failure',
+    'under-replicated',
+    'ISR shrink',
+    'replica.lag.time.max.ms',
+    'IsrShrinksPerSec',
+    'UnderMinIsrPartitionCount',
+    'KAFKA-12241',
+    'KAFKA-8733',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -31,53 +44,65 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 2. replica.lag.time.max.ms is 10 s here, so the leader looks for followers that are out of sync every 5 s.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Here replica.lag.time.max.ms is 10 s, so the leader checks for lagging followers every 5 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'cut' } },
     {
       command: { type: 'setLink', from: 1, to: 3, state: 'cut' },
       beat: {
         label: 'sick',
-        text: 'Broker 1 falls ill: it takes writes and talks to the controller, but its answers to followers are lost. Brokers 2 and 3 are well.',
+        name: 'The leader starts to fail',
+        text: 'Broker 1 starts to fail, and its fetch responses no longer reach the followers. It still accepts writes and can reach the controller. Brokers 2 and 3 are healthy.',
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9_000 },
       beat: {
         label: 'waits',
-        text: '“b” stands on broker 1 alone, and its producer waits for brokers 2 and 3, whose fetches bring nothing.',
+        name: '“b” is not replicated',
+        text: 'Only broker 1 has “b”, so the producer keeps waiting. Brokers 2 and 3 are still in the ISR, but they receive no records.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'ISR {1}',
-        text: 'More than 10 s since either was caught up: broker 1 asks for the ISR {1} and gets it. Alone it is below min.insync.replicas: the high watermark stays at 1, and the controller notes brokers 2 and 3 in the ELR.',
+        name: 'The ISR shrinks to {1}',
+        text: 'The leader removes both followers from the ISR after 10 s of lag. The ISR is now below min.insync.replicas, so the high watermark stays at 1 and the producer keeps waiting. Brokers 2 and 3 become eligible leader replicas (ELR).',
       },
       question: {
-        ask: '“b”, sent with acks=all, stands on broker 1. The ISR shrinks to {1}, below min.insync.replicas 2. What does its producer have by now?',
+        ask: 'Only broker 1 has “b”, which was sent with acks=all. What is the status of that request once the ISR shrinks to {1}, below min.insync.replicas?',
         corrects: 'M09',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'all of the ISR were enough, however few they are',
+            ifOnly: 'acks=all needed only the current ISR, however small',
           },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'this were a version before 3.7',
+            ifOnly: 'this cluster ran a Kafka version older than 3.7',
           },
         ],
       },
@@ -86,23 +111,25 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'The disk fails for good, and broker 1 dies: the only member of the ISR.',
+        name: 'The leader crashes',
+        text: 'Broker 1’s disk fails completely, and the only member of the ISR crashes.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 8_960 },
       beat: {
         label: '2 leads',
-        text: 'Broker 2 leads in epoch 1, in the very batch that fenced broker 1. It comes from the ELR {2, 3}, and the election is clean: nothing was committed after it had been thrown out. Broker 1 takes its place in the ELR.',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2 from the ELR. The election is clean, because nothing was committed after broker 2 left the ISR. Broker 1 moves to the ELR.',
       },
       question: {
-        ask: 'ISR {1}, ELR {2, 3}, and broker 1 is dead. Unclean election is off. Who leads once its session is over?',
+        ask: 'The ISR is {1}, the ELR is {2, 3}, and unclean leader election is disabled. Who will be the leader after broker 1’s session expires?',
         corrects: 'M26',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 'none', ifOnly: 'there were no eligible leader replicas' },
-          { answer: 1, ifOnly: 'the last member of the ISR led on while it is dead' },
+          { answer: 'none', ifOnly: 'eligible leader replicas were disabled' },
+          { answer: 1, ifOnly: 'the last ISR member remained the leader even after it was fenced' },
         ],
       },
     },
@@ -110,7 +137,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'ISR {2, 3}',
-        text: 'Broker 3 has fetched from offset 1 and is let into the ISR. With two members the ELR is empty again.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 fetches from the new leader and rejoins the ISR. The ISR meets min.insync.replicas again, so the controller clears the ELR.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -118,7 +146,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'c',
-        text: '“c” is committed at offset 1. The producer of “b” was never told that it was written; it has to try again.',
+        name: '“c” is committed',
+        text: 'A new record, “c”, is committed at offset 1. Record “b” was never acknowledged, so its producer has to retry.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -126,7 +155,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” and “c”. Without eligible leader replicas the partition would wait for broker 1 and its broken disk, with two healthy copies beside it.',
+        name: 'Consumer reads “a” and “c”',
+        text: 'A consumer reads “a” and “c”. Without the ELR, the partition would stay offline waiting for broker 1 and its broken disk, even though two healthy replicas are available.',
       },
     },
   ],

@@ -2,16 +2,27 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules EL-3, EL-4, EL-6, EL-8, FF-2 row 11, TR-4. Links fail one after the other, so that the two replicas outside
- * the ISR lack one and two records.
+ * The leader’s links fail one after the other, so broker 3 misses one record and broker 2 misses
+ * two. Rules EL-3, EL-4, EL-6, EL-8, FF-2 row 11, TR-4.
  */
 export const scenario = defineScenario({
   id: 'unclean-election',
   number: 'K5.5',
   chapter: 'Losing every in-sync replica',
-  title: 'An unclean election',
+  title: 'Unclean leader election loses acknowledged records',
   summary:
-    'The leader is left alone, commits with min.insync.replicas 1 and dies. Unclean election gives the partition a leader at once, and takes acknowledged records away.',
+    'A leader commits alone with min.insync.replicas=1 and then crashes. An unclean election restores service but loses two records.',
+  level: 'intermediate',
+  keywords: [
+    'data loss',
+    'log truncation',
+    'Jepsen',
+    'unclean.leader.election.enable',
+    'min.insync.replicas',
+    'OFFSET_OUT_OF_RANGE',
+    'OffsetOutOfRangeException',
+    'UncleanLeaderElectionsPerSec',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -31,37 +42,44 @@ export const scenario = defineScenario({
   opensAt: 'send b',
   start: {
     label: 'start',
-    text: 'Somebody wants the partition to be available whatever happens: min.insync.replicas is 1, and unclean.leader.election.enable is on. Producers use acks=all.',
+    name: 'Unclean election is enabled',
+    text: 'This topic is configured to favor availability over durability. It has min.insync.replicas=1 and unclean.leader.election.enable=true. Producers use acks=all.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'cut' } },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'What broker 1 sends to broker 2 is lost from now on. A producer sends “b”.',
+        name: 'The link to broker 2 fails',
+        text: 'The link from broker 1 to broker 2 fails, and a producer sends “b”.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'b waits',
-        text: '“b” is on brokers 1 and 3. The ISR is still {1, 2, 3}, so its producer waits: acks=all asks for the whole ISR, whatever min.insync.replicas is.',
+        name: '“b” waits for broker 2',
+        text: 'The producer keeps waiting, although brokers 1 and 3 have “b”. Broker 2 is still in the ISR, and acks=all waits for the whole ISR regardless of min.insync.replicas.',
       },
       question: {
-        ask: 'min.insync.replicas is 1. “b” is about to reach brokers 1 and 3, but not broker 2, which is still in the ISR. What will the status of its acks=all request be?',
+        ask: 'With min.insync.replicas=1, “b” reaches brokers 1 and 3 but not broker 2, which is still in the ISR. What will the status of the acks=all request be?',
         corrects: 'M03',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all with min.insync.replicas 1 were the same as acks=1',
+            ifOnly: 'acks=all with min.insync.replicas=1 were the same as acks=1',
           },
         ],
       },
@@ -70,7 +88,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 14_400 },
       beat: {
         label: 'b',
-        text: 'Broker 2 was out of sync for more than 10 s and has left the ISR: {1, 3}. “b” waited for that and is committed on brokers 1 and 3.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'Broker 2 is removed from the ISR after lagging for more than 10 s. The ISR is now {1, 3}. Both members have “b”, so the record is committed.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 3, state: 'cut' } },
@@ -80,7 +99,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 15_000 },
       beat: {
         label: 'c',
-        text: 'The same with broker 3: the ISR is {1}, and “c” is committed and acknowledged with acks=all, on one broker.',
+        name: 'The leader commits alone',
+        text: 'Broker 3 also drops out of the ISR, and the leader commits “c” alone. The producer gets an acks=all acknowledgement for a record that has only one copy.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -88,29 +108,35 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer has read “a”, “b” and “c”. It will ask for offset 3 next.',
+        name: 'Consumer reads three records',
+        text: 'A consumer reads “a”, “b” and “c”. Its next fetch will start at offset 3.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'Broker 1 dies. Broker 2 has “a”; broker 3 has “a” and “b”.' },
+      beat: {
+        label: 'crash',
+        name: 'The leader crashes',
+        text: 'Broker 1, the only in-sync replica, crashes. Broker 2 has only “a”, while broker 3 has “a” and “b”.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 8_305 },
       beat: {
         label: 'unclean',
-        text: 'The same batch of records that fences broker 1 makes broker 2 leader: nobody in the ISR is alive, so the first that is alive is taken, in assignment order. The partition is marked as recovering.',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2 in an unclean election. No in-sync replica is available, so the controller picks the first live broker in assignment order. The partition is marked as recovering.',
       },
       question: {
-        ask: 'The ISR {1} is dead, unclean election is on. Broker 2 has “a”, broker 3 has “a” and “b”. Who leads?',
+        ask: 'The only in-sync replica is down, and unclean leader election is enabled. Broker 2 has “a”, and broker 3 has “a” and “b”. Who will be the leader?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'an unclean election chose the longest log' },
+          { answer: 3, ifOnly: 'an unclean election chose the replica with the longest log' },
           {
             answer: 'none',
-            ifOnly: 'unclean.leader.election.enable were off, as it is by default',
+            ifOnly: 'unclean.leader.election.enable were false, which is the default',
           },
         ],
       },
@@ -119,30 +145,37 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'b is cut',
-        text: 'Broker 3 follows, cuts “b” from its log and is let into the ISR. No client gets an error for any of this: “b” and “c” are acknowledged, were read, and are gone.',
+        name: 'Broker 3 truncates “b”',
+        text: 'Broker 3 truncates “b” to match the new leader and joins the ISR. Records “b” and “c” were acknowledged and consumed, but now they are lost. Their producers never see an error.',
       },
       question: {
-        ask: 'Three brokers held “a”, two “b”, one “c”; one broker failed. Which records does broker 3 have now?',
+        ask: 'Record “b” was committed on brokers 1 and 3, and only broker 1 has crashed. Which records will broker 3 have after it starts following broker 2?',
         corrects: 'M38',
         about: { of: 'values', broker: 3 },
         choices: [
           { answer: ['a'] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'three replicas survived two failures whatever the settings',
+            ifOnly:
+              'three replicas always protected a record against two failures, regardless of the settings',
           },
         ],
       },
     },
     {
       command: { type: 'read', offset: 3, max: 0 },
-      beat: { label: 'next', text: 'The consumer asks the new leader for offset 3.' },
+      beat: {
+        label: 'next',
+        name: 'Consumer fetches offset 3',
+        text: 'The consumer fetches from the new leader at offset 3.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'no offset 3',
-        text: 'OFFSET_OUT_OF_RANGE: the log ends at 1. Had producers written three records first, it would have gone on at 3 and missed two of them, unless it says which epoch it read last.',
+        name: 'The offset is out of range',
+        text: 'The fetch fails with OFFSET_OUT_OF_RANGE, because the log now ends at offset 1. Had three new records arrived first, the consumer would have silently skipped two of them, unless it validated its position with the leader epoch.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'open' } },
@@ -151,7 +184,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: '1 is back',
-        text: 'Broker 1 comes back with all three records, follows broker 2, and cuts “b” and “c”. The last copies are gone.',
+        name: 'The last copies are lost',
+        text: 'Broker 1 returns as a follower and truncates “b” and “c”. Those were the last copies of both records.',
       },
     },
   ],

@@ -1,14 +1,25 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules OP-4, OP-6, UF-1, EL-3, EL-4: a setting is not an event. */
+/** Changing a topic configuration does not trigger an election. Rules OP-4, OP-6, UF-1, EL-3, EL-4. */
 export const scenario = defineScenario({
   id: 'a-setting-elects-nobody',
   number: 'K5.6',
   chapter: 'Losing every in-sync replica',
-  title: 'A setting elects nobody',
+  title: 'Enabling unclean election does not trigger an election',
   summary:
-    'Nobody leads, and an operator switches unclean election on for the topic. Nothing happens until some broker comes back, and then another one leads.',
+    'An operator enables unclean leader election on an offline partition. Nothing happens until a broker restart triggers an election.',
+  level: 'advanced',
+  keywords: [
+    'offline partition',
+    'no leader',
+    'data loss',
+    'unclean.leader.election.enable',
+    'kafka-leader-election.sh',
+    'ELECTION_NOT_NEEDED',
+    'ElectionNotNeededException',
+    'OfflinePartitionsCount',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/unclean-by-config' },
@@ -19,13 +30,18 @@ export const scenario = defineScenario({
   opensAt: 'nobody',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 1. Unclean election is off, as it has been by default since version 0.11.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 1. Unclean leader election is disabled, which has been the default since Kafka 0.11.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'shutdown', broker: 3 } },
     { command: { type: 'shutdown', broker: 2 } },
@@ -34,12 +50,17 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'Brokers 2 and 3 have been stopped. A producer sends “b” with acks=all to broker 1, which is the whole ISR.',
+        name: 'Both followers shut down',
+        text: 'Brokers 2 and 3 shut down, and a producer sends “b” with acks=all. Broker 1 is now the only member of the ISR.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'ack b', text: '“b” is committed and acknowledged at once, on one broker.' },
+      beat: {
+        label: 'ack b',
+        name: 'The leader commits alone',
+        text: 'Broker 1 commits and acknowledges “b” immediately. No other broker has a copy.',
+      },
     },
     { command: { type: 'crash', node: 1 } },
     { command: { type: 'start', node: 2 } },
@@ -47,50 +68,60 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 14_000 },
       beat: {
         label: 'nobody',
-        text: 'Broker 1 has died: ISR {}, ELR {1}. Broker 2 is back, alive and unfenced, and may not lead.',
+        name: 'The partition goes offline',
+        text: 'Broker 1 crashes, and the partition goes offline. Broker 2 is running again but cannot be elected. The ISR is empty, and broker 1 is the only eligible leader replica (ELR).',
       },
     },
     {
       command: { type: 'alterConfig', name: 'unclean.leader.election.enable', value: 1 },
       beat: {
         label: 'switch on',
-        text: 'An operator gives “b” up and switches unclean.leader.election.enable on for the topic.',
+        name: 'Unclean election is enabled',
+        text: 'An operator sets unclean.leader.election.enable=true on the topic. This means accepting the loss of “b” to bring the partition back online.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'still',
-        text: 'The setting is written, and nobody leads. The controller reads it when it looks at the partition, and nothing made it look. A timer would, every 5 minutes.',
+        name: 'Still no leader',
+        text: 'The setting has changed, but the partition still has no leader. The controller applies the setting only when something triggers an election. Its periodic check for unclean elections runs just once every 5 minutes.',
       },
       question: {
-        ask: 'Nobody leads, broker 2 is alive, and unclean election has just been switched on. Who leads 5 s later?',
+        ask: 'The partition is offline, broker 2 is running, and unclean leader election has just been enabled. Who will be the leader 5 s from now?',
         corrects: 'M40',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'the change of the setting were followed by an election' },
+          { answer: 2, ifOnly: 'changing the setting triggered an election' },
         ],
       },
     },
     {
       command: { type: 'start', node: 3 },
-      beat: { label: 'start 3', text: 'Broker 3 is started.' },
+      beat: { label: 'start 3', name: 'Broker 3 restarts', text: 'Broker 3 restarts.' },
     },
     {
       command: { type: 'advanceClock', ms: 3_340 },
       beat: {
         label: 'elected',
-        text: 'Broker 3 is unfenced, and that makes the controller look for a leader. It takes the first that is alive in assignment order: broker 2, not the one that came back.',
+        name: 'Broker 2 is elected',
+        text: 'The controller unfences broker 3, which triggers an unclean election that broker 2 wins. The controller picks the first live broker in assignment order, which need not be the broker that just returned.',
       },
       question: {
-        ask: 'Broker 3 comes back, and broker 2 has been waiting. The assignment is 1, 2, 3. Who leads?',
+        ask: 'Broker 2 is already running, and now broker 3 comes back. The replica assignment is 1, 2, 3. Who will be the leader?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'the broker whose return brought the election were elected' },
-          { answer: 'none', ifOnly: 'only the 5-minute timer elected uncleanly' },
+          {
+            answer: 3,
+            ifOnly: 'the controller elected the broker whose return triggered the election',
+          },
+          {
+            answer: 'none',
+            ifOnly: 'only the periodic 5-minute check could trigger an unclean election',
+          },
         ],
       },
     },
@@ -98,21 +129,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'ISR {2, 3}',
-        text: 'Broker 2 leads with “a” alone, and broker 3 is in the ISR. “b” stands on the disk of broker 1; it was committed and is lost.',
+        name: '“b” is lost',
+        text: 'The partition is back online, but the committed record “b” is lost. Brokers 2 and 3 form the ISR and have only “a”. The only copy of “b” is on broker 1’s disk.',
       },
     },
     {
       command: { type: 'electLeader', election: 'unclean' },
       beat: {
         label: 'elect',
-        text: 'The operator gives the command for an unclean election as well.',
+        name: 'Operator requests election',
+        text: 'The operator also requests an unclean election explicitly.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'too late',
-        text: 'The answer is ELECTION_NOT_NEEDED: there is a leader. Given before, the command would have elected broker 2 at once, whatever the setting says.',
+        name: 'No election is needed',
+        text: 'The controller responds with ELECTION_NOT_NEEDED, because the partition already has a leader. Sent earlier, the same request would have elected broker 2 immediately, regardless of the topic setting.',
       },
     },
   ],

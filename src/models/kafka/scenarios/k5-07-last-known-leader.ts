@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ELR-1, ELR-4, ELR-5, RG-3 to RG-5, UF-1, EL-8. */
+/**
+ * The ELR empties, and the controller falls back to the last known leader. Rules ELR-1, ELR-4,
+ * ELR-5, RG-3 to RG-5, UF-1, EL-8.
+ */
 export const scenario = defineScenario({
   id: 'last-known-leader',
   number: 'K5.7',
   chapter: 'Losing every in-sync replica',
-  title: 'The last known leader',
+  title: 'Electing the last known leader when the ELR is empty',
   summary:
-    'Every replica that was eligible comes back from a crash, and the ELR becomes empty. One name is left, and it is elected although unclean election is off.',
+    'Every eligible replica restarts after a crash, so the ELR empties. The last known leader is elected even with unclean election disabled.',
+  level: 'advanced',
+  keywords: [
+    'offline partition',
+    'unclean shutdown',
+    'empty ISR',
+    'leader recovery',
+    'unclean.leader.election.enable',
+    'KIP-966',
+    'KAFKA-19522',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/last-known-leader' },
@@ -25,13 +38,18 @@ export const scenario = defineScenario({
   opensAt: 'nobody',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 2, unclean election off.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Unclean leader election is disabled.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'shutdown', broker: 3 } },
     { command: { type: 'advanceClock', ms: 100 } },
@@ -40,7 +58,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Broker 3 was stopped in order, then broker 2 died: ISR {1}, ELR {2}.',
+        name: 'Both followers go down',
+        text: 'Broker 3 shuts down cleanly, and then broker 2 crashes. The ISR shrinks to {1}, and broker 2 becomes an eligible leader replica (ELR).',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
@@ -50,7 +69,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Broker 1 took “b” with acks=1 and died. ISR {}, ELR {1, 2}, and it is noted that broker 1 led last.',
+        name: 'The partition goes offline',
+        text: 'Broker 1 accepts “b” with acks=1 and then crashes. The ISR is empty and the ELR is {1, 2}. The controller records broker 1 as the last known leader.',
       },
     },
     { command: { type: 'start', node: 2 } },
@@ -58,17 +78,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '2 is back',
-        text: 'Broker 2 comes back without a clean-shutdown file. A crash may have cost it records, so it is taken out of the ELR before it is registered: ELR {1}. It holds “a”, and nobody looks.',
+        name: 'Broker 2 leaves the ELR',
+        text: 'Broker 2 restarts without a clean-shutdown marker and is removed from the ELR. A crash can lose unflushed records. Broker 2 still has “a”, but the controller does not inspect logs.',
       },
       question: {
-        ask: 'ELR {1, 2}. Broker 2 comes back from a crash with its log as it was. Who is in the ELR then?',
+        ask: 'The ELR is {1, 2}. Broker 2 restarts after its crash with its log intact. Which brokers will be in the ELR then?',
         about: { of: 'elr' },
         choices: [
           { answer: [1] },
           {
             answer: [1, 2],
             ifOnly:
-              'it had been stopped in order and were still fenced: once unfenced, it would be elected',
+              'broker 2 had shut down cleanly and were still waiting to be unfenced and elected',
           },
         ],
       },
@@ -78,16 +99,17 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '3 is back',
-        text: 'Broker 3 stopped cleanly and has “a” too. It never was in the ELR: two of three brokers are alive, and nobody leads.',
+        name: 'Broker 3 is not eligible',
+        text: 'Broker 3 restarts, but the partition stays offline. Broker 3 shut down cleanly and has “a”, but it was never in the ELR. Two of the three brokers are running, and neither can be elected.',
       },
       question: {
-        ask: 'The ELR is {1}. Broker 3 is coming back, and like broker 2 it holds every committed record. Who will lead?',
+        ask: 'The ELR is {1}. Broker 3 now restarts, and like broker 2 it has every committed record. Who will be the leader?',
         corrects: 'M37',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'a majority of the replicas were enough' },
-          { answer: 3, ifOnly: 'a clean stop were enough to be eligible' },
+          { answer: 2, ifOnly: 'a majority of the replicas were enough to elect a leader' },
+          { answer: 3, ifOnly: 'a clean shutdown were enough to make a broker eligible' },
         ],
       },
     },
@@ -96,21 +118,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_010 },
       beat: {
         label: '1 registers',
-        text: 'Broker 1 crashed as well and leaves the ELR too, which is empty now. Only the last known leader is left: broker 1, still fenced. Version 4.0 would have elected it here, without a look whether it is alive.',
+        name: 'The ELR becomes empty',
+        text: 'Broker 1 also restarts after a crash, which leaves the ELR empty. As the last known leader, broker 1 is the only candidate, but it is still fenced. Kafka 4.0 would have elected it without waiting.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 325 },
       beat: {
         label: 'elected',
-        text: 'It is unfenced, and the last known leader leads when ISR and ELR are empty, also with unclean election off. It counts as unclean, so the partition is marked as recovering.',
+        name: 'Last known leader is elected',
+        text: 'The controller unfences broker 1 and elects it as the last known leader. This fallback applies when the ISR and ELR are both empty, even with unclean election disabled. The election counts as unclean, so the partition is marked as recovering.',
       },
       question: {
-        ask: 'ISR {}, ELR {}. Unclean election is off. Broker 1, which led last, is unfenced. Who leads?',
+        ask: 'The ISR and ELR are both empty, and unclean leader election is disabled. Who will be the leader once broker 1, the previous leader, is unfenced?',
         about: { of: 'leader' },
         choices: [
           { answer: 1 },
-          { answer: 'none', ifOnly: 'without unclean election only ISR and ELR could lead' },
+          {
+            answer: 'none',
+            ifOnly:
+              'only ISR and ELR members could be elected while unclean leader election is disabled',
+          },
         ],
       },
     },
@@ -118,13 +146,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'all back',
-        text: 'The others copy “b” and are let into the ISR; with the first of them the partition is recovered. Nothing is lost: broker 1 had crashed, but its disk had kept everything.',
+        name: 'The followers rejoin',
+        text: 'Brokers 2 and 3 replicate “b” and rejoin the ISR. The first ISR expansion marks the partition as recovered. Nothing is lost, because broker 1’s log survived the crash.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a” and “b”.' },
+      beat: {
+        label: 'read',
+        name: 'Consumer reads both records',
+        text: 'A consumer reads “a” and “b”.',
+      },
     },
   ],
   checks: [

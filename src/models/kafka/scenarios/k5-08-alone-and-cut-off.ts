@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules EL-7, ELR-1, FN-4, PR-11, HW-2: K4.7 with an ISR of one and min.insync.replicas 1. */
+/**
+ * The network partition of K4.7, with a single ISR member and min.insync.replicas=1. Rules EL-7,
+ * ELR-1, FN-4, PR-11, HW-2.
+ */
 export const scenario = defineScenario({
   id: 'alone-and-cut-off',
   number: 'K5.8',
   chapter: 'Losing every in-sync replica',
-  title: 'Alone, cut off, and still committing',
+  title: 'An isolated leader keeps committing as the only ISR member',
   summary:
-    'A leader that is the whole ISR loses the controller. For the controller nobody leads; the leader goes on committing, and it is right to.',
+    'The only in-sync replica loses contact with the controller. It keeps committing safely, because no other broker can be elected.',
+  level: 'advanced',
+  keywords: [
+    'zombie leader',
+    'split brain',
+    'network partition',
+    'offline partition',
+    'fenced broker',
+    'min.insync.replicas',
+    'broker.session.timeout.ms',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,13 +37,18 @@ export const scenario = defineScenario({
   opensAt: 'cut off',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR. min.insync.replicas is 1, the default of Kafka, and unclean election is off.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas has its default value of 1. Unclean leader election is disabled.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'shutdown', broker: 2 } },
     { command: { type: 'shutdown', broker: 3 } },
@@ -38,7 +56,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'alone',
-        text: 'Brokers 2 and 3 have been stopped. Broker 1 is the whole ISR, and one is enough here: the ELR stays empty.',
+        name: 'Both followers shut down',
+        text: 'Brokers 2 and 3 shut down, leaving only broker 1 in the ISR. The leader alone satisfies min.insync.replicas, so neither follower becomes an eligible leader replica (ELR).',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'cut' } },
@@ -48,26 +67,35 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 'controller', state: 'cut' },
       beat: {
         label: 'cut off',
-        text: 'Broker 1 loses the controller, and broker 2, which is to come back. Clients still reach it.',
+        name: 'The leader is isolated',
+        text: 'A network partition separates broker 1 from the controller and from broker 2. Clients can still reach broker 1.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'], broker: 1 },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'ack b',
-        text: 'The whole ISR has it: broker 1 moves its high watermark to 2 and acknowledges, without a word to anybody.',
+        name: 'The leader commits alone',
+        text: 'Broker 1 commits and acknowledges “b” on its own. It is the only member of the ISR, so it advances the high watermark to 2 without contacting any other node.',
       },
       question: {
-        ask: 'The ISR is {1}, and brokers 2 and 3 are down. “b” was sent with acks=all. What does its producer have after 5 ms?',
+        ask: 'The ISR is {1}, and brokers 2 and 3 are down. What will the status of the acks=all request for “b” be after 5 ms?',
         corrects: 'M02',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for all replicas, not for the ISR' },
+          {
+            answer: 'pending',
+            ifOnly: 'acks=all waited for every replica, including those outside the ISR',
+          },
         ],
       },
     },
@@ -76,16 +104,20 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: 'nobody',
-        text: 'The session of broker 1 is over: for the controller nobody leads, ISR {}, ELR {1}. Broker 2 is alive again and is not elected: only broker 1 may lead.',
+        name: 'Broker 1 is fenced',
+        text: 'Broker 1’s session expires, and the controller marks the partition as leaderless. Broker 2 is running again but cannot be elected, because only broker 1 is in the ELR.',
       },
       question: {
-        ask: 'Broker 1, the whole ISR, is out of the controller’s sight. Broker 2 has come back. Whom does the controller name as leader?',
+        ask: 'The controller cannot reach broker 1, the only ISR member, and broker 2 is restarting. Who will be the leader according to the controller?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'it were in ISR or ELR, or unclean election were on' },
-          { answer: 1, ifOnly: 'the controller knew that broker 1 is alive' },
+          {
+            answer: 2,
+            ifOnly: 'broker 2 were in the ISR or ELR, or unclean leader election were enabled',
+          },
+          { answer: 1, ifOnly: 'the controller knew that broker 1 was still running' },
         ],
       },
     },
@@ -93,24 +125,26 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['c'], broker: 1 },
       beat: {
         label: 'send c',
-        text: 'A producer that still knows broker 1 as leader sends “c” with acks=all.',
+        name: 'Producer sends “c”',
+        text: 'A producer that still treats broker 1 as the leader sends “c” with acks=all.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'ack c',
-        text: '“c” is committed and acknowledged by a leader that is none any more. That is safe: nobody else can be elected, so nobody can write another record to offset 2.',
+        name: 'The fenced leader commits',
+        text: 'Broker 1 commits and acknowledges “c”, unaware that it has been fenced. This is safe because no other broker can be elected, so no conflicting record can be written at offset 2.',
       },
       question: {
-        ask: 'The controller has fenced broker 1, which does not know. “c” reaches it with acks=all, and its ISR is {1}. What is its producer told?',
+        ask: 'Broker 1 does not know that it has been fenced, and its own ISR is still {1}. What response will the producer of “c” get?',
         about: { of: 'answer', sentAt: 'send c' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'none', ifOnly: 'a leader asked the controller before it commits' },
+          { answer: 'none', ifOnly: 'a leader had to check with the controller before committing' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'a broker stepped down without the controller',
+            ifOnly: 'a leader stepped down when it lost contact with the controller',
           },
         ],
       },
@@ -120,13 +154,14 @@ export const scenario = defineScenario({
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'open' } },
     {
       command: { type: 'setLink', from: 1, to: 'controller', state: 'open' },
-      beat: { label: 'whole', text: 'The network is whole again.' },
+      beat: { label: 'whole', name: 'The network is restored', text: 'The network is restored.' },
     },
     {
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: '1 leads',
-        text: 'Broker 1 heard that nobody leads and stepped down; with its next heartbeat it was unfenced and elected from the ELR, in epoch 2. Broker 2 has copied “b” and “c”.',
+        name: 'Broker 1 is elected again',
+        text: 'Broker 1 steps down and is then re-elected from the ELR in epoch 2. Its next heartbeat lets the controller unfence it. Broker 2 replicates “b” and “c” and joins the ISR.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -134,7 +169,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a”, “b”, “c”. Had unclean election been on, broker 2 would have led with “a” alone, and “b” and “c” would be lost.',
+        name: 'No record is lost',
+        text: 'A consumer reads “a”, “b” and “c”. With unclean leader election enabled, broker 2 would have been elected with only “a”, and the other two records would be lost.',
       },
     },
   ],

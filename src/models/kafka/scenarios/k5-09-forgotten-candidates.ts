@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ELR-6, OP-1, OP-2, OP-5, UF-1. */
+/**
+ * Changing min.insync.replicas clears the ELR of an offline partition. Rules ELR-6, OP-1, OP-2,
+ * OP-5, UF-1.
+ */
 export const scenario = defineScenario({
   id: 'forgotten-candidates',
   number: 'K5.9',
   chapter: 'Losing every in-sync replica',
-  title: 'A setting makes Kafka forget',
+  title: 'Changing min.insync.replicas clears the ELR',
   summary:
-    'Nobody leads, the ELR knows who may, and an operator lowers min.insync.replicas to help. The ELR is cleared, and only an unclean election is left.',
+    'An operator lowers min.insync.replicas on an offline partition. That clears the ELR, so only an unclean election can restore a leader.',
+  level: 'advanced',
+  keywords: [
+    'offline partition',
+    'no leader',
+    'unclean leader election',
+    'kafka-leader-election.sh',
+    'PREFERRED_LEADER_NOT_AVAILABLE',
+    'PreferredLeaderNotAvailableException',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/min-isr-change-leaderless' },
@@ -22,12 +35,20 @@ export const scenario = defineScenario({
   internals: ['eligibleLeaderReplicas'],
   config: kafkaCluster(),
   opensAt: '3 is back',
-  start: { label: 'start', text: 'Three brokers in the ISR, min.insync.replicas 2.' },
+  start: {
+    label: 'start',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
+  },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'shutdown', broker: 3 } },
     { command: { type: 'advanceClock', ms: 100 } },
@@ -38,7 +59,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Brokers 3 and 2 were stopped in order, then broker 1 died. ISR {}, ELR {1, 2}, last known leader 1: broker 2, which stopped cleanly, would lead as soon as it is back.',
+        name: 'The partition goes offline',
+        text: 'Brokers 3 and 2 shut down cleanly, and then broker 1 crashes. Brokers 1 and 2 are eligible leader replicas (ELR). Broker 2 would be elected as soon as it came back.',
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -46,29 +68,32 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '3 is back',
-        text: 'Broker 3 is up first and is not eligible. It looks as if one replica were too few.',
+        name: 'Broker 3 is not eligible',
+        text: 'Broker 3 restarts first, but it is not in the ELR and cannot be elected. To an operator, it may look as if the partition is offline because too few replicas are running.',
       },
     },
     {
       command: { type: 'alterConfig', name: 'min.insync.replicas', value: 1 },
       beat: {
         label: 'lower',
-        text: 'An operator lowers min.insync.replicas from 2 to 1, so that one replica will do.',
+        name: 'Operator lowers the minimum',
+        text: 'An operator lowers min.insync.replicas to 1, hoping that one replica will be enough.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'forgotten',
-        text: 'What the ELR says was true for the old minimum only, so the controller clears it, and the last known leader with it. ISR {}, ELR {}: every candidate is forgotten.',
+        name: 'The ELR is cleared',
+        text: 'The controller clears the ELR and the last known leader. The ELR’s guarantee depended on the old value of min.insync.replicas. With the ISR also empty, no candidate is left for a clean election.',
       },
       question: {
-        ask: 'ISR {}, ELR {1, 2}. min.insync.replicas is lowered from 2 to 1 while nobody leads. Who is in the ELR then?',
+        ask: 'The partition is offline, and the ELR is {1, 2}. Which brokers will be in the ELR after min.insync.replicas drops from 2 to 1?',
         about: { of: 'elr' },
         choices: [
           { answer: [] },
           { answer: [1, 2], ifOnly: 'the ELR did not depend on min.insync.replicas' },
-          { answer: [3], ifOnly: 'with a minimum of 1 the one that is alive were eligible' },
+          { answer: [3], ifOnly: 'a minimum of 1 made any running broker eligible' },
         ],
       },
     },
@@ -77,55 +102,64 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '2 is back',
-        text: 'Broker 2 comes back from a clean stop with everything that was ever committed. Before the change it would have been elected.',
+        name: 'Broker 2 is not eligible',
+        text: 'Broker 2 restarts with every committed record, but the partition stays offline. Before the configuration change, broker 2 would have been elected.',
       },
       question: {
-        ask: 'Brokers 2 and 3 will both be alive with every committed record, and min.insync.replicas is 1. Who will lead?',
+        ask: 'Brokers 2 and 3 will both be running with every committed record, and min.insync.replicas is 1. Who will be the leader?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 2, ifOnly: 'it were in the ELR still' },
-          { answer: 3, ifOnly: 'the first broker that comes back were elected' },
+          { answer: 2, ifOnly: 'broker 2 were still in the ELR' },
+          { answer: 3, ifOnly: 'the controller elected whichever broker came back first' },
         ],
       },
     },
     {
       command: { type: 'electLeader', election: 'preferred' },
-      beat: { label: 'preferred', text: 'The operator asks for the preferred election.' },
+      beat: {
+        label: 'preferred',
+        name: 'Preferred election requested',
+        text: 'The operator requests a preferred leader election.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'no candidate',
-        text: 'PREFERRED_LEADER_NOT_AVAILABLE: nobody is in ISR or ELR, so there is nobody to prefer.',
+        name: 'The election fails',
+        text: 'The election fails with PREFERRED_LEADER_NOT_AVAILABLE. Broker 1, the preferred leader, is down, and the ISR and ELR are both empty.',
       },
     },
     {
       command: { type: 'electLeader', election: 'unclean' },
       beat: {
         label: 'unclean',
-        text: 'Only the command for an unclean election is left, which says: I accept a loss.',
+        name: 'Unclean election requested',
+        text: 'The operator requests an unclean election, accepting the risk of data loss. No other option is left.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 leads, the first that is alive in assignment order, and the partition is marked as recovering. For the controller this is a leader that may lack committed records.',
+        name: 'Broker 2 is elected',
+        text: 'The controller elects broker 2, the first live broker in assignment order. The partition is marked as recovering, because the controller cannot tell whether the new leader has every committed record.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'ISR {2, 3}',
-        text: 'Broker 3 has joined, which ends the recovery. Nothing was lost, since “a” was everywhere; Kafka could not know.',
+        name: 'The partition recovers',
+        text: 'Broker 3 joins the ISR, which completes the recovery. Nothing was lost, because every broker had “a”, but the controller could no longer guarantee that.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a”.' },
+      beat: { label: 'read', name: 'Consumer reads “a”', text: 'A consumer reads “a”.' },
     },
   ],
   checks: [

@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules RS-1, RG-3, RG-4, RG-8, EL-4: what a clean-shutdown file cannot know. */
+/**
+ * A clean-shutdown marker does not prove that the log still exists. Rules RS-1, RG-3, RG-4, RG-8,
+ * EL-4.
+ */
 export const scenario = defineScenario({
   id: 'trusted-and-empty',
   number: 'K5.10',
   chapter: 'Losing every in-sync replica',
-  title: 'Trusted, and empty',
+  title: 'A broker that lost its log wins a clean election',
   summary:
-    'A broker is stopped in order and loses its log while it is down. It is trusted all the same, elected cleanly, and everybody else is cut to nothing.',
+    'A broker’s log is deleted after a clean shutdown. The broker is still elected, and the other replicas truncate all their records.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'deleted log directory',
+    'operator error',
+    'empty partition',
+    'log truncation',
+    'clean shutdown',
+    'ELR',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/lost-log-elr-clean' },
@@ -21,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'nobody',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 2, unclean election off.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Unclean leader election is disabled.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a', 'b'] } },
@@ -29,7 +44,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'committed',
-        text: '“a” and “b” are committed on all three brokers, acknowledged with acks=all.',
+        name: 'Two records are committed',
+        text: 'Records “a” and “b” are committed on all three brokers and acknowledged with acks=all.',
       },
     },
     { command: { type: 'shutdown', broker: 3 } },
@@ -39,19 +55,25 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'alone',
-        text: 'Brokers 3 and 2 were stopped in order: ISR {1}, ELR {2}. Each wrote a clean-shutdown file, which says: my log is whole.',
+        name: 'Both followers shut down',
+        text: 'Brokers 3 and 2 shut down cleanly, and broker 2 becomes an eligible leader replica (ELR). Each broker writes a clean-shutdown marker to show that its log was fully flushed to disk.',
       },
     },
     { command: { type: 'crash', node: 1 } },
     {
       command: { type: 'advanceClock', ms: 11_000 },
-      beat: { label: 'nobody', text: 'Broker 1 has died: ISR {}, ELR {1, 2}.' },
+      beat: {
+        label: 'nobody',
+        name: 'The partition goes offline',
+        text: 'Broker 1 crashes, and the partition goes offline. The ISR is empty and the ELR is {1, 2}.',
+      },
     },
     {
       command: { type: 'loseLog', broker: 2 },
       beat: {
         label: 'deleted',
-        text: 'Somebody deletes the folder of the partition on broker 2: to make room, or by a wrong path. The clean-shutdown file lies one folder higher and stays.',
+        name: 'Broker 2’s log is deleted',
+        text: 'Someone deletes the partition directory on broker 2, by mistake or to free up space. The clean-shutdown marker survives, because it is stored in the parent directory.',
       },
     },
     { command: { type: 'start', node: 2 } },
@@ -59,14 +81,15 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: '2 leads',
-        text: 'Broker 2 registers as cleanly stopped, is in the ELR, and is elected: a clean election, with an empty log. “a” and “b” are on two other disks.',
+        name: 'The empty broker is elected',
+        text: 'Broker 2 restarts with an empty log and wins a clean election. The controller trusts it because it is in the ELR and reports a clean shutdown. Brokers 1 and 3 still have both records on disk.',
       },
       question: {
-        ask: 'ELR {1, 2}. Broker 2 comes back from a clean stop with an empty log. Unclean election is off. Who leads?',
+        ask: 'Broker 2 is in the ELR and restarts after a clean shutdown, but its log is empty. With unclean leader election disabled, who will be the leader?',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 'none', ifOnly: 'the log of a broker were looked at before it is elected' },
+          { answer: 'none', ifOnly: 'the controller checked a broker’s log before electing it' },
         ],
       },
     },
@@ -75,17 +98,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_042 },
       beat: {
         label: '1 is cut',
-        text: 'Broker 1 comes back with both records, fetches from offset 2 and is told that epoch 0 ended at 0. It cuts everything.',
+        name: 'Broker 1 truncates its log',
+        text: 'Broker 1 returns with both records and truncates its entire log. It fetches from offset 2, and the leader responds that epoch 0 ended at offset 0.',
       },
       question: {
-        ask: 'One log of three was lost. Broker 1 has “a” and “b”, acknowledged with acks=all; leader 2 has nothing. What does broker 1 have in the end?',
+        ask: 'Broker 1 restarts with “a” and “b”, both acknowledged with acks=all, but the leader’s log is empty. Which records will broker 1 end up with?',
         corrects: 'M38',
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: [] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'three replicas survived the loss of a log in every case',
+            ifOnly: 'three replicas always protected against the loss of one log',
           },
         ],
       },
@@ -95,7 +119,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: '3 is cut',
-        text: 'Broker 3 held the last copies and follows as well. All three are in the ISR, in step, and empty.',
+        name: 'The last copies are lost',
+        text: 'Broker 3 returns and truncates the last copies of both records. All three replicas are now in sync and empty.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -103,7 +128,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer finds nothing, and no client was told of any error. acks=all, min.insync.replicas 2 and the ELR guard against crashes; a deleted log is outside of what they can see.',
+        name: 'Consumer finds nothing',
+        text: 'A consumer finds the partition empty, and no client has seen an error. Together, acks=all, min.insync.replicas=2 and the ELR protect against crashes. They cannot detect a log that was deleted after a clean shutdown.',
       },
     },
   ],

@@ -2,16 +2,29 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules RG-8, FN-2, EL-3, ELR-1, ELR-4, ELR-5, TR-4. Sessions end one by one, so dead brokers are made leader on
- * paper; the last of them is the last known leader, and it is the one that lost a record.
+ * The sessions expire one by one, so the controller elects a broker that is already down. That
+ * broker becomes the last known leader, and it is the one that lost a record. Rules RG-8, FN-2,
+ * EL-3, ELR-1, ELR-4, ELR-5, TR-4.
  */
 export const scenario = defineScenario({
   id: 'power-cut',
   number: 'K5.11',
   chapter: 'Losing every in-sync replica',
-  title: 'A power cut',
+  title: 'A power failure on every broker loses an acks=all record',
   summary:
-    'All brokers lose power at once, and one of them a record that was not on its disk yet. It is the one that is elected.',
+    'All brokers lose power at the same time. One of them loses an unflushed record and is later elected, so the others truncate it too.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'power outage',
+    'correlated failure',
+    'fsync',
+    'page cache',
+    'unclean shutdown',
+    'last known leader',
+    'log truncation',
+    'KAFKA-3919',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -31,20 +44,26 @@ export const scenario = defineScenario({
   opensAt: 'b',
   start: {
     label: 'start',
-    text: 'Three brokers in the ISR, min.insync.replicas 2, unclean election off. All of them hang on one power line.',
+    name: 'One shared power supply',
+    text: 'All three brokers are in the ISR and share one power supply. The topic has min.insync.replicas=2, and unclean leader election is disabled.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 6_000 },
-      beat: { label: 'a', text: '“a” is committed and by now on all three disks.' },
+      beat: {
+        label: 'a',
+        name: '“a” is on disk',
+        text: 'Record “a” is committed and has been flushed to disk on all three brokers.',
+      },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
     {
       command: { type: 'advanceClock', ms: 700 },
       beat: {
         label: 'b',
-        text: '“b” is committed and acknowledged with acks=all. It is in the memory of three machines; the operating system writes it when it likes.',
+        name: '“b” is only in memory',
+        text: 'Record “b” is committed and acknowledged with acks=all. All three brokers have it in the page cache, and the operating system decides when to flush it to disk.',
       },
     },
     { command: { type: 'crash', node: 1 } },
@@ -53,15 +72,19 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 2, keep: 1 },
       beat: {
         label: 'power cut',
-        text: 'The power fails. On the disks of brokers 1 and 3 “b” had arrived, on that of broker 2 it had not.',
+        name: 'The power fails',
+        text: 'The power fails, and broker 2 loses “b”. The record had reached the disks of brokers 1 and 3, but broker 2 had not flushed it yet.',
       },
       question: {
-        ask: '“b” was acknowledged with acks=all by three brokers. All lose power at once. What does the disk of broker 2 hold at worst?',
+        ask: 'Record “b” was acknowledged with acks=all, and now all three brokers lose power. In the worst case, what is left on broker 2’s disk?',
         corrects: 'M13',
         about: { of: 'values', broker: 2 },
         choices: [
           { answer: ['a'] },
-          { answer: ['a', 'b'], ifOnly: 'a broker wrote to its disk before it answers' },
+          {
+            answer: ['a', 'b'],
+            ifOnly: 'brokers flushed every record to disk before it was acknowledged',
+          },
         ],
       },
     },
@@ -69,21 +92,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 7_400 },
       beat: {
         label: 'first out',
-        text: 'The controller has power of its own and sees the sessions end one by one. Broker 3 is fenced first: ISR {1, 2}.',
+        name: 'Broker 3 is fenced',
+        text: 'Broker 3’s session expires first, and the ISR shrinks to {1, 2}. The controller has its own power supply, so it keeps running and fences the brokers one by one.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_130 },
       beat: {
         label: 'on paper',
-        text: 'Then broker 1. Broker 2 is elected: it is in the ISR, and its session is not over yet. It is dead and never hears of it.',
+        name: 'Broker 2 elected while down',
+        text: 'The controller fences broker 1 and elects broker 2, which is also down. Broker 2 is in the ISR and its session has not expired yet, so the controller assumes that it is running.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_130 },
       beat: {
         label: 'nobody',
-        text: 'Then broker 2. ISR {}, ELR {1, 2}, and the last known leader is broker 2, which never led.',
+        name: 'The partition goes offline',
+        text: 'Broker 2’s session expires, and the partition goes offline. Brokers 1 and 2 are eligible leader replicas (ELR). Broker 2 is recorded as the last known leader, although it never acted as leader.',
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -92,18 +118,20 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'two back',
-        text: 'Brokers 1 and 3 are back with “a” and “b”. Broker 3 left the ISR while two were in it, broker 1 came back without a clean-shutdown file and left the ELR: neither may lead.',
+        name: 'Brokers 1 and 3 return',
+        text: 'Brokers 1 and 3 restart with both records, but neither can be elected. Broker 3 was never in the ELR. Broker 1 is removed from the ELR because it has no clean-shutdown marker.',
       },
       question: {
-        ask: 'ELR {1, 2}. Brokers 1 and 3 come back from the power cut with every committed record. Who leads?',
+        ask: 'The ELR is {1, 2}. Brokers 1 and 3 restart after the power failure with every committed record. Who will be the leader?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 1, ifOnly: 'it had entered the ELR by a stop in order, not by a crash' },
+          { answer: 1, ifOnly: 'broker 1 had shut down cleanly instead of crashing' },
           {
             answer: 3,
-            ifOnly: 'the first broker that comes back were elected, or a majority were enough',
+            ifOnly:
+              'the controller elected the first broker to come back, or a majority of replicas were enough',
           },
         ],
       },
@@ -113,16 +141,17 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_340 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 comes back, leaves the ELR too, and is elected as last known leader, with “a” alone. Two brokers hold “b”.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 2 restarts without “b” and is elected as the last known leader. Its crash removes it from the ELR too, which leaves no other candidate. Brokers 1 and 3 still have “b”.',
       },
       question: {
-        ask: 'ISR {}, ELR {2}. Broker 2, which lost “b”, comes back from the power cut; brokers 1 and 3 are alive and hold “b”. Who leads?',
+        ask: 'The ISR is empty and the ELR is {2}. Broker 2 restarts without “b”, while brokers 1 and 3 still have it. Who will be the leader?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'logs were compared, and the longest one won' },
-          { answer: 'none', ifOnly: 'there were no last known leader to fall back on' },
+          { answer: 1, ifOnly: 'the controller compared the logs and chose the longest' },
+          { answer: 'none', ifOnly: 'the controller could not fall back to the last known leader' },
         ],
       },
     },
@@ -130,15 +159,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'b is cut',
-        text: 'They compare epochs and cut “b”, on both disks. Version 0.9 kept such a tail and mixed two histories; here the logs agree, and an acknowledged record is lost.',
+        name: 'The followers truncate “b”',
+        text: 'Brokers 1 and 3 truncate “b” to match the leader. Leader epochs keep the logs consistent, but an acknowledged record is lost. In Kafka 0.9, followers could keep such records and diverge from the leader.',
       },
       question: {
-        ask: 'Leader 2 has “a”; brokers 1 and 3 have “a” and “b”, acknowledged with acks=all. What does broker 3 hold in the end?',
+        ask: 'The new leader has only “a”. Brokers 1 and 3 also have “b”, which was acknowledged with acks=all. Which records will broker 3 end up with?',
         corrects: 'M38',
         about: { of: 'values', broker: 3 },
         choices: [
           { answer: ['a'] },
-          { answer: ['a', 'b'], ifOnly: 'a record on two of three disks were safe' },
+          {
+            answer: ['a', 'b'],
+            ifOnly: 'a record were safe once it was on two of the three disks',
+          },
         ],
       },
     },
@@ -147,7 +180,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a”. Replication guards against brokers that fail one at a time; against one cause that stops all of them it needs places that do not share it.',
+        name: 'Consumer reads only “a”',
+        text: 'A consumer reads only “a”. Replication protects against independent failures. To survive a shared failure such as a power outage, place the replicas in separate racks or availability zones.',
       },
     },
   ],
