@@ -1,14 +1,30 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2, PR-7 to PR-9, HW-1, SH-2. Sessions are long, so that the leader and not the controller shrinks the ISR. */
+/**
+ * The session timeout is long, so the leader shrinks the ISR before the controller fences anyone.
+ * Rules PR-2, PR-7 to PR-9, HW-1, SH-2.
+ */
 export const scenario = defineScenario({
   id: 'timed-out-and-read',
   number: 'K6.1',
   chapter: 'Producer guarantees',
-  title: 'An error, and the record is read',
+  title: 'A write times out, but consumers still read the record',
   summary:
-    'The ISR falls below min.insync.replicas while an acks=all write waits. It ends in REQUEST_TIMED_OUT, and later consumers read the record.',
+    'The ISR falls below min.insync.replicas during an acks=all write. The request times out, but the record is committed later.',
+  level: 'intermediate',
+  keywords: [
+    'producer timeout',
+    'duplicates',
+    'GC pause',
+    'under-replicated',
+    'REQUEST_TIMED_OUT',
+    'TimeoutException',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'request.timeout.ms',
+    'KAFKA-15583',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -26,7 +42,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2. replica.lag.time.max.ms is 3 s and the session 30 s here, so it is the leader that notices first when a follower stands still.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Here replica.lag.time.max.ms is 3 s and the session timeout is 30 s, so the leader notices a stalled follower before the controller does.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -36,7 +53,8 @@ export const scenario = defineScenario({
       command: { type: 'pause', node: 3 },
       beat: {
         label: 'frozen',
-        text: '“a” is committed. Both followers freeze, as in a long garbage collection. Nobody knows it yet: the ISR is {1, 2, 3}.',
+        name: 'Both followers freeze',
+        text: 'Both followers freeze after “a” is committed, as in a long GC pause. The leader has not noticed yet, so the ISR is still {1, 2, 3}.',
       },
     },
     { command: { type: 'advanceClock', ms: 700 } },
@@ -44,6 +62,7 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'], timeoutMs: 12_000 },
       beat: {
         label: 'send b',
+        name: 'Producer sends “b”',
         text: 'A producer sends “b” with acks=all. Its request.timeout.ms is 12 s.',
       },
     },
@@ -51,24 +70,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'waits',
-        text: 'Three in the ISR are at least the two of min.insync.replicas, so “b” is appended at offset 1. The producer waits for the high watermark to reach 2.',
+        name: '“b” is appended',
+        text: 'The leader appends “b” at offset 1, because the ISR still satisfies min.insync.replicas. The producer waits for the high watermark to reach 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_601 },
       beat: {
         label: 'shrunk',
-        text: 'Both followers were out of sync for more than 3 s, and the controller has confirmed the ISR {1}. All of it has “b”. The high watermark stays at 1 all the same: one is less than min.insync.replicas.',
+        name: 'The ISR shrinks to {1}',
+        text: 'Both followers are removed from the ISR after lagging for more than 3 s. The only remaining member has “b”, but the high watermark stays at 1 because the ISR is below min.insync.replicas.',
       },
       question: {
-        ask: 'The ISR becomes {1}, min.insync.replicas is 2, and broker 1 has two records. What is the high watermark?',
+        ask: 'The leader has two records, and min.insync.replicas is 2. What will the high watermark be after the ISR shrinks to {1}?',
         corrects: 'M32',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'whoever leaves the ISR freed the high watermark at once, as before 3.7',
+            ifOnly:
+              'the high watermark could advance below min.insync.replicas, as it did before Kafka 3.7',
           },
         ],
       },
@@ -77,19 +99,21 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'silence',
-        text: 'A second later the producer of “b” has heard nothing. Its wait ends with the high watermark or with its 12 s; the smaller ISR does not end it.',
+        name: 'The producer keeps waiting',
+        text: 'One second later, the producer still has no response for “b”. Shrinking the ISR does not fail the request. It stays pending until the high watermark advances or the 12 s timeout expires.',
       },
       question: {
-        ask: '“b” was appended with three in the ISR, and one is left. What has its producer heard a second later?',
+        ask: 'The ISR had three members when “b” was appended, and now it has one. What will the status of the request be one second from now?',
         corrects: 'M09',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'the high watermark passed “b” with the ISR {1}, as before 3.7',
+            ifOnly:
+              'the high watermark advanced past “b” with only one ISR member, as it did before Kafka 3.7',
           },
-          { answer: 'acknowledged', ifOnly: 'all of the ISR were enough, however few they are' },
+          { answer: 'acknowledged', ifOnly: 'acks=all needed only the current ISR, however small' },
         ],
       },
     },
@@ -98,7 +122,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'refused',
-        text: 'A new acks=all write fares better: NOT_ENOUGH_REPLICAS after 4 ms, and “c” is not in the log. That error means what it says.',
+        name: 'A new write is rejected',
+        text: 'The leader immediately rejects a new acks=all write, “c”, with NOT_ENOUGH_REPLICAS. This error is unambiguous, because the record is never appended to the log.',
       },
     },
     { command: { type: 'advanceClock', ms: 8_376 } },
@@ -106,7 +131,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 15 },
       beat: {
         label: 'timed out',
-        text: 'The 12 s are over: REQUEST_TIMED_OUT, with the offset 1 that “b” has got. The record stays in the log of broker 1.',
+        name: 'The request times out',
+        text: 'After 12 s, the request for “b” fails with REQUEST_TIMED_OUT. The record stays in the leader’s log at offset 1.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -114,7 +140,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'hidden',
-        text: 'A consumer gets “a” alone. For the producer “b” failed, and nobody can see it.',
+        name: '“b” is not visible yet',
+        text: 'A consumer reads only “a”. Record “b” is not committed, so for now it looks as if the write really failed.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -123,7 +150,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'back',
-        text: 'Brokers 2 and 3 go on. They fetch “b” like any other record and are let into the ISR, and the high watermark moves to 2. That a client was told an error is noted nowhere.',
+        name: '“b” is committed',
+        text: 'The followers resume and rejoin the ISR, and “b” is committed. They replicate it like any other record, and the high watermark advances to 2. Nothing in the log shows that the producer got an error.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -131,15 +159,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'The consumer reads “a” and “b”. A timeout leaves it open whether the record is there; a producer that sends “b” again without sequence numbers stores it twice.',
+        name: 'Consumer reads “b”',
+        text: 'The consumer reads “b”, even though the write timed out. After a timeout, a producer cannot know whether its record was stored. Retrying without idempotence would write “b” a second time.',
       },
       question: {
-        ask: 'The producer of “b” was told REQUEST_TIMED_OUT. The followers are back. What does a consumer read?',
+        ask: 'The request for “b” failed with REQUEST_TIMED_OUT, and the followers have now caught up. What will a consumer read?',
         corrects: 'M08',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'an error took the record out of the log again' },
+          {
+            answer: ['a'],
+            ifOnly: 'the leader removed a record from its log when the request failed',
+          },
         ],
       },
     },

@@ -1,14 +1,32 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-7, PR-8, HW-1, HW-6, ST-3, LR-3: K6.1 with followers that return in time. Sessions are long, so that the leader and not the controller shrinks the ISR. */
+/**
+ * The failure of K6.1, but a follower returns before the request times out. The session timeout is
+ * long, so the leader shrinks the ISR before the controller fences anyone. Rules PR-7, PR-8, HW-1,
+ * HW-6, ST-3, LR-3.
+ */
 export const scenario = defineScenario({
   id: 'back-in-time',
   number: 'K6.2',
   chapter: 'Producer guarantees',
-  title: 'Back in time: the waiting write succeeds',
+  title: 'A pending acks=all write succeeds when the ISR recovers',
   summary:
-    'The ISR falls below min.insync.replicas while an acks=all write waits. A follower returns before the timeout, and the write is acknowledged as if nothing had been.',
+    'The ISR falls below min.insync.replicas during an acks=all write. A follower rejoins before the timeout, and the write succeeds.',
+  level: 'intermediate',
+  keywords: [
+    'produce latency',
+    'GC pause',
+    'ISR shrink',
+    'ISR expansion',
+    'maximal ISR',
+    'AlterPartition',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'request.timeout.ms',
+    'KIP-497',
+    'KAFKA-15583',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/inflight-below-min-recovers' },
@@ -22,7 +40,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'As in K6.1: three brokers in the ISR, min.insync.replicas 2, and a leader that notices after 3 s when a follower stands still.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. As in K6.1, the leader removes a follower that has lagged for more than 3 s.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -32,7 +51,8 @@ export const scenario = defineScenario({
       command: { type: 'pause', node: 3 },
       beat: {
         label: 'frozen',
-        text: '“a” is committed. Both followers freeze, and the ISR is {1, 2, 3} still.',
+        name: 'Both followers freeze',
+        text: 'Both followers freeze after “a” is committed. The ISR is still {1, 2, 3}.',
       },
     },
     { command: { type: 'advanceClock', ms: 700 } },
@@ -40,6 +60,7 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'], timeoutMs: 25_000 },
       beat: {
         label: 'send b',
+        name: 'Producer sends “b”',
         text: 'A producer sends “b” with acks=all. Its request.timeout.ms is 25 s.',
       },
     },
@@ -47,14 +68,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'waits',
-        text: '“b” is appended at offset 1, and its producer waits for the high watermark to reach 2.',
+        name: '“b” is appended',
+        text: 'The leader appends “b” at offset 1. The producer waits for the high watermark to reach 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_601 },
       beat: {
         label: 'shrunk',
-        text: 'The leader has taken both followers out: ISR {1}, one less than min.insync.replicas. The high watermark is frozen at 1, and the producer of “b” goes on waiting.',
+        name: 'The ISR shrinks to {1}',
+        text: 'The leader removes both followers, and the ISR falls below min.insync.replicas. The high watermark stays at 1, and the producer keeps waiting.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -62,7 +85,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'refused',
-        text: '“c” comes now and is refused with NOT_ENOUGH_REPLICAS. The size of the ISR is looked at before the append: “b” passed that gate when there were three.',
+        name: 'A new write is rejected',
+        text: 'The leader rejects a new write, “c”, with NOT_ENOUGH_REPLICAS. It checks the ISR size before appending. Record “b” passed that check while the ISR still had three members.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -70,17 +94,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 7 },
       beat: {
         label: 'asked',
-        text: 'Broker 2 goes on. Its fetch from offset 1 is at the high watermark, so the leader asks the controller for the ISR {1, 2}; its next one shows that it has “b”. Two brokers have “b”, and the high watermark is 1: until the controller answers, one broker counts for min.insync.replicas.',
+        name: 'Broker 2 catches up',
+        text: 'Broker 2 resumes, and the leader asks the controller to add it to the ISR. Both brokers now have “b”, but the high watermark stays at 1. Broker 2 does not count toward min.insync.replicas until the leader receives the controller’s confirmation.',
       },
       question: {
-        ask: 'Broker 2 is about to fetch “b”, and the leader will ask for the ISR {1, 2}. What will the high watermark be before the controller responds?',
+        ask: 'Broker 2 is about to fetch “b”, and the leader will propose the ISR {1, 2}. What will the high watermark be before the controller responds?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'a member that is only asked for counted for min.insync.replicas',
+            ifOnly: 'a proposed ISR member already counted toward min.insync.replicas',
           },
         ],
       },
@@ -89,21 +114,23 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 28 },
       beat: {
         label: 'granted',
-        text: 'The controller’s answer arrives after 32 ms: ISR {1, 2}, as many as min.insync.replicas asks for. In the same step the high watermark moves to 2, and the acknowledgement of “b” leaves.',
+        name: '“b” is committed',
+        text: 'The controller confirms the ISR {1, 2}, and “b” is committed. The ISR satisfies min.insync.replicas again, so the leader advances the high watermark to 2 and sends the acknowledgement.',
       },
       question: {
-        ask: 'While “b” waited, the ISR was below min.insync.replicas. Now the controller grants {1, 2}. What does the leader answer the producer of “b”?',
+        ask: 'The ISR was below min.insync.replicas while “b” was pending, and now the controller confirms {1, 2}. What response will the leader send to the producer?',
         corrects: 'M09',
         about: { of: 'reply' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-            ifOnly: 'the ISR counted at every moment of the wait, and not at the one that ends it',
+            ifOnly:
+              'the ISR had to satisfy min.insync.replicas for the whole time that a request was pending',
           },
           {
             answer: 'none',
-            ifOnly: 'acks=all waited for broker 3 too, which is out of the ISR',
+            ifOnly: 'acks=all also waited for broker 3, which is outside the ISR',
           },
         ],
       },
@@ -112,7 +139,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'answered',
-        text: 'The producer of “b” is told success and offset 1, after 2.7 s. Between its append and its answer the ISR was too small, and nothing tells the producer so.',
+        name: 'The write succeeds',
+        text: 'The producer receives a successful response for “b” after 2.7 s. Nothing in the response shows that the ISR was too small in the meantime.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -122,7 +150,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'Broker 3 is back too, and consumers read “a” and “b”. “c” is nowhere: its producer sends it again.',
+        name: 'Consumer reads “a” and “b”',
+        text: 'Broker 3 rejoins the ISR, and a consumer reads “a” and “b”. Record “c” was never written, so its producer has to retry.',
       },
     },
   ],

@@ -1,14 +1,26 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2 row 5, PR-7, HW-1. The broker's second answer to the same record is as quick as the first. */
+/** The leader rejects each retry as quickly as the first attempt. Rules PR-2 row 5, PR-7, HW-1. */
 export const scenario = defineScenario({
   id: 'refused-at-once',
   number: 'K6.3',
   chapter: 'Producer guarantees',
-  title: 'NOT_ENOUGH_REPLICAS: refused at once, and nothing is written',
+  title: 'NOT_ENOUGH_REPLICAS rejects a write before it is appended',
   summary:
-    'With two of three brokers in the ISR acks=all goes on. With one left each try is refused within 4 ms and appends nothing, until a follower is back.',
+    'With two brokers in the ISR, acks=all writes succeed. With only one, every attempt is rejected and nothing is written.',
+  level: 'beginner',
+  keywords: [
+    'producer errors',
+    'retries',
+    'under-replicated',
+    'NotEnoughReplicasException',
+    'min.insync.replicas',
+    'acks=1',
+    'retry.backoff.ms',
+    'delivery.timeout.ms',
+    'UnderMinIsrPartitionCount',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'two left',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -34,27 +47,36 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'two left',
-        text: '“a” is committed. Broker 3 has crashed, and the controller took it out: the ISR is {1, 2}.',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes after “a” is committed, and the ISR shrinks to {1, 2}.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack b',
-        text: 'Brokers 1 and 2 have “b”, and it is acknowledged after 8 ms. All means all of the ISR. That broker 3 exists plays no part.',
+        name: 'Two replicas are enough',
+        text: 'The leader acknowledges “b” as soon as brokers 1 and 2 have it. With acks=all, the leader waits only for the in-sync replicas, so broker 3 does not delay the write.',
       },
       question: {
-        ask: 'Three replicas, broker 3 is dead, the ISR is {1, 2} and min.insync.replicas 2. What is the producer of “b” told?',
+        ask: 'Broker 3 is down, the ISR is {1, 2}, and min.insync.replicas is 2. What will happen to the acks=all request for “b”?',
         corrects: 'M02',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'pending', ifOnly: 'acks=all waited for all replicas, also for a dead one' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas was 3' },
+          {
+            answer: 'pending',
+            ifOnly: 'acks=all waited for every replica, including one that is down',
+          },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas were 3' },
         ],
       },
     },
@@ -63,27 +85,33 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'one left',
-        text: 'Broker 2 has crashed too: the ISR is {1}. It is in the ELR, since it has everything that is committed.',
+        name: 'Broker 2 crashes',
+        text: 'Broker 2 also crashes, and the ISR shrinks to {1}. Broker 2 had every committed record, so it becomes an eligible leader replica (ELR).',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
-      beat: { label: 'first try', text: 'A producer sends “c” with acks=all.' },
+      beat: {
+        label: 'first try',
+        name: 'Producer sends “c”',
+        text: 'A producer sends “c” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS after 4 ms. The leader counts its ISR before it writes: one is less than two. Nothing waits at the broker.',
+        name: '“c” is rejected',
+        text: 'The leader immediately rejects “c” with NOT_ENOUGH_REPLICAS. It checks the ISR size before appending, and finds one member where two are required. The request does not wait on the broker.',
       },
       question: {
-        ask: 'The ISR is {1}. What has the producer of “c” been told 4 ms after it sent it?',
+        ask: 'The ISR is {1}. What will the status of the request for “c” be after 4 ms?',
         corrects: 'M07',
         about: { of: 'request', sentAt: 'first try' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'pending', ifOnly: 'the broker kept the request until a follower is back' },
-          { answer: 'acknowledged', ifOnly: 'min.insync.replicas was 1' },
+          { answer: 'pending', ifOnly: 'the leader held the request until a follower came back' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 1' },
         ],
       },
     },
@@ -95,43 +123,49 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'tries',
-        text: 'The client library tries again, with retry.backoff.ms of 100 ms and more between, for delivery.timeout.ms, 2 min. Three tries leave no trace in the log: it ends at 2, as before.',
+        name: 'The retries fail too',
+        text: 'The producer retries twice, but the log still ends at offset 2. The client backs off for retry.backoff.ms (100 ms) or longer between attempts and keeps retrying until delivery.timeout.ms (2 minutes) expires.',
       },
       question: {
-        ask: 'The log of broker 1 ended at 2 before “c” was sent. Where does it end after the third try?',
+        ask: 'The leader’s log ended at offset 2 before “c” was sent. Where will it end after the third attempt?',
         corrects: 'M08',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 5, ifOnly: 'each try was written before it was refused' },
+          { answer: 5, ifOnly: 'the leader appended each attempt before rejecting it' },
           {
             answer: 3,
-            ifOnly: 'the first try was written, and the others were recognised as its repeats',
+            ifOnly: 'the leader appended the first attempt and recognized the others as duplicates',
           },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['d'] },
-      beat: { label: 'send d', text: 'Another producer sends “d” with acks=1.' },
+      beat: {
+        label: 'send d',
+        name: 'Producer sends “d”',
+        text: 'Another producer sends “d” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'acks=1',
-        text: '“d” is appended and acknowledged: min.insync.replicas guards acks=all alone. No consumer sees it, for the high watermark stands at 2.',
+        name: 'The acks=1 write succeeds',
+        text: 'The leader acknowledges “d”, because min.insync.replicas applies only to acks=all. Consumers cannot read the record yet, since the high watermark stays at 2.',
       },
       question: {
-        ask: 'The ISR is {1}, one less than min.insync.replicas. What is the producer of “d” told, with acks=1?',
+        ask: 'The ISR is {1}, which is below min.insync.replicas. What will happen to the acks=1 request for “d”?',
         corrects: 'M04',
         about: { of: 'request', sentAt: 'send d' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'min.insync.replicas was a rule for all writes',
+            ifOnly: 'min.insync.replicas applied to every write',
           },
-          { answer: 'pending', ifOnly: 'acks=1 waited for the high watermark' },
+          { answer: 'pending', ifOnly: 'acks=1 waited for the high watermark to advance' },
         ],
       },
     },
@@ -141,14 +175,16 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['c'] },
       beat: {
         label: 'last try',
-        text: 'Broker 2 has started, fetched “d” and is in the ISR again. The producer of “c” tries once more.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 restarts, fetches “d” and rejoins the ISR. The first producer retries “c” once more.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack c',
-        text: '“c” is acknowledged at offset 3. It stands in the log once, without any sequence number: the tries before were never appended.',
+        name: '“c” is written once',
+        text: 'The leader acknowledges “c” at offset 3. Even without idempotence there is no duplicate, because the rejected attempts were never appended.',
       },
     },
   ],

@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2 row 5, PR-7, PR-8, RG-4, ELR-5, RG-8. Broker 1 crashes as in a power cut: “c” was never written out. */
+/**
+ * Broker 1 loses power before “c” is flushed to disk. Rules PR-2 row 5, PR-7, PR-8, RG-4, ELR-5,
+ * RG-8.
+ */
 export const scenario = defineScenario({
   id: 'the-default-pair',
   number: 'K6.4',
   chapter: 'Producer guarantees',
-  title: 'acks=all and min.insync.replicas 1: the pair of defaults',
+  title: 'acks=all can lose data with min.insync.replicas=1',
   summary:
-    'With a full ISR acks=all waits for everybody, whatever the minimum. With an ISR of one it waits for nobody, and what it acknowledged is lost with one machine.',
+    'With the default settings, acks=all waits for the whole ISR. If that is only the leader, one power failure can lose an acknowledged record.',
+  level: 'intermediate',
+  keywords: [
+    'data loss',
+    'default configuration',
+    'durability',
+    'acks=1',
+    'power failure',
+    'page cache',
+    'fsync',
+    'last known leader',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -27,37 +41,51 @@ export const scenario = defineScenario({
   opensAt: 'both sent',
   start: {
     label: 'start',
-    text: 'A producer has acks=all by default since 3.0, and a topic has min.insync.replicas 1 by default to this day. All three brokers are in the ISR.',
+    name: 'The default settings',
+    text: 'Kafka’s defaults are acks=all for producers and min.insync.replicas=1 for topics. The producer default dates from Kafka 3.0. All three brokers are in the ISR.',
   },
   steps: [
     {
       command: { type: 'produce', acks: '1', values: ['a'] },
-      beat: { label: 'send a', text: 'One producer sends “a” with acks=1 …' },
+      beat: {
+        label: 'send a',
+        name: '“a” is sent with acks=1',
+        text: 'One producer sends “a” with acks=1.',
+      },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: '… and another sends “b” with acks=all, at the same moment.' },
+      beat: {
+        label: 'send b',
+        name: '“b” is sent with acks=all',
+        text: 'At the same time, another producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'both sent',
-        text: 'The leader has appended both. “a” went to the followers, whose fetches waited. Its own copy is enough for “a”.',
+        name: 'The leader appends both',
+        text: 'The leader appends both records. It sends “a” to the followers, whose fetch requests were already waiting. For acks=1, the leader’s own copy is enough.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'ack a',
-        text: 'After 4 ms the producer of “a” has its answer. That of “b” waits: no follower has “b” yet, and the ISR is {1, 2, 3}. The minimum of one is met and does not help.',
+        name: 'Only “a” is acknowledged',
+        text: 'After 4 ms, “a” is acknowledged but “b” is still pending. No follower has “b” yet. Even with min.insync.replicas=1, acks=all waits for all three members of the ISR.',
       },
       question: {
-        ask: 'min.insync.replicas is 1, and the leader has “b”. What has its producer been told after 4 ms, with acks=all?',
+        ask: 'The leader has appended “b”, and min.insync.replicas is 1. What will the status of the acks=all request be after 4 ms?',
         corrects: 'M03',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
-          { answer: 'acknowledged', ifOnly: 'acks=all waited for min.insync.replicas brokers' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'acks=all waited for only as many brokers as min.insync.replicas requires',
+          },
         ],
       },
     },
@@ -65,7 +93,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12 },
       beat: {
         label: 'ack b',
-        text: 'Both followers have fetched “b” and have said so with their next fetch. Now it is acknowledged: three copies.',
+        name: '“b” is acknowledged',
+        text: 'The leader acknowledges “b” once all three brokers have it. Each follower confirms its copy by sending its next fetch request.',
       },
     },
     { command: { type: 'advanceClock', ms: 984 } },
@@ -75,40 +104,51 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: 'alone',
-        text: 'Brokers 2 and 3 have crashed, and the controller took them out: ISR {1}. One is enough here, so nobody is put into the ELR.',
+        name: 'Both followers crash',
+        text: 'Brokers 2 and 3 crash, and the ISR shrinks to {1}. The leader alone satisfies min.insync.replicas, so neither follower becomes an eligible leader replica (ELR).',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
-      beat: { label: 'send c', text: 'The producer sends “c”, with acks=all as before.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'The producer sends “c”, again with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'ack c',
-        text: 'Acknowledged after 4 ms, as with acks=1: all of the ISR is broker 1. The high watermark is 3, with one copy of “c” in the world.',
+        name: '“c” has only one copy',
+        text: 'The leader acknowledges “c” although no other broker has a copy. With only the leader in the ISR, acks=all is no safer than acks=1. The high watermark advances to 3.',
       },
       question: {
-        ask: 'Producer and topic have their defaults, and the ISR is {1}. What is the producer of “c” told?',
+        ask: 'The producer and the topic use the default settings, and the ISR is {1}. What will happen to the request for “c”?',
         corrects: 'M12',
         about: { of: 'request', sentAt: 'send c' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas was 2 by default' },
-          { answer: 'pending', ifOnly: 'acks=all waited for brokers outside the ISR' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas defaulted to 2' },
+          { answer: 'pending', ifOnly: 'acks=all also waited for replicas outside the ISR' },
         ],
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a”, “b” and “c”.' },
+      beat: {
+        label: 'read',
+        name: 'Consumer reads “c”',
+        text: 'A consumer reads “a”, “b” and “c”.',
+      },
     },
     {
       command: { type: 'crash', node: 1, keep: 2 },
       beat: {
         label: 'power cut',
-        text: 'Broker 1 loses its power. “c” was in its memory, not on its disk: an ack does not mean that a record was written out.',
+        name: 'The leader loses power',
+        text: 'Broker 1 loses power before “c” is flushed to disk. The record was only in the page cache. An acknowledgement does not mean that a record is on disk.',
       },
     },
     { command: { type: 'advanceClock', ms: 11_000 } },
@@ -117,7 +157,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'led again',
-        text: 'Broker 1 is back. It stopped uncleanly and loses its place, but it is the last known leader and nobody else is eligible: it leads again, with two records.',
+        name: 'Broker 1 returns without “c”',
+        text: 'Broker 1 restarts without “c” and becomes the leader again. The crash removes it from the ELR, but no other broker is eligible, so the controller falls back to the last known leader.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -125,17 +166,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'lost',
-        text: 'The consumer finds “a” and “b”. “c” was acknowledged with acks=all and read, and it is gone. With min.insync.replicas 2 it would have been refused.',
+        name: '“c” is lost',
+        text: 'The consumer now finds only “a” and “b”. Record “c” is lost, although it was acknowledged with acks=all and consumed. With min.insync.replicas=2, the leader would have rejected the write instead.',
       },
       question: {
-        ask: '“c” was acknowledged with acks=all and read once. Broker 1 leads again after its power cut. What does a consumer read?',
+        ask: 'Record “c” was acknowledged with acks=all and has already been consumed. What will a consumer read now that broker 1 is the leader again?',
         corrects: 'M38',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b'] },
           {
             answer: ['a', 'b', 'c'],
-            ifOnly: 'three replicas kept each acknowledged record when one log loses it',
+            ifOnly:
+              'a replication factor of 3 guaranteed three copies of every acknowledged record',
           },
         ],
       },

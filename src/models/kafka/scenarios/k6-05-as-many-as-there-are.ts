@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2 row 5, PR-6, HW-1, CS-2, EX-2. */
+/**
+ * With min.insync.replicas equal to the replication factor, restarting any broker blocks acks=all
+ * writes. Rules PR-2 row 5, PR-6, HW-1, CS-2, EX-2.
+ */
 export const scenario = defineScenario({
   id: 'as-many-as-there-are',
   number: 'K6.5',
   chapter: 'Producer guarantees',
-  title: 'A minimum of all replicas: one restart stops every write',
+  title: 'With min.insync.replicas=3, one restart blocks acks=all',
   summary:
-    'min.insync.replicas is 3, as many as there are replicas. One broker is restarted for an update, and no acks=all write is taken until it is back.',
+    'When min.insync.replicas equals the replication factor, restarting one broker blocks all acks=all writes until it rejoins the ISR.',
+  level: 'beginner',
+  keywords: [
+    'rolling restart',
+    'write outage',
+    'consumer stuck',
+    'replication factor',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'delivery.timeout.ms',
+    'UnderMinIsrPartitionCount',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -23,13 +37,18 @@ export const scenario = defineScenario({
   opensAt: 'stopped',
   start: {
     label: 'start',
-    text: 'Three replicas, and min.insync.replicas is 3: every acknowledged record has three copies. It looks like the safest setting.',
+    name: 'All three replicas required',
+    text: 'This partition has three replicas, and min.insync.replicas is also 3. That looks like the safest setting, because every record acknowledged with acks=all has three copies.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 9 },
-      beat: { label: 'healthy', text: '“a” is on all three brokers and acknowledged.' },
+      beat: {
+        label: 'healthy',
+        name: '“a” is committed',
+        text: 'Record “a” is replicated to all three brokers and acknowledged.',
+      },
     },
     { command: { type: 'advanceClock', ms: 991 } },
     { command: { type: 'shutdown', broker: 3 } },
@@ -37,42 +56,50 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'stopped',
-        text: 'Broker 3 is shut down in order, for an update. It left the ISR first: {1, 2}. As that is below the minimum, it is noted in the ELR.',
+        name: 'Broker 3 shuts down',
+        text: 'Broker 3 shuts down cleanly for an upgrade, and the ISR shrinks to {1, 2}. That is below min.insync.replicas, so broker 3 becomes an eligible leader replica (ELR).',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. Two of three brokers are well.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all. Two of the three brokers are healthy.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS: the ISR has 2, the minimum is 3. The producer goes on trying, for up to delivery.timeout.ms, 2 min.',
+        name: '“b” is rejected',
+        text: 'The leader rejects “b” with NOT_ENOUGH_REPLICAS. The ISR has two members, but three are required. The producer keeps retrying until delivery.timeout.ms (2 minutes) expires.',
       },
       question: {
-        ask: 'One of three brokers is being updated, and min.insync.replicas is 3. What is the producer of “b” told?',
+        ask: 'One of the three brokers is down for an upgrade, and min.insync.replicas is 3. What will happen to the request for “b”?',
         corrects: 'M10',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
-          { answer: 'acknowledged', ifOnly: 'the two that are left were enough: a minimum of 2' },
-          { answer: 'pending', ifOnly: 'the broker kept the write until broker 3 is back' },
+          { answer: 'acknowledged', ifOnly: 'min.insync.replicas were 2' },
+          { answer: 'pending', ifOnly: 'the leader held the request until broker 3 came back' },
         ],
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'send c', text: 'Another producer sends “c” with acks=1.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'acks=1',
-        text: '“c” is acknowledged after 4 ms, and broker 2 has fetched it too. The high watermark stays at 1: below the minimum it does not move.',
+        name: 'The acks=1 write succeeds',
+        text: 'The leader acknowledges “c”, and broker 2 replicates it. The high watermark stays at 1, because it cannot advance while the ISR is below min.insync.replicas.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -80,15 +107,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'hidden',
-        text: 'A consumer gets “a” alone. “c” is acknowledged, has two copies, and cannot be read.',
+        name: '“c” is not visible yet',
+        text: 'A consumer reads only “a”. Record “c” is acknowledged and has two copies, but it is not committed yet.',
       },
       question: {
-        ask: '“c” is acknowledged and on brokers 1 and 2, which are the whole ISR. What does a consumer read?',
+        ask: 'Record “c” is acknowledged, and both members of the ISR have it. What will a consumer read?',
         corrects: 'M05',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a'] },
-          { answer: ['a', 'c'], ifOnly: 'what is acknowledged could be read' },
+          {
+            answer: ['a', 'c'],
+            ifOnly: 'every acknowledged record were immediately visible to consumers',
+          },
         ],
       },
     },
@@ -97,18 +128,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: 'back',
-        text: 'Broker 3 is back in the ISR, and the high watermark moves to 2, over “c”. For those seconds nobody could write with acks=all.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 rejoins the ISR, and “c” is committed. The high watermark advances to 2. No acks=all write could succeed during the restart.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'again', text: 'The producer of “b” tries again …' },
+      beat: {
+        label: 'again',
+        name: 'Producer retries “b”',
+        text: 'The first producer retries “b”.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'taken',
-        text: '… and succeeds. With min.insync.replicas 2 nothing would have stopped, and one crash would not have lost anything either: what acks=all acknowledges is on the whole ISR, two at least.',
+        name: 'The retry succeeds',
+        text: 'The retry succeeds now that all three brokers are in the ISR. With min.insync.replicas=2, the restart would not have blocked any writes. Every acks=all record would still have at least two copies, enough to survive one crash.',
       },
     },
   ],

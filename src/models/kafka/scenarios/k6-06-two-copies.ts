@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ID-1, FN-3, EL-3, HW-4: no sequence numbers. The leader dies between the last copy and the answer. */
+/**
+ * The producer is not idempotent, and the leader crashes after replicating a record but before
+ * acknowledging it. Rules ID-1, FN-3, EL-3, HW-4.
+ */
 export const scenario = defineScenario({
   id: 'two-copies',
   number: 'K6.6',
   chapter: 'Producer guarantees',
-  title: 'A retry without sequence numbers: two copies',
+  title: 'A retry without idempotence creates a duplicate',
   summary:
-    'The leader dies when all replicas have the record and before it has answered. The producer sends it again, and the next leader stores it twice.',
+    'The leader crashes after replicating a record but before acknowledging it. The producer retries, and the record is stored twice.',
+  level: 'beginner',
+  keywords: [
+    'duplicates',
+    'duplicate messages',
+    'at-least-once',
+    'retries',
+    'leader failover',
+    'enable.idempotence',
+    'KIP-98',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -23,55 +36,61 @@ export const scenario = defineScenario({
   opensAt: 'copied',
   start: {
     label: 'start',
-    text: 'Three brokers, min.insync.replicas 2, and a producer with acks=all and enable.idempotence=false: its batches carry no sequence numbers.',
+    name: 'Idempotence is disabled',
+    text: 'This producer uses acks=all with enable.idempotence=false. Its batches carry no sequence numbers. All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
-      beat: { label: 'send a', text: 'The producer sends “a”.' },
+      beat: { label: 'send a', name: 'Producer sends “a”', text: 'The producer sends “a”.' },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'copied',
-        text: 'All three brokers have “a”. The leader does not know that yet: the fetches that would tell it arrive in 1 ms.',
+        name: '“a” is replicated',
+        text: 'All three brokers have “a”, but the leader does not know that yet. The fetch requests that would confirm it are still 1 ms away.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies. The connection breaks, and the producer has no answer: “a” may be on three brokers or on none.',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes before it can acknowledge “a”. The producer sees only a broken connection, so it cannot tell whether the record was stored.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'elected',
-        text: 'The controller has made broker 2 leader, and broker 3 fetches from it. The high watermark moves to 1: “a” is committed, and nobody told its producer.',
+        name: 'Broker 2 commits “a”',
+        text: 'Broker 2 becomes the leader and commits “a”. The high watermark advances to 1 when broker 3 fetches. The producer still does not know that its write succeeded.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['a'] },
       beat: {
         label: 'retry',
-        text: 'The producer has new metadata and sends “a” again, to broker 2. Retrying is right: without an answer it cannot give “a” up.',
+        name: 'Producer retries “a”',
+        text: 'The producer finds the new leader and sends “a” again. Without an acknowledgement, retrying is the only way to make sure that the record is stored.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack',
-        text: 'Broker 2 appends it at offset 1 and acknowledges it. Nothing in the request says that this is the same “a”.',
+        name: '“a” is appended again',
+        text: 'Broker 2 appends a second copy of “a” at offset 1 and acknowledges it. Nothing in the request identifies it as a retry.',
       },
       question: {
-        ask: 'Broker 2 has “a” at offset 0. The producer sends “a” again, without sequence numbers. Which offset does this one get?',
+        ask: 'Broker 2 already has “a” at offset 0, and the producer retries without a sequence number. Which offset will the retry get?',
         corrects: 'M15',
         about: { of: 'offset', sentAt: 'retry' },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'the producer had numbered its batches, as an idempotent one does' },
-          { answer: 'none', ifOnly: 'the broker refused a record that it has already' },
+          { answer: 0, ifOnly: 'the producer were idempotent and numbered its batches' },
+          { answer: 'none', ifOnly: 'the broker rejected any record that it already had' },
         ],
       },
     },
@@ -80,15 +99,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” twice: at least once is what such a producer gets. K6.7 gives the same commands with sequence numbers.',
+        name: 'Consumer reads a duplicate',
+        text: 'A consumer reads “a” twice. This is at-least-once delivery. Scenario K6.7 shows the same failure with idempotence enabled.',
       },
       question: {
-        ask: 'The producer wanted “a” written, and it was acknowledged once. What does a consumer read?',
+        ask: 'The producer meant to write “a” once and received one acknowledgement. What will a consumer read?',
         corrects: 'M15',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'a'] },
-          { answer: ['a'], ifOnly: 'one acknowledgement meant one record' },
+          { answer: ['a'], ifOnly: 'one acknowledgement always meant exactly one copy in the log' },
         ],
       },
     },
@@ -97,7 +117,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'back',
-        text: 'Broker 1 comes back with the first “a”, which it never answered, and fetches the second. All three logs agree on two copies.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 restarts with the first “a” and replicates the second. All three logs now contain the duplicate.',
       },
     },
   ],

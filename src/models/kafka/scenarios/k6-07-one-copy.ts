@@ -1,14 +1,24 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules ID-2, ID-5, ID-8, PR-7: K6.6 with sequence numbers. */
+/** The failure of K6.6 with an idempotent producer. Rules ID-2, ID-5, ID-8, PR-7. */
 export const scenario = defineScenario({
   id: 'one-copy',
   number: 'K6.7',
   chapter: 'Producer guarantees',
-  title: 'A retry with sequence numbers: the next leader knows it',
+  title: 'An idempotent producer avoids duplicates after a failover',
   summary:
-    'As in K6.6 the leader dies before it has answered. The next leader finds producer id and sequence in its own log, answers with the first offset and stores nothing.',
+    'The leader crashes before acknowledging a record. The new leader recognizes the retry by its sequence number and does not append it.',
+  level: 'intermediate',
+  keywords: [
+    'duplicates',
+    'deduplication',
+    'exactly-once',
+    'retries',
+    'producer ID',
+    'enable.idempotence',
+    'KIP-98',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/idempotence' },
@@ -20,7 +30,8 @@ export const scenario = defineScenario({
   opensAt: 'copied',
   start: {
     label: 'start',
-    text: 'The commands of K6.6 with an idempotent producer, which is the default since 3.0. It has id 7 and producer epoch 0, and numbers its records from 0 on.',
+    name: 'Idempotence is enabled',
+    text: 'This idempotent producer has producer ID 7 and numbers its records from 0. Idempotence has been the default since Kafka 3.0, although a bug kept that default from taking effect in 3.0.0 and 3.1.0.',
   },
   steps: [
     {
@@ -30,27 +41,34 @@ export const scenario = defineScenario({
         values: ['a'],
         producer: { producerId: 7, producerEpoch: 0, sequence: 0 },
       },
-      beat: { label: 'send a', text: 'The producer sends “a” with sequence 0.' },
+      beat: {
+        label: 'send a',
+        name: 'Producer sends “a”',
+        text: 'The producer sends “a” with sequence 0.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'copied',
-        text: 'All three brokers have “a”. Id, producer epoch and sequence stand in the batch itself, so the followers have them too.',
+        name: '“a” is replicated',
+        text: 'All three brokers have “a”. The producer ID, producer epoch and sequence number are stored in the batch, so the followers have those too.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies, 1 ms before it would have known, and the producer has no answer.',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes just before it can commit “a”. The producer gets no response.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 leads. Nobody told it of producer 7: it knows from its own log that sequence 0 has offset 0.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 2 becomes the leader. Its own log shows that sequence 0 from producer 7 is stored at offset 0, so it needs nothing from the old leader.',
       },
     },
     {
@@ -62,23 +80,25 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'retry',
-        text: 'The producer sends the same batch again, with sequence 0, to broker 2.',
+        name: 'Producer retries “a”',
+        text: 'The producer sends the same batch to broker 2, again with sequence 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'known',
-        text: 'The answer is success, with offset 0: the batch is one of the last five of producer 7. The log ends at 1 as before. For the producer it looks like a first answer that came late.',
+        name: 'The duplicate is detected',
+        text: 'Broker 2 recognizes the duplicate and returns the original offset, 0. The batch matches one of the last five from this producer, so nothing is appended. The producer sees an ordinary successful response.',
       },
       question: {
-        ask: 'Broker 2 has sequence 0 of producer 7 at offset 0 and gets it again. Which offset is the producer told?',
+        ask: 'Broker 2 already has sequence 0 from this producer at offset 0. Which offset will it return for the retry?',
         corrects: 'M15',
         about: { of: 'offset', sentAt: 'retry' },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'only the broker that appended a batch could recognise it' },
-          { answer: 'none', ifOnly: 'a repeated batch was refused as an error' },
+          { answer: 1, ifOnly: 'only the leader that first appended a batch could recognize it' },
+          { answer: 'none', ifOnly: 'the broker rejected a duplicate batch with an error' },
         ],
       },
     },
@@ -89,26 +109,36 @@ export const scenario = defineScenario({
         values: ['b'],
         producer: { producerId: 7, producerEpoch: 0, sequence: 1 },
       },
-      beat: { label: 'send b', text: 'The producer goes on with “b”, sequence 1 …' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'The producer sends its next record, “b”, with sequence 1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack b',
-        text: '… which is the next number, and gets offset 1. No sequence is missing and none is there twice.',
+        name: '“b” is appended',
+        text: 'Broker 2 appends “b” at offset 1, because it expects sequence 1 next. The log has no gaps and no duplicates.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a” and “b”, once each.' },
+      beat: {
+        label: 'read',
+        name: 'Each record is read once',
+        text: 'A consumer reads “a” and “b”, once each.',
+      },
     },
     { command: { type: 'start', node: 1 } },
     {
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'back',
-        text: 'Broker 1 comes back, reads from its own log what producer 7 has sent, and fetches “b”. If it leads again, it recognises both.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 restarts, rebuilds its producer state from its log and replicates “b”. If it becomes the leader again, it can recognize a retry of either record.',
       },
     },
   ],

@@ -1,26 +1,44 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** ID-1 to ID-7 in the order of the recorded run, without its failover. Batches of one record, 10 ms apart. */
+/**
+ * Follows the recorded run, without its failover. Each batch has one record, and batches are 10 ms
+ * apart. Rules ID-1 to ID-7.
+ */
 export const scenario = defineScenario({
   id: 'sequence-numbers',
   number: 'K6.8',
   chapter: 'Producer guarantees',
-  title: 'Sequence numbers: what a leader remembers, and what it refuses',
+  title: 'How a leader checks sequence numbers and producer epochs',
   summary:
-    'A leader remembers the last five batches of each producer. It recognises those, takes the next one, and refuses older ones and gaps.',
+    'A leader remembers each producer’s last five batches. It deduplicates those, accepts the next one, and rejects gaps and older batches.',
+  level: 'advanced',
+  keywords: [
+    'idempotence',
+    'duplicates',
+    'ordering',
+    'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    'OutOfOrderSequenceException',
+    'INVALID_PRODUCER_EPOCH',
+    'InvalidProducerEpochException',
+    'max.in.flight.requests.per.connection',
+    'producer.id.expiration.ms',
+    'KIP-98',
+    'KIP-360',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/idempotence' },
     { of: 'proposal', id: 'KIP-98' },
     { of: 'proposal', id: 'KIP-360' },
   ],
-  internals: ['partitionEpoch', 'producerState'],
+  internals: ['producerState'],
   config: kafkaCluster(),
   opensAt: 'six',
   start: {
     label: 'start',
-    text: 'An idempotent producer with id 7 and producer epoch 0. It sends one record after the other, each in a batch of its own.',
+    name: 'An idempotent producer',
+    text: 'An idempotent producer starts with producer ID 7 and producer epoch 0. It sends records one at a time, each in its own batch.',
   },
   steps: [
     {
@@ -80,7 +98,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'six',
-        text: 'Six records with sequences 0 to 5 stand at offsets 0 to 5. The leader remembers five batches: sequences 1 to 5.',
+        name: 'Six batches are written',
+        text: 'The producer writes six records with sequences 0 to 5. The leader remembers only the last five batches, which are sequences 1 to 5.',
       },
     },
     {
@@ -92,20 +111,22 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'again 1',
-        text: 'The producer sends “b” again, sequence 1: its first answer was lost.',
+        name: 'Producer retries sequence 1',
+        text: 'The producer retries “b” with sequence 1, as if the first response had been lost.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'known',
-        text: 'Success, with the offset 1 of the first time. Nothing is appended. Five batches are remembered because an idempotent producer has at most five requests under way.',
+        name: 'The duplicate is detected',
+        text: 'The leader recognizes the duplicate and returns the original offset, 1. Nothing is appended. Remembering five batches is enough, because an idempotent producer has at most five requests in flight.',
       },
       question: {
-        ask: 'Sequences 0 to 5 are stored, and sequence 1 comes again. Where does the log end after the answer?',
+        ask: 'Sequences 0 to 5 are in the log, and sequence 1 arrives again. What will the leader’s log end offset be afterward?',
         corrects: 'M15',
         about: { of: 'logEndOffset', broker: 1 },
-        choices: [{ answer: 6 }, { answer: 7, ifOnly: 'the batch carried no sequence' }],
+        choices: [{ answer: 6 }, { answer: 7, ifOnly: 'the batch carried no sequence number' }],
       },
     },
     {
@@ -115,16 +136,21 @@ export const scenario = defineScenario({
         values: ['a'],
         producer: { producerId: 7, producerEpoch: 0, sequence: 0 },
       },
-      beat: { label: 'again 0', text: 'Now it sends “a” again, sequence 0, the sixth newest.' },
+      beat: {
+        label: 'again 0',
+        name: 'Producer retries sequence 0',
+        text: 'The producer retries “a” with sequence 0, which is older than the last five batches.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'forgotten',
-        text: 'OUT_OF_ORDER_SEQUENCE_NUMBER. The leader does not remember that batch and expects 6. It cannot say whether it has the record; it only makes sure that there is no second one.',
+        name: 'The old batch is rejected',
+        text: 'The leader rejects the batch with OUT_OF_ORDER_SEQUENCE_NUMBER. It no longer remembers sequence 0 and expects sequence 6. The error prevents a duplicate, but it does not tell the producer whether the record is stored.',
       },
       question: {
-        ask: 'The leader remembers sequences 1 to 5. Sequence 0 comes again. What is the producer told?',
+        ask: 'The leader remembers sequences 1 to 5. How will it respond when sequence 0 arrives again?',
         corrects: 'M08',
         about: { of: 'request', sentAt: 'again 0' },
         choices: [
@@ -142,14 +168,16 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'gap',
-        text: 'A batch with sequence 8 overtakes 6 and 7, which were lost on their way.',
+        name: 'Sequence 8 arrives early',
+        text: 'A batch with sequence 8 arrives after sequences 6 and 7 are lost in transit.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'refused',
-        text: 'The same error: 6 is expected. Stored now, “i” would stand before records that were sent earlier.',
+        name: 'The gap is rejected',
+        text: 'The leader rejects sequence 8 with OUT_OF_ORDER_SEQUENCE_NUMBER, because it still expects sequence 6. Appending “i” now would put it ahead of records that were sent earlier.',
       },
     },
     {
@@ -161,22 +189,24 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'new epoch',
-        text: 'The producer gives up this count: it raises its producer epoch to 1 and begins again at sequence 0.',
+        name: 'Producer bumps its epoch',
+        text: 'The producer bumps its producer epoch to 1 and starts again at sequence 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'taken',
-        text: '“g” is appended at offset 6. A producer epoch is the producer’s own number: leader epoch and partition epoch are 0, as before.',
+        name: 'The new epoch is accepted',
+        text: 'The leader accepts the new producer epoch and appends “g” at offset 6. The producer epoch is independent of the leader epoch, which is still 0.',
       },
       question: {
-        ask: 'The first batch of producer epoch 1 is stored. What is the leader epoch?',
+        ask: 'What will the leader epoch be after the first batch with producer epoch 1 is appended?',
         corrects: 'M43',
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'producer epoch and leader epoch were one number' },
+          { answer: 1, ifOnly: 'the producer epoch and the leader epoch were the same counter' },
         ],
       },
     },
@@ -189,14 +219,16 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'old epoch',
-        text: 'A batch of producer epoch 0 arrives late, with the sequence 6 that was expected there.',
+        name: 'A delayed batch arrives',
+        text: 'A delayed batch from producer epoch 0 arrives with sequence 6. That was the next expected sequence number before the epoch bump.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'fenced',
-        text: 'INVALID_PRODUCER_EPOCH: from the first batch of epoch 1 on the old epoch is over. This error is not tried again.',
+        name: 'The old epoch is fenced',
+        text: 'The leader rejects the delayed batch with INVALID_PRODUCER_EPOCH. The first batch from producer epoch 1 fenced the older epoch. This error is not retriable.',
       },
     },
     {
@@ -208,14 +240,16 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'unknown',
-        text: 'A producer with id 9, of which the leader knows nothing, begins at sequence 40.',
+        name: 'An unknown producer writes',
+        text: 'A producer that the leader does not know, with ID 9, starts at sequence 40.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'any start',
-        text: '“z” is appended. What is known of a producer is forgotten after a day without writes, so an unknown one may go on wherever it was.',
+        name: 'Any sequence is accepted',
+        text: 'The leader appends “z”, because an unknown producer can start at any sequence number. Brokers expire a producer’s state after a day without writes, so a returning producer must be able to continue where it left off.',
       },
     },
   ],

@@ -1,14 +1,30 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2: row 5 comes before row 6. HW-1, ID-2. As in the recorded run, whose last write of acks=all is shortened. */
+/**
+ * The ISR size is checked before the sequence number (PR-2 rows 5 and 6). Follows the recorded run,
+ * with its last acks=all write shortened. Rules HW-1, ID-2.
+ */
 export const scenario = defineScenario({
   id: 'stored-and-refused',
   number: 'K6.9',
   chapter: 'Producer guarantees',
-  title: 'Stored already, and refused all the same',
+  title: 'A retry gets NOT_ENOUGH_REPLICAS for a stored record',
   summary:
-    'A write times out below min.insync.replicas, and its retry gets NOT_ENOUGH_REPLICAS, although the record is in the log. Later the same retry succeeds.',
+    'A write times out, and its retry is rejected although the record is already in the log. A later retry succeeds without a duplicate.',
+  level: 'advanced',
+  keywords: [
+    'idempotence',
+    'retries',
+    'duplicates',
+    'producer timeout',
+    'REQUEST_TIMED_OUT',
+    'TimeoutException',
+    'NotEnoughReplicasException',
+    'min.insync.replicas',
+    'request.timeout.ms',
+    'KIP-98',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,7 +40,8 @@ export const scenario = defineScenario({
   opensAt: 'sent',
   start: {
     label: 'start',
-    text: 'Three brokers, min.insync.replicas 2, Kafka’s own times, and an idempotent producer with id 7. Its request.timeout.ms is 1 s here.',
+    name: 'An idempotent producer',
+    text: 'An idempotent producer writes to three brokers with min.insync.replicas=2. Its request.timeout.ms is 1 s. The brokers use Kafka’s default timeouts.',
   },
   steps: [
     {
@@ -49,28 +66,32 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'send b',
-        text: '“a” is committed, both followers have frozen, and the producer sends “b” with sequence 1.',
+        name: 'Both followers freeze',
+        text: 'Both followers freeze, and the producer sends “b” with sequence 1. The previous record, “a”, is already committed.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'sent',
-        text: 'The ISR is {1, 2, 3} still, so “b” is appended at offset 1, and its producer waits.',
+        name: '“b” is appended',
+        text: 'The leader appends “b” at offset 1, because the ISR is still {1, 2, 3}. The producer waits for the followers to replicate it.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'timed out',
-        text: 'REQUEST_TIMED_OUT after a second. The producer does not know whether “b” is stored. We see it in the log of broker 1.',
+        name: 'The request times out',
+        text: 'After 1 s, the request fails with REQUEST_TIMED_OUT. Record “b” is in the leader’s log, but the producer has no way of knowing that.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'The sessions of brokers 2 and 3 are over, and the controller has fenced both: ISR {1}, below the minimum.',
+        name: 'The ISR shrinks to {1}',
+        text: 'The controller fences brokers 2 and 3 when their sessions expire. The ISR shrinks to {1}, which is below min.insync.replicas.',
       },
     },
     {
@@ -80,25 +101,34 @@ export const scenario = defineScenario({
         values: ['b'],
         producer: { producerId: 7, producerEpoch: 0, sequence: 1 },
       },
-      beat: { label: 'retry', text: 'The producer sends “b” again, with the same sequence 1.' },
+      beat: {
+        label: 'retry',
+        name: 'Producer retries “b”',
+        text: 'The producer retries “b”, again with sequence 1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS. The leader looks at the ISR first and at sequences afterwards. The error says that this request wrote nothing; the one before did.',
+        name: 'The retry is rejected',
+        text: 'The leader rejects the retry with NOT_ENOUGH_REPLICAS, although “b” is already in its log. It checks the ISR size before the sequence number. The error means only that this attempt wrote nothing.',
       },
       question: {
-        ask: '“b” with sequence 1 is in the leader’s log. It comes again while the ISR is below the minimum. What is the producer told?',
+        ask: 'Record “b” is already in the leader’s log, and the ISR is below min.insync.replicas. What will happen to the retry?',
         corrects: 'M08',
         about: { of: 'request', sentAt: 'retry' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a known batch was answered at once, as in MiniKafka',
+            ifOnly: 'the leader acknowledged a duplicate batch immediately, as MiniKafka does',
           },
-          { answer: 'pending', ifOnly: 'a known batch waited for the high watermark in any ISR' },
+          {
+            answer: 'pending',
+            ifOnly:
+              'a duplicate batch skipped the ISR size check and waited for the high watermark',
+          },
         ],
       },
     },
@@ -107,17 +137,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'back',
-        text: 'Broker 2 goes on, is unfenced, fetches “b” and is in the ISR: {1, 2}. The high watermark moves to 2. “b” is committed, after two errors.',
+        name: '“b” is committed',
+        text: 'Broker 2 resumes and rejoins the ISR, and “b” is committed. The high watermark advances to 2, although the producer has seen only errors for this record.',
       },
       question: {
-        ask: 'The producer of “b” has had two errors. Broker 2 is about to rejoin the ISR. What will the high watermark be?',
+        ask: 'Both attempts to write “b” ended in errors. What will the high watermark be after broker 2 rejoins the ISR?',
         corrects: 'M06',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
           {
             answer: 1,
-            ifOnly: 'below the minimum nothing was left over that could be committed later',
+            ifOnly:
+              'the leader discarded uncommitted records when the ISR fell below min.insync.replicas',
           },
         ],
       },
@@ -129,13 +161,18 @@ export const scenario = defineScenario({
         values: ['b'],
         producer: { producerId: 7, producerEpoch: 0, sequence: 1 },
       },
-      beat: { label: 'once more', text: 'The producer tries once more.' },
+      beat: {
+        label: 'once more',
+        name: 'Producer retries again',
+        text: 'The producer retries “b” once more.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'success',
-        text: 'Success with offset 1, after 4 ms: the batch is known and committed. The log has “b” once. Sequence numbers took away the second copy, and only now the doubt is gone too.',
+        name: 'The retry succeeds',
+        text: 'The leader recognizes the committed batch and returns its original offset, 1. Idempotence kept the log free of duplicates, but only this response tells the producer that “b” is stored.',
       },
     },
   ],

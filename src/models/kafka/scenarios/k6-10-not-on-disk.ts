@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** RG-4, RG-8, FN-3, EX-2: event order A of the case. Both crash as in a power cut: nothing was written out. */
+/**
+ * Both followers lose power before flushing anything, as in the first event order of the linked
+ * article. Rules RG-4, RG-8, FN-3, EX-2.
+ */
 export const scenario = defineScenario({
   id: 'not-on-disk',
   number: 'K6.10',
   chapter: 'Producer guarantees',
-  title: 'Acknowledged, and on no disk',
+  title: 'Replication protects records that were never flushed to disk',
   summary:
-    'Three records are acknowledged with acks=all, and two brokers lose their power and all three records. Nothing is lost: who crashed has to fetch again before it counts.',
+    'Two brokers lose power and all their unflushed records. No data is lost, because they must catch up before rejoining the ISR.',
+  level: 'intermediate',
+  keywords: [
+    'fsync',
+    'page cache',
+    'power failure',
+    'durability',
+    'unclean shutdown',
+    'acks=all',
+    'ELR',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,18 +38,24 @@ export const scenario = defineScenario({
   opensAt: 'acked',
   start: {
     label: 'start',
-    text: 'Three brokers, min.insync.replicas 2. A broker writes records into its log files and leaves it to the operating system when they reach the disk.',
+    name: 'Three brokers in sync',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Brokers write records to the page cache and let the operating system decide when to flush them to disk.',
   },
   steps: [
     {
       command: { type: 'produce', acks: 'all', values: ['a', 'b', 'c'] },
-      beat: { label: 'send', text: 'A producer sends three records with acks=all.' },
+      beat: {
+        label: 'send',
+        name: 'Producer sends three records',
+        text: 'A producer sends three records with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'acked',
-        text: 'Acknowledged: all three brokers have them, in memory. No disk has been waited for.',
+        name: 'Acknowledged without a flush',
+        text: 'The leader acknowledges the records once all three brokers have them in memory. No broker waits for a flush to disk.',
       },
     },
     { command: { type: 'advanceClock', ms: 991 } },
@@ -43,15 +63,16 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 2, keep: 0 },
       beat: {
         label: 'not on disk',
-        text: 'Broker 2 loses its power. What had not been written out is gone: its log is empty.',
+        name: 'Broker 2 loses power',
+        text: 'Broker 2 loses power, and its log is now empty. None of its records had been flushed to disk.',
       },
       question: {
-        ask: 'The records were acknowledged with acks=all, 1 s ago. Broker 2 loses its power. Where does its log end at worst?',
+        ask: 'The records were acknowledged with acks=all one second ago. If broker 2 loses power now, what is its log end offset in the worst case?',
         corrects: 'M13',
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 0 },
-          { answer: 3, ifOnly: 'each broker forced a record to its disk before it counted' },
+          { answer: 3, ifOnly: 'brokers flushed every record to disk before it was acknowledged' },
         ],
       },
     },
@@ -59,32 +80,42 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3, keep: 0 },
       beat: {
         label: 'power cut',
-        text: 'Broker 3 stands in the same rack and loses its power too: both logs are empty.',
+        name: 'Broker 3 loses power',
+        text: 'Broker 3 is in the same rack and loses power too. Both followers now have empty logs.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Their sessions are over: ISR {1}, ELR {3}. Broker 3 left last and is taken to hold all committed records. That it has lost them nobody knows yet.',
+        name: 'The ISR shrinks to {1}',
+        text: 'Both followers’ sessions expire, and the ISR shrinks to {1}. Broker 3 left last, so it becomes an eligible leader replica (ELR). The controller does not know yet that broker 3 has lost its records.',
       },
     },
     {
       command: { type: 'start', node: 3 },
-      beat: { label: 'start 3', text: 'The power is back, and broker 3 starts.' },
+      beat: {
+        label: 'start 3',
+        name: 'Broker 3 restarts',
+        text: 'Power is restored, and broker 3 restarts.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 3_020 },
       beat: {
         label: 'distrusted',
-        text: 'Broker 3 registers without a clean-shutdown file. The controller takes it out of the ELR before it accepts it: after a crash nobody believes its log.',
+        name: 'Broker 3 leaves the ELR',
+        text: 'Broker 3 registers without a clean-shutdown marker, so the controller removes it from the ELR. After a crash, a broker’s log cannot be trusted to be complete.',
       },
       question: {
-        ask: 'Broker 3 was in the ELR and registers after its crash. Who is in the ELR then?',
+        ask: 'Broker 3 is in the ELR. Which brokers will be in the ELR after it registers following its crash?',
         about: { of: 'elr' },
         choices: [
           { answer: [] },
-          { answer: [3], ifOnly: 'the controller took a log for whole without a clean shutdown' },
+          {
+            answer: [3],
+            ifOnly: 'the controller trusted a broker’s log after an unclean shutdown',
+          },
         ],
       },
     },
@@ -93,14 +124,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'copied',
-        text: 'Both have fetched all three records from broker 1 and are back in the ISR. They came in by what they have, not by what they once had.',
+        name: 'Both followers catch up',
+        text: 'Both followers fetch the three records again and rejoin the ISR. They had to catch up first, even though they were in sync before the crash.',
       },
     },
     {
       command: { type: 'crash', node: 1, keep: 0 },
       beat: {
         label: 'third',
-        text: 'Even when broker 1 loses everything now …',
+        name: 'The leader loses power',
+        text: 'Now broker 1 loses power, and its entire log is gone too.',
       },
     },
     { command: { type: 'advanceClock', ms: 12_000 } },
@@ -109,15 +142,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: '… a consumer reads all three records. Safety comes from copies and from distrust after a crash. It can fail when all of ISR and ELR crash together, as in K5.11.',
+        name: 'No record is lost',
+        text: 'Broker 2 takes over, and a consumer reads all three records. Kafka relies on replication and on not trusting crashed brokers. That can fail if every ISR and ELR member crashes at the same time, as in K5.11.',
       },
       question: {
-        ask: 'Each of the three brokers has lost its whole log once, never all at the same time. What does a consumer read?',
+        ask: 'Each broker has lost its entire log once, but never all three at the same time. What will a consumer read?',
         corrects: 'M13',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b', 'c'] },
-          { answer: [], ifOnly: 'an acknowledged record was safe on disk only' },
+          {
+            answer: [],
+            ifOnly: 'an acknowledged record were safe only after being flushed to disk',
+          },
         ],
       },
     },

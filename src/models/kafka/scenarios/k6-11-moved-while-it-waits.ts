@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-8, PR-10, CS-1, HW-4, ID-2: leadership moves 1 ms before the followers can say that they have the record. */
+/**
+ * Leadership moves 1 ms before the followers can confirm that they have the record. Rules PR-8,
+ * PR-10, CS-1, HW-4, ID-2.
+ */
 export const scenario = defineScenario({
   id: 'moved-while-it-waits',
   number: 'K6.11',
   chapter: 'Producer guarantees',
-  title: 'A planned restart: refused by the old leader, kept by the new one',
+  title: 'A write fails during controlled shutdown but is still committed',
   summary:
-    'The leader is shut down in order while a write with acks=all waits. It ends in NOT_LEADER_OR_FOLLOWER, and the next leader has the record and commits it.',
+    'Leadership moves during an acks=all write. The producer gets NOT_LEADER_OR_FOLLOWER, but the new leader commits the record.',
+  level: 'intermediate',
+  keywords: [
+    'rolling restart',
+    'leader change',
+    'duplicates',
+    'retries',
+    'idempotence',
+    'NotLeaderOrFollowerException',
+    'KIP-951',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/shutdown-leader' },
@@ -20,7 +33,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'Broker 1 leads in epoch 0, with all three brokers in the ISR. The producer is an idempotent one, with id 7.',
+    name: 'Three brokers in sync',
+    text: 'Broker 1 is the leader, and all three brokers are in the ISR. The producer is idempotent and has producer ID 7.',
   },
   steps: [
     {
@@ -36,14 +50,16 @@ export const scenario = defineScenario({
       command: { type: 'shutdown', broker: 1 },
       beat: {
         label: 'shutdown',
-        text: '“a” is committed. Broker 1 is to be updated: it asks the controller for leave to stop.',
+        name: 'Broker 1 starts to shut down',
+        text: 'Broker 1 requests a controlled shutdown for an upgrade. Record “a” is already committed.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'decided',
-        text: 'The controller has made broker 2 leader in epoch 1. Its records have just been committed, and the metadata is on its way: until it arrives broker 1 leads.',
+        name: 'Broker 2 is elected',
+        text: 'The controller elects broker 2 as the leader in epoch 1. Broker 1 keeps acting as the leader until the metadata update reaches it.',
       },
     },
     {
@@ -54,29 +70,38 @@ export const scenario = defineScenario({
         producer: { producerId: 7, producerEpoch: 0, sequence: 1 },
         broker: 1,
       },
-      beat: { label: 'send b', text: 'The producer sends “b” to broker 1, with sequence 1.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'The producer sends “b” to broker 1 with sequence 1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'waits',
-        text: 'Broker 1 has appended “b” at offset 1, and both followers have copied it. Their next fetches, which would say so, are on their way.',
+        name: '“b” is replicated',
+        text: 'Broker 1 appends “b” at offset 1, and both followers replicate it. The fetch requests that would confirm their copies are still in flight.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'refused',
-        text: 'The metadata came first. Broker 1 leads no longer, and ends every wait with NOT_LEADER_OR_FOLLOWER. The answer names broker 2 as leader, and it carries the offset 1 that “b” has got.',
+        name: 'The request fails',
+        text: 'Broker 1 steps down and fails the pending request with NOT_LEADER_OR_FOLLOWER. The metadata update arrived just before the followers’ fetches. The response names broker 2 as the new leader, and “b” stays in the log at offset 1.',
       },
       question: {
-        ask: '“b” is on all three brokers. Its leader learns that broker 2 leads before it learns that. What is the producer told?',
+        ask: 'All three brokers have “b”, but broker 1 receives the leader change before it can commit the record. What response will the producer get?',
         corrects: 'M14',
         about: { of: 'answer', sentAt: 'send b' },
         choices: [
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
-          { answer: 'acknowledged', ifOnly: 'a planned move waited for the writes under way' },
-          { answer: 'none', ifOnly: 'the new leader took over the waiting requests' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'a controlled shutdown waited for pending writes to finish',
+          },
+          { answer: 'none', ifOnly: 'the new leader took over the pending requests' },
         ],
       },
     },
@@ -84,17 +109,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_500 },
       beat: {
         label: 'committed',
-        text: 'Broker 2 leads with the whole log that it had, “b” included, and broker 3 has the same. The high watermark moves to 2: “b” is committed in the term of a leader that was never asked for it.',
+        name: 'Broker 2 commits “b”',
+        text: 'Broker 2 commits “b”, even though the producer got an error. A new leader keeps its entire log. Broker 3 also has the record, so the high watermark advances to 2.',
       },
       question: {
-        ask: 'The producer of “b” got an error. Brokers 2 and 3 copied “b” before the change. What is the high watermark under broker 2?',
+        ask: 'The producer got an error for “b”, but brokers 2 and 3 had already replicated it. What will the high watermark be once broker 2 takes over?',
         corrects: 'M33',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
           {
             answer: 1,
-            ifOnly: 'a new leader cut its log to its high watermark, or an error took “b” back',
+            ifOnly:
+              'a new leader truncated its log to its high watermark, or an error undid the write',
           },
         ],
       },
@@ -108,29 +135,38 @@ export const scenario = defineScenario({
       },
       beat: {
         label: 'retry',
-        text: 'The producer does as told and sends “b” to broker 2, with the same sequence.',
+        name: 'Producer retries “b”',
+        text: 'The producer retries “b” on broker 2 with the same sequence number.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'known',
-        text: 'Broker 2 recognises sequence 1 in its own log and answers with offset 1. Without sequence numbers “b” would be there twice, after an orderly restart in which nothing failed.',
+        name: 'The duplicate is detected',
+        text: 'Broker 2 recognizes sequence 1 and returns the original offset, 1. Without idempotence, even this planned restart would have stored “b” twice.',
       },
       question: {
-        ask: 'Broker 2 has “b” with sequence 1 at offset 1 and gets it again. Where does its log end after the answer?',
+        ask: 'Broker 2 already has “b” with sequence 1 at offset 1. What will its log end offset be after the retry?',
         corrects: 'M08',
         about: { of: 'logEndOffset', broker: 2 },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'the sequence of a write that ended in an error were forgotten' },
+          {
+            answer: 3,
+            ifOnly: 'brokers forgot the sequence number of a write that ended in an error',
+          },
         ],
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “a” and “b”.' },
+      beat: {
+        label: 'read',
+        name: 'Each record is read once',
+        text: 'A consumer reads “a” and “b”, once each.',
+      },
     },
   ],
   checks: [

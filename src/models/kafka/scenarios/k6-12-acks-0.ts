@@ -1,14 +1,26 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** PR-2, PR-5, FF-9, HW-2. */
+/**
+ * A producer with acks=0 gets no response, whether or not its record is stored. Rules PR-2, PR-5,
+ * FF-9, HW-2.
+ */
 export const scenario = defineScenario({
   id: 'acks-0',
   number: 'K6.12',
   chapter: 'Producer guarantees',
-  title: 'acks=0: no answer, whatever happens',
+  title: 'acks=0 loses records without reporting an error',
   summary:
-    'A producer with acks=0 is never told anything: not that its record is stored, nor that a wrong or a dead broker got it. Its records are read no sooner.',
+    'With acks=0, a producer gets no response, even if its record goes to the wrong broker or a crashed one. Consumers see records no sooner.',
+  level: 'beginner',
+  keywords: [
+    'fire and forget',
+    'data loss',
+    'missing messages',
+    'at-most-once',
+    'stale metadata',
+    'NOT_LEADER_OR_FOLLOWER',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -23,14 +35,16 @@ export const scenario = defineScenario({
   opensAt: 'stored',
   start: {
     label: 'start',
-    text: 'Three brokers, min.insync.replicas 2. The producers here use acks=0: they send and go on.',
+    name: 'Producers use acks=0',
+    text: 'These producers use acks=0, so they never wait for a response. All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     {
       command: { type: 'produce', acks: '0', values: ['a'] },
       beat: {
         label: 'send a',
-        text: 'A producer sends “a” with acks=0. For it the matter is done.',
+        name: 'Producer sends “a”',
+        text: 'A producer sends “a” with acks=0 and immediately considers the write complete.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -38,24 +52,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'stored',
-        text: 'Broker 1 has appended “a” and sends no answer. A consumer’s request came right behind it.',
+        name: '“a” is appended',
+        text: 'Broker 1 appends “a” and sends no response. A consumer’s fetch request arrives right after the record.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'nothing',
-        text: 'The consumer gets nothing: it was served before the followers had “a”, at high watermark 0. How soon a record is read has nothing to do with acks.',
+        name: '“a” is not visible yet',
+        text: 'The consumer gets no records, because “a” was not committed when its fetch arrived. The high watermark was still 0. The acks setting does not change how soon a record becomes visible.',
       },
       question: {
-        ask: '“a” was sent with acks=0 and is in the leader’s log. A consumer asks right behind it. What does it read?',
+        ask: 'Record “a” was sent with acks=0 and is in the leader’s log. What will a consumer get if it fetches right after the append?',
         corrects: 'M35',
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
           {
             answer: ['a'],
-            ifOnly: 'a record that nobody waits for could be read as soon as the leader has it',
+            ifOnly: 'acks=0 made a record visible as soon as the leader appended it',
           },
         ],
       },
@@ -64,57 +80,66 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: 'The followers have fetched “a”, and it is committed like any other record. Its producer is not told.',
+        name: '“a” is committed',
+        text: 'The followers replicate “a”, and it is committed like any other record. The producer is not notified.',
       },
     },
     {
       command: { type: 'produce', acks: '0', values: ['b'], broker: 3 },
       beat: {
         label: 'send b',
-        text: 'With old metadata a producer sends “b” to broker 3, which does not lead.',
+        name: '“b” goes to a follower',
+        text: 'A producer with old metadata sends “b” to broker 3, which is not the leader.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'closed',
-        text: 'Broker 3 refuses it, and there is no answer that could carry NOT_LEADER_OR_FOLLOWER. It closes the connection, which is all that the producer notices. “b” is nowhere.',
+        name: 'Broker 3 drops “b”',
+        text: 'Broker 3 rejects “b” and closes the connection. With acks=0, there is no response to carry NOT_LEADER_OR_FOLLOWER. The producer sees only a disconnect, and the record is lost.',
       },
       question: {
-        ask: '“b” with acks=0 reaches broker 3, a follower. What is its producer told?',
+        ask: 'Record “b” is sent with acks=0 to broker 3, a follower. What response will the producer get?',
         about: { of: 'answer', sentAt: 'send b' },
         choices: [
           { answer: 'none' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'acks=0 left out the answer of success alone',
+            ifOnly: 'acks=0 suppressed only successful responses',
           },
-          { answer: 'acknowledged', ifOnly: 'a follower handed a write on to the leader' },
+          { answer: 'acknowledged', ifOnly: 'followers forwarded writes to the leader' },
         ],
       },
     },
     { command: { type: 'advanceClock', ms: 985 } },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'The leader dies.' },
+      beat: { label: 'crash', name: 'The leader crashes', text: 'Broker 1, the leader, crashes.' },
     },
     {
       command: { type: 'produce', acks: '0', values: ['c'] },
       beat: {
         label: 'send c',
-        text: 'A producer sends “c” with acks=0 to the broker that led a moment ago.',
+        name: '“c” goes to a crashed broker',
+        text: 'A producer sends “c” with acks=0 to broker 1, unaware of the crash.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'gone',
-        text: 'Nobody got “c”. Broker 2 leads meanwhile. With acks=1 or all the producer would miss an answer and try again; with acks=0 it misses none.',
+        name: '“c” is lost',
+        text: 'Broker 2 becomes the leader, but no broker ever received “c”. With acks=1 or acks=all, the producer would notice the missing response and retry. With acks=0, it does not expect one.',
       },
     },
     {
       command: { type: 'produce', acks: '0', values: ['d'] },
-      beat: { label: 'send d', text: 'Another one has new metadata and sends “d” to broker 2.' },
+      beat: {
+        label: 'send d',
+        name: '“d” goes to the new leader',
+        text: 'Another producer finds the new leader and sends “d” to broker 2.',
+      },
     },
     { command: { type: 'advanceClock', ms: 9 } },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -122,16 +147,20 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” and “d”. Four records were sent, two are there, and none of the four got an answer.',
+        name: 'Two of four records survive',
+        text: 'A consumer reads only “a” and “d”. Two of the four records are lost, and the producers cannot tell which ones.',
       },
       question: {
-        ask: '“a”, “b”, “c” and “d” were sent with acks=0, and no producer saw an error answer. What does a consumer read?',
+        ask: 'Records “a”, “b”, “c” and “d” were sent with acks=0, and no producer received an error response. What will a consumer read?',
         corrects: 'M08',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'd'] },
-          { answer: ['a', 'b', 'c', 'd'], ifOnly: 'no error meant that a record is stored' },
-          { answer: ['a', 'b', 'd'], ifOnly: 'broker 3 had handed “b” on to the leader' },
+          {
+            answer: ['a', 'b', 'c', 'd'],
+            ifOnly: 'the absence of an error meant that a record was stored',
+          },
+          { answer: ['a', 'b', 'd'], ifOnly: 'broker 3 had forwarded “b” to the leader' },
         ],
       },
     },
