@@ -1,14 +1,25 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules EX-2, EX-3, HW-2. A fetch brings one batch, and replies to broker 3 take 1 s. */
+/** Rules EX-2, EX-3, HW-2. Each fetch returns one batch, and responses to broker 3 take 1 s. */
 export const scenario = defineScenario({
   id: 'as-far-as-the-watermark',
   number: 'K3.1',
   chapter: 'Rejoining the ISR',
-  title: 'As far as the high watermark',
+  title: 'A follower rejoins the ISR at the high watermark',
   summary:
-    'A returning follower need not reach the end of the leader’s log. It is let in as soon as it has all that is committed.',
+    'A returning follower does not have to reach the end of the leader’s log. It can rejoin as soon as it has every committed record.',
+  level: 'intermediate',
+  keywords: [
+    'ISR expansion',
+    'IsrExpandsPerSec',
+    'catching up',
+    'broker restart',
+    'under-replicated',
+    'log end offset',
+    'replica.fetch.max.bytes',
+    'KAFKA-4485',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -22,7 +33,8 @@ export const scenario = defineScenario({
   opensAt: 'ahead',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2. A fetch brings one batch only, because replica.fetch.max.bytes is tiny.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Each fetch returns only one batch, because replica.fetch.max.bytes is set very low.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -35,7 +47,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'without 3',
-        text: 'Broker 3 has died with one record and has been fenced. “b” and “c” were committed without it: the high watermark is 3.',
+        name: 'Broker 3 is down',
+        text: 'Broker 3 has crashed with only “a” in its log and has been fenced. Records “b” and “c” were committed without it, so the high watermark is 3.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -46,7 +59,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'ahead',
-        text: 'What goes to broker 2 is held back for a while. “d”, “e” and “f” are on the leader alone: its log ends at 6, the high watermark stays at 3.',
+        name: 'Leader appends three more',
+        text: 'The leader appends “d”, “e” and “f” while its messages to broker 2 are held up. The leader’s log end offset is 6, but the high watermark stays at 3.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 1_000 } },
@@ -54,7 +68,8 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 3 },
       beat: {
         label: 'start 3',
-        text: 'Broker 3 is started. It will copy record by record, and each reply of the leader takes 1 s to reach it.',
+        name: 'Broker 3 restarts',
+        text: 'Broker 3 restarts behind a slow link. It will copy one record per fetch, and each response will take 1 s to arrive.',
       },
     },
     { command: { type: 'advanceClock', ms: 3_500 } },
@@ -62,14 +77,15 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'not yet',
-        text: 'Broker 3 is registered, unfenced, and has two records. Its fetch from offset 2 did not get it in: it lacks “c”, which is committed.',
+        name: 'Broker 3 cannot rejoin yet',
+        text: 'Broker 3 fetches from offset 2, which is not far enough to rejoin the ISR. The broker is registered and unfenced, but it is still missing the committed record “c”.',
       },
       question: {
-        ask: 'Broker 3 fetches from offset 2. The high watermark is 3, and the log of the leader ends at 6. What is the ISR?',
+        ask: 'Broker 3 is about to fetch from offset 2. The high watermark is 3, and the leader’s log end offset is 6. What will the ISR be?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'being alive and unfenced were enough' },
+          { answer: [1, 2, 3], ifOnly: 'running and being unfenced were enough to join the ISR' },
         ],
       },
     },
@@ -77,37 +93,44 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'in',
-        text: 'Its next fetch is from offset 3, the high watermark. That is all it takes: leader and controller agree, and the ISR is {1, 2, 3}, although broker 3 lacks half of the log.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 reaches the high watermark and rejoins the ISR. Its fetch from offset 3 shows that it has every committed record, even though it is missing half of the leader’s log.',
       },
       question: {
-        ask: 'Broker 3 fetches from offset 3. The high watermark is 3, the log of the leader ends at 6. What is the ISR a moment later?',
+        ask: 'Broker 3 is about to fetch from offset 3. The high watermark is 3, and the leader’s log end offset is 6. What will the ISR be a moment later?',
         corrects: 'M22',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'it had to reach the end of the leader’s log',
+            ifOnly: 'a follower had to reach the leader’s log end offset to join the ISR',
           },
         ],
       },
     },
     {
       command: { type: 'setLink', from: 1, to: 2, state: 'open' },
-      beat: { label: 'open 2', text: 'The link to broker 2 is open again.' },
+      beat: {
+        label: 'open 2',
+        name: 'Link to broker 2 recovers',
+        text: 'Messages from the leader can reach broker 2 again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: '2 is done',
-        text: 'Broker 2 has all six. The high watermark follows the slowest member, and that is broker 3 now.',
+        name: 'Broker 2 catches up',
+        text: 'Broker 2 now has all six records, but the high watermark stays at 3. The high watermark follows the slowest ISR member, which is now broker 3.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'all',
-        text: 'Broker 3 has copied the rest, and the high watermark is 6. Had it been asked to reach the end first, steady traffic could have kept it out for ever.',
+        name: 'All six are committed',
+        text: 'Broker 3 copies the remaining records, and the high watermark reaches 6. If followers had to reach the end of the leader’s log before rejoining, steady traffic could keep them out forever.',
       },
     },
   ],

@@ -2,16 +2,25 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules EX-2 (second half), BL-2, EX-4; the safe counterpart of K7.3. Broker 3 hears of metadata before broker 2, so
- * that it leads when broker 2 first fetches from it.
+ * Rules EX-2 (second half), BL-2, EX-4; the safe counterpart of K7.3. Metadata reaches broker 3 before broker 2, so
+ * broker 3 is already the leader when broker 2 first fetches from it.
  */
 export const scenario = defineScenario({
   id: 'start-of-the-epoch',
   number: 'K3.2',
   chapter: 'Rejoining the ISR',
-  title: 'And as far as the start of the epoch',
+  title: 'A follower must reach the leader epoch’s start to rejoin',
   summary:
-    'A new leader may know less of the high watermark than consumers have seen. So a second offset must be reached to join.',
+    'A new leader’s high watermark can be behind what consumers have read, so a rejoining follower must also reach the epoch’s start offset.',
+  level: 'advanced',
+  keywords: [
+    'ISR expansion',
+    'leader epoch start offset',
+    'stale high watermark',
+    'leader failover',
+    'data loss prevention',
+    'KAFKA-7128',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -26,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -37,7 +47,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'fenced',
-        text: 'Broker 2 freezes with two records, and the controller takes it out of the ISR: {1, 3}.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'Broker 2 freezes with two records in its log, and the controller fences it. The ISR shrinks to {1, 3}.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -45,17 +56,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: '“c” is on brokers 1 and 3, committed and acknowledged. The leader’s high watermark is 3. Broker 3 has not heard of that yet: it knows of 2.',
+        name: '“c” is committed',
+        text: 'Record “c” is committed on brokers 1 and 3 and acknowledged. The leader’s high watermark is 3. Broker 3’s is still 2, because it has not received another fetch response yet.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read c', text: 'A consumer reads “a”, “b” and “c”.' },
+      beat: {
+        label: 'read c',
+        name: 'Consumer reads “c”',
+        text: 'A consumer reads “a”, “b” and “c”.',
+      },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'Leader 1 dies before it tells broker 3.' },
+      beat: {
+        label: 'crash',
+        name: 'Leader crashes',
+        text: 'The leader crashes before it can send the new high watermark to broker 3.',
+      },
     },
     { command: { type: 'resume', node: 2 } },
     { command: { type: 'setLink', from: 3, to: 2, state: 'held' } },
@@ -63,17 +83,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9_926 },
       beat: {
         label: 'elected',
-        text: 'Broker 3 leads in epoch 1, which starts at offset 3, the end of its log. Its high watermark is 2, as it was when it followed. Broker 2 goes on and will fetch from it, from offset 2.',
+        name: 'Broker 3 becomes leader',
+        text: 'Broker 3 becomes the leader, with an outdated high watermark of 2. Its epoch starts at offset 3, the end of its log. Broker 2 has resumed and will fetch from offset 2.',
       },
       question: {
-        ask: 'Consumers have read up to offset 2. Broker 3, whose log ends at 3, is about to become leader. What will its high watermark be?',
+        ask: 'A consumer has already read “c” at offset 2. Broker 3, whose log ends at offset 3, is about to become the leader. What will its high watermark be?',
         corrects: 'M31',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
           {
             answer: 3,
-            ifOnly: 'the high watermark never went back, or the old leader had told it',
+            ifOnly: 'the old leader had sent its latest high watermark to broker 3 before crashing',
           },
         ],
       },
@@ -82,37 +103,45 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 500 },
       beat: {
         label: 'kept out',
-        text: 'Broker 2 has reached the high watermark of the new leader, 2, and not the start of its epoch, 3. It is not let in. Whatever the old leader committed lies below that start. The reply with “c” is held back.',
+        name: 'Broker 2 cannot rejoin yet',
+        text: 'Broker 2 has reached the high watermark but still cannot join the ISR. It must also reach offset 3, where the epoch starts, because earlier records may be committed. The response carrying “c” is held up.',
       },
       question: {
-        ask: 'Leader 3 has the high watermark 2, and its epoch starts at 3. Broker 2 fetches from offset 2. What is the ISR?',
+        ask: 'The leader’s high watermark is 2, and its epoch starts at offset 3. Broker 2 is about to fetch from offset 2. What will the ISR be?',
         corrects: 'M22',
         about: { of: 'isr' },
         choices: [
           { answer: [3] },
           {
             answer: [2, 3],
-            ifOnly: 'the high watermark alone decided, as before KAFKA-7128',
+            ifOnly:
+              'reaching the high watermark were enough, as it was before KAFKA-7128 was fixed in Kafka 2.0.1',
           },
         ],
       },
     },
     {
       command: { type: 'setLink', from: 3, to: 2, state: 'open' },
-      beat: { label: 'open', text: 'The reply with “c” goes on to broker 2.' },
+      beat: {
+        label: 'open',
+        name: 'Link to broker 2 recovers',
+        text: 'The fetch response carrying “c” can now reach broker 2.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'reached',
-        text: 'Broker 2 stores “c” and fetches from offset 3: both offsets are reached, and the leader asks the controller.',
+        name: 'Leader proposes broker 2',
+        text: 'Broker 2 appends “c”, and the leader asks the controller to add it to the ISR. Its fetch from offset 3 has reached both the high watermark and the start of the epoch.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 40 },
       beat: {
         label: 'in',
-        text: 'ISR {2, 3}. Two members are enough for min.insync.replicas, and the high watermark moves to 3, where it once was.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 rejoins the ISR, and the high watermark returns to 3. With two members, the ISR satisfies min.insync.replicas again.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -120,7 +149,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'Consumers read “c” again. Nothing that was read before has changed.',
+        name: 'Consumer reads “c” again',
+        text: 'Consumers can read “c” again. Every record that was read before the failover is still there.',
       },
     },
   ],

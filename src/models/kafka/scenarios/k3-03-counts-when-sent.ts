@@ -2,21 +2,31 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules ST-3, HW-2, HW-6; AsyncIsr in hachikuji/kafka-specification. min.insync.replicas is 1, so that one member may
- * commit.
+ * Rules ST-3, HW-2, HW-6; AsyncIsr in hachikuji/kafka-specification. min.insync.replicas is 1, so an ISR with a single
+ * member can commit.
  */
 export const scenario = defineScenario({
   id: 'counts-when-sent',
   number: 'K3.3',
   chapter: 'Rejoining the ISR',
-  title: 'A new member counts at once',
+  title: 'The leader waits for a follower it is still adding to the ISR',
   summary:
-    'The leader asks for a larger ISR, and until it is answered it waits for the new member already. Then it dies, and one sees why.',
+    'As soon as a leader proposes a new ISR member, commits wait for that member too. A leader crash shows why this is necessary.',
+  level: 'advanced',
+  keywords: [
+    'maximal ISR',
+    'pending expansion',
+    'ISR expansion',
+    'AlterPartition',
+    'data loss prevention',
+    'leader failover',
+    'KIP-497',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'Why the leader must count the ISR it only asked for',
+      title: 'Why the leader must wait for a proposed ISR member',
       href: 'https://github.com/apache/kafka/pull/9100',
     },
     { of: 'recording', run: 'named/pending-expand' },
@@ -26,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'Two brokers are in the ISR. min.insync.replicas is 1: a leader that is alone may commit.',
+    name: 'Two brokers in the ISR',
+    text: 'Both brokers are in the ISR, and min.insync.replicas is 1. With this setting, a leader that is alone in the ISR can commit records.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -36,7 +47,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Broker 2 was frozen for 11 s and is fenced. The ISR is {1}. Both logs end at 1, as the high watermark does.',
+        name: 'Broker 2 leaves the ISR',
+        text: 'Broker 2 has been frozen for 11 s, so the controller has fenced it. The ISR is {1}. Both log end offsets and the high watermark are 1.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -44,7 +56,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 400 },
       beat: {
         label: 'unfenced',
-        text: 'Broker 2 goes on and is unfenced, and the leader knows that. It came a moment after the last fetch of broker 2, which waits for half a second.',
+        name: 'Broker 2 is unfenced',
+        text: 'Broker 2 resumes, and the controller unfences it. Broker 2’s fetch reached the leader just before that update did, so it has to wait half a second for its next chance to rejoin.',
       },
     },
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'held' } },
@@ -52,7 +65,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 120 },
       beat: {
         label: 'asked',
-        text: 'The next fetch, from offset 1, has reached the high watermark. The leader asked for the ISR {1, 2}, and the controller has granted it. The answer is held back: the leader does not know.',
+        name: 'Expansion is unconfirmed',
+        text: 'The controller adds broker 2 to the ISR, but its response is held up. The leader requested the change when broker 2 fetched again, and does not know whether it succeeded.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -60,22 +74,24 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. What goes from broker 1 to broker 2 is held back too.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all. Messages from the leader to broker 2 are now held up as well.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 20 },
       beat: {
         label: 'waits',
-        text: 'The leader has appended “b”. Of the ISR that it was granted before, {1}, everybody has it. It waits all the same: its request may have been granted, so broker 2 may be a member.',
+        name: '“b” waits for broker 2',
+        text: 'The leader appends “b” but does not commit it without broker 2. The last confirmed ISR is {1}, but the controller may already have added broker 2. The leader therefore waits for the maximal ISR, {1, 2}.',
       },
       question: {
-        ask: 'The leader is about to append “b” at offset 1. It was granted the ISR {1} and has asked for {1, 2}, with no response yet. min.insync.replicas is 1. What will the high watermark be?',
+        ask: 'The leader’s confirmed ISR is {1}, and its request for {1, 2} is pending. min.insync.replicas is 1. What will the high watermark be after it appends “b” at offset 1?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the leader waited for nobody outside the ISR {1}' },
+          { answer: 2, ifOnly: 'the leader waited only for members of the confirmed ISR' },
         ],
       },
     },
@@ -83,21 +99,26 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Leader 1 dies. The producer of “b” gets no answer, and so no promise.',
+        name: 'Leader crashes',
+        text: 'The leader crashes. The producer of “b” never receives an acknowledgement.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 is in the registered ISR and leads, without “b”. Nobody was told that “b” is safe: no promise is broken. With “b” committed by {1} alone, this election would have lost it.',
+        name: 'Broker 2 becomes leader',
+        text: 'Broker 2 is elected without “b”, but no acknowledged record is lost. If broker 1 had committed “b” on its own, this clean election would have lost a committed record.',
       },
       question: {
-        ask: 'Broker 1 is dead. The controller has registered the ISR {1, 2}, and broker 2 lacks “b”. Who leads?',
+        ask: 'Broker 1 is down. The controller’s ISR is {1, 2}, and broker 2 is missing “b”. Which broker will become the leader?',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 'none', ifOnly: 'the answer had to reach leader 1 before the change counted' },
+          {
+            answer: 'none',
+            ifOnly: 'an ISR change took effect only once the leader had received the response',
+          },
         ],
       },
     },

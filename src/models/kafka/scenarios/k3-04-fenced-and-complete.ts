@@ -6,14 +6,26 @@ export const scenario = defineScenario({
   id: 'fenced-and-complete',
   number: 'K3.4',
   chapter: 'Rejoining the ISR',
-  title: 'It has every record and may not join',
+  title: 'A fenced broker cannot join the ISR',
   summary:
-    'A fenced broker fetches all it lacks and is kept out of the ISR. So is one that asks to stop while it is being let in.',
+    'A fenced broker stays out of the ISR even with every record. The controller also rejects one that shuts down while it is being added.',
+  level: 'intermediate',
+  keywords: [
+    'INELIGIBLE_REPLICA',
+    'IneligibleReplicaException',
+    'AlterPartition',
+    'FailedIsrUpdatesPerSec',
+    'controlled shutdown',
+    'slow startup',
+    'under-replicated',
+    'KIP-841',
+    'KAFKA-13916',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'Fenced or leaving brokers must not enter the ISR',
+      title: 'Brokers that are fenced or shutting down must not join the ISR',
       href: 'https://github.com/apache/kafka/pull/12240',
     },
     { of: 'proposal', id: 'KIP-841' },
@@ -23,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'complete',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, and min.insync.replicas is 2.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -36,22 +49,27 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 3, unfenceMs: 5_000 },
       beat: {
         label: 'start 3',
-        text: 'Broker 3 died and was fenced, and the ISR is {1, 2}. Now it is started. It has much to load: 5 s will pass from its registration to the moment when it is ready.',
+        name: 'Broker 3 restarts',
+        text: 'Broker 3 restarts after a crash that left the ISR at {1, 2}. Startup is slow, so the broker will stay fenced for 5 s after it registers.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'complete',
-        text: 'Broker 3 is registered, fetches and has “a” and “b”, all there is. It is fenced still: it could not lead, so it may not be in the ISR.',
+        name: 'Caught up but still fenced',
+        text: 'Broker 3 has every record, but it cannot join the ISR while it is fenced. Any ISR member must be able to take over as leader, and a fenced broker cannot.',
       },
       question: {
-        ask: 'Broker 3 is about to catch up with the leader, while the controller still has it fenced. What will the ISR be?',
+        ask: 'Broker 3 is about to catch up with the leader while it is still fenced. What will the ISR be?',
         corrects: 'M25',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
-          { answer: [1, 2, 3], ifOnly: 'its log alone decided, as before 3.3' },
+          {
+            answer: [1, 2, 3],
+            ifOnly: 'catching up were the only condition for joining, as it was before Kafka 3.3',
+          },
         ],
       },
     },
@@ -60,7 +78,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_100 },
       beat: {
         label: 'asked',
-        text: 'Broker 3 is ready and unfenced. On its next fetch the leader asks for the ISR {1, 2, 3} and counts with it. The request is held back on its way to the controller.',
+        name: 'Leader proposes broker 3',
+        text: 'Broker 3 is unfenced, and the leader asks the controller to add it to the ISR. New commits now wait for broker 3 too. The request is held up on its way to the controller.',
       },
     },
     { command: { type: 'shutdown', broker: 3 } },
@@ -68,7 +87,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 60 },
       beat: {
         label: 'stops',
-        text: 'Somebody shuts broker 3 down again. It leads nothing and is not in the ISR, so the controller fences it at once and lets it go.',
+        name: 'Broker 3 shuts down',
+        text: 'An operator shuts down broker 3. It is neither a leader nor an ISR member, so the controller immediately fences it and approves the shutdown.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 'controller', state: 'open' } },
@@ -76,17 +96,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'refused',
-        text: 'Now the request arrives. The controller looks at every member of the proposed ISR and finds one that is fenced: INELIGIBLE_REPLICA. The leader proposes, the controller decides.',
+        name: 'AlterPartition is rejected',
+        text: 'The request arrives, and the controller rejects it with INELIGIBLE_REPLICA. The controller validates every member of a proposed ISR, and broker 3 is fenced again.',
       },
       question: {
-        ask: 'The leader’s request for the ISR {1, 2, 3} arrives at the controller, which has just fenced broker 3. What is the ISR?',
+        ask: 'The leader’s request for the ISR {1, 2, 3} is about to reach the controller, which has just fenced broker 3. What will the ISR be?',
         corrects: 'M23',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'the leader decided, and the controller only wrote it down',
+            ifOnly: 'the controller recorded whatever ISR the leader proposed',
           },
         ],
       },
@@ -95,13 +116,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'dropped',
-        text: 'The leader goes back to the ISR {1, 2} and waits for broker 3 no longer. It will ask again on a fetch of broker 3 that is eligible, not before.',
+        name: 'Leader drops its proposal',
+        text: 'The leader reverts to the ISR {1, 2} and stops waiting for broker 3. It will try again only when broker 3 is eligible and sends another fetch.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
     {
       command: { type: 'advanceClock', ms: 10 },
-      beat: { label: 'goes on', text: '“c” is committed by brokers 1 and 2 within 8 ms.' },
+      beat: {
+        label: 'goes on',
+        name: '“c” is committed',
+        text: 'A new record, “c”, is committed on brokers 1 and 2 and acknowledged within 8 ms.',
+      },
     },
   ],
   checks: [

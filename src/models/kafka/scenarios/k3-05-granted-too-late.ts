@@ -6,14 +6,25 @@ export const scenario = defineScenario({
   id: 'granted-too-late',
   number: 'K3.5',
   chapter: 'Rejoining the ISR',
-  title: 'Asked for one start, answered in the next',
+  title: 'AlterPartition with a stale broker epoch',
   summary:
-    'A broker loses its disk and starts anew while the request to let it in is on its way. Its broker epoch gives it away.',
+    'A broker restarts with an empty disk while a request to add it to the ISR is in flight. The controller rejects the outdated request.',
+  level: 'advanced',
+  keywords: [
+    'INELIGIBLE_REPLICA',
+    'IneligibleReplicaException',
+    'FailedIsrUpdatesPerSec',
+    'disk loss',
+    'ABA problem',
+    'data loss prevention',
+    'KIP-903',
+    'KAFKA-14617',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'A broker that came back between request and decision',
+      title: 'A broker restarts while its AlterPartition request is in flight',
       href: 'https://github.com/apache/kafka/pull/13408',
     },
     { of: 'proposal', id: 'KIP-903' },
@@ -25,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'complete',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR. Each start of a broker gets a broker epoch of its own from the controller.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR. Each time a broker starts, the controller assigns it a new broker epoch.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -37,7 +49,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 400 },
       beat: {
         label: 'complete',
-        text: 'Broker 3 was frozen, was fenced, and goes on. It is unfenced and has “a”, all there is. Its next fetch will get it into the ISR {1, 2}.',
+        name: 'Broker 3 is ready to rejoin',
+        text: 'Broker 3 resumes after a long pause that got it removed from the ISR. It is unfenced and has the only record, “a”, so its next fetch will qualify it to rejoin.',
       },
     },
     {
@@ -47,7 +60,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 110 },
       beat: {
         label: 'asked',
-        text: 'It has fetched. The leader asks for the ISR {1, 2, 3}, and names for each member the broker epoch that it knows. This request takes 14 s to arrive; all that follows it on the link is on time.',
+        name: 'Leader proposes broker 3',
+        text: 'Broker 3 fetches, and the leader asks the controller to add it to the ISR. The request includes each member’s broker epoch. This one message is delayed by 14 s, while later messages arrive normally.',
       },
     },
     {
@@ -58,7 +72,8 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 3, keep: 0 },
       beat: {
         label: 'crash',
-        text: 'Broker 3 dies, and its disk is lost: the log is empty. Whatever the leader sends to it is held back from now on.',
+        name: 'Broker 3 loses its disk',
+        text: 'Broker 3 crashes and loses its disk, so its log is now empty. From now on, the leader’s messages to broker 3 are held up.',
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -66,36 +81,43 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 13_000 },
       beat: {
         label: 'new start',
-        text: 'It was started again, with the empty disk. When the session of its former start was over, the controller registered it, with a new broker epoch, and unfenced it soon after. It fetches from offset 0.',
+        name: 'Broker 3 restarts empty',
+        text: 'Broker 3 restarts with an empty log and gets a new broker epoch. The controller registers it once its previous session has expired, and then unfences it. Broker 3 fetches from offset 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_005 },
       beat: {
         label: 'refused',
-        text: 'Now the request arrives. Broker 3 is registered, unfenced and not shutting down. Only the broker epoch in the request is that of its former start: INELIGIBLE_REPLICA.',
+        name: 'AlterPartition is rejected',
+        text: 'The delayed request arrives, and the controller rejects it with INELIGIBLE_REPLICA. Broker 3 is registered and unfenced, but the request carries its previous broker epoch. This check keeps an empty replica out of the ISR.',
       },
       question: {
-        ask: 'The request to add broker 3 arrives. It was right when it was sent; since then broker 3 has lost its log and has started anew, unfenced. What is the ISR?',
+        ask: 'The request to add broker 3 is about to arrive. Since it was sent, broker 3 has lost its log, restarted and been unfenced. What will the ISR be?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2] },
           {
             answer: [1, 2, 3],
-            ifOnly: 'nobody compared broker epochs, as before 3.5',
+            ifOnly: 'the controller did not check broker epochs, as was the case before Kafka 3.5',
           },
         ],
       },
     },
     {
       command: { type: 'setLink', from: 1, to: 3, state: 'open' },
-      beat: { label: 'open', text: 'What the leader sends reaches broker 3 again.' },
+      beat: {
+        label: 'open',
+        name: 'Link to broker 3 recovers',
+        text: 'Messages from the leader can reach broker 3 again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'back',
-        text: 'Broker 3 copies “a”, fetches from offset 1, and is let in with the broker epoch of this start.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 copies “a” and rejoins the ISR. This time, the leader’s request carries the current broker epoch.',
       },
     },
   ],

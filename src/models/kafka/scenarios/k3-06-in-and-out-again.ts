@@ -1,14 +1,29 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules EX-2, EX-4, HW-1, SH-2; KAFKA-19996, open. A fetch brings one batch; replies to broker 2 take 1 s. */
+/**
+ * Rules EX-2, EX-4, HW-1, SH-2; KAFKA-19996, which is still open. Each fetch returns one batch, and responses to
+ * broker 2 take 1 s.
+ */
 export const scenario = defineScenario({
   id: 'in-and-out-again',
   number: 'K3.6',
   chapter: 'Rejoining the ISR',
-  title: 'In and out again',
+  title: 'ISR flapping below min.insync.replicas',
   summary:
-    'Below min.insync.replicas the high watermark is frozen, and whoever has that little may join. At the next look it is out again.',
+    'While the high watermark is stuck, a lagging follower can rejoin the ISR too easily. The next ISR check removes it again.',
+  level: 'advanced',
+  keywords: [
+    'flapping',
+    'ISR churn',
+    'IsrShrinksPerSec',
+    'IsrExpandsPerSec',
+    'under min ISR',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'replica.lag.time.max.ms',
+    'KAFKA-19996',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -30,7 +45,8 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'replica.lag.time.max.ms is 3 s here: the leader looks every 1.5 s. min.insync.replicas is 2. A fetch brings one batch only.',
+    name: 'Lag limit of 3 s',
+    text: 'Here replica.lag.time.max.ms is 3 s, so the leader checks for lagging followers every 1.5 s. min.insync.replicas is 2, and each fetch returns only one batch.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -46,7 +62,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'alone',
-        text: 'Brokers 2 and 3 are frozen, and the leader has taken them out: ISR {1}. Writes with acks=1 went on: the log ends at 5. The high watermark has been frozen at 1 since the ISR is below the minimum.',
+        name: 'ISR shrinks to the leader',
+        text: 'Both followers freeze and are removed from the ISR. Writes with acks=1 have brought the leader’s log end offset to 5. The high watermark stays at 1, because the ISR is smaller than min.insync.replicas.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'open', delayMs: 1_000 } },
@@ -54,17 +71,19 @@ export const scenario = defineScenario({
       command: { type: 'resume', node: 2 },
       beat: {
         label: 'resume',
-        text: 'Broker 2 goes on. It has one record of five, and each reply of the leader takes 1 s to reach it.',
+        name: 'Broker 2 resumes',
+        text: 'Broker 2 resumes with only one of the five records. Each fetch response now takes 1 s to reach it.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'in',
-        text: 'Its first fetch, from offset 1, gets it in: it has reached the high watermark, and nothing more is asked. ISR {1, 2}, with four records missing.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 rejoins the ISR with its first fetch, although it is four records behind. Its fetch offset, 1, has already reached the stalled high watermark.',
       },
       question: {
-        ask: 'Broker 2 has one record of five and fetches from offset 1. The high watermark is frozen at 1. What is the ISR a moment later?',
+        ask: 'Broker 2 is four records behind and is about to fetch from offset 1. The high watermark is stuck at 1. What will the ISR be a moment later?',
         corrects: 'M22',
         about: { of: 'isr' },
         choices: [
@@ -72,7 +91,7 @@ export const scenario = defineScenario({
           {
             answer: [1],
             ifOnly:
-              'below the minimum a follower also had to be caught up, as KAFKA-19996 proposes',
+              'a follower also had to be caught up to join an ISR that is below the minimum, as KAFKA-19996 proposes',
           },
         ],
       },
@@ -81,47 +100,56 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 450 },
       beat: {
         label: 'out',
-        text: 'At its next look, 0.4 s later, the leader finds a member that lacks records and last had everything 5.3 s ago. Out: ISR {1}. To join, an offset counts; to stay, a time.',
+        name: 'Broker 2 is removed again',
+        text: 'The next ISR check removes broker 2 again, only 0.4 s after it joined. It was last caught up 5.3 s ago. Joining the ISR depends on a follower’s offset, but staying depends on its lag time.',
       },
       question: {
-        ask: 'Broker 2 joined 0.4 s ago, and a fetch takes 1 s. Before its pause it had everything 5 s ago. The leader looks. What is the ISR then?',
+        ask: 'Broker 2 has just rejoined, but it was last caught up 5 s ago. What will the ISR be after the leader’s next check, in 0.4 s?',
         about: { of: 'isr' },
         choices: [
           { answer: [1] },
-          { answer: [1, 2], ifOnly: 'joining the ISR began the 3 s anew' },
+          { answer: [1, 2], ifOnly: 'joining the ISR reset a follower’s lag timer' },
         ],
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['x'] },
-      beat: { label: 'send x', text: 'A producer sends “x” with acks=all.' },
+      beat: {
+        label: 'send x',
+        name: 'Producer sends “x”',
+        text: 'A producer sends “x” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS. A moment ago it would have been accepted, and in half a second it will be again.',
+        name: '“x” is rejected',
+        text: 'The leader rejects “x” with NOT_ENOUGH_REPLICAS. It would have accepted the same write a moment earlier, or half a second later.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'in again',
-        text: 'The next fetch of broker 2, from offset 2, brought it in again: ISR {1, 2}. While it is in, the high watermark may move, to 2.',
+        name: 'Broker 2 rejoins again',
+        text: 'Broker 2 fetches from offset 2 and rejoins the ISR again. With two ISR members, the high watermark can advance to 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_300 },
       beat: {
         label: 'again',
-        text: 'Out at the next look, in with the next fetch: five changes of the ISR within 2 s. The cure that is discussed in KAFKA-19996: below the minimum, who joins must also be caught up.',
+        name: 'ISR keeps flapping',
+        text: 'Broker 2 leaves and rejoins once more, making five ISR changes in about 2 s. KAFKA-19996 proposes a fix: when the ISR is below the minimum, a follower must also be caught up before it can join.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'for good',
-        text: 'At last broker 2 has all five records, and it stays. The partition epoch counts every change.',
+        name: 'Broker 2 catches up',
+        text: 'Broker 2 finally has all five records and stays in the ISR. All the shrinking and expanding has brought the partition epoch to 8.',
       },
     },
   ],

@@ -1,20 +1,33 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules CS-1 to CS-9, RG-2 to RG-6, EL-5, OP-1. As recorded in named/rolling-restart. */
+/** Rules CS-1 to CS-9, RG-2 to RG-6, EL-5, OP-1. Follows the recording named/rolling-restart. */
 export const scenario = defineScenario({
   id: 'rolling-restart',
   number: 'K3.7',
   chapter: 'Rejoining the ISR',
-  title: 'A rolling restart',
+  title: 'A rolling restart without failed writes',
   summary:
-    'One broker after the other is stopped and started, and each waits for the ISR to be whole. No write is refused.',
+    'Brokers are restarted one at a time, and each rejoins the ISR before the next one stops. Every write is acknowledged.',
+  level: 'beginner',
+  keywords: [
+    'controlled shutdown',
+    'upgrade',
+    'maintenance',
+    'zero downtime',
+    'preferred leader',
+    'under-replicated',
+    'UnderReplicatedPartitions',
+    'broker.session.timeout.ms',
+    'FENCED_LEADER_EPOCH',
+    'KAFKA-20075',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/rolling-restart' },
     {
       of: 'case',
-      title: 'Leadership does not come home at once',
+      title: 'Leadership does not return to the preferred leader immediately',
       href: 'https://issues.apache.org/jira/browse/KAFKA-20075',
     },
   ],
@@ -24,27 +37,34 @@ export const scenario = defineScenario({
   opensAt: 'moved',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, min.insync.replicas is 2, and broker 1 leads. All three are to be restarted.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and each one is about to be restarted. Broker 1 is the leader, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     { command: { type: 'advanceClock', ms: 600 } },
     {
       command: { type: 'shutdown', broker: 1 },
-      beat: { label: 'stop 1', text: 'Broker 1, the leader, asks the controller to let it stop.' },
+      beat: {
+        label: 'stop 1',
+        name: 'Broker 1 begins shutdown',
+        text: 'Broker 1, the leader, asks the controller for a controlled shutdown.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 60 },
       beat: {
         label: 'moved',
-        text: 'In one step the controller has taken broker 1 out of the ISR and made broker 2 leader, in epoch 1. Nobody had to wait for a session to end.',
+        name: 'Broker 2 becomes leader',
+        text: 'The controller makes broker 2 the leader and removes broker 1 from the ISR. The leader epoch increases to 1. Unlike a crash, a controlled shutdown does not wait for a session to expire.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_440 },
       beat: {
         label: 'stopped',
-        text: 'When the other brokers had learned of the new leader, broker 1 was allowed to stop. It left a clean-shutdown file on its disk.',
+        name: 'Broker 1 stops',
+        text: 'Broker 1 stops once the other brokers know about the new leader. It leaves a clean-shutdown marker on its disk.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -52,35 +72,43 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'one away',
-        text: '“b” is committed by brokers 2 and 3. With three replicas and a minimum of 2 one may be away.',
+        name: '“b” is committed',
+        text: 'Record “b” is committed on brokers 2 and 3. With three replicas and min.insync.replicas=2, writes continue while one broker is down.',
       },
     },
     {
       command: { type: 'start', node: 1 },
-      beat: { label: 'start 1', text: 'Broker 1 is started.' },
+      beat: {
+        label: 'start 1',
+        name: 'Broker 1 restarts',
+        text: 'The operator starts broker 1 again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 8_000 },
       beat: {
         label: 'too early',
-        text: 'Its first requests to register were refused: the session of its former start runs for 9 s after the last heartbeat, also after a clean stop. A restart in less than that gains nothing.',
+        name: 'Registration is rejected',
+        text: 'The controller rejects broker 1’s first attempts to register. The previous session stays valid for 9 s after the last heartbeat, even after a clean shutdown. Restarting any faster does not help.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'whole',
-        text: 'Broker 1 was registered, copied “b”, was unfenced and is in the ISR again. It was the leader and stands first in the assignment, and it follows: coming back moves nothing.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 registers, copies “b” and rejoins the ISR as a follower. It is the preferred leader, but rejoining the ISR does not move leadership back.',
       },
       question: {
-        ask: 'Broker 1, the former leader and first in the assignment, is about to rejoin the ISR. Who will lead then?',
+        ask: 'Broker 1, the former leader and first in the replica assignment, is about to rejoin the ISR. Which broker will be the leader afterwards?',
         corrects: 'M41',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
           {
             answer: 1,
-            ifOnly: 'the preferred leader took over at once, not by a command or a timer of 300 s',
+            ifOnly:
+              'the preferred leader took over immediately, without waiting for an operator or the rebalance check every 5 minutes',
           },
         ],
       },
@@ -89,7 +117,8 @@ export const scenario = defineScenario({
       command: { type: 'shutdown', broker: 2 },
       beat: {
         label: 'stop 2',
-        text: 'The ISR is whole, so the next one is stopped: broker 2, which leads.',
+        name: 'Broker 2 begins shutdown',
+        text: 'With all three brokers back in the ISR, the operator shuts down broker 2, the leader.',
       },
     },
     { command: { type: 'advanceClock', ms: 5_000 } },
@@ -99,12 +128,17 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: '2 is back',
-        text: 'Leadership went to broker 1, first of the ISR in the assignment. “c” was committed without broker 2, which is back in the ISR now.',
+        name: 'Broker 2 rejoins the ISR',
+        text: 'Broker 2 has restarted and rejoined the ISR. Leadership moved to broker 1, the first ISR member in the replica assignment. Record “c” was committed while broker 2 was down.',
       },
     },
     {
       command: { type: 'shutdown', broker: 3 },
-      beat: { label: 'stop 3', text: 'Broker 3 is the last. It leads nothing.' },
+      beat: {
+        label: 'stop 3',
+        name: 'Broker 3 begins shutdown',
+        text: 'The operator shuts down broker 3 last. It is a follower, so no election is needed.',
+      },
     },
     { command: { type: 'advanceClock', ms: 5_000 } },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },
@@ -113,14 +147,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12_000 },
       beat: {
         label: 'done',
-        text: 'All three have been restarted, and every write was acknowledged. Three times out of the ISR and three times in: partition epoch 6. The leader changed twice: leader epoch 2.',
+        name: 'Rolling restart is complete',
+        text: 'All three brokers have restarted, and every write was acknowledged. Three ISR shrinks and three expansions have brought the partition epoch to 6. The leader changed twice, so the leader epoch is 2.',
       },
       question: {
-        ask: 'Broker 3 is about to rejoin the ISR, the last step of the rolling restart. What will the partition epoch be?',
+        ask: 'Broker 3 is about to rejoin the ISR, which completes the rolling restart. What will the partition epoch be?',
         about: { of: 'partitionEpoch' },
         choices: [
           { answer: 6 },
-          { answer: 5, ifOnly: 'it rose only when a leader is elected, as the leader epoch does' },
+          {
+            answer: 5,
+            ifOnly:
+              'the partition epoch increased only on a leader change, as the leader epoch does',
+          },
         ],
       },
     },

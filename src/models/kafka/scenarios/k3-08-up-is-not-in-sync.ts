@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules CS-2, EX-3, PR-2 row 5: the restart that does not wait. */
+/** Rules CS-2, EX-3, PR-2 row 5: a rolling restart that does not wait for the restarted broker to rejoin the ISR. */
 export const scenario = defineScenario({
   id: 'up-is-not-in-sync',
   number: 'K3.8',
   chapter: 'Rejoining the ISR',
-  title: 'Up is not in sync',
+  title: 'A rolling restart that does not wait for the ISR',
   summary:
-    'A restart goes on to the next broker as soon as the first one is up. It is still copying, and writes are refused.',
+    'An operator stops the next broker as soon as the previous one is running. That broker is still catching up, so writes are rejected.',
+  level: 'intermediate',
+  keywords: [
+    'readiness probe',
+    'health check',
+    'Kubernetes',
+    'Strimzi',
+    'outage',
+    'under min ISR',
+    'UnderMinIsrPartitionCount',
+    'UnderReplicatedPartitions',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -21,7 +34,8 @@ export const scenario = defineScenario({
   opensAt: 'up',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, min.insync.replicas is 2, and broker 1 leads. Brokers 3 and 2 are to be restarted. A fetch brings one batch only.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and both followers are about to be restarted. Broker 1 is the leader, and min.insync.replicas is 2. Each fetch returns only one batch.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -35,7 +49,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_000 },
       beat: {
         label: 'stop 3',
-        text: 'Broker 3 was stopped first. “b”, “c” and “d” were committed by brokers 1 and 2 meanwhile: the high watermark is 4.',
+        name: 'Broker 3 is down',
+        text: 'Broker 3 is shut down first. While it is down, “b”, “c” and “d” are committed on brokers 1 and 2, and the high watermark reaches 4.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 1_000 } },
@@ -44,14 +59,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_600 },
       beat: {
         label: 'up',
-        text: 'Broker 3 runs, is registered and unfenced: every health check is green. It has one record of four, and each reply of the leader takes 1 s to reach it. The ISR is {1, 2}.',
+        name: 'Broker 3 is up but behind',
+        text: 'Broker 3 is running and looks healthy, but it is not in the ISR yet. It has only one of the four records, and each fetch response takes 1 s to reach it.',
       },
     },
     {
       command: { type: 'shutdown', broker: 2 },
       beat: {
         label: 'stop 2',
-        text: 'Whoever runs the restart sees that broker 3 is up, and stops broker 2.',
+        name: 'Broker 2 stops too early',
+        text: 'The operator sees that broker 3 is running and shuts down broker 2.',
       },
     },
     { command: { type: 'advanceClock', ms: 100 } },
@@ -59,24 +76,27 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['e'] },
       beat: {
         label: 'send e',
-        text: 'A producer sends “e” with acks=all. Two brokers of three are up.',
+        name: 'Producer sends “e”',
+        text: 'A producer sends “e” with acks=all. Two of the three brokers are running.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'refused',
-        text: 'NOT_ENOUGH_REPLICAS. Two brokers are up, and the ISR is {1}. Were broker 1 to stop now as well, the partition would have no leader at all, with one of three brokers up.',
+        name: '“e” is rejected',
+        text: 'The leader rejects “e” with NOT_ENOUGH_REPLICAS, because it is the only ISR member. If broker 1 also stopped now, the partition would go offline even though broker 3 is running.',
       },
       question: {
-        ask: 'Brokers 1 and 3 are up, broker 2 is down. Broker 3 is still copying. min.insync.replicas is 2. How does “e” end?',
+        ask: 'Brokers 1 and 3 are running, but broker 3 is still catching up. min.insync.replicas is 2. What will happen to “e”?',
         corrects: 'M42',
         about: { of: 'request', sentAt: 'send e' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS' },
           {
             answer: 'acknowledged',
-            ifOnly: 'the restart had waited until broker 3 was in the ISR, not only up',
+            ifOnly:
+              'the operator had waited for broker 3 to rejoin the ISR before stopping broker 2',
           },
         ],
       },
@@ -85,28 +105,34 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_500 },
       beat: {
         label: 'in sync',
-        text: 'Broker 3 has copied the rest and is in the ISR: {1, 3}. Now it would have been time to stop broker 2.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 catches up and rejoins the ISR. The operator should have waited until this point before stopping broker 2.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['f'] },
-      beat: { label: 'send f', text: 'A producer sends “f” with acks=all.' },
+      beat: {
+        label: 'send f',
+        name: 'Producer sends “f”',
+        text: 'A producer sends “f” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 1_050 },
       beat: {
         label: 'accepted',
-        text: 'Acknowledged, as soon as broker 3 has it. The leader and one follower are two members.',
+        name: '“f” is acknowledged',
+        text: 'The leader acknowledges “f” as soon as broker 3 has it. The leader counts as an ISR member, so one follower is enough to satisfy min.insync.replicas=2.',
       },
       question: {
-        ask: 'The ISR is {1, 3}: the leader and one follower. min.insync.replicas is 2. How does “f” stand a second later?',
+        ask: 'The ISR is {1, 3}: the leader and one follower. min.insync.replicas is 2. What will the status of “f” be a second from now?',
         corrects: 'M17',
         about: { of: 'request', sentAt: 'send f' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the leader did not count as a member of the ISR',
+            ifOnly: 'the leader did not count toward min.insync.replicas',
           },
         ],
       },
