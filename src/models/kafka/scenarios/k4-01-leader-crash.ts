@@ -2,17 +2,28 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules PR-6, FF-8, FN-3, EL-3, BL-3, HW-4, TR-4. “c” reaches the leader 1 ms after “b” took the waiting fetches away
- * and 3 ms before the next ones arrive, so no follower can have it. Broker 3 gets metadata late, so that the wait of
- * HW-4 is seen.
+ * Rules PR-6, FF-8, FN-3, EL-3, BL-3, HW-4, TR-4. “c” reaches the leader 1 ms after “b” completed the waiting fetches
+ * and 3 ms before the next ones arrive, so no follower can have it. Metadata reaches broker 3 late, which makes the
+ * wait in HW-4 visible.
  */
 export const scenario = defineScenario({
   id: 'leader-crash',
   number: 'K4.1',
   chapter: 'Leader failover',
-  title: 'Acknowledged by the leader alone',
+  title: 'A leader crash loses an acks=1 record',
   summary:
-    'A leader acknowledges a record with acks=1 and dies before anyone fetches it. The next leader goes on without it, and the old one cuts it off.',
+    'The leader acknowledges a record and crashes before any follower fetches it. After the failover, the record is truncated and lost.',
+  level: 'beginner',
+  keywords: [
+    'data loss',
+    'lost messages',
+    'leader election',
+    'failover',
+    'log truncation',
+    'diverging epoch',
+    'broker.session.timeout.ms',
+    'KIP-101',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'recording', run: 'named/acks1-lost' },
@@ -25,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'crash',
   start: {
     label: 'start',
-    text: 'Broker 1 leads in epoch 0. Metadata takes 5 ms to broker 1, 9 ms to broker 2 and 40 ms to broker 3: each broker learns of a new leader by itself.',
+    name: 'Broker 1 is the leader',
+    text: 'Broker 1 is the leader in epoch 0. Each broker receives metadata updates separately. They take 5 ms to reach broker 1, 9 ms to reach broker 2 and 40 ms to reach broker 3.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -33,61 +45,75 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: '“a” is committed with acks=all: all three brokers have it.',
+        name: '“a” is committed',
+        text: 'Record “a” is sent with acks=all and committed on all three brokers.',
       },
     },
     { command: { type: 'advanceClock', ms: 1_991 } },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=1 …' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=1.',
+      },
     },
     { command: { type: 'advanceClock', ms: 1 } },
     {
       command: { type: 'produce', acks: '1', values: ['c'] },
-      beat: { label: 'send c', text: '… and “c” one millisecond later.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'One millisecond later, the producer sends “c”, also with acks=1.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 3 },
       beat: {
         label: 'tail',
-        text: '“b” found both followers waiting and went to them. “c” came 1 ms later, when nobody waited: it stands on broker 1 alone until the next fetches arrive, in 2 ms.',
+        name: '“c” is only on the leader',
+        text: 'Both followers receive “b”, but “c” is stored only on the leader. The waiting fetches returned with “b” just before “c” arrived. The next fetches are still 2 ms away.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'ack c',
-        text: 'The producer is told that “c” has offset 2. With acks=1 the leader promises one copy, and there is one copy.',
+        name: '“c” is acknowledged',
+        text: 'The producer receives an acknowledgement for “c” at offset 2. With acks=1, a single copy on the leader is enough.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies, 1 ms before the fetches that would have saved “c”. The followers lose the connection and try again every second.',
+        name: 'Leader crashes',
+        text: 'Broker 1 crashes 1 ms before the followers would have fetched “c”. The followers lose their connections and retry every second.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9_765 },
       beat: {
         label: 'dead leader',
-        text: 'For nearly 10 s the registered leader is dead, and nobody can write to it or read from it. The controller waits for the end of the session.',
+        name: 'Partition is unavailable',
+        text: 'For almost 10 s, clients cannot write to the leader or read from it. The controller keeps broker 1 as the leader until it notices that the broker’s session has expired.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'elected',
-        text: 'The controller fences broker 1 and makes broker 2 leader: the first in assignment order that is in the ISR and alive. Leader epoch and partition epoch rise to 1. No broker knows it yet.',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2. Broker 2 is the first live ISR member in the replica assignment. The leader epoch and partition epoch both increase to 1, but no broker knows yet.',
       },
       question: {
-        ask: 'The session of broker 1 is about to expire. Brokers 2 and 3 are in the ISR with equal logs. Who will lead?',
+        ask: 'The controller is about to fence broker 1. Brokers 2 and 3 are both in the ISR, with identical logs. Which broker will become the leader?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'it came first in the assignment' },
-          { answer: 'none', ifOnly: 'a leader needed every acknowledged record' },
+          { answer: 3, ifOnly: 'broker 3 came before broker 2 in the replica assignment' },
+          { answer: 'none', ifOnly: 'a new leader had to have every acknowledged record' },
         ],
       },
     },
@@ -95,15 +121,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 15 },
       beat: {
         label: 'leads',
-        text: 'Broker 2 learns that it leads. It keeps its whole log, also “b” above the high watermark, and the high watermark that it knew as a follower. It knows of no follower’s log yet, so the high watermark waits.',
+        name: 'Broker 2 takes over',
+        text: 'Broker 2 takes over as leader, with the high watermark it had as a follower. It keeps its whole log, including the uncommitted “b”. The high watermark cannot advance until broker 3 fetches from the new leader.',
       },
       question: {
-        ask: 'Broker 2 starts to lead. Its log ends at 2, as that of broker 3 does. What is the high watermark?',
+        ask: 'Broker 2 is about to take over. Its log and broker 3’s both end at offset 2. What will the high watermark be?',
         corrects: 'M30',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'the new leader knew what broker 3 has before it fetches' },
+          {
+            answer: 2,
+            ifOnly: 'a new leader knew its followers’ log end offsets before they fetched',
+          },
         ],
       },
     },
@@ -111,18 +141,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 35 },
       beat: {
         label: 'HW moves',
-        text: 'Broker 3 has learned of the epoch and fetches from broker 2, from offset 2. With this first fetch of the term every ISR member is heard of, and the high watermark moves to 2: “b” is committed after all.',
+        name: '“b” is committed',
+        text: 'Broker 3 sends its first fetch to the new leader, and “b” is committed. The fetch from offset 2 shows that the whole ISR has the record, so the high watermark advances to 2.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['d'] },
-      beat: { label: 'send d', text: 'A producer sends “d” with acks=all, to the new leader.' },
+      beat: {
+        label: 'send d',
+        name: 'Producer sends “d”',
+        text: 'A producer sends “d” to the new leader with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'offset 2',
-        text: '“d” gets offset 2 in epoch 1 and is committed. On the disk of broker 1 stands “c” at that offset, in epoch 0. “c” was acknowledged, and it is lost.',
+        name: '“d” takes offset 2',
+        text: 'Record “d” is committed at offset 2, the offset that was acknowledged for “c”. Record “c” is lost, although it is still on broker 1’s disk.',
       },
     },
     { command: { type: 'advanceClock', ms: 141 } },
@@ -130,7 +166,8 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 1 },
       beat: {
         label: 'restart',
-        text: 'Broker 1 is started again. Its log still has three records, as many as the leader’s.',
+        name: 'Broker 1 restarts',
+        text: 'Broker 1 restarts. Its log is the same length as the leader’s, but the last record is different.',
       },
     },
     { command: { type: 'advanceClock', ms: 3_000 } },
@@ -138,23 +175,28 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 40 },
       beat: {
         label: 'diverging',
-        text: 'Broker 1 fetches from offset 3 and says that its last record is of epoch 0. The leader compares: here epoch 0 ended at 2. Its reply carries no records but this divergingEpoch.',
+        name: 'Leader detects divergence',
+        text: 'The leader detects that broker 1’s log has diverged. Broker 1 fetches from offset 3 and reports epoch 0 for its last record. The leader responds with a diverging epoch: epoch 0 ended at offset 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'truncated',
-        text: 'Broker 1 cuts its log to 2, where the histories part, and “c” is gone from the last disk. The high watermark plays no part in this.',
+        name: 'Broker 1 truncates “c”',
+        text: 'Broker 1 truncates its log to offset 2, where it diverges from the leader’s. This removes the only copy of “c”. The truncation point comes from leader epochs, not from the high watermark.',
       },
       question: {
-        ask: 'Broker 1 has “a”, “b”, “c” and takes the leader’s reply: epoch 0 ended at offset 2. Where does its log end then?',
+        ask: 'Broker 1 has “a”, “b” and “c”. The leader’s response says that epoch 0 ended at offset 2. What will broker 1’s log end offset be afterwards?',
         corrects: 'M34',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'logs of the same length were taken for the same' },
-          { answer: 1, ifOnly: 'it cut to its own high watermark, as before version 0.11' },
+          { answer: 3, ifOnly: 'logs of the same length were assumed to be identical' },
+          {
+            answer: 1,
+            ifOnly: 'a follower truncated to its own high watermark, as it did before Kafka 0.11',
+          },
         ],
       },
     },
@@ -162,7 +204,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8 },
       beat: {
         label: 'copied',
-        text: 'It fetches from offset 2 and gets “d”. The three logs are the same, record for record and epoch for epoch.',
+        name: 'Broker 1 copies “d”',
+        text: 'Broker 1 fetches from offset 2 and appends “d”. All three logs now have the same records with the same leader epochs.',
       },
     },
     { command: { type: 'advanceClock', ms: 300 } },
@@ -170,7 +213,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 250 },
       beat: {
         label: 'rejoins',
-        text: 'Unfenced, broker 1 fetches once more and is let into the ISR. Broker 2 goes on leading: coming back does not move leadership.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 is unfenced and rejoins the ISR with its next fetch. Broker 2 remains the leader, because leadership does not move back when a broker returns.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -178,7 +222,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'read',
-        text: 'Consumers read “a”, “b”, “d”. Nobody ever read “c”: it was acknowledged and never committed.',
+        name: 'Consumers never see “c”',
+        text: 'A consumer reads “a”, “b” and “d”. No consumer ever saw “c”, which was acknowledged but never committed.',
       },
     },
   ],

@@ -2,16 +2,27 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules EL-3, PR-8, TR-4. Broker 2 misses one record while it is in the ISR, so that the next leader of the assignment
- * has the shortest log.
+ * Rules EL-3, PR-8, TR-4. Broker 2 misses one record while it is in the ISR, so the next broker in the replica
+ * assignment has the shortest log.
  */
 export const scenario = defineScenario({
   id: 'order-not-length',
   number: 'K4.2',
   chapter: 'Leader failover',
-  title: 'The shortest log leads',
+  title: 'The ISR member with the shortest log can be elected',
   summary:
-    'The leader dies while one in-sync follower lacks a record that the other one has. The follower without it is elected, and nothing that was acknowledged is lost.',
+    'The controller elects by replica order, not log length. A follower truncates an uncommitted record, but nothing acknowledged is lost.',
+  level: 'intermediate',
+  keywords: [
+    'clean leader election',
+    'replica assignment',
+    'longest log',
+    'Raft',
+    'log truncation',
+    'stale replica',
+    'producer retry',
+    'acks=all',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'behind',
   start: {
     label: 'start',
-    text: 'Three brokers are in the ISR, the assignment is 1, 2, 3, and min.insync.replicas is 2.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2. The replica assignment lists brokers 1, 2 and 3, in that order.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -32,42 +44,51 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 600 },
       beat: {
         label: 'committed',
-        text: '“a” is on all three brokers. 500 ms later, with the answers to their next fetches, the followers know the high watermark 1 too.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers. The followers receive the new high watermark with their next fetch responses, 500 ms later.',
       },
     },
     {
       command: { type: 'setLink', from: 1, to: 2, state: 'cut' },
       beat: {
         label: 'cut',
-        text: 'What broker 1 sends to broker 2 is lost from now on. Broker 2 stays in the ISR: replica.lag.time.max.ms is 30 s.',
+        name: 'Link to broker 2 fails',
+        text: 'The network starts dropping all messages from the leader to broker 2. Broker 2 stays in the ISR for now, because replica.lag.time.max.ms is 30 s.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 6 },
       beat: {
         label: 'behind',
-        text: '“b” is on brokers 1 and 3, and the leader knows it. Broker 2 has one record less and is in the ISR all the same: a member may be behind, it must only have what is below the high watermark.',
+        name: 'Broker 2 misses “b”',
+        text: 'Brokers 1 and 3 have “b”, but broker 2 does not. Broker 2 is still in the ISR. An ISR member is only guaranteed to have the records below the high watermark.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 14 },
       beat: {
         label: 'waits',
-        text: 'The producer waits. The high watermark stays at 1 as long as broker 2, a member of the ISR, lacks “b”.',
+        name: '“b” waits for broker 2',
+        text: 'The producer keeps waiting. The high watermark stays at 1 as long as an ISR member is missing “b”.',
       },
       question: {
-        ask: '“b” is on two brokers, the leader knows it, and min.insync.replicas is 2. Does its producer get an answer, with acks=all?',
+        ask: 'Two brokers have “b”, and min.insync.replicas is 2. What will the status of this acks=all request be a moment from now?',
         corrects: 'M01',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'pending' },
           {
             answer: 'acknowledged',
-            ifOnly: 'acks=all waited for min.insync.replicas brokers, not for the whole ISR',
+            ifOnly:
+              'acks=all waited for only min.insync.replicas brokers rather than the whole ISR',
           },
         ],
       },
@@ -76,23 +97,25 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies. Log ends: broker 2 has 1 record, broker 3 has 2. The producer of “b” loses its connection and does not know what became of it.',
+        name: 'Leader crashes',
+        text: 'The leader crashes, leaving broker 2 with one record and broker 3 with two. The producer loses its connection and cannot tell whether “b” was written.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 8_910 },
       beat: {
         label: 'elected',
-        text: 'The controller elects broker 2: the first in assignment order that is in the ISR and alive. It knows no log ends, and it needs none: whoever is in the ISR holds everything that was committed.',
+        name: 'Broker 2 is elected',
+        text: 'The controller elects broker 2, even though broker 3 has a longer log. It picks the first live ISR member in the replica assignment. Log length does not matter, because every ISR member has all committed records.',
       },
       question: {
-        ask: 'The controller is about to fence broker 1. Broker 2 has “a”, and broker 3 has “a” and “b”. Who will lead?',
+        ask: 'The controller is about to fence broker 1. Broker 2 has “a”, and broker 3 has “a” and “b”. Which broker will become the leader?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 3, ifOnly: 'the longest log won, as in Raft' },
-          { answer: 'none', ifOnly: 'an election needed equal logs in the ISR' },
+          { answer: 3, ifOnly: 'elections favored the most up-to-date log, as they do in Raft' },
+          { answer: 'none', ifOnly: 'an election required all ISR members to have identical logs' },
         ],
       },
     },
@@ -100,17 +123,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 45 },
       beat: {
         label: 'cut 3',
-        text: 'Broker 3 fetches from offset 2 and is told that epoch 0 ends at 1 here. It cuts “b”, although it was one of two copies.',
+        name: 'Broker 3 truncates “b”',
+        text: 'Broker 3 truncates “b” to match the new leader. It fetched from offset 2, and the leader responded that epoch 0 ends at offset 1.',
       },
       question: {
-        ask: 'Broker 3 is longer than its new leader. How does its log read a moment later?',
+        ask: 'Broker 3’s log is longer than the new leader’s. Which records will broker 3 have after it fetches?',
         corrects: 'M27',
         about: { of: 'values', broker: 3 },
         choices: [
           { answer: ['a'] },
           {
             answer: ['a', 'b'],
-            ifOnly: 'a follower kept what its leader lacks, or the leader copied it from there',
+            ifOnly:
+              'a follower could keep records that its leader does not have, or the leader copied them from the follower',
           },
         ],
       },
@@ -119,14 +144,16 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b2'] },
       beat: {
         label: 'retry',
-        text: '“b” was never acknowledged, so nothing that was promised is lost. The producer tries again, now at broker 2; the second try is called “b2” here.',
+        name: 'Producer retries',
+        text: 'The producer resends the record to broker 2, shown here as “b2”. The first attempt was never acknowledged, so no guarantee was broken.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack',
-        text: 'This time the whole ISR {2, 3} has it: high watermark 2, acknowledged after 8 ms.',
+        name: 'Retry is acknowledged',
+        text: 'The leader acknowledges “b2” after 8 ms. Both ISR members, brokers 2 and 3, have the record, and the high watermark is 2.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'open' } },
@@ -134,14 +161,16 @@ export const scenario = defineScenario({
       command: { type: 'start', node: 1 },
       beat: {
         label: 'restart',
-        text: 'Broker 1 is started again, with “b” on its disk. The link is whole again.',
+        name: 'Broker 1 restarts',
+        text: 'Broker 1 restarts with “b” still on its disk. Its link to broker 2 has been restored.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'as one',
-        text: 'It cuts “b” too, copies “b2” and is let into the ISR. The three logs are the same.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 truncates “b”, copies “b2” and rejoins the ISR. All three logs are now identical.',
       },
     },
   ],

@@ -2,16 +2,27 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules FF-8, BL-3. Broker 3 freezes long enough for its fetch to expire; that of broker 2 has stood at the leader
- * since 101,518 ms when “b” comes.
+ * Rules FF-8, BL-3. Broker 3 is frozen long enough for its fetch to expire. Broker 2’s fetch has been waiting at the
+ * leader for 484 ms when “b” arrives.
  */
 export const scenario = defineScenario({
   id: 'saved-by-a-waiting-fetch',
   number: 'K4.3',
   chapter: 'Leader failover',
-  title: 'Saved by a fetch that waited',
+  title: 'A waiting fetch saves one of two acks=1 records',
   summary:
-    'Both followers are frozen, the leader acknowledges two records with acks=1 and dies. One of the two survives: a fetch had been waiting for it.',
+    'Both followers freeze, and the leader acknowledges two records and crashes. One record survives because a fetch was waiting for it.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'long poll',
+    'delayed fetch',
+    'purgatory',
+    'GC pause',
+    'log truncation',
+    'leader failover',
+    'replica.fetch.wait.max.ms',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/acks1-saved-by-parked-fetch' }],
   internals: ['fetchTimers'],
@@ -19,27 +30,34 @@ export const scenario = defineScenario({
   opensAt: 'crash',
   start: {
     label: 'start',
-    text: 'Each follower always has one fetch at the leader. As long as there is nothing to send, the leader keeps it for up to replica.fetch.wait.max.ms, 500 ms.',
+    name: 'Followers wait for records',
+    text: 'Each follower keeps one fetch outstanding at the leader. If there are no new records, the leader holds the fetch for up to replica.fetch.wait.max.ms (500 ms).',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is on all three brokers, and all of them know it.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'pause', node: 3 } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'frozen 3',
-        text: 'Broker 3 froze one second ago. Its fetch was answered with nothing, and it sends no other.',
+        name: 'Broker 3 freezes',
+        text: 'Broker 3 has been frozen for one second. The leader has sent an empty response to its last fetch, so broker 3 has no fetch waiting.',
       },
     },
     {
       command: { type: 'pause', node: 2 },
       beat: {
         label: 'frozen 2',
-        text: 'Broker 2 freezes too. Its last fetch stands at the leader, for 18 ms more.',
+        name: 'Broker 2 freezes',
+        text: 'Broker 2 freezes too. Its last fetch is still waiting at the leader and will expire in 18 ms.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
@@ -47,7 +65,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'b',
-        text: '“b” arrives in time: the leader appends it, answers the waiting fetch with it and acknowledges it. The reply lies at broker 2, which is frozen and does not take it.',
+        name: '“b” goes out to broker 2',
+        text: 'The leader appends “b”, acknowledges it and returns it to broker 2’s waiting fetch. Broker 2 is frozen, so the response sits unread in its socket buffer.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['c'] } },
@@ -55,14 +74,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'c',
-        text: '“c” is appended and acknowledged like “b”. No fetch waits for it, so it goes nowhere.',
+        name: '“c” stays on the leader',
+        text: 'The leader also appends and acknowledges “c”. This time no fetch is waiting, so the record never leaves the leader.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies. Two records were acknowledged, and the only log that holds them is on its disk.',
+        name: 'Leader crashes',
+        text: 'Broker 1 crashes. Its log is the only one that contains the acknowledged records “b” and “c”.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -71,15 +92,22 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'resumed',
-        text: 'Brokers 2 and 3 go on. Broker 2 finds the reply and appends “b”, although its sender is dead: the fetch was of epoch 0, and broker 2 knows of no other.',
+        name: 'Broker 2 appends “b”',
+        text: 'Both followers resume, and broker 2 appends “b” from the buffered response. The sender has crashed, but the response is still valid, because broker 2 is still in leader epoch 0.',
       },
       question: {
-        ask: 'Broker 1 is dead, and brokers 2 and 3 go on. Which records does broker 2 have a moment later?',
+        ask: 'Broker 1 is down, and both followers have just resumed. Which records will broker 2 have a moment later?',
         about: { of: 'values', broker: 2 },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'a reply were lost with the broker that had sent it' },
-          { answer: ['a', 'b', 'c'], ifOnly: 'the leader sent records that no fetch asked for' },
+          {
+            answer: ['a'],
+            ifOnly: 'a response were discarded when the broker that sent it crashed',
+          },
+          {
+            answer: ['a', 'b', 'c'],
+            ifOnly: 'the leader pushed records to followers without waiting for a fetch',
+          },
         ],
       },
     },
@@ -87,24 +115,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9_760 },
       beat: {
         label: 'elected',
-        text: 'The session of broker 1 is over. Broker 2 is to lead in epoch 1. Its log ends at 2, its high watermark is 1.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 1’s session expires, and the controller elects broker 2 in epoch 1. Broker 2’s log end offset is 2, and its high watermark is 1.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 38 },
       beat: {
         label: 'leads',
-        text: 'Broker 2 leads and keeps its whole log, also “b” above its high watermark.',
+        name: 'Broker 2 keeps “b”',
+        text: 'Broker 2 takes over as leader and keeps its whole log. That includes “b”, which is not committed yet.',
       },
       question: {
-        ask: 'Broker 2 becomes leader with “a”, “b” and the high watermark 1. What is in its log then?',
+        ask: 'Broker 2 has “a” and “b”, but its high watermark is only 1. Which records will it have after it takes over as leader?',
         corrects: 'M33',
         about: { of: 'values', broker: 2 },
         choices: [
           { answer: ['a', 'b'] },
           {
             answer: ['a'],
-            ifOnly: 'a new leader cut its log to the high watermark, as MiniKafka does',
+            ifOnly: 'a new leader truncated its log to the high watermark, as it does in MiniKafka',
           },
         ],
       },
@@ -113,7 +143,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 12 },
       beat: {
         label: 'b is safe',
-        text: 'Broker 3 has copied “b” and fetches from offset 2: the high watermark moves to 2. “b” is committed, by one fetch that had waited for 484 ms.',
+        name: '“b” is committed',
+        text: 'Broker 3 copies “b”, and the high watermark advances to 2. Record “b” survived only because a fetch happened to be waiting when it arrived.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },
@@ -121,7 +152,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'd',
-        text: '“d” takes offset 2, where “c” stands on the disk of broker 1. “c” is lost: the same acks, the same leader, 10 ms later.',
+        name: '“d” takes offset 2',
+        text: 'Record “d” is committed at offset 2, so “c” is lost. Both “b” and “c” were sent with acks=1 to the same leader, only 10 ms apart.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -129,7 +161,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5_000 },
       beat: {
         label: 'as one',
-        text: 'Broker 1 comes back, cuts “c” and is let into the ISR. acks=1 is a promise about one copy; whether there are more when the leader dies is luck.',
+        name: 'Broker 1 truncates “c”',
+        text: 'Broker 1 restarts, truncates “c” and rejoins the ISR. With acks=1, only one copy is guaranteed. Whether a record survives a leader crash depends on timing.',
       },
     },
   ],

@@ -2,21 +2,31 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules HW-4, HW-7, FF-2 rows 3 and 4, BL-3. Metadata takes 40 ms to broker 2 and 9 ms to broker 3, so that the
- * follower knows of the new term before its leader does.
+ * Rules HW-4, HW-7, FF-2 rows 3 and 4, BL-3. Metadata takes 40 ms to reach broker 2 and 9 ms to reach broker 3, so the
+ * follower sees the new leader epoch before the new leader does.
  */
 export const scenario = defineScenario({
   id: 'first-fetch-of-the-term',
   number: 'K4.4',
   chapter: 'Leader failover',
-  title: 'The first second of a term',
+  title: 'UNKNOWN_LEADER_EPOCH delays commits after a failover',
   summary:
-    'A follower hears of the new leader before the new leader does, asks too early and comes back a second later. Until then the high watermark stands still.',
+    'A follower fetches before the new leader knows it was elected. The follower backs off for 1 s, and the high watermark stalls meanwhile.',
+  level: 'advanced',
+  keywords: [
+    'UnknownLeaderEpochException',
+    'metadata propagation',
+    'latency spike',
+    'high watermark stuck',
+    'leader election',
+    'replica.fetch.backoff.ms',
+    'KIP-320',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'Fetches of another epoch move the high watermark',
+      title: 'Fetches from another leader epoch advance the high watermark',
       href: 'https://github.com/apache/kafka/pull/5661',
     },
     { of: 'recording', run: 'named/leader-crash' },
@@ -27,7 +37,8 @@ export const scenario = defineScenario({
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'Broker 1 leads in epoch 0. Metadata takes 5 ms to broker 1, 40 ms to broker 2 and 9 ms to broker 3: in about half of the recorded elections such a difference costs a second.',
+    name: 'Metadata delays differ',
+    text: 'Broker 1 is the leader, and metadata updates reach broker 3 before broker 2. They take 9 ms and 40 ms, respectively. A gap like this cost one second in about half of the elections recorded on real clusters.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -35,7 +46,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'committed',
-        text: '“a” is committed, and every broker knows the high watermark 1.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed, and every broker’s high watermark is 1.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -43,15 +55,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'ack b',
-        text: '“b” is on all three brokers, committed and acknowledged. Broker 1 knows the high watermark 2; the followers hear of it with their next reply, up to 500 ms later.',
+        name: '“b” is acknowledged',
+        text: 'Record “b” is committed on all three brokers and acknowledged. The leader’s high watermark is 2. The followers will receive that value with their next fetch responses, up to 500 ms later.',
       },
       question: {
-        ask: '“b” is on its way to all three brokers. When its producer has the answer, which high watermark does broker 2 know?',
+        ask: '“b” is about to be replicated to all three brokers. What will broker 2’s high watermark be when the producer receives the acknowledgement?',
         corrects: 'M29',
         about: { of: 'replicaHighWatermark', broker: 2 },
         choices: [
           { answer: 1 },
-          { answer: 2, ifOnly: 'followers knew the high watermark as soon as the leader does' },
+          {
+            answer: 2,
+            ifOnly: 'followers saw a new high watermark at the same moment as the leader',
+          },
         ],
       },
     },
@@ -59,28 +75,32 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 dies before that. Brokers 2 and 3 hold “b” and have heard of the high watermark 1.',
+        name: 'Leader crashes',
+        text: 'Broker 1 crashes before it can send the new high watermark. Brokers 2 and 3 have “b”, but their high watermarks are still 1.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 8_530 },
       beat: {
         label: 'elected',
-        text: 'The controller has fenced broker 1: broker 2 leads in epoch 1. The record of it is on its way to both.',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2 in epoch 1. The metadata update is on its way to brokers 2 and 3.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 29 },
       beat: {
         label: 'too early',
-        text: 'Broker 3 has the record first and fetches from broker 2, which still knows epoch 0 only. A fetch of an epoch it has not heard of is refused with UNKNOWN_LEADER_EPOCH.',
+        name: 'Broker 3 fetches too early',
+        text: 'Broker 2 rejects a fetch from broker 3 with UNKNOWN_LEADER_EPOCH. Broker 3 received the update first and fetched with leader epoch 1, while broker 2 is still in epoch 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 40 },
       beat: {
         label: 'leads',
-        text: 'Broker 2 leads, 29 ms after it refused. The log end of broker 3 is unknown to it: only a fetch of this epoch counts. Broker 3 waits for replica.fetch.backoff.ms, 1 s.',
+        name: 'Broker 2 takes over',
+        text: 'Broker 2 takes over as leader, 29 ms after rejecting the fetch. It needs a valid fetch to find out broker 3’s log end offset, but broker 3 is backing off for replica.fetch.backoff.ms (1 s).',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -88,7 +108,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'send c',
-        text: '“c” is appended at offset 2. Nobody comes to take it.',
+        name: 'Leader appends “c”',
+        text: 'The new leader appends “c” at offset 2. No fetch is waiting, so the record is not replicated yet.',
       },
     },
     { command: { type: 'read', offset: 1, max: 0 } },
@@ -96,19 +117,20 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 500 },
       beat: {
         label: 'still',
-        text: 'Half a second later: the high watermark is still 1, “c” waits, and a consumer that asks for offset 1 gets nothing, although it could have read “b” from broker 1.',
+        name: 'Consumer cannot read “b”',
+        text: 'A consumer that fetches from offset 1 gets no records, although “b” was already committed. The new leader’s high watermark is still 1, and the producer of “c” is still waiting.',
       },
       question: {
-        ask: 'Broker 2 has “a”, “b”, “c” and leads. “b” was committed under broker 1. What does a consumer at offset 1 get?',
+        ask: 'Broker 2 has “a”, “b” and “c” and is now the leader. “b” was committed under broker 1. What will a consumer get from offset 1?',
         corrects: 'M31',
         about: { of: 'readValues' },
         choices: [
           { answer: [] },
           {
             answer: ['b'],
-            ifOnly: 'a new leader started with the high watermark that the old one had',
+            ifOnly: 'a new leader inherited the old leader’s high watermark',
           },
-          { answer: ['b', 'c'], ifOnly: 'consumers read whatever the leader has' },
+          { answer: ['b', 'c'], ifOnly: 'consumers could read every record in the leader’s log' },
         ],
       },
     },
@@ -116,14 +138,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 456 },
       beat: {
         label: 'again',
-        text: 'Broker 3 fetches from offset 2, in epoch 1. That is the first fetch of the term: the high watermark moves to 2, and “b” is readable again.',
+        name: 'Broker 3 fetches again',
+        text: 'Broker 3 retries its fetch, and the high watermark advances to 2. This is the first successful fetch in epoch 1, and it makes “b” readable again.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 6 },
       beat: {
         label: 'ack c',
-        text: '“c” went out with the answer, and the next fetch confirms it: high watermark 3. Its producer waited 966 ms, because of 31 ms between two deliveries of metadata.',
+        name: '“c” is acknowledged',
+        text: 'Broker 3 copies “c”, and the leader acknowledges the record. The producer waited almost a second because the metadata update reached two brokers 31 ms apart.',
       },
     },
   ],

@@ -2,16 +2,26 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules BL-2 to BL-4, FF-9, HW-1, CT-2, EX-2. With broker 3 frozen the new leader is alone in the ISR, below
- * min.insync.replicas, so that what usually lasts milliseconds lasts until broker 3 is back.
+ * Rules BL-2 to BL-4, FF-9, HW-1, CT-2, EX-2. Broker 3 is frozen, so the new leader is alone in the ISR and below
+ * min.insync.replicas. A state that usually lasts milliseconds therefore lasts until broker 3 returns.
  */
 export const scenario = defineScenario({
   id: 'watermark-goes-back',
   number: 'K4.5',
   chapter: 'Leader failover',
-  title: 'The high watermark goes back',
+  title: 'The high watermark moves backward after a failover',
   summary:
-    'A record is acknowledged and read, the leader dies, and the next leader knows a lower high watermark. It does not say so: asked for the latest offset, it says that it does not know.',
+    'A new leader starts with a lower high watermark than consumers have seen. It returns OFFSET_NOT_AVAILABLE instead of a stale offset.',
+  level: 'advanced',
+  keywords: [
+    'OffsetNotAvailableException',
+    'ListOffsets',
+    'latest offset',
+    'monotonic offsets',
+    'consumer stuck',
+    'under min ISR',
+    'KIP-207',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -28,33 +38,44 @@ export const scenario = defineScenario({
   opensAt: 'frozen',
   start: {
     label: 'start',
-    text: 'Three brokers, all in the ISR. min.insync.replicas is 2.',
+    name: 'Three brokers in the ISR',
+    text: 'All three brokers are in the ISR, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     {
       command: { type: 'pause', node: 3 },
-      beat: { label: 'frozen', text: 'Broker 3 freezes. It sends no more heartbeats.' },
+      beat: {
+        label: 'frozen',
+        name: 'Broker 3 freezes',
+        text: 'Broker 3 freezes and stops sending heartbeats.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'ISR {1, 2}',
-        text: 'The controller has fenced broker 3 and taken it out of the ISR. The partition epoch rises to 1, the leader epoch does not: it counts leaders, not changes of the ISR.',
+        name: 'Broker 3 leaves the ISR',
+        text: 'The controller fences broker 3 and removes it from the ISR. The partition epoch increases to 1. The leader epoch stays at 0, because the leader has not changed.',
       },
       question: {
-        ask: 'Leader epoch 0, partition epoch 0. The controller takes broker 3 out of the ISR. What is the leader epoch then?',
+        ask: 'The leader epoch and the partition epoch are both 0. What will the leader epoch be after the controller removes broker 3 from the ISR?',
         corrects: 'M43',
         about: { of: 'leaderEpoch' },
         choices: [
           { answer: 0 },
           {
             answer: 1,
-            ifOnly: 'a shrink by the controller began a new epoch, as before version 3.6',
+            ifOnly:
+              'the controller increased the leader epoch when it shrank the ISR, as it did before Kafka 3.6',
           },
         ],
       },
@@ -65,57 +86,73 @@ export const scenario = defineScenario({
       command: { type: 'read', offset: 1, max: 0 },
       beat: {
         label: 'ack b',
-        text: '“b” is on brokers 1 and 2, which is the whole ISR. It is acknowledged, and a consumer asks for it.',
+        name: '“b” is acknowledged',
+        text: 'Record “b” is committed on brokers 1 and 2 and acknowledged. A consumer sends a fetch for offset 1.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'seen',
-        text: 'The consumer has read “b”. Broker 1 knows the high watermark 2; broker 2 holds “b” and has heard of 1.',
+        name: 'Consumer reads “b”',
+        text: 'The consumer reads “b”. The leader’s high watermark is 2. Broker 2 also has the record, but its high watermark is still 1.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'Broker 1 dies.' },
+      beat: {
+        label: 'crash',
+        name: 'Leader crashes',
+        text: 'Broker 1 crashes before it can send the new high watermark to broker 2.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Broker 2 leads in epoch 1, which starts at offset 2, and is alone in the ISR. Below min.insync.replicas no high watermark moves, so it stays at the 1 that broker 2 remembers.',
+        name: 'High watermark drops to 1',
+        text: 'Broker 2 becomes the leader, and the high watermark drops from 2 to 1. The new epoch starts at offset 2. Broker 2 is alone in the ISR, below min.insync.replicas, so it cannot advance its outdated high watermark.',
       },
       question: {
-        ask: 'Broker 2, which holds “a” and “b”, is about to become leader and the only member of the ISR. min.insync.replicas is 2. What will the high watermark be?',
+        ask: 'Broker 2, which has “a” and “b”, is about to become the leader and the only ISR member. min.insync.replicas is 2. What will the high watermark be?',
         corrects: 'M32',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'a leader alone in the ISR decided by itself, as before version 3.7',
+            ifOnly:
+              'the high watermark could advance below min.insync.replicas, as it did before Kafka 3.7',
           },
         ],
       },
     },
     {
       command: { type: 'listOffsets', broker: 2 },
-      beat: { label: 'latest?', text: 'A client asks broker 2 for the latest offset.' },
+      beat: {
+        label: 'latest?',
+        name: 'Client sends ListOffsets',
+        text: 'A client sends ListOffsets to ask broker 2 for the latest offset.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'not known',
-        text: 'OFFSET_NOT_AVAILABLE: while its high watermark is below the start of its epoch, the leader knows that it does not know. The answer 1 would have gone back behind what a consumer has read.',
+        name: 'ListOffsets is rejected',
+        text: 'The leader responds with OFFSET_NOT_AVAILABLE. Its high watermark is below the start of its epoch, so the value may be outdated. Returning 1 would make the latest offset move backward.',
       },
       question: {
-        ask: 'The client read “b” at offset 1, so the latest offset was 2. The leader’s high watermark is 1. What is it told?',
+        ask: 'A consumer has read “b” at offset 1, so the latest offset used to be 2. The new leader’s high watermark is 1. How will it respond?',
         corrects: 'M31',
         about: { of: 'answer', sentAt: 'latest?' },
         choices: [
           { answer: 'OFFSET_NOT_AVAILABLE' },
-          { answer: 1, ifOnly: 'the leader gave what it has, as before version 2.2' },
-          { answer: 2, ifOnly: 'the high watermark could not go back from one leader to the next' },
+          {
+            answer: 1,
+            ifOnly: 'the leader simply returned its high watermark, as it did before Kafka 2.2',
+          },
+          { answer: 2, ifOnly: 'a new leader inherited the old leader’s high watermark' },
         ],
       },
     },
@@ -124,29 +161,40 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'nothing',
-        text: 'A consumer that asks for offset 1 gets no error and no record. It asks again, and waits without knowing.',
+        name: 'Consumer cannot read “b”',
+        text: 'A consumer that fetches from offset 1 gets an empty response with no error. It keeps polling, with no sign that anything is wrong.',
       },
     },
     {
       command: { type: 'resume', node: 3 },
-      beat: { label: 'resume', text: 'Broker 3 goes on, after 22 s.' },
+      beat: {
+        label: 'resume',
+        name: 'Broker 3 resumes',
+        text: 'Broker 3 resumes after a 22 s pause.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 1_200 },
       beat: {
         label: 'ISR {2, 3}',
-        text: 'It is unfenced, copies “b”, fetches from offset 2 and is let into the ISR. With two members the high watermark is 2 again.',
+        name: 'Broker 3 rejoins the ISR',
+        text: 'Broker 3 is unfenced, copies “b” and rejoins the ISR. With two ISR members, the high watermark advances to 2 again.',
       },
     },
     {
       command: { type: 'listOffsets', broker: 2 },
-      beat: { label: 'again?', text: 'The same question again.' },
+      beat: {
+        label: 'again?',
+        name: 'Client retries ListOffsets',
+        text: 'The client asks for the latest offset again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'known',
-        text: 'The latest offset is 2. Nobody ever saw it go back, and nothing was lost: it was only out of sight.',
+        name: 'Latest offset is 2',
+        text: 'The leader now returns 2 as the latest offset. The client never saw that offset move backward. Record “b” was temporarily unreadable, but it was never lost.',
       },
     },
   ],

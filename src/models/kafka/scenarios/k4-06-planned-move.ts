@@ -2,21 +2,31 @@ import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
 /**
- * Rules CS-1, RG-2, EL-5, OP-1, PR-11, TR-4. The record of the election takes 4 ms longer to the leader that is
- * replaced than to the one that replaces it; “b” arrives in between.
+ * Rules CS-1, RG-2, EL-5, OP-1, PR-11, TR-4. The election result reaches the old leader 4 ms later than the new one,
+ * and “b” arrives in between.
  */
 export const scenario = defineScenario({
   id: 'planned-move',
   number: 'K4.6',
   chapter: 'Leader failover',
-  title: 'A planned move loses a record',
+  title: 'A preferred leader election loses an acks=1 record',
   summary:
-    'Nothing fails: a broker is restarted in order, and leadership is brought back to it. A record that was acknowledged with acks=1 is lost on the way.',
+    'No broker fails, yet an acknowledged record is lost. The old leader accepts it just after leadership has moved back.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'leader rebalance',
+    'controlled shutdown',
+    'log truncation',
+    'kafka-leader-election.sh',
+    'auto.leader.rebalance.enable',
+    'FENCED_LEADER_EPOCH',
+  ],
   modelId: 'kafka',
   sources: [
     {
       of: 'case',
-      title: 'Leadership does not come home at once',
+      title: 'Leadership does not return to the preferred leader immediately',
       href: 'https://www.mail-archive.com/dev@kafka.apache.org/msg153797.html',
     },
     { of: 'recording', run: 'named/shutdown-leader' },
@@ -25,23 +35,33 @@ export const scenario = defineScenario({
   opensAt: 'moved',
   start: {
     label: 'start',
-    text: 'Broker 1 leads and is the preferred leader: the first of the assignment 1, 2, 3. It is to be restarted.',
+    name: 'Broker 1 is the leader',
+    text: 'Broker 1 is the leader and is about to be restarted. It is also the preferred leader, because it comes first in the replica assignment.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     {
       command: { type: 'shutdown', broker: 1 },
-      beat: { label: 'stop 1', text: 'Broker 1 asks the controller whether it may shut down.' },
+      beat: {
+        label: 'stop 1',
+        name: 'Broker 1 begins shutdown',
+        text: 'Broker 1 asks the controller for a controlled shutdown.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 2_300 },
       beat: {
         label: 'moved',
-        text: 'The controller has moved leadership to broker 2 first, in epoch 1, and then let broker 1 go. Nobody noticed more than a redirect.',
+        name: 'Broker 2 becomes leader',
+        text: 'The controller moves leadership to broker 2 and then lets broker 1 stop. The leader epoch is now 1. Clients only have to switch to the new leader.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -49,15 +69,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 16_000 },
       beat: {
         label: 'back',
-        text: 'Broker 1 had to wait until its old session was over, registered, and is back in the ISR. Broker 2 goes on leading; a timer moves leadership home, every 5 minutes.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 restarts and rejoins the ISR, but broker 2 remains the leader. The automatic rebalance that restores preferred leaders runs only every 5 minutes.',
       },
       question: {
-        ask: 'Broker 1, the preferred leader, is back and will be in the ISR. Who leads 16 s after its start?',
+        ask: 'Broker 1, the preferred leader, is restarting and will rejoin the ISR. Which broker will be the leader in 16 s?',
         corrects: 'M41',
         about: { of: 'leader' },
         choices: [
           { answer: 2 },
-          { answer: 1, ifOnly: 'the preferred leader took over as soon as it is in the ISR' },
+          { answer: 1, ifOnly: 'the preferred leader took over as soon as it rejoined the ISR' },
         ],
       },
     },
@@ -65,42 +86,46 @@ export const scenario = defineScenario({
       command: { type: 'electLeader', election: 'preferred' },
       beat: {
         label: 'elect',
-        text: 'An operator does not wait and asks the controller for the preferred election.',
+        name: 'Operator starts an election',
+        text: 'Instead of waiting for the rebalance, an operator triggers a preferred leader election.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 34 },
       beat: {
         label: 'decided',
-        text: 'The controller has decided: broker 1 leads in epoch 2. The record of it reaches broker 1 in 1 ms and broker 2 in 5 ms.',
+        name: 'Broker 1 is elected',
+        text: 'The controller elects broker 1 in epoch 2. The update will reach broker 1 in 1 ms and broker 2 in 5 ms.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'], broker: 2 },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” to broker 2, the leader as far as it and broker 2 know.',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” to broker 2 with acks=1. Both the producer and broker 2 still believe that broker 2 is the leader.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'ack b',
-        text: 'Broker 1 has led for 3 ms and ignores replies of epoch 1. Broker 2 does not know: it appends “b”, answers both waiting fetches with it and acknowledges it. Broker 3 takes it, the new leader does not: “b” is lost already.',
+        name: 'Old leader acknowledges “b”',
+        text: 'Broker 2 acknowledges “b”, even though broker 1 has already taken over. Broker 3 copies the record. Broker 1 ignores fetch responses from epoch 1, so the new leader will never have “b”.',
       },
       question: {
-        ask: 'Broker 1 is to lead in epoch 2 and hears of it in 1 ms, broker 2 in 5 ms. “b”, with acks=1, reaches broker 2 in between. What becomes of it in the end?',
+        ask: '“b” will reach broker 2 with acks=1 after broker 1 has taken over, but before broker 2 finds out. What will happen to “b” in the end?',
         corrects: 'M14',
         about: { of: 'request', sentAt: 'send b' },
         choices: [
           { answer: 'lost' },
           {
             answer: 'acknowledged',
-            ifOnly: 'a planned move waited until the next leader has everything',
+            ifOnly: 'a planned election waited until the new leader had every record',
           },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'broker 2 heard of epoch 2 before it takes “b”',
+            ifOnly: 'broker 2 found out about the election before “b” arrived',
           },
         ],
       },
@@ -109,7 +134,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 15 },
       beat: {
         label: 'lost',
-        text: 'Brokers 2 and 3 heard of epoch 2, followed broker 1 and cut “b”. It was on two of three brokers, a majority, and no process failed. Only acks=all would have waited for broker 1.',
+        name: 'Followers truncate “b”',
+        text: 'Brokers 2 and 3 start following broker 1 and truncate “b”. The record is lost, although a majority of replicas had it and no broker failed. With acks=all, it would never have been acknowledged.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -117,13 +143,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_100 },
       beat: {
         label: 'goes on',
-        text: '“c” takes offset 1 in epoch 2 and is committed.',
+        name: '“c” takes offset 1',
+        text: 'The next record, “c”, is committed at offset 1 in epoch 2.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'Consumers read “a” and “c”.' },
+      beat: {
+        label: 'read',
+        name: 'Consumers never see “b”',
+        text: 'A consumer reads “a” and “c”. The acknowledged record “b” is gone.',
+      },
     },
   ],
   checks: [

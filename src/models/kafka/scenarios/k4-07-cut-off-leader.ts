@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules PR-10, PR-11, FN-4, BF-3, FF-2 row 5, TR-4: two leaders, of which one can commit. */
+/**
+ * Rules PR-10, PR-11, FN-4, BF-3, FF-2 row 5, TR-4: two brokers act as the leader, but only one of them can commit.
+ */
 export const scenario = defineScenario({
   id: 'cut-off-leader',
   number: 'K4.7',
   chapter: 'Leader failover',
-  title: 'A leader that is cut off',
+  title: 'A network partition isolates the leader',
   summary:
-    'The leader can reach its producers and nobody else. It goes on acknowledging acks=1, cannot commit anything, and loses all of it when the network is whole again.',
+    'An isolated leader keeps acknowledging acks=1 writes but cannot commit them. It truncates those records when the network is restored.',
+  level: 'intermediate',
+  keywords: [
+    'split brain',
+    'zombie leader',
+    'two leaders',
+    'data loss',
+    'stale read',
+    'log truncation',
+    'NOT_LEADER_OR_FOLLOWER',
+    'NotLeaderOrFollowerException',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -26,12 +39,20 @@ export const scenario = defineScenario({
   internals: ['sessions'],
   config: kafkaCluster(),
   opensAt: 'waits',
-  start: { label: 'start', text: 'Broker 1 leads in epoch 0, with brokers 2 and 3 in the ISR.' },
+  start: {
+    label: 'start',
+    name: 'Broker 1 is the leader',
+    text: 'Broker 1 is the leader in epoch 0, and all three brokers are in the ISR.',
+  },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'cut' } },
     { command: { type: 'setLink', from: 1, to: 2, state: 'cut' } },
@@ -42,32 +63,43 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 'controller', state: 'cut' },
       beat: {
         label: 'cut off',
-        text: 'Broker 1 is cut off from the controller and from both followers. Producers and consumers still reach it.',
+        name: 'Leader is isolated',
+        text: 'A network partition separates broker 1 from the controller and both followers. Producers and consumers can still reach broker 1.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'], broker: 1 },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=1 …' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” to broker 1 with acks=1.',
+      },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'], broker: 1 },
-      beat: { label: 'send c', text: '… and another one “c” with acks=all.' },
+      beat: {
+        label: 'send c',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” to broker 1 with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'waits',
-        text: 'Broker 1 asks nobody before it writes. “b” is acknowledged; “c” waits for the ISR {1, 2, 3}.',
+        name: 'Only “b” is acknowledged',
+        text: 'Broker 1 appends both records and acknowledges “b”. A leader does not contact any other node before appending. The request for “c” waits for the whole ISR.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9_000 },
       beat: {
         label: 'two leaders',
-        text: 'The session of broker 1 is over: broker 2 leads in epoch 1. No broker fences itself, so broker 1 leads on in epoch 0, with the ISR {1, 2, 3} that only the controller could shrink.',
+        name: 'Two brokers act as leader',
+        text: 'The controller elects broker 2, but broker 1 still acts as the leader. Brokers do not step down on their own. Broker 1 cannot shrink its ISR without the controller, so “c” keeps waiting.',
       },
       question: {
-        ask: 'Broker 1 hears nothing from anybody for 9 s. Has the producer of “c”, sent with acks=all, its answer?',
+        ask: 'Broker 1 will stay isolated for another 9 s. What will the status of the acks=all request for “c” be by then?',
         corrects: 'M44',
         about: { of: 'request', sentAt: 'send c' },
         choices: [
@@ -75,11 +107,11 @@ export const scenario = defineScenario({
           {
             answer: 'acknowledged',
             ifOnly:
-              'a leader could shrink the ISR by itself within 9 s, and the minimum were 1: “c” would be acknowledged and lost',
+              'min.insync.replicas were 1 and a leader could shrink the ISR on its own within 9 s',
           },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'a leader stepped down by itself when it reaches nobody',
+            ifOnly: 'an isolated leader stepped down on its own',
           },
         ],
       },
@@ -88,14 +120,16 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['d'], broker: 2 },
       beat: {
         label: 'send d',
-        text: 'A producer that has heard of epoch 1 sends “d” to broker 2.',
+        name: 'Producer sends “d”',
+        text: 'A producer that knows about the new leader sends “d” to broker 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'ack d',
-        text: 'Brokers 2 and 3 are the ISR now: “d” is committed at offset 1. On broker 1, “b” stands there.',
+        name: '“d” takes offset 1',
+        text: 'Record “d” is committed at offset 1 on the new ISR, brokers 2 and 3. Broker 1 has “b” at the same offset, so the logs have diverged.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0, broker: 1 } },
@@ -103,16 +137,20 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read at 1',
-        text: 'A consumer that still asks broker 1 gets “a”: old, but true. “b” is acknowledged and above the high watermark of broker 1, which has stood at 1.',
+        name: 'Old leader serves only “a”',
+        text: 'A consumer that still fetches from broker 1 gets only “a”. The result is stale but correct. Broker 1’s high watermark is stuck at 1, so it never exposes “b”.',
       },
       question: {
-        ask: 'Broker 1 still takes itself for the leader; its log is “a”, “b”, “c”. “b” was acknowledged. What does a consumer get from it?',
+        ask: 'Broker 1 has “a”, “b” and “c” and still believes that it is the leader. “b” was acknowledged. What will a consumer get from broker 1?',
         corrects: 'M35',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a'] },
-          { answer: ['a', 'b'], ifOnly: 'what was acknowledged could be read' },
-          { answer: ['a', 'b', 'c'], ifOnly: 'consumers read whatever the leader has' },
+          { answer: ['a', 'b'], ifOnly: 'consumers could read every acknowledged record' },
+          {
+            answer: ['a', 'b', 'c'],
+            ifOnly: 'consumers could read every record in the leader’s log',
+          },
         ],
       },
     },
@@ -123,20 +161,28 @@ export const scenario = defineScenario({
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'open' } },
     {
       command: { type: 'setLink', from: 1, to: 'controller', state: 'open' },
-      beat: { label: 'whole', text: 'The network is whole again.' },
+      beat: {
+        label: 'whole',
+        name: 'Network is restored',
+        text: 'The network is restored, and broker 1 can reach the rest of the cluster again.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 1_500 },
       beat: {
         label: 'cut',
-        text: 'Broker 1 hears of epoch 1 and steps down: the producer of “c” gets NOT_LEADER_OR_FOLLOWER. Then it follows broker 2 and cuts “b” and “c”. “b” was acknowledged and is lost.',
+        name: 'Broker 1 steps down',
+        text: 'Broker 1 discovers the new leader, steps down and truncates “b” and “c”. The request for “c” fails with NOT_LEADER_OR_FOLLOWER. Record “b” is lost even though it was acknowledged.',
       },
       question: {
-        ask: '“c” waits at broker 1, which now hears that broker 2 leads. What is its producer told?',
+        ask: 'The request for “c” is still waiting at broker 1, which is about to find out that broker 2 is the leader. What response will the producer get?',
         about: { of: 'request', sentAt: 'send c' },
         choices: [
           { answer: 'NOT_LEADER_OR_FOLLOWER' },
-          { answer: 'acknowledged', ifOnly: 'the new leader took over what waited at the old one' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'a new leader took over the old leader’s waiting requests',
+          },
           { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carried a leader epoch' },
         ],
       },
@@ -145,7 +191,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'as one',
-        text: 'Its heartbeat reached the controller, and broker 1 is back in the ISR. The three logs are “a”, “d”.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1’s heartbeats reach the controller again, and the broker rejoins the ISR. All three logs now contain “a” and “d”.',
       },
     },
   ],

@@ -1,81 +1,117 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Rules PR-1, PR-10, PR-11, UF-3, TR-4: a queue outlives a term. */
+/** Rules PR-1, PR-10, PR-11, UF-3, TR-4: queued produce requests outlive the leader epoch in which they were sent. */
 export const scenario = defineScenario({
   id: 'frozen-leader',
   number: 'K4.8',
   chapter: 'Leader failover',
-  title: 'Acknowledged after the fact',
+  title: 'A frozen leader acknowledges a write after being replaced',
   summary:
-    'Two requests wait at a frozen leader while another one is elected. When it goes on, it acknowledges one of them at an offset that already holds another record.',
+    'A leader resumes after a long pause and processes queued requests. It acknowledges a record at an offset that is already taken.',
+  level: 'advanced',
+  keywords: [
+    'zombie leader',
+    'GC pause',
+    'split brain',
+    'data loss',
+    'acks=1',
+    'log truncation',
+    'NOT_LEADER_OR_FOLLOWER',
+    'NotLeaderOrFollowerException',
+  ],
   modelId: 'kafka',
   sources: [{ of: 'recording', run: 'named/zombie-leader-acks1' }],
   internals: ['metadataLog'],
   config: kafkaCluster(),
   opensAt: 'send c',
-  start: { label: 'start', text: 'Broker 1 leads in epoch 0, with brokers 2 and 3 in the ISR.' },
+  start: {
+    label: 'start',
+    name: 'Broker 1 is the leader',
+    text: 'Broker 1 is the leader in epoch 0, and all three brokers are in the ISR.',
+  },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'committed', text: '“a” is committed on all three brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers.',
+      },
     },
     {
       command: { type: 'pause', node: 1 },
       beat: {
         label: 'frozen',
-        text: 'Broker 1 freezes: a long pause for garbage collection, a suspended machine. Its connections stay open, and what arrives waits.',
+        name: 'Leader freezes',
+        text: 'Broker 1 freezes, as it would in a long GC pause or on a suspended machine. Its connections stay open, so incoming requests queue up.',
       },
     },
     {
       command: { type: 'produce', acks: '1', values: ['b'] },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=1 …' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” to broker 1 with acks=1.',
+      },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['c'] },
       beat: {
         label: 'send c',
-        text: '… and another one “c” with acks=all. Both wait up to request.timeout.ms, 30 s, for an answer.',
+        name: 'Producer sends “c”',
+        text: 'Another producer sends “c” to broker 1 with acks=all. Both producers will wait up to request.timeout.ms (30 s) for a response.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 9_000 },
       beat: {
         label: 'elected',
-        text: 'The session of broker 1 is over. Broker 2 leads in epoch 1. The two requests stand at broker 1, unread; nobody passes them on.',
+        name: 'Broker 2 becomes leader',
+        text: 'Broker 1’s session expires, and broker 2 becomes the leader in epoch 1. The two requests are still queued at broker 1 and are not forwarded to the new leader.',
       },
     },
     {
       command: { type: 'produce', acks: 'all', values: ['d'] },
-      beat: { label: 'send d', text: 'A producer sends “d” to the new leader.' },
+      beat: {
+        label: 'send d',
+        name: 'Producer sends “d”',
+        text: 'A producer sends “d” to the new leader.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'ack d', text: '“d” is committed at offset 1, on brokers 2 and 3.' },
+      beat: {
+        label: 'ack d',
+        name: '“d” takes offset 1',
+        text: 'Record “d” is committed at offset 1 on brokers 2 and 3.',
+      },
     },
     {
       command: { type: 'resume', node: 1 },
       beat: {
         label: 'resume',
-        text: 'Broker 1 goes on where it stopped 10 s ago: it leads in epoch 0, as far as it knows.',
+        name: 'Broker 1 resumes',
+        text: 'Broker 1 resumes after 10 s, still believing that it is the leader in epoch 0.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'appends',
-        text: 'What waited comes first: “b” is appended at offset 1 and “c” at offset 2, in epoch 0, and the acknowledgement of “b” leaves. Only then comes the metadata of epoch 1. A produce request carries no leader epoch that could give it away.',
+        name: 'Old leader appends both',
+        text: 'Broker 1 appends “b” and “c” and sends an acknowledgement for “b”. It processes the queued requests before the metadata update about epoch 1. Produce requests carry no leader epoch, so they cannot reveal that leadership has moved.',
       },
       question: {
-        ask: 'At offset 1 stands “d”, committed in epoch 1. What does broker 1 answer the producer of “b”, which was sent with acks=1?',
+        ask: '“d” is already committed at offset 1 in epoch 1. How will broker 1 respond to the producer of “b”, which was sent with acks=1?',
         corrects: 'M44',
         about: { of: 'reply' },
         choices: [
           { answer: 'acknowledged' },
           {
             answer: 'NOT_LEADER_OR_FOLLOWER',
-            ifOnly: 'broker 1 had heard of epoch 1 before it answered',
+            ifOnly: 'broker 1 found out about epoch 1 before it processed the request',
           },
           { answer: 'FENCED_LEADER_EPOCH', ifOnly: 'produce requests carried a leader epoch' },
         ],
@@ -85,21 +121,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'answers',
-        text: '“b” is acknowledged, at the offset where “d” is committed: the answer had left before broker 1 knew. “c” waited for the high watermark and ends with NOT_LEADER_OR_FOLLOWER, although it was written.',
+        name: '“b” is acknowledged',
+        text: 'The producer receives an acknowledgement for “b” at offset 1, where “d” is already committed. The request for “c” was still waiting when broker 1 stepped down, so it fails with NOT_LEADER_OR_FOLLOWER.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'cut',
-        text: 'Two milliseconds after the acknowledgement broker 1 cuts “b” and “c”. “b” was promised and is lost. “c” was refused, was in the log and is gone as well: the error was no lie, and no proof either.',
+        name: 'Broker 1 truncates both',
+        text: 'Broker 1 truncates “b” and “c”, just 2 ms after “b” was acknowledged. Record “b” is lost. Record “c” is gone too, although its error alone did not tell the producer whether the record would survive.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'as one',
-        text: 'Broker 1 has copied “d” and is back in the ISR. It was never started anew: it kept its registration.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 copies “d” and rejoins the ISR. The process never restarted, so it did not have to register again.',
       },
     },
   ],

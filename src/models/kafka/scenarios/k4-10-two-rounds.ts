@@ -4,16 +4,26 @@ import { olderKafka } from '../scenario-config';
 const base = olderKafka('eligibleLeaderReplicas', { brokers: [1, 2], minIsr: 1 });
 
 /**
- * Rules TR-2 to TR-6, EL-6. Two brokers lead in turn and never copy from one another: the shortest history that takes
- * two rounds. eligible.leader.replicas.version is 0, as in the recording.
+ * Rules TR-2 to TR-6, EL-6. Two brokers take turns as leader without replicating from each other, which is the
+ * shortest history that needs two rounds of truncation. eligible.leader.replicas.version is 0, as in the recording.
  */
 export const scenario = defineScenario({
   id: 'two-rounds',
   number: 'K4.10',
   chapter: 'Leader failover',
-  title: 'Truncation in two rounds',
+  title: 'Log truncation in two rounds after unclean elections',
   summary:
-    'With unclean election on, two brokers lead in turn, and each has records that the other never saw. One answer is not enough to find where their logs part.',
+    'Two brokers take turns as leader, and each writes records that the other never sees. Finding where their logs diverge takes two fetches.',
+  level: 'advanced',
+  keywords: [
+    'unclean leader election',
+    'unclean.leader.election.enable',
+    'UncleanLeaderElectionsPerSec',
+    'data loss',
+    'log divergence',
+    'diverging epoch',
+    'KIP-279',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -30,13 +40,18 @@ export const scenario = defineScenario({
   opensAt: '2 leads',
   start: {
     label: 'start',
-    text: 'Two brokers, both in the ISR. unclean.leader.election.enable is on, min.insync.replicas is 1, and there are no eligible leader replicas: whoever is alive may lead.',
+    name: 'Unclean election is enabled',
+    text: 'Both brokers are in the ISR, and unclean.leader.election.enable is true. min.insync.replicas is 1, and eligible leader replicas are disabled. If no ISR member is available, any running replica can be elected.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 506 },
-      beat: { label: 'committed', text: '“a” is on both brokers.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on both brokers.',
+      },
     },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
     { command: { type: 'advanceClock', ms: 3 } },
@@ -44,7 +59,8 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'b on 1',
-        text: 'Broker 1 takes “b” in epoch 0 and dies before broker 2 fetches it.',
+        name: 'Broker 1 crashes with “b”',
+        text: 'Broker 1 appends “b” in epoch 0 and crashes before broker 2 can fetch it.',
       },
     },
     { command: { type: 'advanceClock', ms: 11_000 } },
@@ -53,7 +69,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: '2 leads',
-        text: 'Broker 2 leads in epoch 1, cleanly, and alone. “c” is at offset 1, below the high watermark 2: committed.',
+        name: 'Broker 2 commits “c”',
+        text: 'Broker 2 wins a clean election and commits “c” at offset 1 in epoch 1. It is the only ISR member, so no other broker has the record.',
       },
     },
     { command: { type: 'crash', node: 2 } },
@@ -62,17 +79,18 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 14_000 },
       beat: {
         label: '1 leads',
-        text: 'Broker 2 is dead, broker 1 is back and not in the ISR. The controller elects it all the same, in epoch 2. Its log has “b” where “c” was committed.',
+        name: 'First unclean election',
+        text: 'Broker 2 crashes, and the restarted broker 1 wins an unclean election in epoch 2. Broker 1 was not in the ISR. Its log has “b” at the offset where “c” was committed.',
       },
       question: {
-        ask: 'The ISR is {2}, and broker 2 is dead. Broker 1 is alive and lacks “c”. Who leads?',
+        ask: 'Broker 2, the only ISR member, is down. Broker 1 is restarting and does not have “c”. Which broker will become the leader?',
         corrects: 'M40',
         about: { of: 'leader' },
         choices: [
           { answer: 1 },
           {
             answer: 'none',
-            ifOnly: 'unclean.leader.election.enable were off, as it is by default',
+            ifOnly: 'unclean.leader.election.enable were false, which is the default',
           },
         ],
       },
@@ -80,7 +98,11 @@ export const scenario = defineScenario({
     { command: { type: 'produce', acks: '1', values: ['d'] } },
     {
       command: { type: 'advanceClock', ms: 10 },
-      beat: { label: 'd on 1', text: '“d” follows, at offset 2 in epoch 2, on broker 1 alone.' },
+      beat: {
+        label: 'd on 1',
+        name: 'Broker 1 appends “d”',
+        text: 'Broker 1 appends “d” at offset 2 in epoch 2. Broker 2 is still down, so it does not get a copy.',
+      },
     },
     { command: { type: 'crash', node: 1 } },
     { command: { type: 'start', node: 2 } },
@@ -88,7 +110,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 14_000 },
       beat: {
         label: '2 again',
-        text: 'They change places once more: broker 1 is dead, broker 2 is back and leads in epoch 3, with its own log.',
+        name: 'Second unclean election',
+        text: 'Broker 1 crashes, and the restarted broker 2 wins another unclean election in epoch 3. Its log still contains “a” and “c”.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['e'] } },
@@ -96,7 +119,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'e on 2',
-        text: 'Broker 2 holds “a” of epoch 0, “c” of 1, “e” of 3. On the disk of broker 1: “a” and “b” of epoch 0, “d” of 2.',
+        name: 'Broker 2 appends “e”',
+        text: 'Broker 2 appends “e”, and the two logs now have only “a” in common. Broker 2’s records are from epochs 0, 1 and 3. Broker 1’s are from epochs 0 and 2.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -104,22 +128,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_040 },
       beat: {
         label: 'first round',
-        text: 'Broker 1 fetches from offset 3 with epoch 2. Broker 2 never had epoch 2; its largest one below is 1, which ended at 2. The reply names both: epoch 1, end offset 2.',
+        name: 'Leader detects divergence',
+        text: 'Broker 1 restarts and fetches from offset 3, reporting epoch 2 for its last record. The leader has no records from epoch 2. It responds with the closest earlier epoch: epoch 1, which ended at offset 2.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'cut to 2',
-        text: 'Broker 1 never had epoch 1. It cuts what is of a later epoch, “d”, and keeps “b”, of which the reply says nothing yet.',
+        name: 'First round removes “d”',
+        text: 'Broker 1 truncates “d”, which is from a later epoch than the one in the response. Broker 1 has no records from epoch 1, so it cannot tell yet whether “b” matches the leader’s log.',
       },
       question: {
-        ask: 'Broker 1 has “a”, “b” of epoch 0 and “d” of epoch 2. It is told: epoch 1 ends at offset 2. What is left?',
+        ask: 'Broker 1 has “a” and “b” from epoch 0, and “d” from epoch 2. The leader says that epoch 1 ended at offset 2. Which records will broker 1 keep?',
         about: { of: 'values', broker: 1 },
         choices: [
           { answer: ['a', 'b'] },
-          { answer: ['a'], ifOnly: 'one answer told where two logs part' },
-          { answer: ['a', 'b', 'd'], ifOnly: 'an epoch it never had told it nothing' },
+          { answer: ['a'], ifOnly: 'a single response always identified where two logs diverge' },
+          {
+            answer: ['a', 'b', 'd'],
+            ifOnly: 'a follower ignored responses about epochs that it does not have',
+          },
         ],
       },
     },
@@ -127,14 +156,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'cut to 1',
-        text: 'Second round: a fetch from offset 2 with epoch 0. That ended at 1 on broker 2, so “b” goes too. Each round drops an epoch at least, so there is an end to it.',
+        name: 'Second round removes “b”',
+        text: 'Broker 1 fetches again, this time reporting epoch 0, and truncates “b” as well. On the leader, epoch 0 ended at offset 1. Each round removes at least one epoch, so the process always finishes.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'as one',
-        text: 'Broker 1 has copied “c” and “e” and is in the ISR. Version 1.1 answered with the offset 2 alone: broker 1 would have kept “b” for good, in the ISR, with a log of the same length.',
+        name: 'Broker 1 rejoins the ISR',
+        text: 'Broker 1 copies “c” and “e” and rejoins the ISR. In Kafka 1.1, the response contained only the offset. Broker 1 would have kept “b” permanently and rejoined the ISR with a divergent log.',
       },
     },
   ],
