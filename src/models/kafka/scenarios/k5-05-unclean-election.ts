@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Unclean election is enabled',
-    text: 'This topic is configured to favor availability over durability. It has min.insync.replicas=1 and unclean.leader.election.enable=true. Producers use acks=all.',
+    text: 'This topic puts availability ahead of durability. It has min.insync.replicas=1 and unclean.leader.election.enable=true. Producers use acks=all.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },

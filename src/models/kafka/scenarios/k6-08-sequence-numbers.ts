@@ -123,7 +123,7 @@ export const scenario = defineScenario({
         text: 'The leader recognizes the duplicate and returns the original offset, 1. Nothing is appended. Remembering five batches is enough, because an idempotent producer has at most five requests in flight.',
       },
       question: {
-        ask: 'Sequences 0 to 5 are in the log, and sequence 1 arrives again. What will the leader’s log end offset be afterward?',
+        ask: 'Sequences 0 to 5 are in the log, and sequence 1 arrives again. What will the leader’s log end offset be then?',
         corrects: 'M15',
         about: { of: 'logEndOffset', broker: 1 },
         choices: [{ answer: 6 }, { answer: 7, ifOnly: 'the batch carried no sequence number' }],

@@ -2,16 +2,26 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KIP-101. The story of generations/0.10.2.2/committed-lost-by-hw-truncation, recorded on a real cluster, with its
- * settings: waiting fetches of 15 s keep the followers’ high watermarks late.
+ * The bug fixed by KIP-101. Follows the recorded run
+ * generations/0.10.2.2/committed-lost-by-hw-truncation and uses its settings: fetches wait for 15
+ * s, which keeps the followers’ high watermarks behind the leader’s.
  */
 export const scenario = defineScenario({
   id: 'cut-to-high-watermark',
   number: 'K7.1',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'Cut to a late high watermark: a committed record is gone',
+  title: 'Truncating to the high watermark loses a committed record',
   summary:
-    'Two leaders fail in a row. All three replicas had the record, and the new leader cuts it off.',
+    'Before Kafka 0.11, followers truncated to their own high watermark. Two quick leader failures lose a record that all replicas had.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'log divergence',
+    'log truncation',
+    'leader epoch',
+    'replica.fetch.wait.max.ms',
+    'KIP-101',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -29,20 +39,26 @@ export const scenario = defineScenario({
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, which is that of 0.10 and older: a broker that begins to follow cuts its log to its own high watermark. Idle fetches wait for 15 s here.',
+    name: 'Truncation before Kafka 0.11',
+    text: 'Before Kafka 0.11, a follower truncated to its own high watermark after a leader change. This scenario simulates Kafka 4.4 without the fix. Idle fetch requests wait for up to 15 s here.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['m0'] } },
     { command: { type: 'advanceClock', ms: 20 } },
     {
       command: { type: 'produce', acks: 'all', values: ['m1'] },
-      beat: { label: 'send m1', text: '“m0” is committed. A producer sends “m1” with acks=all.' },
+      beat: {
+        label: 'send m1',
+        name: 'Producer sends “m1”',
+        text: 'A producer sends “m1” with acks=all. Record “m0” is already committed.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: '“m1” is on all three replicas and acknowledged. The leader’s high watermark is 2. Those of the followers are 1: they hear of it with the reply to their next fetch, which waits.',
+        name: '“m1” is committed',
+        text: 'Record “m1” is committed on all three replicas and acknowledged. The leader’s high watermark is 2. The followers’ high watermarks stay at 1 until their next fetch responses arrive.',
       },
     },
     { command: { type: 'advanceClock', ms: 980 } },
@@ -50,38 +66,46 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 1 },
       beat: {
         label: 'crash',
-        text: 'Leader 1 dies, and the waiting replies with it. Nobody else knows that “m1” is committed.',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes before it responds to the waiting fetches. Neither follower knows that “m1” is committed.',
       },
     },
     { command: { type: 'advanceClock', ms: 3_000 } },
     {
       command: { type: 'pause', node: 2 },
-      beat: { label: 'freeze', text: 'Broker 2, which is next to lead, freezes.' },
+      beat: {
+        label: 'freeze',
+        name: 'Broker 2 freezes',
+        text: 'Broker 2, which is next in line for leadership, freezes.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 5_530 },
       beat: {
         label: 'elected',
-        text: 'The controller fences broker 1 and makes broker 2 leader. It has not noticed yet that broker 2 stands still.',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2. It has not yet noticed that broker 2 is frozen.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'cut',
-        text: 'Broker 3 learns that it follows broker 2. It asks nobody and cuts its log to its own high watermark: “m1” is removed from a member of the ISR.',
+        name: 'Broker 3 truncates “m1”',
+        text: 'Broker 3 starts following broker 2 and truncates its log to its own high watermark. It does not check with the new leader first. An ISR member has now deleted the committed record “m1”.',
       },
       question: {
-        ask: 'Broker 3 has “m0” and “m1” and knows the high watermark 1. It begins to follow broker 2. Where does its log end then?',
+        ask: 'Broker 3 has “m0” and “m1”, but its own high watermark is 1. What will its log end offset be after it starts following broker 2?',
         corrects: 'M34',
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 1 },
           {
             answer: 2,
-            ifOnly: 'it asked the new leader where its last epoch ended, as since 0.11',
+            ifOnly:
+              'broker 3 asked the new leader where its last epoch ended, as followers have done since Kafka 0.11',
           },
-          { answer: 0, ifOnly: 'it knew no high watermark at all' },
+          { answer: 0, ifOnly: 'broker 3’s high watermark were still 0' },
         ],
       },
     },
@@ -89,28 +113,35 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_231 },
       beat: {
         label: 'lost',
-        text: 'The controller fences broker 2 also, and broker 3 leads: a clean election of an ISR member. “m1” was acknowledged with acks=all, and the leader lacks it.',
+        name: '“m1” is lost',
+        text: 'The controller fences broker 2 and elects broker 3, which no longer has “m1”. The election is clean, yet a record that was acknowledged with acks=all is lost.',
       },
     },
     { command: { type: 'advanceClock', ms: 3_000 } },
     { command: { type: 'produce', acks: '1', values: ['n1'] } },
     {
       command: { type: 'advanceClock', ms: 10 },
-      beat: { label: 'n1', text: 'Leader 3 gives offset 1 a second time: to “n1”.' },
+      beat: {
+        label: 'n1',
+        name: 'Offset 1 is reused',
+        text: 'Broker 3 appends a new record, “n1”, at offset 1, where “m1” used to be.',
+      },
     },
     { command: { type: 'resume', node: 2 } },
     {
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'cut again',
-        text: 'Broker 2 goes on, hears that it follows broker 3, and cuts “m1” too. It copies “n1”.',
+        name: 'Broker 2 truncates “m1”',
+        text: 'Broker 2 resumes as a follower and also truncates “m1”. It then replicates “n1” from broker 3.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 15_100 },
       beat: {
         label: 'committed 2',
-        text: 'Broker 2 is in the ISR again, and the high watermark passes offset 1. A consumer that read “m1” there finds “n1” now.',
+        name: '“n1” is committed',
+        text: 'Broker 2 rejoins the ISR, and “n1” is committed. A consumer that read “m1” at offset 1 would now find a different record there.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -118,14 +149,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4_000 },
       beat: {
         label: 'return',
-        text: 'Broker 1 comes back. Its disk remembers the high watermark 2, so it cuts nothing and fetches from 2: logs of the same length are taken for the same.',
+        name: 'Broker 1 keeps “m1”',
+        text: 'Broker 1 restarts and keeps “m1”, because its high watermark on disk is 2. It fetches from offset 2, and nothing checks whether its earlier records match the leader’s.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 15_100 },
       beat: {
         label: 'diverged',
-        text: 'All three are in the ISR, and broker 1 differs from the others for good. Version 0.11 (KIP-101) gave records leader epochs: a follower asks where its last epoch ended and cuts there.',
+        name: 'The logs stay diverged',
+        text: 'All three brokers are in the ISR, but broker 1’s log has permanently diverged. Kafka 0.11 (KIP-101) fixed this by storing leader epochs in the log. A follower now asks the leader where its last epoch ended and truncates there.',
       },
     },
   ],

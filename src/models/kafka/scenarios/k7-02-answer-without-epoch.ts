@@ -2,16 +2,27 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KIP-279. The story of generations/1.1.1/unknown-epoch, recorded on a real cluster. There the elections were unclean;
- * here the ELR keeps them clean, so that all harm is done by the answer.
+ * The bug fixed by KIP-279. Follows the recorded run generations/1.1.1/unknown-epoch. The elections
+ * in that run were unclean. Here the ELR keeps them clean, so the incomplete response is the only
+ * cause of the divergence.
  */
 export const scenario = defineScenario({
   id: 'answer-without-epoch',
   number: 'K7.2',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'An answer without its epoch: replicas differ for good',
+  title: 'Logs diverge when the leader’s response omits the epoch',
   summary:
-    'Two leaders in turn append what nobody else gets. The follower is told an offset only, cuts too little and keeps a foreign record.',
+    'Before Kafka 2.0, a leader returned an epoch’s end offset without naming the epoch. A follower truncates too little, and the logs diverge.',
+  level: 'advanced',
+  keywords: [
+    'log divergence',
+    'log truncation',
+    'data loss',
+    'fast leader failover',
+    'inconsistent reads',
+    'OffsetsForLeaderEpoch',
+    'KIP-279',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -28,7 +39,8 @@ export const scenario = defineScenario({
   opensAt: 'x0',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, which is that of 0.11 to 1.1: a leader that is asked where an epoch ended answers with an offset alone. It does not say which epoch it means.',
+    name: 'Truncation before Kafka 2.0',
+    text: 'Before Kafka 2.0, a leader reported where an epoch ended without saying which epoch it meant. The bug affected versions 0.11 to 1.1. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a0'] } },
@@ -36,12 +48,20 @@ export const scenario = defineScenario({
     { command: { type: 'produce', acks: 'all', values: ['a1'] } },
     {
       command: { type: 'advanceClock', ms: 1_000 },
-      beat: { label: 'equal', text: '“a0” and “a1” are committed on all three replicas.' },
+      beat: {
+        label: 'equal',
+        name: 'Two records are committed',
+        text: 'Records “a0” and “a1” are committed on all three replicas.',
+      },
     },
     { command: { type: 'crash', node: 1 } },
     {
       command: { type: 'advanceClock', ms: 11_000 },
-      beat: { label: 'epoch 1', text: 'Broker 1 is dead. Broker 2 leads in epoch 1.' },
+      beat: {
+        label: 'epoch 1',
+        name: 'Broker 2 is elected',
+        text: 'Broker 1 crashes, and broker 2 becomes the leader in epoch 1.',
+      },
     },
     { command: { type: 'pause', node: 3 } },
     { command: { type: 'advanceClock', ms: 11_000 } },
@@ -50,7 +70,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'x0',
-        text: 'Broker 3 froze and was fenced. Leader 2 is alone when it appends “x0”, of epoch 1, at offset 2.',
+        name: 'Only broker 2 has “x0”',
+        text: 'Broker 2 appends “x0” at offset 2 in epoch 1. No other broker gets the record, because broker 3 has frozen and been fenced.',
       },
     },
     { command: { type: 'pause', node: 2 } },
@@ -60,7 +81,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'epoch 3',
-        text: 'Now broker 2 freezes and broker 3 goes on. It is in the ELR, has every committed record and leads in epoch 3.',
+        name: 'Broker 3 is elected',
+        text: 'Broker 2 freezes, and broker 3 resumes and becomes the leader in epoch 3. The election is clean, because broker 3 is an eligible leader replica (ELR) with every committed record.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['y0'] } },
@@ -70,7 +92,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'y0 y1',
-        text: 'Leader 3 appends “y0” and “y1” at the offsets 2 and 3, in epoch 3. At offset 2 the two logs differ.',
+        name: 'The logs diverge',
+        text: 'Broker 3 appends “y0” and “y1” at offsets 2 and 3 in epoch 3. Brokers 2 and 3 now have different records at offset 2.',
       },
     },
     { command: { type: 'pause', node: 3 } },
@@ -82,7 +105,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'z0',
-        text: 'They change places once more. Broker 2 leads in epoch 5 and appends “z0” at offset 3.',
+        name: 'Broker 2 is elected again',
+        text: 'Broker 3 freezes, and broker 2 resumes and becomes the leader in epoch 5. The new leader appends “z0” at offset 3.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -90,25 +114,28 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 16 },
       beat: {
         label: 'asked',
-        text: 'Broker 3 goes on and fetches from offset 4: its last record is of epoch 3. Leader 2 never heard of epoch 3. Its last epoch before that is 1, which ended at 3, and it answers just “3”.',
+        name: 'The response omits the epoch',
+        text: 'Broker 3 resumes and fetches, and the leader tells it to truncate to offset 3. Broker 3’s last epoch is 3, which the leader never saw. The leader returns the end offset of epoch 1 instead, without naming that epoch.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2 },
       beat: {
         label: 'cut',
-        text: 'Broker 3 takes that for the end of its own epoch 3 and cuts to 3. “y0” stays, where the leader has “x0”.',
+        name: 'Too little is truncated',
+        text: 'Broker 3 truncates to offset 3, assuming that its own epoch 3 ended there. That removes “y1” but leaves “y0” at offset 2, where the leader has “x0”.',
       },
       question: {
-        ask: 'Broker 3 has a0, a1, y0, y1 and hears that the histories part at offset 3. Where does its log end then?',
+        ask: 'Broker 3 has “a0”, “a1”, “y0” and “y1”, and the leader’s response contains only offset 3. What will broker 3’s log end offset be?',
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 3 },
           {
             answer: 2,
-            ifOnly: 'it was told that epoch 1 is meant, of which it has no record: since 2.0',
+            ifOnly:
+              'the response also named the epoch, as it has since Kafka 2.0, so that broker 3 could truncate further',
           },
-          { answer: 4, ifOnly: 'the leader had found nothing to object to' },
+          { answer: 4, ifOnly: 'the leader had found no divergence' },
         ],
       },
     },
@@ -116,20 +143,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'committed',
-        text: 'Broker 3 copies “z0”, joins the ISR, and the high watermark moves to 4. Below it the replicas hold different records, and nothing will ever compare them again.',
+        name: 'Broker 3 joins the ISR',
+        text: 'Broker 3 replicates “z0” and joins the ISR, and the high watermark advances to 4. The two replicas now have different committed records at offset 2, and nothing will ever compare them again.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read', text: 'A consumer reads “x0” at offset 2.' },
+      beat: {
+        label: 'read',
+        name: 'Consumer reads “x0”',
+        text: 'A consumer reads “x0” at offset 2.',
+      },
     },
     { command: { type: 'crash', node: 2 } },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'epoch 6',
-        text: 'Broker 2 dies, and broker 3 is elected cleanly, without “x0”.',
+        name: '“x0” is lost',
+        text: 'Broker 2 crashes, and broker 3 wins a clean election without “x0”.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -137,7 +170,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read again',
-        text: 'The same consumer reads “y0” at the same offset. Version 2.0 (KIP-279) lets the answer name the epoch, and the follower goes back to an epoch that both have.',
+        name: 'Consumer reads “y0”',
+        text: 'The consumer now reads “y0” at offset 2, where it read “x0” before. Kafka 2.0 (KIP-279) added the epoch to the response, so a follower can truncate back to an epoch that both logs share.',
       },
     },
   ],

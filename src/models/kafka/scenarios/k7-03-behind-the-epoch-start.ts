@@ -2,16 +2,25 @@ import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
 /**
- * KAFKA-7128. Broker 3 hears of metadata before broker 2, so that it leads when broker 2 first fetches from it. The
- * link that holds back its replies keeps broker 2 empty.
+ * The bug fixed by KAFKA-7128. Broker 3 receives metadata before broker 2, so it is already the
+ * leader when broker 2 first fetches from it. Its responses are held back, which keeps broker 2’s
+ * log empty.
  */
 export const scenario = defineScenario({
   id: 'behind-the-epoch-start',
   number: 'K7.3',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'Measured with a late high watermark: an empty broker joins the ISR',
+  title: 'A stale high watermark lets an empty replica join the ISR',
   summary:
-    'A new leader knows less of the high watermark than the old one did. An empty broker reaches it at once, joins, and is elected.',
+    'Before Kafka 2.0.1, reaching a new leader’s stale high watermark was enough to join the ISR. An empty replica joins and is elected.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'ISR expansion',
+    'leader failover',
+    'leader epoch start offset',
+    'KAFKA-7128',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -26,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'committed',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, which is that of 2.0.0 and older: who has reached the leader’s high watermark may join the ISR. Nothing is said of the start of the leader’s epoch.',
+    name: 'ISR expansion before 2.0.1',
+    text: 'Before Kafka 2.0.1, reaching the leader’s high watermark was enough to join the ISR. A follower did not also have to reach the start of the leader epoch. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'pause', node: 2 } },
@@ -34,7 +44,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'fenced',
-        text: 'Broker 2 freezes with an empty log, and the controller takes it out of the ISR: {1, 3}.',
+        name: 'Broker 2 freezes',
+        text: 'Broker 2 freezes with an empty log, and the ISR shrinks to {1, 3}.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -42,12 +53,17 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: 'Brokers 1 and 3 have “a”. The high watermark of leader 1 is 1 and the producer has its answer. Broker 3 has not heard of that: its own high watermark is 0.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on brokers 1 and 3 and acknowledged. The leader’s high watermark is 1, but broker 3’s own high watermark is still 0.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'Leader 1 dies before it tells broker 3.' },
+      beat: {
+        label: 'crash',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes before it can send the new high watermark to broker 3.',
+      },
     },
     { command: { type: 'resume', node: 2 } },
     { command: { type: 'setLink', from: 3, to: 2, state: 'held' } },
@@ -55,31 +71,35 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_650 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 goes on and is unfenced. Broker 3, alone in the ISR, leads in epoch 1. All is well yet: it has “a”.',
+        name: 'Broker 3 is elected',
+        text: 'The controller elects broker 3, the only remaining ISR member, in epoch 1. Broker 3 has “a”, so nothing is lost yet. Meanwhile, broker 2 has resumed and been unfenced.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 35 },
       beat: {
         label: 'leads',
-        text: 'Broker 3 learns that it leads. Its epoch starts at offset 1, behind “a”. Its high watermark is 0 still, as it was when it followed.',
+        name: 'The high watermark is stale',
+        text: 'Broker 3 takes over as the leader with a stale high watermark of 0. Its epoch starts at offset 1, just after “a”.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 15 },
       beat: {
         label: 'admitted',
-        text: 'Broker 2 fetches from offset 0. That is the high watermark, and so the leader asks for it, and the controller agrees: ISR {2, 3}. The reply with “a” is held back on its way to broker 2.',
+        name: 'Empty broker 2 joins the ISR',
+        text: 'Broker 2 joins the ISR with an empty log. Its fetch offset, 0, matches the leader’s stale high watermark. The fetch response that carries “a” is delayed in the network.',
       },
       question: {
-        ask: 'Leader 3 has the high watermark 0, its epoch starts at 1, and empty broker 2 fetches from 0. What is the ISR then?',
+        ask: 'The new leader’s high watermark is 0, and its epoch starts at offset 1. What will the ISR be after the empty broker 2 fetches from offset 0?',
         corrects: 'M22',
         about: { of: 'isr' },
         choices: [
           { answer: [2, 3] },
           {
             answer: [3],
-            ifOnly: 'a joining broker had to reach the start of the epoch also, as since 2.0.1',
+            ifOnly:
+              'a follower also had to reach the start of the leader epoch, as required since Kafka 2.0.1',
           },
         ],
       },
@@ -87,13 +107,18 @@ export const scenario = defineScenario({
     { command: { type: 'advanceClock', ms: 1_000 } },
     {
       command: { type: 'crash', node: 3 },
-      beat: { label: 'crash 3', text: 'Broker 3 dies. Broker 2 is in the ISR, alive and empty.' },
+      beat: {
+        label: 'crash 3',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes while broker 2’s log is still empty. Broker 2 is the only ISR member that is still running.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'lost',
-        text: 'It is elected, cleanly, and “a” is lost. Since KAFKA-7128 (2.0.1, 2.1) who joins must also have reached the start of the leader’s epoch: whatever may be committed stands below it.',
+        name: '“a” is lost',
+        text: 'Broker 2 wins a clean election, and “a” is lost. Since Kafka 2.0.1 (KAFKA-7128), a follower must also reach the start of the leader epoch to join. That covers every record that an earlier leader could have committed.',
       },
     },
   ],

@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-320: who follows through epoch 1 counts for the leader of epoch 3. */
+/**
+ * The bug fixed by KIP-320. The leader of epoch 3 counts a fetch from a follower that is still in
+ * epoch 1.
+ */
 export const scenario = defineScenario({
   id: 'fetch-without-epoch',
   number: 'K7.4',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'Fetches of a term long past are counted',
+  title: 'A fetch with a stale leader epoch commits a record',
   summary:
-    'A follower has missed two elections and fetches as ever. The leader counts it and commits a record, which the follower then cuts.',
+    'Before Kafka 2.1, fetches carried no leader epoch. A follower that missed two elections helps commit a record and then truncates it.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'zombie follower',
+    'fencing',
+    'log truncation',
+    'FENCED_LEADER_EPOCH',
+    'FencedLeaderEpochException',
+    'KIP-320',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,7 +37,8 @@ export const scenario = defineScenario({
   opensAt: 'copied',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, which is that of 2.0 and older: a fetch does not say in which leader epoch it is meant, and nobody checks.',
+    name: 'Fetching before Kafka 2.1',
+    text: 'Before Kafka 2.1, fetch requests did not carry a leader epoch. A leader could not tell that a follower had missed an election. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'pause', node: 1 } },
@@ -34,14 +48,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'epoch 1',
-        text: 'Broker 1 froze, so that broker 2 leads in epoch 1. Broker 1 is back in the ISR.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 2 becomes the leader in epoch 1 while broker 1 is frozen. Broker 1 then resumes and rejoins the ISR.',
       },
     },
     {
       command: { type: 'setLink', from: 'controller', to: 3, state: 'held' },
       beat: {
         label: 'deaf',
-        text: 'From now on broker 3 hears nothing from the controller. Its own heartbeats get through, so it is not fenced.',
+        name: 'Broker 3 gets no updates',
+        text: 'Broker 3 stops receiving updates from the controller. Its own heartbeats get through, so it is not fenced.',
       },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'cut' } },
@@ -50,7 +66,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'copied',
-        text: 'The link from broker 2 to broker 1 is cut. “a” is on brokers 2 and 3, and the high watermark waits for broker 1.',
+        name: 'Broker 1 misses “a”',
+        text: 'Record “a” reaches brokers 2 and 3, but not broker 1. The link from the leader to broker 1 has failed, so the high watermark cannot advance.',
       },
     },
     { command: { type: 'electLeader', election: 'preferred' } },
@@ -58,7 +75,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'epoch 2',
-        text: 'An operator asks for the preferred leader: broker 1 leads in epoch 2, without “a”. Broker 2 cannot reach it, and broker 3 knows nothing of it: both keep “a”.',
+        name: 'Broker 1 is elected',
+        text: 'A preferred leader election makes broker 1 the leader in epoch 2, without “a”. Broker 2 cannot reach the new leader, and broker 3 is unaware of the election, so both keep the record.',
       },
     },
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'cut' } },
@@ -67,23 +85,26 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_010 },
       beat: {
         label: 'epoch 3',
-        text: 'Broker 1 loses the controller and is fenced, unawares. Broker 2 leads in epoch 3. Broker 3 is two epochs behind, but asks the right broker by chance.',
+        name: 'Broker 2 is elected again',
+        text: 'Broker 1 loses contact with the controller, and broker 2 is elected in epoch 3. Broker 1 does not know that it is fenced. Broker 3 is two epochs behind but happens to be fetching from the right broker.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 1_000 },
       beat: {
         label: 'counted',
-        text: 'Leader 2 takes the fetch, meant in epoch 1, for one of its own term. The high watermark moves to 1: “a” is committed.',
+        name: 'A stale fetch commits “a”',
+        text: 'The leader accepts broker 3’s stale fetch and commits “a”. It cannot tell that broker 3 is still in epoch 1, so it advances the high watermark to 1.',
       },
       question: {
-        ask: 'Leader 2 of epoch 3 has “a” and the ISR {2, 3}. Broker 3 fetches from offset 1, as in epoch 1. What is the high watermark then?',
+        ask: 'Broker 2 is the leader in epoch 3, and the ISR is {2, 3}. What will the high watermark be after broker 3, still in epoch 1, fetches from offset 1?',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
           {
             answer: 0,
-            ifOnly: 'a fetch carried its leader epoch, and one of an older epoch were refused: 2.1',
+            ifOnly:
+              'the leader rejected fetches with an older leader epoch, as it has since Kafka 2.1',
           },
         ],
       },
@@ -93,6 +114,7 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
+        name: 'Consumer reads “a”',
         text: 'A consumer reads “a”.',
       },
     },
@@ -101,7 +123,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'cut',
-        text: 'Only now broker 3 hears of epoch 2. It turns to broker 1, which still believes that it leads and has no “a”. Broker 3 cuts the committed record.',
+        name: 'Broker 3 truncates “a”',
+        text: 'Broker 3 finally receives the update for epoch 2 and truncates the committed record. It now follows broker 1, which still acts as the leader and does not have “a”.',
       },
     },
     { command: { type: 'crash', node: 2 } },
@@ -109,7 +132,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'lost',
-        text: 'Leader 2 dies, and broker 3 is elected cleanly: “a” was read and is lost. Since 2.1 (KIP-320) a fetch of an older epoch is refused with FENCED_LEADER_EPOCH and commits nothing.',
+        name: '“a” is lost',
+        text: 'Broker 2 crashes, and broker 3 wins a clean election without “a”. The record is lost, although a consumer read it. Since Kafka 2.1 (KIP-320), a fetch with an older leader epoch is rejected with FENCED_LEADER_EPOCH and cannot commit anything.',
       },
     },
   ],

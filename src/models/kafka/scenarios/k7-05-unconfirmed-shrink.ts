@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-497. Broker 3 stands before broker 2 in the assignment, so that it is the next to lead. */
+/**
+ * Shows why KIP-497 needs the maximal ISR. Broker 3 comes before broker 2 in the assignment, so it
+ * is the next leader.
+ */
 export const scenario = defineScenario({
   id: 'unconfirmed-shrink',
   number: 'K7.5',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'A shrink counts before it is confirmed: the removed broker is elected',
+  title: 'Why a leader must wait for an ISR shrink to be confirmed',
   summary:
-    'A leader takes a lagging follower out of its own ISR and acknowledges without it. The controller never hears of that and makes the follower leader.',
+    'A hypothetical leader applies an ISR shrink before it is confirmed. The request is lost, and the controller elects the lagging follower.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'maximal ISR',
+    'AlterPartition',
+    'AlterIsr',
+    'network partition',
+    'replica.lag.time.max.ms',
+    'KIP-497',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -23,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'send b',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: a leader that asks for a smaller ISR counts with it at once. No release did that: before 2.7 it wrote to ZooKeeper and waited. The assignment is 1, 3, 2.',
+    name: 'A hypothetical rule',
+    text: 'In this hypothetical Kafka 4.4, a leader applies an ISR shrink without waiting for confirmation. No release did this. Before Kafka 2.7, leaders wrote the change to ZooKeeper and waited for the result. The replica assignment is 1, 3, 2.',
   },
   steps: [
     { command: { type: 'setLink', from: 1, to: 3, state: 'held' } },
@@ -32,7 +46,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'lags',
-        text: 'Whatever leader 1 sends to broker 3 is held back. Broker 2 has “a”, broker 3 has not, and the high watermark waits for it.',
+        name: 'Broker 3 falls behind',
+        text: 'The leader’s responses to broker 3 are delayed, so only broker 2 replicates “a”. The high watermark cannot advance while broker 3 is in the ISR.',
       },
     },
     { command: { type: 'advanceClock', ms: 30_000 } },
@@ -40,7 +55,8 @@ export const scenario = defineScenario({
       command: { type: 'setLink', from: 1, to: 'controller', state: 'cut' },
       beat: {
         label: 'cut off',
-        text: 'Half a minute later leader 1 loses the controller also. It still serves its producers and broker 2.',
+        name: 'Controller link fails',
+        text: 'After 30 s, the leader’s link to the controller also fails. The leader keeps serving producers and broker 2.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -48,24 +64,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'send b',
-        text: 'A producer sends “b” with acks=all. Brokers 1 and 2 have it. The producer waits, because of broker 3.',
+        name: '“b” waits for broker 3',
+        text: 'A producer sends “b” with acks=all and has to wait for broker 3. Brokers 1 and 2 already have the record.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 3_135 },
       beat: {
         label: 'shrink',
-        text: 'Broker 3 is over replica.lag.time.max.ms. Leader 1 asks the controller for the ISR {1, 2}, counts with it from that moment on, and “b” is committed. The request itself is lost.',
+        name: 'The leader shrinks too early',
+        text: 'The leader drops broker 3 from its own ISR and commits “b” without confirmation. Broker 3 has exceeded replica.lag.time.max.ms, but the AlterPartition request to remove it never reaches the controller.',
       },
       question: {
-        ask: 'Leader 1 asks for the ISR {1, 2}, and gets no answer. Both have two records. What is its high watermark?',
+        ask: 'The leader proposes the ISR {1, 2} but gets no response. Brokers 1 and 2 each have two records. What will the high watermark be?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 2 },
           {
             answer: 0,
-            ifOnly: 'it counted with the larger ISR until the smaller one is confirmed: KIP-497',
+            ifOnly:
+              'the leader kept using the larger ISR until the shrink was confirmed, as KIP-497 requires',
           },
         ],
       },
@@ -74,21 +93,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'answer',
-        text: 'The producer is told that “b” is safe. For the controller, broker 3 is as good a replica as any.',
+        name: '“b” is acknowledged',
+        text: 'The producer receives an acknowledgement for “b”. The controller still lists broker 3 as in sync and eligible for election.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 6_740 },
       beat: {
         label: 'elected',
-        text: 'Leader 1 is silent for the controller and is fenced. Broker 3 is in the registered ISR and next in the assignment: it leads, with an empty log. “b” is lost.',
+        name: 'Empty broker 3 is elected',
+        text: 'The controller fences broker 1 and elects broker 3, whose log is empty. Broker 3 is still in the controller’s ISR and is next in assignment order. The acknowledged record “b” is lost.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_400 },
       beat: {
         label: 'cut',
-        text: 'Broker 2 cuts “a” and “b” to be like its leader. That is why a leader that asks (KIP-497) counts with the larger of both sets, the maximal ISR, until the controller has answered.',
+        name: 'Broker 2 truncates its log',
+        text: 'Broker 2 truncates “a” and “b” to match the new leader. To prevent this, a real leader uses the maximal ISR (KIP-497). It waits for every member of both the old and the proposed ISR until the controller responds.',
       },
     },
   ],

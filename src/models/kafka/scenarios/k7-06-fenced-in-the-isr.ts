@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-841. A slow start (unfenceMs) makes the time visible in which a broker is registered and still fenced. */
+/**
+ * The bug fixed by KIP-841. A slow startup (unfenceMs) lengthens the period in which broker 3 is
+ * registered but still fenced.
+ */
 export const scenario = defineScenario({
   id: 'fenced-in-the-isr',
   number: 'K7.6',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'A fenced broker joins the ISR: a member that cannot lead',
+  title: 'A fenced broker joins the ISR but cannot be elected',
   summary:
-    'A broker that comes back is let into the ISR while it is fenced. When the leader dies, nobody may lead.',
+    'Before Kafka 3.3, a restarting broker could join the ISR while still fenced. When the leader crashes, the partition goes offline.',
+  level: 'advanced',
+  keywords: [
+    'offline partition',
+    'no leader',
+    'slow startup',
+    'ISR expansion',
+    'KRaft',
+    'OfflinePartitionsCount',
+    'KIP-841',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -22,7 +35,8 @@ export const scenario = defineScenario({
   opensAt: 'registered',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: whoever has caught up may join the ISR, as before 3.3, also a broker that is fenced or shutting down.',
+    name: 'ISR expansion before 3.3',
+    text: 'Before Kafka 3.3, a fenced broker could join the ISR once it had caught up. So could a broker that was shutting down. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -30,31 +44,38 @@ export const scenario = defineScenario({
     { command: { type: 'crash', node: 3 } },
     {
       command: { type: 'advanceClock', ms: 11_000 },
-      beat: { label: 'crash', text: 'Broker 3 died. It is fenced, and the ISR is {1, 2}.' },
+      beat: {
+        label: 'crash',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes and is fenced, and the ISR shrinks to {1, 2}.',
+      },
     },
     { command: { type: 'start', node: 3, unfenceMs: 20_000 } },
     {
       command: { type: 'advanceClock', ms: 3_010 },
       beat: {
         label: 'registered',
-        text: 'Broker 3 is started again and registered. It has much to load, 20 s here, and stays fenced until it says that it is ready.',
+        name: 'Broker 3 starts slowly',
+        text: 'Broker 3 restarts and registers, but it stays fenced until it reports that it is ready. Its startup takes 20 s here.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 70 },
       beat: {
         label: 'admitted',
-        text: 'It fetches meanwhile and has everything. Leader 1 asks for the ISR {1, 2, 3}, and the controller agrees, although it holds broker 3 fenced itself.',
+        name: 'Fenced broker joins the ISR',
+        text: 'Broker 3 joins the ISR while it is still fenced. Its fetch shows that it is caught up, so the leader proposes the ISR {1, 2, 3}. The controller accepts without checking for fenced brokers.',
       },
       question: {
-        ask: 'Broker 3 is registered, has every record and is fenced. It fetches from leader 1. What is the ISR then?',
+        ask: 'Broker 3 has every record but is still fenced. What will the ISR be after it fetches from the leader?',
         corrects: 'M25',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
           {
             answer: [1, 2],
-            ifOnly: 'leader and controller turned fenced brokers away, as since 3.3',
+            ifOnly:
+              'the leader and the controller kept fenced brokers out of the ISR, as they have since Kafka 3.3',
           },
         ],
       },
@@ -64,7 +85,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 8_000 },
       beat: {
         label: 'two of three',
-        text: 'Broker 2 dies and leaves the ISR. {1, 3} is as many as min.insync.replicas asks for, but one of the two cannot lead.',
+        name: 'Broker 2 crashes',
+        text: 'Broker 2 crashes, and the ISR shrinks to {1, 3}. That still satisfies min.insync.replicas, but broker 3 could not take over if the leader failed.',
       },
     },
     { command: { type: 'crash', node: 1 } },
@@ -72,14 +94,15 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10_000 },
       beat: {
         label: 'nobody',
-        text: 'Leader 1 dies too. Broker 3 runs, is in the ISR, has every record and is fenced: nobody may lead, and the partition stands still.',
+        name: 'The partition goes offline',
+        text: 'Broker 1 also crashes, and the partition goes offline. Broker 3 is running, is in the ISR and has every record, but a fenced broker cannot be elected.',
       },
       question: {
-        ask: 'Leader 1 is fenced. In the ISR is broker 3 also: it runs, has everything and is still fenced. Who leads?',
+        ask: 'Broker 3 is in the ISR and has every record, but it is still fenced. Who will be the leader after broker 1’s session expires?',
         about: { of: 'leader' },
         choices: [
           { answer: 'none' },
-          { answer: 3, ifOnly: 'to be in the ISR were enough to be elected' },
+          { answer: 3, ifOnly: 'being in the ISR were enough to be elected' },
         ],
       },
     },
@@ -87,7 +110,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_000 },
       beat: {
         label: 'unfenced',
-        text: 'At last broker 3 is ready, is unfenced and leads. Since 3.3 (KIP-841) a fenced or stopping broker is not let into the ISR, so that every member of it could lead.',
+        name: 'Broker 3 is elected',
+        text: 'Broker 3 finishes starting up, is unfenced and becomes the leader. Since Kafka 3.3 (KIP-841), a broker cannot join the ISR while it is fenced or shutting down, so every ISR member can be elected.',
       },
     },
   ],

@@ -1,14 +1,28 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-903. A fetch of broker 2 outlives the start that sent it. */
+/**
+ * The bug fixed by KIP-903. A fetch that broker 2 sent before it crashed arrives after it has
+ * restarted.
+ */
 export const scenario = defineScenario({
   id: 'fetch-of-an-earlier-start',
   number: 'K7.7',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'A fetch of an earlier start: an empty disk joins the ISR',
+  title: 'A stale broker epoch lets an empty replica join the ISR',
   summary:
-    'A broker loses its disk and starts anew. One of its old fetches arrives late, the leader takes it for news, and the empty broker is let into the ISR.',
+    'Before Kafka 3.5, a delayed fetch sent before a crash could add a restarted broker to the ISR, even though its log was now empty.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'ABA problem',
+    'delayed fetch',
+    'broker restart',
+    'AlterPartition',
+    'INELIGIBLE_REPLICA',
+    'IneligibleReplicaException',
+    'KIP-903',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -24,7 +38,8 @@ export const scenario = defineScenario({
   opensAt: 'crash',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: nobody compares broker epochs when the ISR changes, as before 3.5. A broker epoch tells one start of a broker from the next.',
+    name: 'ISR expansion before 3.5',
+    text: 'Before Kafka 3.5, ISR changes did not check the followers’ broker epochs. A broker gets a new broker epoch every time it restarts. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -33,21 +48,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'held',
-        text: 'Brokers 2 and 3 have “a” and fetch from offset 1, to say so. The fetch of broker 2 is held back on its way.',
+        name: 'Broker 2’s fetch is delayed',
+        text: 'Both followers replicate “a”, but broker 2’s next fetch is delayed in the network. That fetch starts at offset 1, which tells the leader that broker 2 has the record.',
       },
     },
     {
       command: { type: 'crash', node: 2, keep: 0 },
       beat: {
         label: 'crash',
-        text: 'Broker 2 crashes and loses what was not on disk yet: its whole log. Its old fetch is still on the way.',
+        name: 'Broker 2 loses its log',
+        text: 'Broker 2 crashes and loses its entire log, which had not been flushed to disk. Its delayed fetch is still in flight.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'committed',
-        text: 'The controller fences broker 2. Brokers 1 and 3 are the ISR, “a” is committed and acknowledged.',
+        name: '“a” is committed',
+        text: 'The controller fences broker 2, and “a” is committed on brokers 1 and 3. The ISR is now {1, 3}, and the producer gets its acknowledgement.',
       },
     },
     { command: { type: 'start', node: 2 } },
@@ -55,7 +73,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'started',
-        text: 'Broker 2 starts with an empty log, gets a new broker epoch and is unfenced. Its link to the leader is as bad as before.',
+        name: 'Broker 2 restarts empty',
+        text: 'Broker 2 restarts with an empty log and a new broker epoch. The controller unfences it, but its requests to the leader are still delayed.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -64,36 +83,43 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'admitted',
-        text: 'The old fetch arrives: from offset 1, so broker 2 has “a”. Leader 1 asks to let it in, and the controller agrees. The new fetch, from offset 0, comes too late to matter.',
+        name: 'Empty broker 2 joins the ISR',
+        text: 'The old fetch finally arrives, and the empty broker 2 is added to the ISR. The leader takes fetch offset 1 as proof that broker 2 has “a”. The newer fetch, from offset 0, arrives too late to stop the change.',
       },
       question: {
-        ask: 'A fetch from offset 1 arrives that broker 2 sent before it lost its disk. What is the ISR then?',
+        ask: 'Broker 2 sent a fetch from offset 1 before it lost its log. What will the ISR be after that fetch reaches the leader?',
         about: { of: 'isr' },
         choices: [
           { answer: [1, 2, 3] },
           {
             answer: [1, 3],
-            ifOnly: 'its broker epoch were compared with that of the start which is running',
+            ifOnly: 'the broker epoch in the fetch were checked against broker 2’s current one',
           },
         ],
       },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash 1', text: 'Leader 1 dies before broker 2 gets anything from it.' },
+      beat: {
+        label: 'crash 1',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes before broker 2 receives any records.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 8_270 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 is in the ISR and next in the assignment. It leads with an empty log, and “a” is lost.',
+        name: '“a” is lost',
+        text: 'Broker 2 is elected with an empty log, and “a” is lost. The controller picks broker 2 because it is in the ISR and next in assignment order.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 100 },
       beat: {
         label: 'cut',
-        text: 'Broker 3 cuts the last copy that runs. Since 3.5 (KIP-903) fetches and ISR proposals carry the broker epoch, and the controller refuses a stale one with INELIGIBLE_REPLICA.',
+        name: 'Broker 3 truncates “a”',
+        text: 'Broker 3 truncates “a”, the last copy on a running broker. Since Kafka 3.5 (KIP-903), fetch and AlterPartition requests carry the follower’s broker epoch. The controller rejects a stale one with INELIGIBLE_REPLICA.',
       },
     },
   ],

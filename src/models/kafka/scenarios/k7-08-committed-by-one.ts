@@ -1,14 +1,25 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-15583, a part of KIP-966. */
+/** The rule changed by KAFKA-15583, which is part of KIP-966. */
 export const scenario = defineScenario({
   id: 'committed-by-one',
   number: 'K7.8',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'Committed by one: consumers read what the next leader lacks',
+  title: 'The high watermark advances below min.insync.replicas',
   summary:
-    'The ISR has one member, and min.insync.replicas is 2. The high watermark moves all the same, and a consumer reads a record that has one copy.',
+    'Before Kafka 3.7, a leader could commit acks=1 records below min.insync.replicas. A consumer reads a record that is later lost.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'inconsistent reads',
+    'strict min ISR',
+    'acks=1',
+    'ELR',
+    'UnderMinIsrPartitionCount',
+    'KAFKA-15583',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -25,7 +36,8 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. There are two brokers, and the minimum is 2.',
+    name: 'Committing before Kafka 3.7',
+    text: 'Before Kafka 3.7, the high watermark could advance while the ISR was below min.insync.replicas. This scenario simulates Kafka 4.4 without the fix. There are two brokers, and min.insync.replicas is 2.',
   },
   steps: [
     { command: { type: 'pause', node: 2 } },
@@ -33,7 +45,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Broker 2 freezes and is fenced. The ISR is {1}. The controller notes in the ELR that broker 2 has all committed records and may be elected.',
+        name: 'Broker 2 moves to the ELR',
+        text: 'Broker 2 freezes and is fenced, and the ISR shrinks to {1}. The controller makes broker 2 an eligible leader replica (ELR), assuming that nothing more can be committed without it.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -41,29 +54,39 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: 'A producer sends “a” with acks=1. All of the ISR have it, which is broker 1, so the high watermark moves to 1. What the ELR says of broker 2 is not true any more.',
+        name: 'The leader commits alone',
+        text: 'The leader commits “a”, an acks=1 write, on its own. The high watermark advances to 1. Broker 2 is still in the ELR, but it no longer has every committed record.',
       },
       question: {
-        ask: 'The ISR is {1}, min.insync.replicas is 2, and leader 1 appends “a” at offset 0. What is the high watermark?',
+        ask: 'The ISR is {1}, and min.insync.replicas is 2. What will the high watermark be after the leader appends “a” at offset 0?',
         corrects: 'M05',
         about: { of: 'highWatermark' },
         choices: [
           { answer: 1 },
-          { answer: 0, ifOnly: 'it stood while the ISR is below the minimum, as since 3.7' },
+          {
+            answer: 0,
+            ifOnly:
+              'the high watermark stopped advancing below min.insync.replicas, as it has since Kafka 3.7',
+          },
         ],
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
-      beat: { label: 'read a', text: 'A consumer reads “a” at offset 0.' },
+      beat: {
+        label: 'read a',
+        name: 'Consumer reads “a”',
+        text: 'A consumer reads “a” at offset 0.',
+      },
     },
     { command: { type: 'crash', node: 1 } },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Broker 1 dies. Nobody leads. Broker 2 is in the ELR: it may be elected when it comes back.',
+        name: 'The partition goes offline',
+        text: 'Broker 1 crashes, and the partition goes offline. Broker 2 is in the ELR, so it can be elected when it comes back.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -71,21 +94,27 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'elected',
-        text: 'Broker 2 goes on, is unfenced and leads, cleanly and without “a”.',
+        name: '“a” is lost',
+        text: 'Broker 2 resumes and wins a clean election without “a”.',
       },
     },
     { command: { type: 'advanceClock', ms: 2_000 } },
     { command: { type: 'produce', acks: '1', values: ['b'] } },
     {
       command: { type: 'advanceClock', ms: 10 },
-      beat: { label: 'b', text: 'It appends “b” at offset 0 and commits it, alone again.' },
+      beat: {
+        label: 'b',
+        name: 'Offset 0 is reused',
+        text: 'Broker 2 appends “b” at offset 0 and commits it on its own.',
+      },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read b',
-        text: 'The consumer reads “b” where it had read “a”. Since 3.7 (KAFKA-15583) the high watermark is frozen below min.insync.replicas: “a” could not have been read, and the ELR of KIP-966 can rely on it.',
+        name: 'Consumer reads “b”',
+        text: 'The consumer now reads “b” at offset 0, where it read “a” before. Since Kafka 3.7 (KAFKA-15583), the high watermark does not advance below min.insync.replicas, so “a” would never have been visible. The ELR (KIP-966) depends on that guarantee.',
       },
     },
   ],

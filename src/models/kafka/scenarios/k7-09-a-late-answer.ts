@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-18991 and KAFKA-18723. Links that hold back what is sent let an answer of epoch 2 arrive in epoch 3. */
+/**
+ * The bugs fixed by KAFKA-18991 and KAFKA-18723. A held link makes a fetch response from epoch 2
+ * arrive in epoch 3.
+ */
 export const scenario = defineScenario({
   id: 'a-late-answer',
   number: 'K7.9',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'An answer of the last epoch: a follower cuts a committed record',
+  title: 'A stale fetch response truncates a committed record',
   summary:
-    'A leader tells a follower to cut its log and dies. The answer arrives an epoch later, when the record is committed, and the follower obeys.',
+    'A fetch response from a former leader arrives one epoch late. Before Kafka 3.9.1 and 4.0.1, the follower would still truncate its log.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'log truncation',
+    'delayed response',
+    'diverging epoch',
+    'race condition',
+    'KAFKA-18991',
+    'KAFKA-18723',
+  ],
   modelId: 'kafka',
   sources: [
     { of: 'proposal', id: 'KAFKA-18991' },
@@ -18,7 +31,8 @@ export const scenario = defineScenario({
   opensAt: 'on its way',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: a follower takes whatever answer to a fetch arrives, also one of an epoch that is over, as before 3.9.1.',
+    name: 'Before 3.9.1 and 4.0.1',
+    text: 'Before Kafka 3.9.1 and 4.0.1, a follower could apply a fetch response from an older epoch. This scenario simulates Kafka 4.4 without the fix.',
   },
   steps: [
     { command: { type: 'pause', node: 1 } },
@@ -28,7 +42,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'epoch 1',
-        text: 'Broker 1 froze, so that broker 2 leads in epoch 1. Broker 1 is back, in the ISR, and is still the preferred leader.',
+        name: 'Broker 2 is elected',
+        text: 'Broker 2 becomes the leader in epoch 1 while broker 1 is frozen. Broker 1 then resumes and rejoins the ISR. It is still the preferred leader.',
       },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'held' } },
@@ -39,25 +54,32 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'epoch 2',
-        text: 'Leader 2 appends “a”, and broker 3 copies it. Broker 1 does not get it: that link is held. At the same time an operator asks for the preferred leader, and the controller gives epoch 2 to broker 1.',
+        name: 'Broker 1 is elected',
+        text: 'A preferred leader election makes broker 1 the leader in epoch 2. At the same time, broker 2 appends “a” and broker 3 replicates it. A network delay keeps the record from reaching broker 1.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 17 },
       beat: {
         label: 'on its way',
-        text: 'Broker 3 fetches from leader 1, from offset 1. Leader 1 has no “a” and answers that epoch 1 ended at 0: cut there. The answer is right, and it is held back on its way.',
+        name: 'A fetch response is delayed',
+        text: 'Broker 1 tells broker 3 to truncate to offset 0, but the response is delayed. The response is correct for epoch 2, because the leader does not have “a”.',
       },
     },
     {
       command: { type: 'crash', node: 1 },
-      beat: { label: 'crash', text: 'Leader 1 dies. What it sent is still on its way.' },
+      beat: {
+        label: 'crash',
+        name: 'The leader crashes',
+        text: 'Broker 1 crashes while its response is still in flight.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'epoch 3',
-        text: 'Broker 2 leads once more, in epoch 3. It and broker 3 have “a”, and the high watermark moves to 1: “a” is committed.',
+        name: '“a” is committed',
+        text: 'Broker 2 becomes the leader again in epoch 3 and commits “a”. Both ISR members have the record, so the high watermark advances to 1.',
       },
     },
     { command: { type: 'setLink', from: 1, to: 3, state: 'open' } },
@@ -65,14 +87,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'cut',
-        text: 'Now the old answer arrives. Broker 3 follows broker 2 and takes it for an answer of broker 2: it cuts “a”, which is committed.',
+        name: 'Broker 3 truncates “a”',
+        text: 'The stale response arrives, and broker 3 truncates the committed record “a”. Broker 3 treats the response as if it came from broker 2, its current leader.',
       },
       question: {
-        ask: 'In epoch 3 “a” is committed by brokers 2 and 3. An answer of epoch 2 reaches broker 3: cut at 0. Where does its log end then?',
+        ask: 'Record “a” is committed in epoch 3. Now a response from epoch 2 tells broker 3 to truncate to offset 0. What will broker 3’s log end offset be?',
         about: { of: 'logEndOffset', broker: 3 },
         choices: [
           { answer: 0 },
-          { answer: 1, ifOnly: 'it dropped answers of an older epoch, as since 3.9.1' },
+          {
+            answer: 1,
+            ifOnly:
+              'followers discarded responses from an older epoch, as they have since Kafka 3.9.1 and 4.0.1',
+          },
         ],
       },
     },
@@ -80,14 +107,16 @@ export const scenario = defineScenario({
       command: { type: 'crash', node: 2 },
       beat: {
         label: 'crash 2',
-        text: 'A few milliseconds more, and it would have copied “a” anew. Leader 2 dies first.',
+        name: 'Broker 2 crashes',
+        text: 'Broker 2 crashes just before broker 3 can fetch “a” again.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'lost',
-        text: 'Broker 3 leads in epoch 4, by a clean election and without “a”. Since 3.9.1 and 4.0 (KAFKA-18991, KAFKA-18723) followers drop an answer of an older epoch, and batches newer than their fetch.',
+        name: '“a” is lost',
+        text: 'Broker 3 wins a clean election in epoch 4, and “a” is lost. Since Kafka 3.9.1 and 4.0.1, followers discard responses from an older epoch (KAFKA-18991) and batches from a newer epoch than their fetch (KAFKA-18723).',
       },
     },
   ],

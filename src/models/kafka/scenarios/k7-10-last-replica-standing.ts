@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KIP-966. Broker 3 freezes, so that it comes back with a whole disk. */
+/**
+ * The problem solved by KIP-966. Broker 3 freezes instead of crashing, so it returns with an intact
+ * log.
+ */
 export const scenario = defineScenario({
   id: 'last-replica-standing',
   number: 'K7.10',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'The last replica standing: elected again with an empty disk',
+  title: 'The last replica standing is re-elected with an empty log',
   summary:
-    'The ISR has shrunk to one broker, and that one loses its disk. It stays the only one that may lead, although others hold every record.',
+    'Without the ELR, the last ISR member is re-elected even after losing its log in a crash, although other replicas have every record.',
+  level: 'advanced',
+  keywords: [
+    'data loss',
+    'unclean shutdown',
+    'page cache',
+    'fsync',
+    'log truncation',
+    'eligible.leader.replicas.version',
+    'KIP-966',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -25,7 +38,8 @@ export const scenario = defineScenario({
   opensAt: 'alone',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: there are no eligible leader replicas, as before 4.0. The last member of the ISR is never taken out of it.',
+    name: 'Elections before Kafka 4.0',
+    text: 'Before Kafka 4.0, there were no eligible leader replicas (ELR). The last member always stayed in the ISR. This scenario simulates Kafka 4.4 with the ELR disabled.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -33,7 +47,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'committed',
-        text: '“a” is on all three replicas, committed and acknowledged.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three replicas and acknowledged.',
       },
     },
     { command: { type: 'crash', node: 2 } },
@@ -43,21 +58,24 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'alone',
-        text: 'Broker 2 died, and broker 3 froze. The ISR is {1}. That brokers 2 and 3 have everything is forgotten.',
+        name: 'The ISR shrinks to {1}',
+        text: 'Broker 2 crashes and broker 3 freezes, so the ISR shrinks to {1}. Both followers have every committed record, but the controller does not keep track of that.',
       },
     },
     {
       command: { type: 'crash', node: 1, keep: 0 },
       beat: {
         label: 'crash',
-        text: 'Broker 1 crashes and loses what was not on disk yet: its whole log.',
+        name: 'Broker 1 loses its log',
+        text: 'Broker 1 crashes and loses its entire log, which had not been flushed to disk.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Nobody leads. Broker 1 stays in the ISR as its last member: whoever comes back, only broker 1 may be elected.',
+        name: 'The partition goes offline',
+        text: 'The partition goes offline, and broker 1 stays in the ISR as its last member. No other broker can be elected, even if it comes back first.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -65,17 +83,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_510 },
       beat: {
         label: 'elected',
-        text: 'Broker 1 starts, is unfenced and leads: it is in the ISR. Its log is empty, and “a” is lost, while two disks hold it.',
+        name: 'Empty broker 1 is elected',
+        text: 'Broker 1 restarts with an empty log and is elected, because it is in the ISR. Record “a” is lost, even though brokers 2 and 3 still have it.',
       },
       question: {
-        ask: 'Broker 1 comes back with an empty disk, as the only member of the ISR. Broker 3 has “a” and is frozen. Who leads?',
+        ask: 'Broker 1, the only ISR member, restarts with an empty log. Broker 3 has “a” but is frozen. Who will be the leader?',
         corrects: 'M39',
         about: { of: 'leader' },
         choices: [
           { answer: 1 },
           {
             answer: 'none',
-            ifOnly: 'a broker that crashed lost its place, and the ELR kept one for broker 3',
+            ifOnly:
+              'a crashed broker lost its eligibility, and the ELR kept broker 3 as a candidate',
           },
         ],
       },
@@ -85,7 +105,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 2_000 },
       beat: {
         label: 'cut',
-        text: 'Broker 3 goes on with “a” and the high watermark 1. Its leader has nothing, so it cuts “a” and is let into the ISR.',
+        name: 'Broker 3 truncates “a”',
+        text: 'Broker 3 resumes and truncates “a” to match the leader’s empty log. It then rejoins the ISR.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -93,7 +114,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'read',
-        text: 'A consumer finds nothing. KIP-966 (4.0, on in new clusters since 4.1) keeps broker 3 in the ELR, takes broker 1 out when it comes back from a crash, and would have waited for broker 3.',
+        name: 'Consumer finds nothing',
+        text: 'A consumer finds the partition empty. With the ELR (KIP-966), the controller would have skipped broker 1 and waited for broker 3. New clusters have had the ELR enabled by default since Kafka 4.1.',
       },
     },
   ],

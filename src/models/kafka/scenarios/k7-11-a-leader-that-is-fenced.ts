@@ -1,14 +1,19 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** KAFKA-19522; generations/4.0.2/last-known-leader-dead is a recorded run of that version. */
+/**
+ * The bug fixed by KAFKA-19522. The run generations/4.0.2/last-known-leader-dead was recorded on an
+ * affected version.
+ */
 export const scenario = defineScenario({
   id: 'a-leader-that-is-fenced',
   number: 'K7.11',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'The last known leader is elected while it is fenced',
+  title: 'The last known leader is elected while it is still fenced',
   summary:
-    'Nobody leads, and the ELR becomes empty. The controller gives the partition to the last known leader without asking whether it may lead.',
+    'In Kafka 4.0, once the ISR and ELR were empty, the controller elected the last known leader without checking whether it was fenced.',
+  level: 'advanced',
+  keywords: ['fenced broker', 'leader not available', 'unclean shutdown', 'ELR', 'KAFKA-19522'],
   modelId: 'kafka',
   sources: [
     {
@@ -24,13 +29,18 @@ export const scenario = defineScenario({
   opensAt: 'nobody',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule, which is that of 4.0: the last known leader may be elected although it is fenced. There are two brokers, and min.insync.replicas is 1.',
+    name: 'Elections in Kafka 4.0',
+    text: 'In Kafka 4.0, the last known leader could be elected while it was fenced. This scenario simulates Kafka 4.4 without the fix. There are two brokers, and min.insync.replicas is 1.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
       command: { type: 'advanceClock', ms: 9 },
-      beat: { label: 'committed', text: '“a” is committed on both replicas.' },
+      beat: {
+        label: 'committed',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on both replicas.',
+      },
     },
     { command: { type: 'crash', node: 2 } },
     { command: { type: 'advanceClock', ms: 100 } },
@@ -39,7 +49,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 11_000 },
       beat: {
         label: 'nobody',
-        text: 'Both brokers died and are fenced. Broker 1 was the last to lead: it is in the ELR and noted as last known leader.',
+        name: 'Both brokers crash',
+        text: 'Both brokers crash and are fenced, so the partition goes offline. Broker 1 becomes an eligible leader replica (ELR) and is recorded as the last known leader.',
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -47,14 +58,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 3_010 },
       beat: {
         label: 'elected',
-        text: 'Broker 1 registers after its crash and loses its place in the ELR. Now ISR and ELR are empty, so the controller elects the last known leader at once. It has just registered, and is fenced.',
+        name: 'Fenced broker 1 is elected',
+        text: 'Broker 1 registers after its crash and is elected while it is still fenced. The crash removes it from the ELR. With the ISR and ELR both empty, the controller immediately falls back to the last known leader.',
       },
       question: {
-        ask: 'Broker 1 registers, fenced, after a crash. ISR and ELR are empty, and it was the last to lead. Who leads?',
+        ask: 'Broker 1, the last known leader, registers after its crash but is still fenced. That leaves the ISR and ELR empty. Who will be the leader?',
         about: { of: 'leader' },
         choices: [
           { answer: 1 },
-          { answer: 'none', ifOnly: 'a fenced broker could not be elected, as since 4.1' },
+          {
+            answer: 'none',
+            ifOnly:
+              'the controller never elected a fenced broker, which has been true since Kafka 4.1',
+          },
         ],
       },
     },
@@ -62,7 +78,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 50 },
       beat: {
         label: 'leads',
-        text: 'Broker 1 learns that it leads. Clients are not sent to fenced brokers: for them the partition has no leader that they can use.',
+        name: 'Clients cannot find a leader',
+        text: 'Broker 1 takes over as the leader, but clients cannot discover it. Kafka does not advertise fenced brokers to clients, so the partition appears to have no usable leader.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -70,7 +87,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 10 },
       beat: {
         label: 'b',
-        text: 'Whoever still knows its address is served, with an ISR of one fenced broker. Since 4.1 (KAFKA-19522) the last known leader is elected when it is unfenced, not before.',
+        name: 'Fenced leader accepts “b”',
+        text: 'The fenced leader accepts “b” from a producer that still knows its address. Since Kafka 4.1 (KAFKA-19522), the controller waits until the last known leader is unfenced before electing it.',
       },
     },
   ],

@@ -1,14 +1,27 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { olderKafka } from '../scenario-config';
 
-/** Rules PR-8, PR-9, the commands of K6.1. KAFKA-15583; recorded on 3.6.2, 1.1.1 and 0.10.2.2. */
+/**
+ * The failure of K6.1 before KAFKA-15583, recorded on Kafka 3.6.2, 1.1.1 and 0.10.2.2. Rules PR-8,
+ * PR-9.
+ */
 export const scenario = defineScenario({
   id: 'error-after-the-append',
   number: 'K7.12',
   chapter: 'Bugs fixed in earlier Kafka releases',
-  title: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND: refused, and read at once',
+  title: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND for a committed record',
   summary:
-    'The story of K6.1 with the rule of before 3.7: the smaller ISR commits the waiting record, its producer is told an error, and consumers read it at that moment.',
+    'Before Kafka 3.7, an ISR shrink could commit a pending record and fail its request. Consumers read the record, and a retry duplicates it.',
+  level: 'advanced',
+  keywords: [
+    'duplicates',
+    'retries',
+    'NotEnoughReplicasAfterAppendException',
+    'NOT_ENOUGH_REPLICAS',
+    'NotEnoughReplicasException',
+    'min.insync.replicas',
+    'KAFKA-15583',
+  ],
   modelId: 'kafka',
   sources: [
     {
@@ -27,7 +40,8 @@ export const scenario = defineScenario({
   opensAt: 'waits',
   start: {
     label: 'start',
-    text: 'All is as in Kafka 4.4 but one rule: the high watermark moves also while the ISR is below min.insync.replicas, as before 3.7. It begins as K6.1 does.',
+    name: 'Committing before Kafka 3.7',
+    text: 'Before Kafka 3.7, the high watermark could advance while the ISR was below min.insync.replicas. This scenario simulates Kafka 4.4 without the fix and repeats the failure from K6.1.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },
@@ -35,37 +49,48 @@ export const scenario = defineScenario({
     { command: { type: 'pause', node: 2 } },
     {
       command: { type: 'pause', node: 3 },
-      beat: { label: 'frozen', text: '“a” is committed, and both followers freeze.' },
+      beat: {
+        label: 'frozen',
+        name: 'Both followers freeze',
+        text: 'Both followers freeze after “a” is committed.',
+      },
     },
     { command: { type: 'advanceClock', ms: 700 } },
     {
       command: { type: 'produce', acks: 'all', values: ['b'], timeoutMs: 12_000 },
-      beat: { label: 'send b', text: 'A producer sends “b” with acks=all.' },
+      beat: {
+        label: 'send b',
+        name: 'Producer sends “b”',
+        text: 'A producer sends “b” with acks=all.',
+      },
     },
     {
       command: { type: 'advanceClock', ms: 9 },
       beat: {
         label: 'waits',
-        text: 'With three in the ISR “b” is appended at offset 1, and its producer waits.',
+        name: '“b” is appended',
+        text: 'The leader appends “b” at offset 1, because the ISR still has three members. The producer waits for the followers to replicate it.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 2_599 },
       beat: {
         label: 'committed',
-        text: 'The controller has confirmed the ISR {1}. All of it has “b”, so the high watermark moves to 2: “b” is committed by one broker. In the same step the leader finds one in the ISR where two are asked for, and sends an error.',
+        name: 'The leader commits alone',
+        text: 'The ISR shrinks to {1}, and the leader commits “b” on its own. The high watermark advances to 2. The leader then finds that the ISR is below min.insync.replicas and sends the producer an error.',
       },
       question: {
-        ask: 'The ISR becomes {1}, min.insync.replicas is 2, and the rule is that of before 3.7. What does the leader answer the producer of “b”?',
+        ask: 'The ISR is about to shrink to {1}, and min.insync.replicas is 2. Under the rule from before Kafka 3.7, what response will the leader send for “b”?',
         corrects: 'M09',
         about: { of: 'reply' },
         choices: [
           { answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' },
           {
             answer: 'none',
-            ifOnly: 'the high watermark stood still and the wait went on, as since 3.7',
+            ifOnly:
+              'the high watermark stopped advancing and the request kept waiting, as in Kafka 3.7 and later',
           },
-          { answer: 'acknowledged', ifOnly: 'the high watermark alone decided' },
+          { answer: 'acknowledged', ifOnly: 'the response depended only on the high watermark' },
         ],
       },
     },
@@ -73,7 +98,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 4 },
       beat: {
         label: 'error 20',
-        text: 'The producer is told NOT_ENOUGH_REPLICAS_AFTER_APPEND, 2.6 s after it asked and 9 s before its time-out. “b” is committed, and it was refused.',
+        name: 'The producer gets an error',
+        text: 'The producer receives NOT_ENOUGH_REPLICAS_AFTER_APPEND, even though “b” is committed. The error arrives after 2.6 s, well before the 12 s request timeout.',
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -81,17 +107,19 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'read',
-        text: 'A consumer reads “a” and “b” while the producer still wonders what to do. Kafka 3.6.2 does the same.',
+        name: 'Consumer reads “b”',
+        text: 'A consumer reads “a” and “b”, although the producer got an error for “b”. A real Kafka 3.6.2 cluster behaves the same way.',
       },
       question: {
-        ask: 'The producer of “b” was told an error, and the ISR is below min.insync.replicas. What does a consumer read?',
+        ask: 'The producer got an error for “b”, and the ISR is below min.insync.replicas. What will a consumer read?',
         corrects: 'M32',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b'] },
           {
             answer: ['a'],
-            ifOnly: 'the high watermark stood while the ISR is below the minimum, as since 3.7',
+            ifOnly:
+              'the high watermark stopped advancing below min.insync.replicas, as it has since Kafka 3.7',
           },
         ],
       },
@@ -100,14 +128,16 @@ export const scenario = defineScenario({
       command: { type: 'produce', acks: 'all', values: ['b'] },
       beat: {
         label: 'retry',
-        text: 'The producer, which has no sequence numbers, sends “b” again …',
+        name: 'Producer retries “b”',
+        text: 'The producer retries “b” without idempotence.',
       },
     },
     {
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'refused',
-        text: '… and is told NOT_ENOUGH_REPLICAS, which does mean that nothing was written by this try.',
+        name: 'The retry is rejected',
+        text: 'The leader rejects the retry with NOT_ENOUGH_REPLICAS. Unlike the first error, this one means that the attempt wrote nothing.',
       },
     },
     { command: { type: 'resume', node: 2 } },
@@ -120,15 +150,16 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 5 },
       beat: {
         label: 'twice',
-        text: 'The followers are back, the third try succeeds, and “b” is there twice. Since 3.7 (KAFKA-15583) this error is all but gone: a write that waits times out or succeeds.',
+        name: '“b” is stored twice',
+        text: 'The followers rejoin and a third attempt succeeds, so “b” is now stored twice. Since Kafka 3.7 (KAFKA-15583), NOT_ENOUGH_REPLICAS_AFTER_APPEND is very rare. A pending write either succeeds or times out instead.',
       },
       question: {
-        ask: 'The producer of “b” was told two errors and then success. What does a consumer read?',
+        ask: 'The producer got two errors for “b”, and its third attempt will succeed. What will a consumer read then?',
         corrects: 'M15',
         about: { of: 'readValues' },
         choices: [
           { answer: ['a', 'b', 'b'] },
-          { answer: ['a', 'b'], ifOnly: 'no try that ended in an error was written' },
+          { answer: ['a', 'b'], ifOnly: 'a failed attempt never wrote anything to the log' },
         ],
       },
     },
