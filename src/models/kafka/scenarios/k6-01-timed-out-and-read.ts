@@ -111,7 +111,7 @@ export const scenario = defineScenario({
           {
             answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
             ifOnly:
-              'the high watermark advanced past “b” with only one ISR member, as it did before Kafka 3.7',
+              'the high watermark passed “b” with only one ISR member, as it did before Kafka 3.7',
           },
           { answer: 'acknowledged', ifOnly: 'acks=all needed only the current ISR, however small' },
         ],
