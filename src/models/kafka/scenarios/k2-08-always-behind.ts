@@ -89,10 +89,10 @@ export const scenario = defineScenario({
       beat: {
         label: 'out',
         name: 'Broker 3 leaves the ISR',
-        text: 'Broker 3 is removed from the ISR, even though it never stopped fetching. It has not been caught up for more than 4 s. Without broker 3, the high watermark jumps to 6.',
+        text: 'Broker 3 is removed from the ISR, even though it never stopped fetching. It was last caught up more than 4 s ago. Without broker 3, the high watermark jumps to 6.',
       },
       question: {
-        ask: 'Broker 3 keeps fetching every 1.5 s, but it will not have been caught up for over 4 s at the next ISR check. What will the ISR be then?',
+        ask: 'Broker 3 keeps fetching every 1.5 s, but by the next ISR check it will have been behind for over 4 s. What will the ISR be then?',
         corrects: 'M18',
         about: { of: 'isr' },
         choices: [

@@ -57,7 +57,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'unfenced',
         name: 'Broker 2 is unfenced',
-        text: 'Broker 2 resumes, and the controller unfences it. Broker 2’s fetch reached the leader just before that update did, so it has to wait half a second for its next chance to rejoin.',
+        text: 'Broker 2 resumes, and the controller unfences it. Broker 2 fetched just before the leader saw this change, so it cannot rejoin the ISR until its next fetch, half a second later.',
       },
     },
     { command: { type: 'setLink', from: 'controller', to: 1, state: 'held' } },

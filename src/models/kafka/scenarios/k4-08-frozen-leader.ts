@@ -130,7 +130,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'cut',
         name: 'Broker 1 truncates both',
-        text: 'Broker 1 truncates “b” and “c”, just 2 ms after “b” was acknowledged. Record “b” is lost. Record “c” is gone too, although its error alone did not tell the producer whether the record would survive.',
+        text: 'Broker 1 truncates “b” and “c”, just 2 ms after “b” was acknowledged. Record “b” is lost. Record “c” is gone too, although NOT_LEADER_OR_FOLLOWER does not always mean that a write was discarded.',
       },
     },
     {

@@ -89,7 +89,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'follows',
         name: 'Broker 1 rejoins the ISR',
-        text: 'The network is restored, and broker 1 becomes a follower of broker 2. Broker 1 truncates “b”, which was never acknowledged, and rejoins the ISR.',
+        text: 'The network is restored, and broker 1 starts following broker 2. Broker 1 truncates “b”, which was never acknowledged, and rejoins the ISR.',
       },
     },
   ],
