@@ -3,10 +3,10 @@ import { number } from './format';
 import type { BrokerId, EndPoint, Offset } from '../core/ids';
 import type { RecordValue } from '../core/log';
 
-/** Characters of a value that stands alone, and of one among several. */
+/** Maximum characters shown of a single value, and of a value in a list. */
 const VALUE_SHOWN = 40;
 const VALUE_SHOWN_AMONG = 12;
-/** Values that are named one by one. */
+/** Maximum number of values listed. */
 const VALUES_SHOWN = 4;
 
 function quote(value: RecordValue, shown: number): string {
@@ -31,17 +31,17 @@ export function braces(brokers: readonly BrokerId[]): string {
   return `{${brokers.join(', ')}}`;
 }
 
-/** Parts of a list that stands alone: a, b, c. */
+/** A comma-separated list: a, b, c. */
 export function series(parts: readonly (string | number)[]): string {
   return parts.join(t().comma);
 }
 
 /** Sentences after one another, with the space that the language leaves between them. */
 export function paragraph(sentences: readonly string[]): string {
-  return sentences.length === 0 ? '' : sentences.reduce((said, next) => t().both(said, next));
+  return sentences.length === 0 ? '' : sentences.reduce((text, next) => t().both(text, next));
 }
 
-/** What is not yet a sentence, with its full stop. */
+/** Adds a full stop. */
 export function ended(text: string): string {
   return `${text}${t().stop}`;
 }
@@ -63,13 +63,13 @@ export function capitalized(text: string): string {
   return t().begin(text);
 }
 
-/** Where a batch stands: offset 3, offsets 3 to 5. `to` is exclusive. */
+/** The offsets of a batch: offset 3, offsets 3 to 5. `to` is exclusive. */
 export function offsetsNamed(range: { from: Offset; to: Offset }): string {
   const last = range.to - 1;
   return last <= range.from ? t().offset(range.from) : t().offsets(range.from, last);
 }
 
-/** A process or whoever talks to it, inside a sentence: broker 3, the controller, a client. */
+/** A process or client, inside a sentence: broker 3, the controller, a client. */
 export function nodeNamed(node: EndPoint): string {
   if (node === 'client') return t().aClient;
   return node === 'controller' ? t().theController : t().broker(node);
@@ -80,7 +80,13 @@ export function grouped(value: number | string): string {
   return typeof value === 'number' ? number(value) : value;
 }
 
-/** A time as a sentence writes it, whole milliseconds: 14,132 ms. */
+/** A duration rounded for a caption: 20 ms, 9.1 s, 14 s. */
+export function roundedDuration(ms: number): string {
+  if (ms < 1_000) return milliseconds(ms);
+  return `${number(ms < 10_000 ? Math.round(ms / 100) / 10 : Math.round(ms / 1_000))} s`;
+}
+
+/** An exact time or duration: 14,132 ms. */
 export function milliseconds(ms: number | string): string {
   return `${grouped(ms)} ms`;
 }

@@ -46,7 +46,7 @@ export function nothingTo(
 export function lockedByAnotherTab(title: string): Rejection {
   return new Rejection({ kind: 'reader', field: 'runId' }, (t) => ({
     reason: t.openElsewhere(title),
-    advice: t.doItThere,
+    advice: t.useOtherTab,
   }));
 }
 
@@ -72,5 +72,5 @@ export function failureOf(error: unknown): Failure {
     return { kind: 'input', field, reason, advice: t.correctTheField };
   }
   const reason = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return { kind: 'bug', field: null, reason, advice: t.ourMistake };
+  return { kind: 'bug', field: null, reason, advice: t.internalError };
 }

@@ -222,6 +222,6 @@ function frameIn(
   const label = at ?? scenario.opensAt;
   if (label === scenario.start.label) return track.lastFrameOf(0);
   const index = scenario.steps.findIndex(({ beat }) => beat?.label === label);
-  if (index === -1) throw wrongInput('at', (t) => t.notABeat(label));
+  if (index === -1) throw wrongInput('at', (t) => t.unknownStep(label));
   return track.lastFrameOf(index + 1);
 }

@@ -26,7 +26,7 @@ export function checkConfig(config: KafkaConfig): void {
   }
   const stranger = replicas.find((replica) => !brokers.includes(replica));
   if (stranger !== undefined) {
-    throw new InputError('kafka.replicas', t().stranger(stranger));
+    throw new InputError('kafka.replicas', t().unknownBroker(stranger));
   }
   if (settings.metadataMs.length !== brokers.length) {
     throw new InputError('kafka.metadataMs', t().oneDelay);

@@ -13,7 +13,7 @@ import { Sim } from './sim';
 import type { BrokerState, Disk, KafkaState } from './state';
 
 /** From the creation of the topic to the first frame: until everybody knows it and waits in a long poll. */
-const SETTLE_MS = 600;
+export const SETTLE_MS = 600;
 
 const EMPTY_DISK: Disk = {
   log: emptyLog(),

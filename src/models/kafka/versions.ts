@@ -36,7 +36,7 @@ const KAFKA_2_0: KafkaBehaviour = {
 };
 
 /**
- * KIP-320 (2.1): fetches carry the leader epoch. KAFKA-7128 (2.0.1, 2.1): who joins the ISR has reached the start of
+ * KIP-320 (2.1): fetches carry the leader epoch. KAFKA-7128 (2.0.1): a follower joining the ISR must reach the start of
  * the epoch. KIP-497 (2.7): AlterIsr, and with it the maximal ISR. Its cluster still had ZooKeeper: what this
  * generation shows are its rules of replication, on the controller of today.
  */
@@ -61,8 +61,8 @@ const KAFKA_3_6: KafkaBehaviour = {
 };
 
 /**
- * KAFKA-15583 (3.7): the high watermark stands below min.insync.replicas. KAFKA-18723 and 18991 (3.9.1): stale fetch
- * replies are refused. KIP-966 is there and off, as in a new cluster of 4.0; its last known leader may be dead.
+ * KAFKA-15583 (3.7): the high watermark does not advance below min.insync.replicas. KAFKA-18723 and 18991 (3.9.1, 4.0.1): stale fetch
+ * responses are rejected. KIP-966 is there and off, as in a new cluster of 4.0; its last known leader may be dead.
  */
 const KAFKA_4_0: KafkaBehaviour = {
   ...KAFKA_3_6,

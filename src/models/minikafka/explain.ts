@@ -118,23 +118,27 @@ function explainHighWatermark(state: MiniKafkaState): Explanation {
   const readable = highWatermark === 0 ? t().nothingReadable : t().lastReadable(highWatermark - 1);
   if (lowest > highWatermark) {
     return {
-      sentence: t().markStands(highWatermark, lowest),
+      sentence: t().hwNotRecomputed(highWatermark, lowest),
       why,
       notes: [t().recomputed, readable],
     };
   }
   if (lowest < highWatermark) {
-    return { sentence: t().markAbove(highWatermark, brokersEach(holders), lowest), why, notes: [] };
+    return {
+      sentence: t().hwAboveLogEnd(highWatermark, brokersEach(holders), lowest),
+      why,
+      notes: [],
+    };
   }
   if (leaderEnd > highWatermark) {
     return {
-      sentence: t().markHeld(highWatermark, brokersEach(holders), lowest),
+      sentence: t().hwHeldBack(highWatermark, brokersEach(holders), lowest),
       why,
       notes: [t().leaderEnds(leaderEnd), readable],
     };
   }
   return {
-    sentence: t().markAtEnd(highWatermark),
+    sentence: t().hwAtLogEnd(highWatermark),
     why,
     notes: [readable],
   };

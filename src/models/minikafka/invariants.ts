@@ -50,7 +50,7 @@ const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
   check(before, _event, after) {
     const was = before.view.partition.highWatermark;
     const is = after.view.partition.highWatermark;
-    return is < was ? t().brokenMarkFell(was, is) : null;
+    return is < was ? t().brokenHwDecreased(was, is) : null;
   },
 };
 
@@ -111,7 +111,7 @@ const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
   check(_before, event, { view }) {
     if (event.type !== 'LogTruncated') return null;
     if (event.cause !== 'promotion' && event.broker !== view.partition.leader) return null;
-    return t().brokenLeaderCut(event.broker, event.from, event.to);
+    return t().brokenLeaderTruncated(event.broker, event.from, event.to);
   },
 };
 
@@ -124,7 +124,7 @@ const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
     if (event.type !== 'LogTruncated') return null;
     const highWatermark = brokerOf(before.view, event.broker)?.highWatermark ?? 0;
     if (event.to >= Math.min(highWatermark, event.from)) return null;
-    return t().brokenCutBelow(event.broker, event.to, highWatermark);
+    return t().brokenTruncatedBelow(event.broker, event.to, highWatermark);
   },
 };
 

@@ -5,24 +5,24 @@ const KEPT = '已保存的内容没有任何改变；要保留它，请存为文
 
 /** Chinese of rejections.ts. */
 export const rejections: Translation<typeof english> = {
-  noneRun: '还没有打开任何运行',
+  noOpenRun: '还没有打开任何运行',
   openOneFirst: '请先打开一个场景或一次运行。',
   scenarioNotLoaded: '无法加载该场景',
-  fetchAgain: '请检查网络，然后再打开一次。',
+  checkConnection: '请检查网络，然后再打开一次。',
   noSuch: (what, id) =>
     what === 'scenario' ? `这个浏览器里没有场景“${id}”` : `这个浏览器里没有运行“${id}”`,
   chooseFromTheList: '请从列表中选择。',
-  nothingToTakeBack: '没有可撤销的命令',
-  nothingToGiveAgain: '没有可重做的命令',
-  nothingGivenByHand: '这次运行里还没有手工下过命令。',
-  nothingTakenBack: '这次运行没有被撤销的命令。',
+  nothingToUndo: '没有可撤销的命令',
+  nothingToRedo: '没有可重做的命令',
+  noUserCommands: '这次运行里还没有手工下过命令。',
+  nothingUndone: '这次运行没有被撤销的命令。',
   scenarioNeverChanges: '场景自己的运行不会改变；在其中下命令会开出一个分支。',
   openElsewhere: (title) => `“${title}”在另一个标签页中打开着，由那一页写入`,
-  doItThere: '请在那个标签页里操作，或先把它关闭。',
+  useOtherTab: '请在那个标签页里操作，或先把它关闭。',
   storageFailed: (reason) => `浏览器的存储失败（${reason}）`,
   storedUnchanged: '已保存的内容没有任何改变。请把运行存为文件后重试。',
   correctTheField: '什么都没有改变。请改正该项后重试。',
-  ourMistake: '这是 isrscope 的错误。请把运行存为文件并报告，然后重新加载。',
+  internalError: '这是 isrscope 的错误。请把运行存为文件并报告，然后重新加载。',
   lastNotReplayed: (reason) =>
     `上次打开的运行无法重放（${reason}）。保存的内容没有改变；要保留它，请存为文件。`,
   newerStored: `这次运行是由更新版本的 isrscope 保存的。${KEPT}`,
@@ -33,11 +33,11 @@ export const rejections: Translation<typeof english> = {
   storedMeanwhile: '在此期间已被另一个标签页保存',
   aLongerRun: '更长的运行',
   thisOne: '这一个',
-  noRoom:
+  storageFull:
     '这个浏览器没有空间保存运行了。这次运行在内存中继续，关闭标签页后就会消失；请存为文件，或删除一些运行后重新打开它。',
-  storesNothing: (name) =>
+  storageUnavailable: (name) =>
     `这个浏览器在这里不能保存任何东西（${name}）。运行在内存中继续，关闭标签页后就会消失；请存为文件。`,
-  notABeat: (label) => `“${label}”不是这个场景的节拍`,
+  unknownStep: (label) => `“${label}”不是这个场景的节拍`,
   notOffered: (model, command) => `${model} 没有命令 ${command}`,
   notAFrame: (value, last) => `${value} 不是 0 到 ${last} 之间的帧`,
   notWhole: (value) => `${value} 不是整数`,

@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../i18n/messages';
 
-/** A request that is over, field by field, a record that was committed, and how far a preview looks. */
+/** The fields of a completed request, notes on lost records, and the time limit of a preview. */
 export const requestFacts = messages('request-facts', {
   values: 'values',
   sentTo: 'sent to',
@@ -12,19 +12,20 @@ export const requestFacts = messages('request-facts', {
   outcome: 'outcome',
   pending: 'pending',
   acknowledged: 'acknowledged',
-  refused: 'refused',
+  refused: 'rejected',
   unknown: 'unknown',
   fenced: 'fenced',
-  unanswered: 'unanswered',
+  unanswered: 'no response',
   lost: 'lost',
   wasCommitted: (value: Value, offset: Value, broker: Value, highWatermark: Value) =>
-    `Record ${value} at offset ${offset} was committed, but the high watermark of broker ${broker} is only ${highWatermark} now and does not cover it.`,
+    `Record ${value} at offset ${offset} was committed, but broker ${broker}’s high watermark is now only ${highWatermark}.`,
   isLost: (values: Value, offset: Value, leader: Value) =>
-    `The write of ${values} was acknowledged at offset ${offset} and is lost: the newest leader, broker ${leader}, does not have it.`,
+    `The write of ${values} was acknowledged at offset ${offset} but has been lost. The latest leader, broker ${leader}, does not have it.`,
   isBack: (values: Value, offset: Value, leader: Value) =>
-    `The write of ${values} was acknowledged at offset ${offset}, was lost, and is back: the newest leader, broker ${leader}, has it.`,
-  leaderDecides: '“the leader’s log decides”',
-  oneCopy: 'With acks=1 a broker answers after its own append, whether or not another has a copy.',
-  writeFails: (error: Value) => `a write ends with ${error}`,
-  looksAhead: (time: Value) => `One looks ${time} ahead, no further.`,
+    `The write of ${values} was acknowledged at offset ${offset}, was lost, and has reappeared. The latest leader, broker ${leader}, has it.`,
+  leaderDecides: '“the leader’s log is the source of truth”',
+  oneCopy:
+    'With acks=1, the leader responds after its own append, even if no follower has the record.',
+  writeFails: (error: Value) => `a write fails with ${error}`,
+  looksAhead: (time: Value) => `The preview covers only the next ${time}.`,
 });

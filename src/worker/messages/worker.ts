@@ -1,11 +1,11 @@
 import { messages, type Value } from '../../i18n/messages';
 
-/** What the worker says while all goes well, and what has no room. */
+/** The worker’s progress messages and size limits. */
 export const worker = messages('worker', {
   opening: 'opening',
   branchOf: (number: Value, title: string) => `Branch ${number} of ${title}`,
-  commandsMost: (most: Value) => `a run has at most ${most} commands`,
-  timeMost: (time: Value) => `one command passes at most ${time}`,
+  commandsMost: (most: Value) => `a run can have at most ${most} commands`,
+  timeMost: (time: Value) => `one command can advance the clock by at most ${time}`,
   nothingToStopAfter: 'this model has no messages or timers to stop after',
-  clockMost: (most: Value) => `the clock would pass ${most}`,
+  clockMost: (most: Value) => `the clock would exceed ${most}`,
 });

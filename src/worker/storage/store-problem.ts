@@ -79,7 +79,7 @@ export function browserTrouble(error: unknown, runId: string | null): StorageTro
   const isQuota = name === 'QuotaExceededError';
   return {
     kind: isQuota ? 'quota' : 'refused',
-    sentence: isQuota ? t.noRoom : t.storesNothing(name),
+    sentence: isQuota ? t.storageFull : t.storageUnavailable(name),
     field: null,
     stored: null,
     replayed: null,

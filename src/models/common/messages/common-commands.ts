@@ -11,23 +11,23 @@ export const commonCommands = messages('common-commands', {
   produce: (records: Value, fields: Value, broker: Value | null) =>
     `Produce ${records}${broker === null ? '' : ` to broker ${broker}`} with ${fields}.`,
   recordsLabel: 'Records',
-  recordsHint: 'Separate records of one batch by commas.',
-  acksOne: '1: the leader alone',
-  acksZero: '0: no answer wanted',
-  producerIncomplete: 'an idempotent producer needs id, epoch and first sequence',
+  recordsHint: 'Separate the records in a batch with commas.',
+  acksOne: '1: the leader only',
+  acksZero: '0: no response',
+  producerIncomplete: 'an idempotent producer needs an ID, an epoch and a first sequence number',
   producerIdLabel: 'Producer id',
-  producerHint: 'Fill all three for an idempotent producer.',
+  producerHint: 'Fill in all three fields for an idempotent producer.',
   producerEpochLabel: 'Producer epoch',
   sequenceLabel: 'First sequence',
   readName: 'read',
   inLeaderEpoch: (epoch: Value) => `, in leader epoch ${epoch}`,
-  afterEpoch: (epoch: Value) => `, after a record of epoch ${epoch}`,
+  afterEpoch: (epoch: Value) => `, with last fetched epoch ${epoch}`,
   read: (offset: Value, fields: Value, most: number | null, broker: Value | null) => {
-    const records = most === null ? '' : ` at most ${most} ${most === 1 ? 'record' : 'records'}`;
-    return `Read${records} from offset ${offset}${broker === null ? '' : ` of broker ${broker}`}${fields}.`;
+    const records = most === null ? '' : ` up to ${most} ${most === 1 ? 'record' : 'records'}`;
+    return `Read${records} from offset ${offset}${broker === null ? '' : ` on broker ${broker}`}${fields}.`;
   },
   offsetLabel: 'From offset',
-  maxRecordsLabel: 'At most (0: no limit)',
+  maxRecordsLabel: 'Maximum records (0: no limit)',
   advanceClockName: 'advance clock',
   advanceClock: (time: Value) => `Advance the clock by ${time}.`,
   millisecondsLabel: 'Milliseconds',

@@ -4,6 +4,6 @@ import { messages } from '../../../i18n/messages';
 export const commonConfig = messages('common-config', {
   brokersLabel: 'brokers',
   brokersHint: 'Up to six broker ids. The first one is the initial leader.',
-  minIsrHint: 'Smallest ISR for acks=all, the leader included.',
-  startLabel: 'clock at the start (ms)',
+  minIsrHint: 'Minimum ISR size for acks=all, including the leader.',
+  startLabel: 'internal start time (ms)',
 });

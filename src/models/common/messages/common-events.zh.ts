@@ -8,10 +8,10 @@ export const commonEvents: Translation<typeof english> = {
         ? '它的副本为空，ISR 中只有它'
         : `${replicas === 2 ? '两' : ` ${replicas} `}个副本都为空，都在 ISR 中`
     }。`,
-  clockStays: (at) => `时钟停在 ${at}。`,
-  clockMoves: (from, to) => `时钟从 ${from} 走到 ${to}。`,
   unknownBroker: (broker) => `broker ${broker} 不在这个集群中。`,
   clockCannotGoBack: '时钟不能倒退。',
   notApplicable: (command, reason) => `命令“${command}”不适用：${reason}。`,
   recordsRemoved: (values) => `${values} 被删除`,
+  noTimePasses: '时间没有流逝。',
+  timePasses: (duration) => `过去了 ${duration}。`,
 };

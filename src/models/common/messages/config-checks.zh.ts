@@ -13,7 +13,7 @@ export const configChecks: Translation<typeof english> = {
   namedOnce: '每个 broker 只能出现一次',
   brokerId: 'broker id 应为 0 或更大',
   oneReplica: '至少一个副本，每个 broker 一次',
-  stranger: (broker) => `broker ${broker} 不在集群里`,
+  unknownBroker: (broker) => `broker ${broker} 不在集群里`,
   oneDelay: '每个 broker 需要一个延迟',
   wholeFrom: (least) => `需要从 ${least} 起的整数`,
 };

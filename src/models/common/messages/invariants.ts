@@ -1,35 +1,36 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Claims that are checked on every frame of MiniKafka, some of Kafka too; with “broken”, what breaks them. */
+/** The invariants checked on every MiniKafka frame, some also in Kafka. Keys that start with “broken” describe a violation. */
 export const invariantMessages = messages('invariants', {
-  logMatching: 'No two replicas differ below the high watermark of both.',
+  logMatching: 'Any two replicas have identical logs below both of their high watermarks.',
   brokenLogMatching: (one: Value, other: Value, offset: Value, highWatermark: Value) =>
-    `Brokers ${one} and ${other} hold different records at offset ${offset}, below the high watermark ${highWatermark}.`,
+    `Brokers ${one} and ${other} have different records at offset ${offset}, below the high watermark (${highWatermark}).`,
   noAcknowledgedRecordLost: 'No record acknowledged with acks=all is lost.',
   brokenNoLoss: (offset: Value, leader: Value) =>
-    `The record at offset ${offset} was acknowledged with acks=all and is not in the log of leader ${leader}.`,
-  consistentReads: 'What a consumer could read stays readable and unchanged.',
+    `The record at offset ${offset} was acknowledged with acks=all but is missing from the leader, broker ${leader}.`,
+  consistentReads: 'Once consumers can read a record, it stays readable and unchanged.',
   brokenReadsEnd: (offset: Value, end: Value) =>
-    `Offset ${offset} was readable, and reads now end at ${end}.`,
+    `Offset ${offset} was readable, but the readable log now ends at offset ${end}.`,
   brokenReadsOther: (offset: Value, was: Value, is: Value) =>
-    `Offset ${offset} was read from broker ${was} and is another record on broker ${is}.`,
-  highWatermarkNeverFalls: 'The high watermark never falls.',
-  brokenMarkFell: (was: Value, is: Value) => `The high watermark fell from ${was} to ${is}.`,
-  isrHoldsCommittedPrefix: 'Every in-sync replica holds the committed records.',
+    `Broker ${is} serves a different record at offset ${offset} than broker ${was} did.`,
+  highWatermarkNeverFalls: 'The high watermark never decreases.',
+  brokenHwDecreased: (was: Value, is: Value) =>
+    `The high watermark decreased from ${was} to ${is}.`,
+  isrHoldsCommittedPrefix: 'Every in-sync replica has all committed records.',
   brokenIsrShort: (broker: Value, end: Value, highWatermark: Value) =>
-    `Broker ${broker} is in the ISR with LEO ${end}, below the high watermark ${highWatermark}.`,
+    `Broker ${broker} is in the ISR, but its LEO (${end}) is below the high watermark (${highWatermark}).`,
   brokenIsrDiffers: (broker: Value, leader: Value, offset: Value, highWatermark: Value) =>
-    `Broker ${broker} is in the ISR and differs from leader ${leader} at offset ${offset}, below the high watermark ${highWatermark}.`,
-  oneLeaderPerEpoch: 'A leader epoch has one leader.',
+    `Broker ${broker} is in the ISR but diverges from broker ${leader} at offset ${offset}, below the high watermark (${highWatermark}).`,
+  oneLeaderPerEpoch: 'Each leader epoch has at most one leader.',
   brokenOtherLed: (epoch: Value, first: Value, leader: Value) =>
-    `Epoch ${epoch} was led by broker ${first} and is led by broker ${leader} now.`,
-  acknowledgedMeansCommitted: 'acks=all is acknowledged only below the high watermark.',
+    `Epoch ${epoch} was led by broker ${first} and is now led by broker ${leader}.`,
+  acknowledgedMeansCommitted: 'An acks=all write is acknowledged only after it is committed.',
   brokenAcknowledged: (end: Value, highWatermark: Value) =>
-    `The request up to offset ${end} was acknowledged while the high watermark is ${highWatermark}.`,
-  leaderNeverTruncates: 'A leader never cuts its own log.',
-  brokenLeaderCut: (broker: Value, from: Value, to: Value) =>
-    `Broker ${broker} cut its log from ${from} to ${to} to lead.`,
-  noTruncationBelowHighWatermark: 'No log is cut below the high watermark.',
-  brokenCutBelow: (broker: Value, to: Value, highWatermark: Value) =>
-    `Broker ${broker} cut its log to ${to}, below the high watermark ${highWatermark}.`,
+    `A write ending at offset ${end} was acknowledged while the high watermark was ${highWatermark}.`,
+  leaderNeverTruncates: 'A leader never truncates its own log.',
+  brokenLeaderTruncated: (broker: Value, from: Value, to: Value) =>
+    `Broker ${broker} truncated its log from offset ${from} to ${to} when it became the leader.`,
+  noTruncationBelowHighWatermark: 'No log is truncated below the high watermark.',
+  brokenTruncatedBelow: (broker: Value, to: Value, highWatermark: Value) =>
+    `Broker ${broker} truncated its log to offset ${to}, below the high watermark (${highWatermark}).`,
 });

@@ -14,7 +14,7 @@ export const invariantMessages: Translation<typeof english> = {
   brokenReadsOther: (offset, was, is) =>
     `偏移量 ${offset} 曾从 broker ${was} 读到，而在 broker ${is} 上是另一条记录。`,
   highWatermarkNeverFalls: '高水位从不下降。',
-  brokenMarkFell: (was, is) => `高水位从 ${was} 降到了 ${is}。`,
+  brokenHwDecreased: (was, is) => `高水位从 ${was} 降到了 ${is}。`,
   isrHoldsCommittedPrefix: '每个同步副本都有已提交的记录。',
   brokenIsrShort: (broker, end, highWatermark) =>
     `broker ${broker} 在 ISR 中，LEO 却是 ${end}，低于高水位 ${highWatermark}。`,
@@ -27,9 +27,9 @@ export const invariantMessages: Translation<typeof english> = {
   brokenAcknowledged: (end, highWatermark) =>
     `到偏移量 ${end} 为止的请求得到了确认，而高水位是 ${highWatermark}。`,
   leaderNeverTruncates: 'leader 从不截断自己的日志。',
-  brokenLeaderCut: (broker, from, to) =>
+  brokenLeaderTruncated: (broker, from, to) =>
     `broker ${broker} 为了当 leader 把日志从 ${from} 截断到 ${to}。`,
   noTruncationBelowHighWatermark: '日志从不截断到高水位以下。',
-  brokenCutBelow: (broker, to, highWatermark) =>
+  brokenTruncatedBelow: (broker, to, highWatermark) =>
     `broker ${broker} 把日志截断到 ${to}，低于高水位 ${highWatermark}。`,
 };

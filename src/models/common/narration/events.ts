@@ -1,6 +1,6 @@
 import type { EventData, LogTruncated } from '../../../core/event';
 import type { ClusterView } from '../../../core/view';
-import { milliseconds, quoted } from '../../../i18n/words';
+import { quoted, roundedDuration } from '../../../i18n/words';
 import { commandName } from '../..';
 import { commonEvents as t } from '../messages/common-events';
 import { produceSentence } from '../messages/produce-sentence';
@@ -16,9 +16,7 @@ export function commonSentenceOf(event: EventData, before: ClusterView): string 
     case 'ProduceAbandoned':
       return abandonedSentence(event, before);
     case 'ClockAdvanced':
-      return event.toMs === event.fromMs
-        ? t().clockStays(milliseconds(event.toMs))
-        : t().clockMoves(milliseconds(event.fromMs), milliseconds(event.toMs));
+      return elapsedSentence(event);
     case 'CommandRejected':
       if (event.error === 'KEY_ERROR') return t().unknownBroker(event.broker ?? '?');
       return event.error === 'INVALID_RECORD'
@@ -29,6 +27,11 @@ export function commonSentenceOf(event: EventData, before: ClusterView): string 
     default:
       throw new TypeError(`the model has no sentence for ${event.type}`);
   }
+}
+
+/** How much time passed. Sentences give durations only, because model time is not the timeline's clock. */
+export function elapsedSentence({ fromMs, toMs }: { fromMs: number; toMs: number }): string {
+  return toMs === fromMs ? t().noTimePasses : t().timePasses(roundedDuration(toMs - fromMs));
 }
 
 /** What a truncation removed, as the end of a sentence: “a” is removed; “a”, “b” are removed. */

@@ -20,7 +20,7 @@ export function appendedSentence({ broker, batch }: RecordsAppended): string {
   return t().appended(broker, quoted(batch.values), place, batch.leaderEpoch);
 }
 
-/** The producer of “b” waits until brokers 1 and 2, the ISR of this moment, reach LEO 2. */
+/** A request that waits for the ISR captured at its append. */
 export function waitingSentence({ values, captured, target }: ProduceWaiting): string {
   if (captured === null) throw new TypeError('nobody was captured: a cluster of processes waits');
   return t().waits(quoted(values), brokersNamed(captured), target, captured.length);
@@ -30,8 +30,8 @@ export function waitingSentence({ values, captured, target }: ProduceWaiting): s
 export function acknowledgedSentence(event: ProduceAcknowledged, before: ClusterView): string {
   const { broker, acks, baseOffset, nextOffset } = event;
   const values = quoted(event.values);
-  if (baseOffset === null) return t().noAnswer(broker, values);
-  if (event.duplicate) return t().repeat(broker, values, baseOffset);
+  if (baseOffset === null) return t().noResponse(broker, values);
+  if (event.duplicate) return t().duplicate(broker, values, baseOffset);
   const place = offsetsNamed({ from: baseOffset, to: nextOffset });
   if (acks === '1') return t().acknowledgedAcks1(broker, values, place);
   const captured = before.waiters.find((waiter) => waiter.request === event.request)?.captured;
@@ -43,7 +43,7 @@ export function acknowledgedSentence(event: ProduceAcknowledged, before: Cluster
     : t().acknowledgedAll(broker, values, place, brokersNamed(captured), nextOffset);
 }
 
-/** Broker 1 refuses “two”, with the reason; nothing was written. */
+/** A produce request that is rejected before the append. */
 export function rejectedSentence(
   event: SimulationEvent & ProduceRejected,
   before: ClusterView,
@@ -53,17 +53,17 @@ export function rejectedSentence(
   switch (event.error) {
     case 'NOT_ENOUGH_REPLICAS': {
       const { least, size } = isrCount(event);
-      return t().tooFew(broker, values, least, size);
+      return t().notEnoughReplicas(broker, values, least, size);
     }
     case 'FENCED_LEADER_EPOCH': {
       const { leaderEpoch } = before.partition;
-      return t().oldEpoch(broker, values, event.requestLeaderEpoch ?? '?', leaderEpoch);
+      return t().staleLeaderEpoch(broker, values, event.requestLeaderEpoch ?? '?', leaderEpoch);
     }
     case 'INVALID_PRODUCER_EPOCH':
     case 'PRODUCER_FENCED': {
       const compared = event.why.compared.at(-1);
       const [epoch, newest] = [compared?.left.value ?? '?', compared?.right.value ?? '?'];
-      return t().oldProducer(broker, values, epoch, newest);
+      return t().staleProducerEpoch(broker, values, epoch, newest);
     }
     case 'OUT_OF_ORDER_SEQUENCE_NUMBER':
     case 'OUT_OF_ORDER_SEQUENCE': {
@@ -74,9 +74,9 @@ export function rejectedSentence(
       return t().emptyBatch;
     case 'INVALID_REQUIRED_ACKS':
     case 'VALUE_ERROR':
-      return t().noSuchAcks(acks);
+      return t().invalidAcks(acks);
     default:
-      return t().refused(broker, values, event.error);
+      return t().rejected(broker, values, event.error);
   }
 }
 
@@ -90,16 +90,16 @@ export function failedSentence(
   const { both } = words();
   if (error === 'FENCED_LEADER_EPOCH') return both(t().epochEnded(pending), t().unknown);
   const { least, size } = isrCount(event);
-  return both(t().tooFewAfter(broker, pending, size, least), t().unknown);
+  return both(t().notEnoughReplicasAfterAppend(broker, pending, size, least), t().unknown);
 }
 
-/** Size of the ISR and the least it needs, as compared when the request was decided: an answer arrives later. */
+/** Size of the ISR and the least it needs, as compared when the request was decided: the response arrives later. */
 function isrCount({ why }: SimulationEvent): Record<'size' | 'least', number | string> {
   const enough = why.compared.find(({ right }) => right.name === 'min.insync.replicas');
   return { size: enough?.left.value ?? '?', least: enough?.right.value ?? '?' };
 }
 
-/** A request that nobody will answer. */
+/** A request that will never get a response. */
 export function abandonedSentence(event: { request: StepNumber }, before: ClusterView): string {
   const { request } = event;
   const waiter = before.waiters.find((waiting) => waiting.request === request);

@@ -33,7 +33,7 @@ export const TIME_COMMANDS = [
     name: () => t().runUntilName,
     describe({ until, limitMs }) {
       const limit = milliseconds(limitMs);
-      if (until.kind === 'time') return t().runUntilTime(milliseconds(until.atMs), limit);
+      if (until.kind === 'time') return t().runUntilTime(limit);
       const sentences = {
         isrChange: t().runUntilIsrChange,
         leaderChange: t().runUntilLeaderChange,
@@ -78,7 +78,7 @@ export const TIME_COMMANDS = [
     form({ view }) {
       const choices = view.timers.map(({ owner, name, dueMs }) => ({
         value: `${owner}/${name}`,
-        label: t().timerChoice(owner, name, milliseconds(dueMs)),
+        label: t().timerChoice(owner, name, milliseconds(Math.max(0, dueMs - view.nowMs))),
       }));
       return {
         timer: {

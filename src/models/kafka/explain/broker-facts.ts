@@ -42,10 +42,10 @@ function followingFacts(state: KafkaState, { fetcher }: BrokerState): readonly F
   const { leader, leaderEpoch, dueMs, inFlight, backoffMs } = fetcher;
   const next =
     inFlight !== null
-      ? timeFact('its fetch was sent', inFlight.sentMs, state.nowMs)
+      ? timeFact('its fetch was sent', inFlight.sentMs, state)
       : dueMs === null
         ? fact('next fetch', word('not before new metadata'))
-        : timeFact('next fetch', dueMs, state.nowMs);
+        : timeFact('next fetch', dueMs, state);
   return [
     fact('fetches from', t().leaderEpoch(leader, leaderEpoch)),
     next,
@@ -64,7 +64,10 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
       fact(`its book on broker ${remote.brokerId}`, bookOf(state, remote)),
     ),
     ...waiters.map(({ request, requiredOffset, deadlineMs }) =>
-      fact(`write of step ${request}`, t().waitsForMark(requiredOffset, left(deadlineMs - nowMs))),
+      fact(
+        `write of step ${request}`,
+        t().waitsForHighWatermark(requiredOffset, left(deadlineMs - nowMs)),
+      ),
     ),
     ...parked.map(({ request, deadlineMs }) =>
       fact(
@@ -84,7 +87,7 @@ function bookOf({ nowMs }: KafkaState, remote: Leading['remotes'][number]): stri
   const { unknown } = t();
   const epochs = { broker: brokerEpoch ?? unknown, leader: leaderEpoch ?? unknown };
   const fetched = lastFetchMs <= 0 ? t().noFetch : t().fetched(left(nowMs - lastFetchMs));
-  return t().book(logEndOffset, level, fetched, epochs);
+  return t().followerState(logEndOffset, level, fetched, epochs);
 }
 
 function left(ms: number): string {

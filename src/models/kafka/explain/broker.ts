@@ -37,7 +37,7 @@ export function explainBroker(
           ({ subject }) => subject === `broker ${brokerId}`,
         ),
       ),
-      notes: [t().nobodyLeads, ...notesOf(state, broker)],
+      notes: [t().noLeader, ...notesOf(state, broker)],
     };
   }
   if (leader === brokerId) return explainLeader(state, registration, broker);
@@ -70,7 +70,7 @@ function explainZombie(
   return {
     sentence:
       leader === null
-        ? t().zombieOfNobody(broker.brokerId, own, leaderEpoch)
+        ? t().zombieWithoutLeader(broker.brokerId, own, leaderEpoch)
         : t().zombie(broker.brokerId, own, leader, leaderEpoch),
     why: because(
       RULES.zombie,
@@ -103,7 +103,7 @@ function explainLeader(
   );
   if (leading === null || !newer.holds) {
     const isDown = broker.process !== 'running' && broker.process !== 'paused';
-    const leads = broker.process === 'running' ? t().leadsUnread : t().leadsNotRunning;
+    const leads = broker.process === 'running' ? t().leaderUnaware : t().leadsNotRunning;
     return {
       sentence: leads(brokerId, leaderEpoch),
       // A broker that is down holds no leader epoch to compare.
@@ -112,7 +112,7 @@ function explainLeader(
     };
   }
   const { proposal } = leading;
-  const asked = proposal === null ? [] : [t().hasAsked(braces(proposal.isr))];
+  const asked = proposal === null ? [] : [t().proposalPending(braces(proposal.isr))];
   return {
     sentence: t().leads(brokerId, leaderEpoch, braces(isr)),
     why: because(RULES.becomeLeader, newer),

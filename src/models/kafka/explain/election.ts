@@ -87,10 +87,10 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
   const isDue = waitsFor.some((broker) => unacceptable(state, broker) === null);
   return {
     sentence: isDue
-      ? t().nobodyYet(leaderEpoch)
+      ? t().offlineElectable(leaderEpoch)
       : isr.length > 0
-        ? t().nobodyOfIsr(leaderEpoch, braces(isr))
-        : t().nobodyOfElr(leaderEpoch, braces(elr)),
+        ? t().offlineIsr(leaderEpoch, braces(isr))
+        : t().offlineElr(leaderEpoch, braces(elr)),
     why: because(RULES.nobody, ...electionComparisons(state, registration)),
     notes,
   };

@@ -4,6 +4,8 @@ import { braces, milliseconds } from '../../../i18n/words';
 import type { BrokerId, Ms } from '../../../core/ids';
 import type { Fact } from '../../../core/model';
 import type { Registration } from '../../../core/controller-view';
+import { SETTLE_MS } from '../create';
+import type { KafkaState } from '../state';
 import { untilMs } from './words';
 
 /** A name of a field, or a word that stands as a value, in the language chosen (texts/zh/fact-names). */
@@ -16,9 +18,11 @@ export function fact(name: string, value: string | number | null): Fact {
   return { name: word(name), value: value === null ? word('none') : `${value}` };
 }
 
-/** A point of the virtual clock, and how far it is: `103,500 ms (in 20 ms)`. */
-export function timeFact(name: string, atMs: Ms, nowMs: Ms): Fact {
-  const at = milliseconds(atMs);
+/** A model time on the timeline's clock, with its distance from now: `t = 3,500 ms, in 20 ms`. */
+export function timeFact(name: string, atMs: Ms, { nowMs, config }: KafkaState): Fact {
+  const elapsedMs = atMs - config.startMs - SETTLE_MS;
+  if (elapsedMs < 0) return fact(name, t().beforeRun);
+  const at = milliseconds(elapsedMs);
   const value =
     atMs <= nowMs
       ? t().timeAgo(at, milliseconds(nowMs - atMs))

@@ -49,7 +49,7 @@ export function followerStateNotes(
   const { endOffset } = disk.log;
   return booked < 0 || booked === endOffset
     ? []
-    : [kafkaFollower().bookDiffers(brokerId, booked, endOffset)];
+    : [kafkaFollower().leaderViewDiffers(brokerId, booked, endOffset)];
 }
 
 /** What a follower's fetching waits for, as one sentence. */
@@ -93,7 +93,7 @@ function linkNote(state: KafkaState, { brokerId }: BrokerState, leaderId: Broker
   ] as const) {
     const link = linkOf(state, from, to);
     if (link !== undefined && link.state !== 'open') {
-      return link.state === 'cut' ? t().linkCut(from, to) : t().linkHeld(from, to);
+      return link.state === 'cut' ? t().linkDisconnected(from, to) : t().linkHeld(from, to);
     }
   }
   return null;
@@ -108,5 +108,5 @@ function underWayNote(state: KafkaState, { id, sentMs }: NonNullable<Fetcher['in
   if (message === undefined)
     return t().fetchLost(untilMs(sentMs + state.settings.replicaSocketTimeoutMs, state.nowMs));
   if (message.dueMs === null) return t().fetchHeld;
-  return isPaused(state, message.to) ? t().fetchAtPaused : t().fetchUnderWay;
+  return isPaused(state, message.to) ? t().fetchAtPaused : t().fetchInFlight;
 }

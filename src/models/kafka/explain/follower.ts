@@ -76,7 +76,7 @@ function explainMember(followed: Followed): Explanation {
   const { proposal } = leading;
   if (proposal?.change === 'shrink' && !proposal.isr.includes(follower.brokerId)) {
     return {
-      sentence: t().inStillAsked(brokerId, braces(proposal.isr)),
+      sentence: t().removalPending(brokerId, braces(proposal.isr)),
       why: because(RULES.inFlight, ...compared),
       notes: [
         state.settings.behaviour.maximalIsr ? t().countsUntilThen : t().countsNoMore,
@@ -95,7 +95,7 @@ function explainMember(followed: Followed): Explanation {
   }
   if (end?.holds === false) {
     return {
-      sentence: t().inAtEnd(brokerId, remote.logEndOffset),
+      sentence: t().inCaughtUp(brokerId, remote.logEndOffset),
       why: because(RULES.outOfSync, ...keepingIn(compared)),
       notes: [t().staysWhileSilent, checkNote(followed), ...notes],
     };
@@ -148,7 +148,7 @@ function explainOutsider(followed: Followed): Explanation {
   const notes = stateNotes(followed);
   if (proposal?.isr.includes(follower.brokerId) === true) {
     return {
-      sentence: t().outAsked(brokerId, braces(proposal.isr)),
+      sentence: t().additionPending(brokerId, braces(proposal.isr)),
       why: because(RULES.inFlight, ...compared),
       notes: [t().countsAlready, ...notes],
     };

@@ -17,7 +17,7 @@ import { followerStateNotes, fetchNote, idleNote, sessionNote } from './fetching
 export function explainHighWatermark(state: KafkaState, registration: Registration): Explanation {
   if (registration.leader === null) {
     const { why, notes, sentence } = explainLeaderless(state, registration);
-    return { sentence: t().markLeaderless, why, notes: [sentence, ...notes] };
+    return { sentence: t().hwLeaderless, why, notes: [sentence, ...notes] };
   }
   return explainLeaderMark(state, brokerState(state, registration.leader));
 }
@@ -34,7 +34,7 @@ export function explainLeaderMark(state: KafkaState, leader: BrokerState): Expla
     const saved = replica.leaderEpoch < 0 ? t().fromCheckpoint : null;
     const notes = [saved, sessionNote(state, leader), readable].filter((note) => note !== null);
     return {
-      sentence: words().both(t().markStands(highWatermark), reason),
+      sentence: words().both(t().hwUnchanged(highWatermark), reason),
       why: because(RULES.becomeLeader),
       notes,
     };
@@ -42,7 +42,7 @@ export function explainLeaderMark(state: KafkaState, leader: BrokerState): Expla
   const { endOffset } = disk.log;
   if (highWatermark >= endOffset) {
     return {
-      sentence: t().markAtEnd(highWatermark),
+      sentence: t().hwAtLogEnd(highWatermark),
       why: because(
         RULES.highWatermark,
         compare('HW', highWatermark, '>=', 'LEO of the leader', endOffset),
@@ -55,7 +55,7 @@ export function explainLeaderMark(state: KafkaState, leader: BrokerState): Expla
   if (leader.process === 'paused') {
     const notes = [kafkaWhy().isPaused(brokerId), ends, readable];
     return {
-      sentence: t().markPaused(highWatermark),
+      sentence: t().hwLeaderPaused(highWatermark),
       why: whyOf(finding, highWatermark),
       notes,
     };
@@ -65,7 +65,7 @@ export function explainLeaderMark(state: KafkaState, leader: BrokerState): Expla
   }
   if (finding.target > highWatermark) {
     return {
-      sentence: t().markUntriggered(highWatermark, finding.target),
+      sentence: t().hwNotRecomputed(highWatermark, finding.target),
       why: because(RULES.highWatermarkTriggers, ...whyOf(finding, highWatermark).compared),
       notes: [t().triggers, ends, readable],
     };
@@ -106,7 +106,7 @@ function closedGate(
     more.push(t().controllerHas(braces(partition?.isr ?? [])));
   }
   return {
-    sentence: t().markTooFew(highWatermark, braces(isr), min),
+    sentence: t().hwUnderMinIsr(highWatermark, braces(isr), min),
     why: because(RULES.highWatermarkGate, gate),
     notes: [...more, ...notes],
   };
@@ -132,14 +132,14 @@ function held(
   ]);
   if (unknown.length > 0) {
     return {
-      sentence: t().markHeldUnknown(highWatermark, brokersEach(ids(unknown)), leaderEpoch),
+      sentence: t().hwAwaitsFirstFetch(highWatermark, brokersEach(ids(unknown)), leaderEpoch),
       why: because(RULES.highWatermarkUnknown, ...why.compared),
       notes: [...notes, ends, readable],
     };
   }
   const lags = holders.map(({ brokerId, logEndOffset }) => t().holder(brokerId, logEndOffset));
   return {
-    sentence: t().markHeld(highWatermark, lags.join(words().comma)),
+    sentence: t().hwHeldBack(highWatermark, lags.join(words().comma)),
     why,
     notes: [...notes, ends, readable],
   };

@@ -30,11 +30,13 @@ export function explainIsr(state: KafkaState, registration: Registration): Expla
   const { maximalIsr, strictMinIsr } = state.settings.behaviour;
   const notes: string[] = [];
   if (leading !== null && !sameSet(leading.isr, isr)) {
-    notes.push(t().stillCounts(leader, braces(leading.isr)));
+    notes.push(t().leaderHasOldIsr(leader, braces(leading.isr)));
   }
   const proposal = leading?.proposal;
   if (proposal !== undefined && proposal !== null) {
-    notes.push((maximalIsr ? t().asksSafe : t().asksEarly)(leader, braces(proposal.isr)));
+    notes.push(
+      (maximalIsr ? t().usesMaximalIsr : t().usesProposedIsr)(leader, braces(proposal.isr)),
+    );
   }
   if (leading === null || broker.process !== 'running') notes.push(t().takesNoWrite(leader));
   else if (enough.holds) notes.push(t().enough(known.length, min));

@@ -50,7 +50,7 @@ function explainEnded(
       ended(milliseconds(sent.ms), milliseconds(end.ms)),
     ),
     why: inFlight.why,
-    notes: [...(hasEffect ? [t().arrivalToldAt(end.frame, arrival)] : []), ...waitNotes(journey)],
+    notes: [...(hasEffect ? [t().arrivalFrame(end.frame, arrival)] : []), ...waitNotes(journey)],
     facts: (inFlight.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
 }

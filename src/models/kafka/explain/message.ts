@@ -17,7 +17,7 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
   if (message === undefined) return null;
   const { from, to, content, sentMs, dueMs } = message;
   const due =
-    dueMs === null ? fact('due', word('never: it is held')) : timeFact('due', dueMs, state.nowMs);
+    dueMs === null ? fact('due', word('never: it is held')) : timeFact('due', dueMs, state);
   return {
     sentence: t().message(
       content.kind,
@@ -27,7 +27,7 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
     ),
     why: whyOf(content),
     notes: [],
-    facts: [...carried(content), timeFact('sent', sentMs, state.nowMs), due],
+    facts: [...carried(content), timeFact('sent', sentMs, state), due],
   };
 }
 

@@ -29,11 +29,11 @@ export function explainParked(
       RULES.longPoll,
       compare('fetch offset', request.fetchOffset, '>=', 'LEO', endOffset),
     ),
-    notes: [t().fetchAnsweredBy],
+    notes: [t().fetchCompletedBy],
     facts: [
       ...fetchFacts(request),
       fact('waits at', t().broker(place.broker)),
-      timeFact('deadline of its wait', deadlineMs, state.nowMs),
+      timeFact('deadline of its wait', deadlineMs, state),
     ],
   };
 }

@@ -34,7 +34,7 @@ export function explainRecord(
   const notes = [t().appendedIn(record.leaderEpoch)];
   if (leader === null) notes.push(t().leaderDecides);
   const own = broker.replica.highWatermark;
-  if (broker !== judge) notes.push(t().ownMark(broker.brokerId, own));
+  if (broker !== judge) notes.push(t().ownHighWatermark(broker.brokerId, own));
   if (!same) {
     return {
       sentence:

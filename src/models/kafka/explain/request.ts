@@ -37,7 +37,7 @@ function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): 
       fact('waits at', t().broker(broker.brokerId)),
       fact('base offset', waiter.baseOffset),
       fact('needs a high watermark of', requiredOffset),
-      timeFact('times out', deadlineMs, state.nowMs),
+      timeFact('times out', deadlineMs, state),
     ],
     sentence: isCovered
       ? t().endReached(requiredOffset)
@@ -53,7 +53,7 @@ function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): 
           mark.sentence,
           ...mark.notes.slice(0, -1),
           ...ends,
-          t().timeOver(untilTimer(broker, deadlineMs, state.nowMs)),
+          t().timesOut(untilTimer(broker, deadlineMs, state.nowMs)),
         ],
   };
 }
@@ -62,7 +62,7 @@ function explainUnderWay(state: KafkaState, message: Message): Explanation {
   const { id, from, to, content } = message;
   const answer = content.kind.endsWith('Reply');
   const name = (end: Message['to']): string => (end === 'client' ? t().theClient : nodeNamed(end));
-  const underWay = answer ? t().answerUnderWay : t().requestUnderWay;
+  const underWay = answer ? t().responseInFlight : t().requestInFlight;
   return {
     sentence: underWay(name(from), name(to), whenOf(state, message)),
     why: because(RULES.network),

@@ -1,21 +1,21 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame says of a produce request in a cluster of processes only. `request` is as in produce-sentence.ts. */
+/** Event sentences about produce requests that only Kafka has. `request` is as in produce-sentence.ts. */
 export const clusterProduce = messages('cluster-produce', {
-  waitsForMark: (values: Value, target: Value) =>
-    `The producer of ${values} waits until the high watermark reaches ${target}.`,
-  acknowledgedMark: (broker: Value, values: Value, place: Value, end: Value) =>
-    `Broker ${broker} acknowledges ${values} at ${place}: the high watermark has reached ${end}.`,
+  waitsForHighWatermark: (values: Value, target: Value) =>
+    `The produce request for ${values} waits for the high watermark to reach ${target}.`,
+  acknowledged: (broker: Value, values: Value, place: Value, end: Value) =>
+    `Broker ${broker} acknowledges ${values} at ${place}. The high watermark has reached ${end}.`,
   notLeader: (broker: Value, values: Value) =>
-    `Broker ${broker} refuses ${values}: it does not lead the partition.`,
-  notToldYet: (broker: Value, values: Value) =>
-    `Broker ${broker} refuses ${values}: it is elected, but did not act as leader when the request came.`,
-  notHeardOf: (broker: Value, values: Value) =>
-    `Broker ${broker} refuses ${values}: it has not heard of the partition.`,
+    `Broker ${broker} rejects ${values} because it is not the leader.`,
+  notLeaderYet: (broker: Value, values: Value) =>
+    `Broker ${broker} rejects ${values}. It has been elected, but was not acting as leader when the request arrived.`,
+  unknownPartition: (broker: Value, values: Value) =>
+    `Broker ${broker} rejects ${values} because it does not know the partition.`,
   timedOut: (broker: Value, request: Value, highWatermark: Value, target: Value) =>
-    `Broker ${broker} lets the ${request} time out: its high watermark ${highWatermark} has not reached ${target}.`,
-  stays: 'The record stays in its log and may yet be committed.',
-  leadsNoLonger: (broker: Value, request: Value) =>
-    `Broker ${broker} ends the ${request} because it leads no longer.`,
-  atMercy: 'The record stays in its log, and the new leader may have it or not.',
+    `The ${request} times out on broker ${broker}. The high watermark is ${highWatermark} and needed to reach ${target}.`,
+  mayStillCommit: 'The record stays in the log and may still be committed.',
+  leadershipLost: (broker: Value, request: Value) =>
+    `Broker ${broker} fails the ${request} because it is no longer the leader.`,
+  mayBeLost: 'The record is still in its log, but the new leader may not have it.',
 });

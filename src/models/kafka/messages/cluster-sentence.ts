@@ -1,100 +1,91 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame of a cluster of processes says: processes, registrations, settings, links, messages, routine. */
+/** Event sentences about processes, registrations, configuration, the network and background traffic. */
 export const clusterSentence = messages('cluster-sentence', {
-  markAlone: (leader: Value, from: Value, to: Value, broker: Value) =>
-    `The high watermark of leader ${leader} moves from ${from} to ${to}: its ISR is broker ${broker} alone.`,
-  markIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
-    `The high watermark of leader ${leader} moves from ${from} to ${to}: every member of its ISR ${isr} has these records.`,
-  markBelieved: (leader: Value, from: Value, to: Value, isr: Value) =>
-    `The high watermark of leader ${leader} moves from ${from} to ${to}: it believes that all of ${isr} have these records.`,
-  markAsked: (leader: Value, from: Value, to: Value, isr: Value) =>
-    `The high watermark of leader ${leader} moves from ${from} to ${to}: it counts with the ISR ${isr}, which it has only asked for.`,
-  markMaximal: (leader: Value, from: Value, to: Value, isr: Value) =>
-    `The high watermark of leader ${leader} moves from ${from} to ${to}: all of ${isr}, its ISR and the broker it asks to add, have these records.`,
+  advancedByLeaderAlone: (leader: Value, from: Value, to: Value) =>
+    `Broker ${leader} advances the high watermark from ${from} to ${to}. It is the only member of the ISR.`,
+  advancedByIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
+    `Broker ${leader} advances the high watermark from ${from} to ${to}. Every replica in the ISR ${isr} has reached that offset.`,
+  advancedOnStaleView: (leader: Value, from: Value, to: Value, isr: Value) =>
+    `Broker ${leader} advances the high watermark from ${from} to ${to}. It wrongly believes that every replica in ${isr} has reached that offset.`,
+  advancedByUnconfirmedIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
+    `Broker ${leader} advances the high watermark from ${from} to ${to}. It already uses the ISR ${isr}, which the controller has not confirmed.`,
+  advancedByMaximalIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
+    `Broker ${leader} advances the high watermark from ${from} to ${to}. Every replica in the maximal ISR ${isr}, which includes the follower being added, has reached that offset.`,
   crashes: (name: Value) => `${name} crashes.`,
   crashesAndLoses: (name: Value, from: Value) =>
-    `${name} crashes, and its records from offset ${from} on were not on disk.`,
-  freezes: (name: Value) => `${name} freezes; what reaches it waits until it resumes.`,
-  resumes: (name: Value) => `${name} resumes and goes on with what it knew when it froze.`,
+    `${name} crashes and loses its unflushed records, starting at offset ${from}.`,
+  paused: (name: Value) => `${name} is paused. Incoming messages queue up until it resumes.`,
+  resumes: (name: Value) => `${name} resumes, unaware of anything that happened during the pause.`,
   starts: (name: Value) => `${name} starts.`,
-  startsAndAsks: (name: Value) =>
-    `${name} starts; when it is up it asks the controller to register it.`,
-  asksToStop: (name: Value) => `${name} asks the controller to let it shut down.`,
+  brokerStarts: (name: Value) =>
+    `${name} starts. Once it is up, it will register with the controller.`,
+  shutdownRequested: (name: Value) => `${name} requests a controlled shutdown.`,
   stops: (name: Value) =>
-    `${name} stops cleanly and writes its high watermark and a clean-shutdown file.`,
-  losesLog: (name: Value) => `${name} loses its folder of the partition while it is down.`,
+    `${name} shuts down cleanly. It checkpoints its high watermark and writes a clean-shutdown marker.`,
+  losesLog: (name: Value) => `${name} loses its partition directory while it is down.`,
   losesCleanFile: (name: Value) =>
-    `${name} loses its clean-shutdown file: it will count as crashed when it registers.`,
+    `${name} loses its clean-shutdown marker. The controller will treat its last shutdown as unclean.`,
   registered: (broker: Value, epoch: Value) =>
-    `The controller registers broker ${broker} with broker epoch ${epoch}, fenced until it asks for more.`,
+    `The controller registers broker ${broker} with broker epoch ${epoch}. The broker stays fenced until it is ready.`,
   fencedToStop: (broker: Value) =>
-    `The controller fences broker ${broker}, which leads nothing any more and may stop.`,
+    `The controller fences broker ${broker}, which leads no partitions and can now shut down.`,
   fenced: (broker: Value) =>
-    `The controller marks broker ${broker} as fenced: it can neither lead nor join the ISR.`,
+    `The controller fences broker ${broker}. A fenced broker cannot become leader or join the ISR.`,
   unfenced: (broker: Value) =>
-    `The controller unfences broker ${broker}: it may lead and join the ISR again.`,
+    `The controller unfences broker ${broker}. It can become leader and join the ISR again.`,
   shuttingDown: (broker: Value) =>
-    `The controller marks broker ${broker} as shutting down: it can neither lead nor join the ISR.`,
-  unregistered: (broker: Value) =>
-    `The controller removes broker ${broker} from its list of brokers.`,
-  sessionNotOver: 'the session of its earlier start has not run out',
-  registrationRefused: (broker: Value, reason: Value, retry: Value) =>
-    `The controller does not register broker ${broker} yet: ${reason}. It asks again in ${retry}.`,
+    `The controller marks broker ${broker} as shutting down. It can no longer become leader or join the ISR.`,
+  unregistered: (broker: Value) => `The controller unregisters broker ${broker}.`,
+  previousSessionActive: 'The session of its previous incarnation has not expired',
+  registrationRejected: (broker: Value, reason: Value, retry: Value) =>
+    `The controller rejects broker ${broker}’s registration. ${reason}. The broker will retry in ${retry}.`,
   configChanges: (name: Value, from: Value, to: Value) =>
     `The controller changes ${name} from ${from} to ${to}.`,
-  configTakenOver: (broker: Value, name: Value, to: Value, from: Value) =>
-    `Broker ${broker} takes over ${name} ${to} instead of ${from}.`,
-  linkHeld: (from: Value, to: Value) =>
-    `The link from ${from} to ${to} holds back whatever is sent.`,
+  configApplied: (broker: Value, name: Value, to: Value, from: Value) =>
+    `Broker ${broker} applies the change of ${name} from ${from} to ${to}.`,
+  linkHeld: (from: Value, to: Value) => `The link from ${from} to ${to} now holds all messages.`,
   messageSent: (kind: Value, from: Value, to: Value) =>
-    `The ${kind} message from ${from} to ${to} is on its way.`,
+    `The ${kind} message from ${from} to ${to} is in flight.`,
   messageArrives: (kind: Value, from: Value, to: Value) =>
-    `The ${kind} message from ${from} to ${to} arrives now.`,
+    `The ${kind} message from ${from} to ${to} is delivered.`,
   messageLost: (kind: Value, from: Value, to: Value) =>
     `The ${kind} message from ${from} to ${to} is lost.`,
-  messageDelayed: (kind: Value, from: Value, to: Value, due: Value) =>
-    `The ${kind} message from ${from} to ${to} is due at ${due} instead.`,
+  messageDelayed: (kind: Value, from: Value, to: Value, delay: Value) =>
+    `The ${kind} message from ${from} to ${to} will now arrive in ${delay}.`,
   messageHeld: (kind: Value, from: Value, to: Value) =>
-    `The ${kind} message from ${from} to ${to} is held back.`,
+    `The ${kind} message from ${from} to ${to} is held.`,
   heartbeat: (name: Value) => `${name} sends a heartbeat.`,
-  heartbeatAnswered: (name: Value) => `${name} answers a heartbeat.`,
-  fetchSent: (name: Value) => `${name} sends a fetch.`,
-  fetchParked: (name: Value) => `${name} keeps a fetch waiting: it has no new records for it.`,
-  fetchAnsweredEmpty: (name: Value) => `${name} answers a fetch without records.`,
-  fetchFailedAgain: (name: Value) => `${name} cannot reach its leader again.`,
-  fetchedNothing: (name: Value) => `${name} hears that there is nothing to fetch.`,
-  staleReply: (name: Value) => `${name} ignores an answer to something it no longer asks.`,
-  metadataApplied: (name: Value) => `${name} applies metadata that changes nothing of its role.`,
-  isrChecked: (name: Value) => `${name} runs its ISR check and asks for no change.`,
-  sessionsChecked: (name: Value) => `${name} checks the sessions and finds none that ran out.`,
-  checkpointWritten: (name: Value) => `${name} writes its high watermark to disk.`,
-  registrationSent: (name: Value) => `${name} asks to be registered.`,
-  learnsItLeads: (broker: Value, epoch: Value, start: Value, highWatermark: Value | null) =>
-    `Broker ${broker} learns that it leads in epoch ${epoch}, which starts at offset ${start}; it keeps its log${
-      highWatermark === null ? '' : ` and its high watermark ${highWatermark}`
-    }.`,
-  learns: (
-    broker: Value,
-    leader: Value | null,
-    epoch: Value,
-    does: { readonly stepsDown: boolean; readonly fetches: boolean },
-  ) =>
-    `Broker ${broker} learns that ${leader === null ? 'nobody' : `broker ${leader}`} leads in epoch ${epoch}${
-      does.stepsDown ? ', steps down' : ''
-    } and ${does.fetches ? 'fetches from it' : 'does not fetch'}.`,
-  linkCut: (from: Value, to: Value, lost: number) => {
-    const messages = lost === 1 ? '1 message on the way is' : `${lost} messages on the way are`;
-    return `The link from ${from} to ${to} is cut${lost === 0 ? '' : `; ${messages} lost`}.`;
-  },
+  heartbeatAnswered: (name: Value) => `${name} responds to a heartbeat.`,
+  fetchSent: (name: Value) => `${name} sends a fetch request.`,
+  fetchParked: (name: Value) => `${name} delays a fetch response because it has no new records.`,
+  fetchAnsweredEmpty: (name: Value) => `${name} sends an empty fetch response.`,
+  fetchFailedAgain: (name: Value) => `${name} still cannot reach its leader.`,
+  fetchedNothing: (name: Value) => `${name} receives an empty fetch response.`,
+  staleReply: (name: Value) => `${name} ignores a stale response.`,
+  metadataApplied: (name: Value) => `${name} applies a metadata update. Its role does not change.`,
+  isrChecked: (name: Value) => `${name} runs its ISR check and proposes no change.`,
+  sessionsChecked: (name: Value) => `${name} checks the broker sessions. None has expired.`,
+  checkpointWritten: (name: Value) => `${name} checkpoints its high watermark to disk.`,
+  registrationSent: (name: Value) => `${name} sends a registration request.`,
+  becameLeader: (broker: Value, epoch: Value, start: Value, highWatermark: Value | null) =>
+    `Broker ${broker} becomes the leader in epoch ${epoch}. The epoch starts at offset ${start}, and the broker keeps its log${highWatermark === null ? '' : ` and its high watermark of ${highWatermark}`}.`,
+  linkDisconnected: (from: Value, to: Value) => `The link from ${from} to ${to} is disconnected.`,
   isolated: (node: Value) =>
     `${node} is isolated from the rest of the cluster, but not from clients.`,
   disconnected: (node: Value, peer: Value) =>
     `${node} is disconnected from ${peer} in both directions.`,
-  reconnected: (node: Value, peer: Value) => `${node} is connected to ${peer} again.`,
-  allReconnected: (node: Value) => `${node} has all of its connections back.`,
+  reconnected: (node: Value, peer: Value) => `${node} is reconnected to ${peer}.`,
+  allReconnected: (node: Value) => `${node} is reconnected to the cluster.`,
   messagesInFlightLost: (lost: number) =>
     lost === 1 ? '1 message in flight is lost.' : `${lost} messages in flight are lost.`,
   linkOpen: (from: Value, to: Value, delay: Value | null) =>
-    `The link from ${from} to ${to} is open${delay === null ? '' : ` and takes ${delay}`}.`,
+    `The link from ${from} to ${to} now delivers messages${delay === null ? '' : ` with a delay of ${delay}`}.`,
+  becameFollower: (broker: Value, leader: Value, epoch: Value) =>
+    `Broker ${broker} starts following broker ${leader} in leader epoch ${epoch}.`,
+  learnsOfLeader: (broker: Value, leader: Value, epoch: Value) =>
+    `Broker ${broker} learns that broker ${leader} is the leader in epoch ${epoch}, but does not fetch.`,
+  learnsOfNoLeader: (broker: Value, epoch: Value) =>
+    `Broker ${broker} learns that the partition has no leader in epoch ${epoch}.`,
+  stepsDown: 'It steps down as leader.',
 });

@@ -3,28 +3,28 @@ import type { Translation } from '../../../i18n/messages';
 
 /** Chinese of cluster-sentence.ts. */
 export const clusterSentence: Translation<typeof english> = {
-  markAlone: (leader, from, to, broker) =>
-    `leader ${leader} 的高水位从 ${from} 移到 ${to}：它的 ISR 只有 broker ${broker}。`,
-  markIsr: (leader, from, to, isr) =>
+  advancedByLeaderAlone: (leader, from, to) =>
+    `broker ${leader} 把高水位从 ${from} 推进到 ${to}。它是 ISR 的唯一成员。`,
+  advancedByIsr: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它的 ISR ${isr} 的每个成员都有这些记录。`,
-  markBelieved: (leader, from, to, isr) =>
+  advancedOnStaleView: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它以为 ${isr} 都有这些记录。`,
-  markAsked: (leader, from, to, isr) =>
+  advancedByUnconfirmedIsr: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：它按 ISR ${isr} 计算，而这只是它申请的 ISR。`,
-  markMaximal: (leader, from, to, isr) =>
+  advancedByMaximalIsr: (leader, from, to, isr) =>
     `leader ${leader} 的高水位从 ${from} 移到 ${to}：${isr}，即它的 ISR 和它申请加入的 broker，都有这些记录。`,
   crashes: (name) => `${name} 崩溃。`,
   crashesAndLoses: (name, from) => `${name} 崩溃，它从偏移量 ${from} 起的记录还没有落盘。`,
-  freezes: (name) => `${name} 被冻结；到达它的东西要等它恢复。`,
+  paused: (name) => `${name} 被冻结；到达它的东西要等它恢复。`,
   resumes: (name) => `${name} 恢复，凭冻结时所知的继续运行。`,
   starts: (name) => `${name} 启动。`,
-  startsAndAsks: (name) => `${name} 启动；就绪后它会请求 controller 注册它。`,
-  asksToStop: (name) => `${name} 请求 controller 允许它关闭。`,
+  brokerStarts: (name) => `${name} 启动；就绪后它会请求 controller 注册它。`,
+  shutdownRequested: (name) => `${name} 请求 controller 允许它关闭。`,
   stops: (name) => `${name} 正常停止，写下高水位和正常关闭文件。`,
   losesLog: (name) => `${name} 在停机期间丢失了这个分区的目录。`,
   losesCleanFile: (name) => `${name} 丢失了正常关闭文件：注册时它会被当作崩溃过。`,
   registered: (broker, epoch) =>
-    `controller 以 broker epoch ${epoch} 注册 broker ${broker}；在它提出请求之前一直被隔离。`,
+    `controller 以 broker epoch ${epoch} 注册 broker ${broker}。该 broker 就绪之前保持隔离状态。`,
   fencedToStop: (broker) => `controller 隔离 broker ${broker}：它已不领导任何分区，可以停止。`,
   fenced: (broker) =>
     `controller 把 broker ${broker} 标记为被隔离：它既不能当 leader，也不能加入 ISR。`,
@@ -32,18 +32,18 @@ export const clusterSentence: Translation<typeof english> = {
   shuttingDown: (broker) =>
     `controller 把 broker ${broker} 标记为正在关闭：它既不能当 leader，也不能加入 ISR。`,
   unregistered: (broker) => `controller 把 broker ${broker} 从它的 broker 列表中删除。`,
-  sessionNotOver: '它上次启动的会话还没有过期',
-  registrationRefused: (broker, reason, retry) =>
+  previousSessionActive: '它上次启动的会话还没有过期',
+  registrationRejected: (broker, reason, retry) =>
     `controller 还不注册 broker ${broker}：${reason}。它会在 ${retry} 后再次请求。`,
   configChanges: (name, from, to) => `controller 把 ${name} 从 ${from} 改为 ${to}。`,
-  configTakenOver: (broker, name, to, from) =>
+  configApplied: (broker, name, to, from) =>
     `broker ${broker} 采用 ${name} ${to}，不再是 ${from}。`,
   linkHeld: (from, to) => `从 ${from} 到 ${to} 的链路扣住发出的一切。`,
   messageSent: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息在途。`,
   messageArrives: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息现在到达。`,
   messageLost: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息丢失。`,
-  messageDelayed: (kind, from, to, due) =>
-    `从 ${from} 到 ${to} 的 ${kind} 消息改为预定在 ${due} 到达。`,
+  messageDelayed: (kind, from, to, delay) =>
+    `从 ${from} 到 ${to} 的 ${kind} 消息改为在 ${delay} 后到达。`,
   messageHeld: (kind, from, to) => `从 ${from} 到 ${to} 的 ${kind} 消息被扣住。`,
   heartbeat: (name) => `${name} 发送心跳。`,
   heartbeatAnswered: (name) => `${name} 应答心跳。`,
@@ -58,16 +58,11 @@ export const clusterSentence: Translation<typeof english> = {
   sessionsChecked: (name) => `${name} 检查会话，没有过期的。`,
   checkpointWritten: (name) => `${name} 把高水位写入磁盘。`,
   registrationSent: (name) => `${name} 请求注册。`,
-  learnsItLeads: (broker, epoch, start, highWatermark) =>
+  becameLeader: (broker, epoch, start, highWatermark) =>
     `broker ${broker} 得知自己在 epoch ${epoch} 中是 leader，该 epoch 从偏移量 ${start} 开始；它保留自己的日志${
       highWatermark === null ? '' : `和高水位 ${highWatermark}`
     }。`,
-  learns: (broker, leader, epoch, { stepsDown, fetches }) =>
-    `broker ${broker} 得知 epoch ${epoch} ${leader === null ? '中没有 leader' : `的 leader 是 broker ${leader}`}${
-      stepsDown ? '，自己卸任' : ''
-    }，${fetches ? '并向它拉取' : '不拉取'}。`,
-  linkCut: (from, to, lost) =>
-    `从 ${from} 到 ${to} 的链路被切断${lost === 0 ? '' : `；在途的 ${lost} 条消息丢失`}。`,
+  linkDisconnected: (from, to) => `从 ${from} 到 ${to} 的链路断开。`,
   isolated: (node) => `${node} 与集群的其余节点断开，与客户端的连接不受影响。`,
   disconnected: (node, peer) => `${node} 与 ${peer} 之间双向断开。`,
   reconnected: (node, peer) => `${node} 与 ${peer} 重新连通。`,
@@ -75,4 +70,10 @@ export const clusterSentence: Translation<typeof english> = {
   messagesInFlightLost: (lost) => `在途的 ${lost} 条消息丢失。`,
   linkOpen: (from, to, delay) =>
     `从 ${from} 到 ${to} 的链路畅通${delay === null ? '' : `，耗时 ${delay}`}。`,
+  becameFollower: (broker, leader, epoch) =>
+    `broker ${broker} 在 leader epoch ${epoch} 中开始跟随 broker ${leader}。`,
+  learnsOfLeader: (broker, leader, epoch) =>
+    `broker ${broker} 得知 epoch ${epoch} 的 leader 是 broker ${leader}，但不拉取。`,
+  learnsOfNoLeader: (broker, epoch) => `broker ${broker} 得知分区在 epoch ${epoch} 中没有 leader。`,
+  stepsDown: '它不再担任 leader。',
 };

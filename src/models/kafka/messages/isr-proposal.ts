@@ -1,44 +1,45 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame says of AlterPartition. `reason` is why it was asked for, or refused, as the end of a sentence. */
+/** Event sentences about AlterPartition, and the sentences that explain a proposal or an error. */
 export const isrProposal = messages('isr-proposal', {
-  neverAtEnd: 'it was never at the leader’s end in this term',
-  lastHadAll: (ago: Value, limit: Value) =>
-    `it last had everything ${ago} ago, over the limit of ${limit}`,
+  neverCaughtUp: 'The follower has never caught up in this leader epoch.',
+  lagging: (ago: Value, limit: Value) =>
+    `The follower was last caught up ${ago} ago, and the limit is ${limit}.`,
   reached: (end: Value, highWatermark: Value) =>
-    `its LEO ${end} has reached the high watermark ${highWatermark}`,
+    `The follower’s LEO (${end}) has reached the high watermark (${highWatermark}).`,
   reachedStart: (end: Value, highWatermark: Value, start: Value) =>
-    `its LEO ${end} has reached the high watermark ${highWatermark} and the start ${start} of this epoch`,
-  staleBrokerEpoch: 'its own registration is not the current one',
-  notController: 'it knows newer epochs than this controller',
-  fencedLeaderEpoch: 'its leader epoch has ended',
-  invalidUpdateVersion: 'its partition epoch is not the newest',
-  ineligibleReplica: 'a member is fenced, shutting down or registered anew',
-  newLeaderElected: 'another broker leads after the change',
-  invalidRequest: 'the request does not fit what is registered',
-  operationNotAttempted: 'an older proposal is still under way',
-  grantsSame: (leader: Value, isr: Value) =>
-    `The controller grants leader ${leader} the ISR ${isr}, which is registered already: nothing changes.`,
-  refuses: (leader: Value, isr: Value, reason: Value) =>
-    `The controller refuses leader ${leader} the ISR ${isr}: ${reason}.`,
+    `The follower’s LEO (${end}) has reached the high watermark (${highWatermark}) and the start of the leader epoch (${start}).`,
+  staleBrokerEpoch: 'The request has a stale broker epoch.',
+  notController: 'The request has a newer epoch than this controller knows.',
+  fencedLeaderEpoch: 'The request has a stale leader epoch.',
+  invalidUpdateVersion: 'The request has a stale partition epoch.',
+  ineligibleReplica: 'A proposed replica is fenced, is shutting down or has a new broker epoch.',
+  newLeaderElected: 'The change led to the election of another leader.',
+  invalidRequest: 'The request is not valid for the partition’s current state.',
+  operationNotAttempted: 'An earlier proposal is still in flight.',
+  acceptedUnchanged: (leader: Value, isr: Value) =>
+    `The controller accepts broker ${leader}’s AlterPartition request. The ISR is already ${isr}, so nothing changes.`,
+  rejected: (leader: Value, isr: Value, error: Value) =>
+    `The controller rejects broker ${leader}’s proposed ISR ${isr} with ${error}.`,
   ignores: (leader: Value) =>
-    `Leader ${leader} ignores the controller’s answer: metadata has settled the proposal before.`,
-  asks: (leader: Value, who: { takes?: string; adds?: string }, list: Value) =>
-    who.takes === undefined
-      ? `Leader ${leader} asks the controller to add ${who.adds}: ${list}.`
-      : `Leader ${leader} asks the controller to take ${who.takes} out: ${list}.`,
-  list: (isr: Value, epoch: Value, reason: Value | null) =>
-    `ISR ${isr}, partition epoch ${epoch}${reason === null ? '' : `; ${reason}`}`,
-  goesBack: (leader: Value) => `Leader ${leader} drops its proposal and counts with the ISR it had`,
+    `Broker ${leader} ignores the AlterPartition response. A metadata update has already settled the proposal.`,
+  goesBack: (leader: Value) =>
+    `Broker ${leader} drops its proposal and reverts to the last committed ISR.`,
   staysPending: (leader: Value) =>
-    `Leader ${leader} keeps its proposal open until metadata settles it`,
-  asksAgain: (leader: Value) => `Leader ${leader} sends the same proposal again`,
-  because: (does: Value, reason: Value | null) =>
-    reason === null ? `${does}.` : `${does}: ${reason}.`,
-  countedAlready: (leader: Value, isr: Value, epoch: Value) =>
-    `Leader ${leader} learns that the ISR ${isr}, which it counts with already, is registered: partition epoch ${epoch}.`,
-  counts: (leader: Value, isr: Value, epoch: Value, how: { by: string; was: Value | null }) =>
-    `Leader ${leader} counts with the ISR ${isr}${how.was === null ? '' : ` instead of ${how.was}`} from now on, by the ${
-      how.by === 'reply' ? 'controller’s answer' : 'metadata record'
-    } of partition epoch ${epoch}.`,
+    `Broker ${leader} keeps its proposal pending until a metadata update settles it.`,
+  asksAgain: (leader: Value) => `Broker ${leader} retries its AlterPartition request.`,
+  confirmedLate: (leader: Value, isr: Value, epoch: Value) =>
+    `Broker ${leader} learns that the controller committed the ISR ${isr}. It was already using that ISR. The partition epoch is ${epoch}.`,
+  otherError: (error: Value) => `The error is ${error}.`,
+  shrinkProposed: (leader: Value, brokers: Value) =>
+    `Broker ${leader} asks the controller to remove ${brokers} from the ISR.`,
+  expansionProposed: (leader: Value, brokers: Value) =>
+    `Broker ${leader} asks the controller to add ${brokers} to the ISR.`,
+  isrChanged: (leader: Value, isr: Value, previous: Value) =>
+    `Broker ${leader} now uses the ISR ${isr} instead of ${previous}.`,
+  isrKept: (leader: Value, isr: Value) => `Broker ${leader} keeps using the ISR ${isr}.`,
+  confirmedByResponse: (epoch: Value) =>
+    `The controller’s response confirms it, with partition epoch ${epoch}.`,
+  confirmedByMetadata: (epoch: Value) =>
+    `A metadata update confirms it, with partition epoch ${epoch}.`,
 });

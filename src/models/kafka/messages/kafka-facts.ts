@@ -1,9 +1,6 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/**
- * What is said of a message, a request, a record or the controller of Kafka, and values of their fields. The fields'
- * names are in English what the program calls them.
- */
+/** Explanations of a Kafka message, request, record or controller, and the values of their fields. */
 export const kafkaFacts = messages('kafka-facts', {
   timeAgo: (at: Value, ago: Value) => `t = ${at}, ${ago} ago`,
   timeUntil: (at: Value, until: Value) => `t = ${at}, ${until}`,
@@ -12,18 +9,18 @@ export const kafkaFacts = messages('kafka-facts', {
   notRegistered: 'not registered',
   epochFrom: (epoch: Value, offset: Value) => `${epoch} from ${offset}`,
   brokerEpoch: (epoch: Value) => `broker epoch ${epoch}`,
-  nobodyEpoch: (epoch: Value) => `nobody, epoch ${epoch}`,
+  nobodyEpoch: (epoch: Value) => `no leader, epoch ${epoch}`,
   itselfEpoch: (epoch: Value) => `itself, epoch ${epoch}`,
   leaderEpoch: (leader: Value, epoch: Value) => `broker ${leader}, epoch ${epoch}`,
-  waitsForMark: (highWatermark: Value, time: Value) =>
-    `waits for HW ${highWatermark}, at most ${time}`,
-  parkedFrom: (offset: Value, until: Value) => `parked from ${offset}, answered ${until}`,
+  waitsForHighWatermark: (highWatermark: Value, time: Value) =>
+    `waiting for HW ${highWatermark}, for up to ${time}`,
+  parkedFrom: (offset: Value, until: Value) => `waiting at offset ${offset}, response due ${until}`,
   noFetch: 'no fetch in this epoch',
   neverCaughtUp: 'never caught up',
   caughtUp: (ago: Value) => `caught up ${ago} ago`,
   fetched: (ago: Value) => `fetched ${ago} ago`,
   unknown: 'unknown',
-  book: (
+  followerState: (
     end: Value,
     level: Value,
     fetched: Value,
@@ -32,16 +29,16 @@ export const kafkaFacts = messages('kafka-facts', {
     `LEO ${end}, ${level}, ${fetched}, broker epoch ${epochs.broker}, leader epoch ${epochs.leader}`,
   broker: (broker: Value) => `broker ${broker}`,
   registeredLeader: (leader: Value, epoch: Value, partitionEpoch: Value) =>
-    `The controller has registered broker ${leader} as leader in epoch ${epoch}, with partition epoch ${partitionEpoch}.`,
+    `The controller’s metadata has broker ${leader} as the leader in epoch ${epoch}, with partition epoch ${partitionEpoch}.`,
   registeredNobody: (epoch: Value, partitionEpoch: Value) =>
-    `The controller has registered that nobody leads in epoch ${epoch}, with partition epoch ${partitionEpoch}.`,
+    `The controller’s metadata has no leader in epoch ${epoch}, with partition epoch ${partitionEpoch}.`,
   controllerPaused: 'The controller is paused.',
-  controllerCrashed: 'The controller is crashed.',
+  controllerCrashed: 'The controller has crashed.',
   whatBrokersDo:
-    'What a broker does follows from the records that it has applied, not from what is registered here.',
+    'Each broker acts on the metadata it has applied, which can lag behind the controller’s.',
   registeredOnce: 'registered once',
   registeredTimes: (times: Value) => `registered ${times} times`,
-  sessionEnds: (until: Value) => `session ends ${until}`,
+  sessionEnds: (until: Value) => `session expires ${until}`,
   inList: ', ',
   shortPartition: (leader: Value, epoch: Value, partitionEpoch: Value, isr: Value) =>
     `leader ${leader}, epoch ${epoch}, partition epoch ${partitionEpoch}, ISR ${isr}`,
@@ -52,69 +49,70 @@ export const kafkaFacts = messages('kafka-facts', {
   shuttingDown: 'shutting down',
   shutsDown: 'shuts down',
   unregistered: 'unregistered',
-  currentRegistration: 'It holds the current registration of the partition.',
+  currentRegistration: 'This record holds the current state of the partition.',
   recordOfBroker: (offset: Value, broker: Value, change: Value) =>
-    `Record ${offset} of the metadata log says that broker ${broker} is ${change}.`,
+    `Metadata record ${offset} marks broker ${broker} as ${change}.`,
   recordOfConfig: (offset: Value, name: Value, value: Value) =>
-    `Record ${offset} of the metadata log sets ${name} to ${value}.`,
-  nobodyAsLeader: 'nobody as leader',
+    `Metadata record ${offset} sets ${name} to ${value}.`,
+  nobodyAsLeader: 'no leader',
   brokerAsLeader: (leader: Value) => `broker ${leader} as leader`,
   recordRegisters: (offset: Value, leader: Value, epoch: Value, isr: Value) =>
-    `Record ${offset} of the metadata log registers ${leader} in epoch ${epoch} with ISR ${isr}.`,
+    `Metadata record ${offset} specifies ${leader} in epoch ${epoch}, with the ISR ${isr}.`,
   recordRegistered: (offset: Value, leader: Value, epoch: Value, isr: Value) =>
-    `Record ${offset} of the metadata log registered ${leader} in epoch ${epoch} with ISR ${isr}.`,
+    `Metadata record ${offset} specified ${leader} in epoch ${epoch}, with the ISR ${isr}.`,
   message: (
     kind: Value,
     ends: { readonly from: Value; readonly to: Value },
     label: Value,
     when: Value,
   ) => `${kind} from ${ends.from} to ${ends.to}: ${label}; ${when}.`,
-  isHeld: 'it is held',
-  receiverPaused: 'its receiver is paused and takes it when it goes on',
-  receiverDown: 'its receiver is down: it will be lost',
+  isHeld: 'it is being held',
+  receiverPaused: 'it will be delivered when the paused receiver resumes',
+  receiverDown: 'it will be lost because the receiver is down',
   arrives: (until: Value) => `it arrives ${until}`,
   hasArrived: (sent: Value, end: Value) => `it was sent at ${sent} and arrived at ${end}`,
   wasLost: (sent: Value, end: Value) => `it was sent at ${sent} and lost at ${end}`,
   waitedAtPaused: (time: Value, receiver: Value) =>
-    `It waited for ${time}: ${receiver} was paused when it was due.`,
-  waitedAtLink: (time: Value) => `It waited for ${time}: its link was held when it was due.`,
-  wasHeldUntil: (until: Value) => `It was held by hand until ${until}.`,
-  arrivalToldAt: (frame: Value, sentence: Value) =>
-    `Its arrival is told at frame ${frame}: ${sentence}`,
+    `It waited ${time} because ${receiver} was paused.`,
+  waitedAtLink: (time: Value) => `It waited ${time} because the link was holding messages.`,
+  wasHeldUntil: (until: Value) => `It was held manually until ${until}.`,
+  arrivalFrame: (frame: Value, sentence: Value) => `It arrives in frame ${frame}: ${sentence}`,
   range: (first: Value, last: Value) => `${first} to ${last}`,
   proposedMember: (broker: Value, epoch: Value) => `${broker} (broker epoch ${epoch})`,
-  notKnown: 'not known',
+  notKnown: 'unknown',
   appendedIn: (epoch: Value) => `It was appended by the leader of epoch ${epoch}.`,
-  leaderDecides: 'Nobody leads: a new leader decides what stays.',
-  ownMark: (broker: Value, highWatermark: Value) =>
-    `The high watermark of broker ${broker} itself is ${highWatermark}.`,
-  leader: (leader: Value) => `leader ${leader}`,
+  leaderDecides:
+    'The partition has no leader. The next leader’s log determines which records survive.',
+  ownHighWatermark: (broker: Value, highWatermark: Value) =>
+    `Broker ${broker}’s own high watermark is ${highWatermark}.`,
+  leader: (leader: Value) => `the leader (broker ${leader})`,
   noRecordThere: (value: Value, at: Place, whose: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which has no record at this offset: it is cut off when a fetch from that leader shows the difference.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is missing from ${whose}. It will be truncated when a fetch reveals the divergence.`,
   otherRecordThere: (value: Value, at: Place, whose: Value, epoch: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not in the log of ${whose}, which holds another one, of epoch ${epoch}: it is cut off when a fetch from that leader shows the difference.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} conflicts with a record from epoch ${epoch} on ${whose}. It will be truncated when a fetch reveals the divergence.`,
   committed: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is below the high watermark ${highWatermark} of ${whose}: it counts as committed.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is committed. The high watermark on ${whose} is ${highWatermark}.`,
   notCommitted: (value: Value, at: Place, whose: Value, highWatermark: Value) =>
-    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not committed: the high watermark of ${whose} is ${highWatermark}.`,
+    `Record ${value} at offset ${at.offset} on broker ${at.broker} is not committed. The high watermark on ${whose} is ${highWatermark}.`,
   waitsForEnd: (target: Value, highWatermark: Value) =>
-    `The request waits for the high watermark to reach ${target}, the end of its batch; it is ${highWatermark}.`,
+    `The request is waiting for the high watermark to advance from ${highWatermark} to ${target}, the end of its batch.`,
   endReached: (target: Value) =>
-    `The high watermark has reached ${target}, the end of its batch: the request is answered now.`,
+    `The high watermark has reached ${target}, the end of the batch, so the request can complete.`,
   isDeposed: (broker: Value) =>
-    `Broker ${broker} is deposed and does not know it: the request ends with NOT_LEADER_OR_FOLLOWER when it learns.`,
-  timeOver: (until: Value) =>
-    `Its time is over ${until}: then it ends with REQUEST_TIMED_OUT, and the record stays.`,
-  requestUnderWay: (from: Value, to: Value, when: Value) =>
-    `The request is on its way from ${from} to ${to}: ${when}.`,
-  answerUnderWay: (from: Value, to: Value, when: Value) =>
-    `The answer to the request is on its way from ${from} to ${to}: ${when}.`,
+    `Broker ${broker} does not know that it is no longer the leader. When it finds out, the request fails with NOT_LEADER_OR_FOLLOWER.`,
+  timesOut: (until: Value) =>
+    `The request fails with REQUEST_TIMED_OUT ${until}, but the record stays in the log.`,
+  requestInFlight: (from: Value, to: Value, when: Value) =>
+    `The request is in flight from ${from} to ${to}; ${when}.`,
+  responseInFlight: (from: Value, to: Value, when: Value) =>
+    `The response is in flight from ${from} to ${to}; ${when}.`,
   theClient: 'the client',
-  heldThere: 'it is held there until its link is opened',
+  heldThere: 'it is held until the link is restored',
   fetchWaits: (follower: Value, offset: Value, broker: Value, until: Value) =>
-    `The fetch of broker ${follower} from offset ${offset} waits at broker ${broker} for a record; without one it is answered ${until}.`,
-  fetchAnsweredBy:
-    'A record, a divergence or the end of the leadership answers it at once; a new high watermark alone does not.',
+    `Broker ${follower}’s fetch from offset ${offset} is waiting for records on broker ${broker}. If none arrive, the leader responds ${until}.`,
+  fetchCompletedBy:
+    'A new record, a divergence or a leader change completes the fetch immediately. A new high watermark alone does not.',
+  beforeRun: 'before the run started',
 });
 
 /** Where a record stands. */

@@ -13,14 +13,14 @@ export const kafkaFacts: Translation<typeof english> = {
   nobodyEpoch: (epoch) => `无，epoch ${epoch}`,
   itselfEpoch: (epoch) => `自己，epoch ${epoch}`,
   leaderEpoch: (leader, epoch) => `broker ${leader}，epoch ${epoch}`,
-  waitsForMark: (highWatermark, time) => `等待 HW ${highWatermark}，最多 ${time}`,
+  waitsForHighWatermark: (highWatermark, time) => `等待 HW ${highWatermark}，最多 ${time}`,
   parkedFrom: (offset, until) => `自 ${offset} 起等待，应答时间：${until}`,
   noFetch: '在这个 epoch 中没有拉取过',
   neverCaughtUp: '从未追上',
   caughtUp: (ago) => `${ago} 前追上`,
   fetched: (ago) => `${ago} 前拉取`,
   unknown: '未知',
-  book: (end, level, fetched, { broker, leader }) =>
+  followerState: (end, level, fetched, { broker, leader }) =>
     `LEO ${end}，${level}，${fetched}，broker epoch ${broker}，leader epoch ${leader}`,
   broker: (broker) => `broker ${broker}`,
   registeredLeader: (leader, epoch, partitionEpoch) =>
@@ -64,13 +64,13 @@ export const kafkaFacts: Translation<typeof english> = {
   waitedAtPaused: (time, receiver) => `它等待了 ${time}：本该到达时 ${receiver} 被冻结。`,
   waitedAtLink: (time) => `它等待了 ${time}：本该到达时链路被扣住。`,
   wasHeldUntil: (until) => `它被手动扣住，直到 ${until}。`,
-  arrivalToldAt: (frame, sentence) => `它的到达见第 ${frame} 帧：${sentence}`,
+  arrivalFrame: (frame, sentence) => `它的到达见第 ${frame} 帧：${sentence}`,
   range: (first, last) => `${first} 到 ${last}`,
   proposedMember: (broker, epoch) => `${broker}（broker epoch ${epoch}）`,
   notKnown: '未知',
   appendedIn: (epoch) => `它由 epoch ${epoch} 的 leader 追加。`,
   leaderDecides: '没有 leader：哪些记录保留由新 leader 决定。',
-  ownMark: (broker, highWatermark) => `broker ${broker} 自己的高水位是 ${highWatermark}。`,
+  ownHighWatermark: (broker, highWatermark) => `broker ${broker} 自己的高水位是 ${highWatermark}。`,
   leader: (leader) => `leader ${leader}`,
   noRecordThere: (value, { offset, broker }, whose) =>
     `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 不在 ${whose} 的日志中，那里在这个偏移量处没有记录：向后者的拉取发现这一差异时，它会被截掉。`,
@@ -85,12 +85,13 @@ export const kafkaFacts: Translation<typeof english> = {
   endReached: (target) => `高水位已到达它的批次末端 ${target}：请求现在得到应答。`,
   isDeposed: (broker) =>
     `broker ${broker} 已被取代而不自知：它得知时，请求以 NOT_LEADER_OR_FOLLOWER 结束。`,
-  timeOver: (until) => `它到期的时间：${until}；届时以 REQUEST_TIMED_OUT 结束，记录则保留。`,
-  requestUnderWay: (from, to, when) => `请求正从 ${from} 前往 ${to}：${when}。`,
-  answerUnderWay: (from, to, when) => `对请求的应答正从 ${from} 前往 ${to}：${when}。`,
+  timesOut: (until) => `它到期的时间：${until}；届时以 REQUEST_TIMED_OUT 结束，记录则保留。`,
+  requestInFlight: (from, to, when) => `请求正从 ${from} 前往 ${to}：${when}。`,
+  responseInFlight: (from, to, when) => `对请求的应答正从 ${from} 前往 ${to}：${when}。`,
   theClient: '客户端',
   heldThere: '它被扣在途中，直到链路恢复',
   fetchWaits: (follower, offset, broker, until) =>
     `broker ${follower} 从偏移量 ${offset} 的拉取在 broker ${broker} 处等待记录；若没有，应答时间：${until}。`,
-  fetchAnsweredBy: '新记录、分叉或任期结束会让它立即得到应答；仅有新的高水位则不会。',
+  fetchCompletedBy: '新记录、分叉或任期结束会让它立即得到应答；仅有新的高水位则不会。',
+  beforeRun: '运行开始之前',
 };

@@ -9,14 +9,14 @@ export const kafkaFollower: Translation<typeof english> = {
     `broker ${broker} 已不在注册的 ISR 中，但 leader ${leader} 还不知道。`,
   inUnheard: (broker, leader) =>
     `broker ${broker} 已在注册的 ISR 中，但 leader ${leader} 还不知道。`,
-  inStillAsked: (broker, isr) =>
+  removalPending: (broker, isr) =>
     `broker ${broker} 还在 ISR 中：leader 已申请 ${isr}，尚未得到确认。`,
   countsUntilThen: '在那之前，它计入高水位。',
   countsNoMore: '在这个版本中，leader 一提出申请就不再计入它。',
   inFlight: '一个改动悬而未决时，不会申请别的。',
   inOutOfSync: (broker, end, leaderEnd, ago, limit) =>
     `broker ${broker} 还在 ISR 中，但已不同步：LEO ${end} / ${leaderEnd}，上次追上是在 ${ago} 之前，超过 ${limit}。`,
-  inAtEnd: (broker, end) => `broker ${broker} 在 ISR 中：它的 LEO ${end} 与 leader 的相同。`,
+  inCaughtUp: (broker, end) => `broker ${broker} 在 ISR 中：它的 LEO ${end} 与 leader 的相同。`,
   staysWhileSilent:
     '只要没有追加，即使它不拉取，leader 也会留下它。若它的心跳停止，控制器会把它移出。',
   inRecently: (broker, ago, limit) =>
@@ -27,7 +27,7 @@ export const kafkaFollower: Translation<typeof english> = {
     `按上次拉取，它的 LEO 是 ${end}，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
   endUnknown: (leaderEnd, until) =>
     `它的 LEO 在这个任期内还不知道，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
-  bookDiffers: (broker, booked, end) =>
+  leaderViewDiffers: (broker, booked, end) =>
     `leader 依据的是 broker ${broker} 上次从偏移量 ${booked} 的拉取；它的日志现在止于 ${end}。`,
   noRegistration: 'leader 找不到它的注册',
   isFenced: '它被隔离',
@@ -36,7 +36,8 @@ export const kafkaFollower: Translation<typeof english> = {
   notFetched: '它在这个任期内还没有拉取过',
   otherEpoch: (fetched, known) =>
     `它上次拉取的 broker epoch 是 ${fetched}，leader 的元数据里是 ${known}`,
-  outAsked: (broker, isr) => `broker ${broker} 还不在 ISR 中：leader 已申请 ${isr}，尚未得到确认。`,
+  additionPending: (broker, isr) =>
+    `broker ${broker} 还不在 ISR 中：leader 已申请 ${isr}，尚未得到确认。`,
   countsAlready: '它已经计入高水位。',
   knowsNewer: 'controller 所知的更新：leader 还没有读到。',
   out: (broker, reasons) => `broker ${broker} 不在 ISR 中：${reasons}。`,
@@ -47,28 +48,28 @@ export const kafkaFollower: Translation<typeof english> = {
     `broker ${broker} 已同步且有资格，却不在 ISR 中：leader 先前的一个请求尚无应答。`,
   outUntilFetch: (broker) =>
     `broker ${broker} 已同步且有资格，却不在 ISR 中：要等它下一次拉取，leader 才会申请加入它。`,
-  markLeaderless: '高水位不会移动：没有 leader。',
+  hwLeaderless: '高水位不会移动：没有 leader。',
   nothingReadable: '还没有可读的记录。',
   lastReadable: (offset) => `偏移量 ${offset} 是最后一个可读的。`,
   servesNobody: (broker) => `broker ${broker} 现在不应答任何消费者。`,
   fromCheckpoint: '这是它磁盘上检查点的值：已提交的可能更多。',
-  markStands: (highWatermark) => `高水位停在 ${highWatermark}。`,
+  hwUnchanged: (highWatermark) => `高水位停在 ${highWatermark}。`,
   notReadYet: (broker) => `broker ${broker} 还没有读到自己是 leader。`,
-  markAtEnd: (highWatermark) => `高水位为 ${highWatermark}：即 leader 的日志末端。`,
+  hwAtLogEnd: (highWatermark) => `高水位为 ${highWatermark}：即 leader 的日志末端。`,
   leaderEnds: (end) => `leader 的日志止于 ${end}。`,
-  markPaused: (highWatermark) => `高水位停在 ${highWatermark}：它的 leader 被冻结。`,
-  markUntriggered: (highWatermark, target) =>
+  hwLeaderPaused: (highWatermark) => `高水位停在 ${highWatermark}：它的 leader 被冻结。`,
+  hwNotRecomputed: (highWatermark, target) =>
     `计入的副本都已到达 ${target}，高水位却停在 ${highWatermark}：此后还没有什么触发过检查。`,
   triggers:
     '追加、使 follower 前进的拉取、对 ISR 改动的应答或分区的新元数据会触发它；时间流逝不会。',
   askedCounts: (isr) => `已申请 ISR ${isr}；controller 应答之后才算数。`,
   controllerHas: (isr) => `controller 处的 ISR 是 ${isr}；leader 还不知道。`,
-  markTooFew: (highWatermark, isr, min) =>
+  hwUnderMinIsr: (highWatermark, isr, min) =>
     `高水位停在 ${highWatermark}：ISR ${isr} 小于 min.insync.replicas ${min}。`,
-  markHeldUnknown: (highWatermark, names, epoch) =>
+  hwAwaitsFirstFetch: (highWatermark, names, epoch) =>
     `高水位被 ${names} 拖在 ${highWatermark}：在 epoch ${epoch} 中还没有拉取过。`,
   holder: (broker, end) => `broker ${broker}（LEO ${end}）`,
-  markHeld: (highWatermark, holders) => `高水位停在 ${highWatermark}，拖住它的是 ${holders}。`,
+  hwHeldBack: (highWatermark, holders) => `高水位停在 ${highWatermark}，拖住它的是 ${holders}。`,
   countsEligible: (broker) =>
     `broker ${broker} 计入：它不在 ISR 中，但按时追上且有资格，所以 leader 预期它会回来。`,
   countsAsked: (broker) => `broker ${broker} 计入：leader 已申请让它加入 ISR。`,

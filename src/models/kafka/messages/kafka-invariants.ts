@@ -1,91 +1,96 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Claims that are checked on every frame of Kafka; with “broken”, what breaks them. */
+/** The invariants checked on every Kafka frame. Keys that start with “broken” describe a violation. */
 export const kafkaInvariantMessages = messages('kafka-invariants', {
-  nobody: 'nobody',
-  quorumSuperset: 'The leader counts with every member of the registered ISR.',
+  nobody: 'no broker',
+  quorumSuperset: 'The leader’s maximal ISR includes every member of the controller’s ISR.',
   brokenQuorum: (broker: Value, leader: Value, counted: Value) =>
-    `Broker ${broker} is in the registered ISR, and leader ${leader} counts with ${counted} only.`,
+    `Broker ${broker} is in the controller’s ISR, but the leader, broker ${leader}, only waits for ${counted}.`,
   brokenEpochLed: (epoch: Value, was: Value, is: Value) =>
-    `Epoch ${epoch} was led by ${was} and is led by ${is} now.`,
+    `Epoch ${epoch} was led by ${was} and is now led by ${is}.`,
   brokenBothLead: (one: Value, other: Value, epoch: Value) =>
-    `Brokers ${one} and ${other} both lead epoch ${epoch}.`,
+    `Brokers ${one} and ${other} both act as leader in epoch ${epoch}.`,
   brokenNotRegistered: (broker: Value, epoch: Value, registered: Value) =>
-    `Broker ${broker} leads epoch ${epoch}, for which ${registered} is registered.`,
+    `Broker ${broker} acts as leader in epoch ${epoch}, but the controller elected ${registered}.`,
   epochsNeverFall:
-    'Leader epoch and partition epoch never fall, at the controller and at each broker.',
+    'The leader epoch and partition epoch never decrease, on the controller or on any broker.',
   brokenLeaderEpochFell: (was: Value, is: Value) =>
-    `The registered leader epoch fell from ${was} to ${is}.`,
+    `The controller’s leader epoch decreased from ${was} to ${is}.`,
   brokenPartitionEpochFell: (was: Value, is: Value) =>
-    `The registered partition epoch fell from ${was} to ${is}.`,
-  brokenEpochFell: (broker: Value) => `An epoch that broker ${broker} knows fell.`,
+    `The controller’s partition epoch decreased from ${was} to ${is}.`,
+  brokenEpochFell: (broker: Value) => `An epoch decreased on broker ${broker}.`,
   registrationShape:
-    'ISR and ELR are disjoint sets of replicas; a leader is in the ISR, with no fenced broker.',
-  brokenIsrSet: (isr: Value) => `The ISR ${isr} is no set of replicas.`,
-  brokenElrSet: (elr: Value) => `The ELR ${elr} is no set of replicas.`,
-  brokenInBoth: (broker: Value) => `Broker ${broker} is in ISR and ELR.`,
+    'The ISR and ELR are disjoint sets of replicas. If there is a leader, the ISR contains it and no fenced broker.',
+  brokenIsrSet: (isr: Value) => `The ISR ${isr} is not a valid set of replicas.`,
+  brokenElrSet: (elr: Value) => `The ELR ${elr} is not a valid set of replicas.`,
+  brokenInBoth: (broker: Value) => `Broker ${broker} is in both the ISR and the ELR.`,
   brokenElrLeft: (isr: Value, elr: Value) =>
-    `The ISR ${isr} is large enough, and there is an ELR: ${elr}.`,
-  brokenLeaderOutside: (leader: Value, isr: Value) => `Leader ${leader} is not in the ISR ${isr}.`,
-  brokenIsrEmpty: 'The ISR is empty without an ELR.',
-  brokenFencedInIsr: (broker: Value) => `Broker ${broker} is fenced and in the ISR.`,
+    `The ISR ${isr} satisfies min.insync.replicas, but the ELR is still ${elr}.`,
+  brokenLeaderOutside: (leader: Value, isr: Value) =>
+    `The leader, broker ${leader}, is not in the ISR ${isr}.`,
+  brokenIsrEmpty: 'The ISR is empty although ELR is disabled.',
+  brokenFencedInIsr: (broker: Value) => `Broker ${broker} is fenced but still in the ISR.`,
   uncleanExclusion:
-    'With ELR, a broker that comes back from an unclean stop may not be elected before it caught up.',
+    'With ELR enabled, a broker cannot win a clean election after an unclean shutdown until it has caught up.',
   brokenUncleanBack: (broker: Value) =>
-    `Broker ${broker} comes back from an unclean stop and is in ISR or ELR.`,
+    `Broker ${broker} is still in the ISR or ELR after an unclean shutdown.`,
   brokenUncleanJoins: (broker: Value, end: Value) =>
-    `Broker ${broker} comes back from an unclean stop and joins with LEO ${end}.`,
-  noCommittedLoss: 'Every elected leader holds all committed records.',
+    `Broker ${broker} rejoins with LEO ${end} after an unclean shutdown.`,
+  noCommittedLoss: 'Every elected leader has all committed records.',
   brokenCommittedLoss: (leader: Value, offset: Value) =>
-    `Broker ${leader} leads and does not hold the record at offset ${offset} that was committed.`,
+    `Broker ${leader} is the leader but is missing the committed record at offset ${offset}.`,
   ackedAllDurable:
     'A record acknowledged with acks=all is committed and stays in the leader’s log.',
   brokenAckedAbove: (end: Value, exposed: Value) =>
-    `The request up to offset ${end} was acknowledged, and no high watermark was above ${exposed}.`,
+    `A write ending at offset ${end} was acknowledged, but the high watermark never exceeded ${exposed}.`,
   brokenAckedMissing: (offset: Value, leader: Value) =>
-    `The record at offset ${offset} is acknowledged with acks=all and is not in the log of leader ${leader}.`,
+    `The record at offset ${offset} was acknowledged with acks=all but is missing from the leader, broker ${leader}.`,
   brokenAckedLoss: (leader: Value, offset: Value) =>
-    `Broker ${leader} leads and does not hold the record at offset ${offset} that was acknowledged with acks=all.`,
-  consistentRead: 'Below any high watermark consumers always read the same records.',
+    `Broker ${leader} is the leader but is missing the record at offset ${offset}, which was acknowledged with acks=all.`,
+  consistentRead:
+    'Consumers always read the same record at a given offset below the high watermark.',
   brokenRead: (broker: Value, offset: Value) =>
-    `Broker ${broker} shows another record at offset ${offset} than could be read there before.`,
-  isrHoldsCommitted: 'Every running member of ISR and ELR holds all committed records.',
+    `Broker ${broker} serves a different record at offset ${offset} than consumers could read before.`,
+  isrHoldsCommitted: 'Every running member of the ISR and ELR has all committed records.',
   brokenIsrLacks: (broker: Value, offset: Value) =>
-    `Broker ${broker} may be elected and does not hold the record at offset ${offset} that is committed.`,
-  highWatermarkInsideLog: 'Every replica’s high watermark lies inside its log.',
+    `Broker ${broker} can be elected but is missing the committed record at offset ${offset}.`,
+  highWatermarkInsideLog: 'A replica’s high watermark never exceeds its log end offset.',
   brokenMarkOutside: (broker: Value, highWatermark: Value, end: Value) =>
-    `Broker ${broker} has the high watermark ${highWatermark} in a log that ends at ${end}.`,
-  termHighWatermarkNeverFalls: 'Within a leader epoch the leader’s high watermark never falls.',
+    `Broker ${broker}’s high watermark is ${highWatermark}, but its log ends at offset ${end}.`,
+  termHighWatermarkNeverFalls:
+    'Within a leader epoch, the leader’s high watermark never decreases.',
   brokenTermMark: (leader: Value, was: Value, is: Value) =>
-    `The high watermark of leader ${leader} fell from ${was} to ${is}.`,
-  highWatermarkNeedsMinIsr: 'The high watermark stands while the ISR is below min.insync.replicas.',
+    `Broker ${leader}’s high watermark decreased from ${was} to ${is} while it was the leader.`,
+  highWatermarkNeedsMinIsr:
+    'The high watermark does not advance while the ISR is below min.insync.replicas.',
   brokenMinIsr: (leader: Value, highWatermark: Value, size: Value, least: Value) =>
-    `The high watermark of leader ${leader} moved to ${highWatermark} with an ISR of ${size}, below ${least}.`,
-  countsSameEpochOnly:
-    'The high watermark counts only followers that have fetched in the leader’s epoch.',
+    `Broker ${leader} advanced the high watermark to ${highWatermark} with an ISR size of ${size}, below min.insync.replicas (${least}).`,
+  countsSameEpochOnly: 'Only fetches in the current leader epoch advance the high watermark.',
   none: 'none',
   brokenOtherEpoch: (leader: Value, epoch: Value, broker: Value, fetched: Value) =>
-    `Leader ${leader} of epoch ${epoch} counts broker ${broker}, which fetched in epoch ${fetched}.`,
-  epochOffsetUnique: 'Within a leader epoch an offset holds one record, on whatever replica.',
+    `Broker ${leader}, the leader in epoch ${epoch}, relies on a fetch by broker ${broker} from another epoch (${fetched}).`,
+  epochOffsetUnique: 'A leader epoch and an offset identify the same record on every replica.',
   brokenUnique: (one: Value, other: Value, epoch: Value, offset: Value) =>
-    `Brokers ${one} and ${other} hold different records of epoch ${epoch} at offset ${offset}.`,
-  epochsRiseAlongLog: 'Along a log leader epochs never fall.',
+    `Brokers ${one} and ${other} have different records at offset ${offset} in epoch ${epoch}.`,
+  epochsRiseAlongLog: 'Leader epochs never decrease within a log.',
   brokenRise: (broker: Value, epoch: Value, offset: Value, former: Value) =>
-    `Broker ${broker} holds epoch ${epoch} at offset ${offset}, after epoch ${former}.`,
-  epochCacheFits: 'The leader epoch cache rises and names the epoch of every record.',
+    `Broker ${broker} has a record from epoch ${epoch} at offset ${offset}, after one from epoch ${former}.`,
+  epochCacheFits:
+    'The leader epoch cache is in increasing order and matches the epoch of every record.',
   brokenCacheRise: (broker: Value, epoch: Value) =>
-    `The cache of broker ${broker} does not rise at epoch ${epoch}.`,
+    `Broker ${broker}’s leader epoch cache is out of order at epoch ${epoch}.`,
   brokenCacheAbove: (broker: Value, epoch: Value, start: Value, end: Value) =>
-    `The cache of broker ${broker} starts epoch ${epoch} at ${start}, above LEO ${end}.`,
+    `Broker ${broker}’s leader epoch cache starts epoch ${epoch} at offset ${start}, beyond its LEO (${end}).`,
   nothing: 'nothing',
   brokenCacheOther: (broker: Value, epoch: Value, offset: Value, said: Value) =>
-    `Broker ${broker} holds epoch ${epoch} at offset ${offset}, where its cache says ${said}.`,
-  idempotence: 'In a leader’s log each sequence of a producer’s epoch stands once, in order.',
+    `Broker ${broker} has a record from epoch ${epoch} at offset ${offset}, but its leader epoch cache says ${said}.`,
+  idempotence:
+    'Within a producer epoch, each sequence number appears once, in order, in the leader’s log.',
   brokenSequence: (
     producer: Value,
-    stands: { readonly epoch: Value; readonly sequence: Value },
+    batch: { readonly epoch: Value; readonly sequence: Value },
     former: Value,
     next: Value,
   ) =>
-    `Producer ${producer} stands with epoch ${stands.epoch} and sequence ${stands.sequence} after epoch ${former}, where ${next} was next.`,
+    `Producer ${producer} has a batch with epoch ${batch.epoch} and sequence ${batch.sequence}, but sequence ${next} of epoch ${former} was expected.`,
 });

@@ -15,7 +15,7 @@ export const kafkaLink = messages('kafka-link', {
   carriesHeartbeats: (timeout: Value) =>
     `This link carries heartbeats, metadata and AlterPartition. The controller fences a broker after ${timeout} without a heartbeat.`,
   carriesFetches: (limit: Value) =>
-    `This link carries fetches while one of the two brokers leads. A follower that lags for more than ${limit} is removed from the ISR.`,
+    `This link carries fetches while one of the two brokers is the leader. A follower that lags for more than ${limit} is removed from the ISR.`,
   senderIsNotTold:
     'The sender of a lost message gets no error. It only notices that no response arrives.',
   direction: (from: Value, to: Value) => `from ${from} to ${to}`,

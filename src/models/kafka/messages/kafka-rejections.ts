@@ -1,16 +1,16 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Why a command does not apply to a cluster of Kafka as it stands, and what its messages say in a few words. */
+/** Why a command cannot run in the current state of a Kafka cluster. */
 export const kafkaRejections = messages('kafka-rejections', {
-  noTimer: (timer: Value) => `no timer “${timer}” is running there`,
+  noTimer: (timer: Value) => `that process has no running timer named “${timer}”`,
   sameEnds: 'a link needs two different ends',
-  byItself: 'a Kafka cluster does this by itself',
+  byItself: 'Kafka does this automatically',
   theClient: 'the client',
-  downAlready: (node: Value) => `${node} is down already`,
+  downAlready: (node: Value) => `${node} is already down`,
   isPaused: (node: Value) => `${node} is paused`,
   isDown: (node: Value) => `${node} is down`,
   notPaused: (node: Value) => `${node} is not paused`,
   notDown: (node: Value) => `${node} is not down`,
-  noMessage: (message: Value) => `no message ${message} is on its way`,
-  takesLater: (node: Value) => `${node} is paused and takes it when it resumes`,
+  noMessage: (message: Value) => `message ${message} is not in flight`,
+  takesLater: (node: Value) => `${node} is paused and will receive the message when it resumes`,
 });

@@ -1,116 +1,123 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Why a broker of Kafka has the part that it has, why nobody leads, and why the ISR is as it is. */
+/** Explanations of a Kafka broker’s role, of an offline partition and of the ISR. */
 export const kafkaWhy = messages('kafka-why', {
   now: 'now',
   inTime: (time: Value) => `in ${time}`,
-  noReplica: (broker: Value) => `Broker ${broker} holds no replica of the partition.`,
-  nobodyLeads: 'Nobody leads.',
+  noReplica: (broker: Value) => `Broker ${broker} has no replica of this partition.`,
+  noLeader: 'The partition has no leader.',
   inElr:
-    'It is in the ELR: the controller trusts it to hold all that is committed, and it may lead when the ISR is empty.',
+    'It is in the ELR, so the controller assumes it has all committed records and can elect it when the ISR is empty.',
   zombie: (broker: Value, own: Value, leader: Value, epoch: Value) =>
-    `Broker ${broker} believes that it leads in epoch ${own}, but broker ${leader} leads in epoch ${epoch}.`,
-  zombieOfNobody: (broker: Value, own: Value, epoch: Value) =>
-    `Broker ${broker} believes that it leads in epoch ${own}, but nobody leads in epoch ${epoch}.`,
+    `Broker ${broker} still thinks it is the leader in epoch ${own}, but broker ${leader} is the leader in epoch ${epoch}.`,
+  zombieWithoutLeader: (broker: Value, own: Value, epoch: Value) =>
+    `Broker ${broker} still thinks it is the leader in epoch ${own}, but the partition has no leader in epoch ${epoch}.`,
   zombieAccepts:
-    'While it runs it accepts acks=1 still; acks=all succeeds only if all of its own ISR get the record. What the next leader lacks is lost.',
-  leadsUnread: (broker: Value, epoch: Value) =>
-    `Broker ${broker} leads in epoch ${epoch} for the controller, but has not read it yet.`,
+    'It still accepts acks=1 writes while it runs. An acks=all write succeeds only if its whole ISR replicates it. Records that the next leader does not have will be lost.',
+  leaderUnaware: (broker: Value, epoch: Value) =>
+    `Broker ${broker} was elected in epoch ${epoch}, but has not received that metadata yet.`,
   leadsNotRunning: (broker: Value, epoch: Value) =>
-    `Broker ${broker} leads in epoch ${epoch} for the controller, but does not run.`,
-  hasAsked: (isr: Value) => `It has asked for the ISR ${isr} and has no confirmation yet.`,
+    `Broker ${broker} is the leader in epoch ${epoch}, but is not running.`,
+  proposalPending: (isr: Value) =>
+    `It has proposed the ISR ${isr} and is waiting for confirmation.`,
   leads: (broker: Value, epoch: Value, isr: Value) =>
-    `Broker ${broker} leads in epoch ${epoch} and is always in the ISR ${isr}.`,
+    `Broker ${broker} is the leader in epoch ${epoch}. The leader is always in the ISR, which is ${isr}.`,
   inIsrLeaderUnread: (broker: Value, leader: Value) =>
-    `Broker ${broker} is in the ISR, and leader ${leader} has not read yet that it leads: only the controller could change that.`,
+    `Broker ${broker} is in the ISR. Only the controller can remove it, because broker ${leader} does not know yet that it is the leader.`,
   inIsrLeaderDown: (broker: Value, leader: Value) =>
-    `Broker ${broker} is in the ISR, and leader ${leader} does not run: only the controller could change that.`,
+    `Broker ${broker} is in the ISR. Only the controller can remove it, because the leader, broker ${leader}, is not running.`,
   outsideLeaderUnread: (broker: Value, leader: Value) =>
-    `Broker ${broker} is outside the ISR, and leader ${leader} has not read yet that it leads: nobody asks to let it in.`,
+    `Broker ${broker} is not in the ISR. It cannot rejoin until broker ${leader} learns that it is the leader.`,
   outsideLeaderDown: (broker: Value, leader: Value) =>
-    `Broker ${broker} is outside the ISR, and leader ${leader} does not run: nobody asks to let it in.`,
+    `Broker ${broker} is not in the ISR. It cannot rejoin while the leader, broker ${leader}, is not running.`,
   notRegistered: 'is not registered',
   isFenced: 'is fenced',
   isLeaving: 'is being fenced',
-  isStopping: 'is stopping',
+  isStopping: 'is shutting down',
   notInIsr: 'is not in the ISR',
-  inNeither: 'is in neither ISR nor ELR',
+  inNeither: 'is in neither the ISR nor the ELR',
   canBeElected: (broker: Value) =>
-    `Broker ${broker} can be elected: the next change of the partition does it.`,
+    `Broker ${broker} can be elected at the next change to the partition.`,
   notElected: (broker: Value, reason: Value) => `Broker ${broker} ${reason}.`,
   notElectedBoth: (broker: Value, reason: Value, other: Value) =>
     `Broker ${broker} ${reason} and ${other}.`,
   afterResume: 'only after the broker resumes',
   unlessCrashed:
-    'That holds only if its disk has kept everything: a crash may cost what was not flushed.',
-  crashedLeavesElr: 'A broker that comes back from a crash is taken out of the ELR.',
-  firstLeads: (set: Value) => `The first of ${set} that is unfenced leads, without loss.`,
+    'That is only true if nothing was lost from its disk. A crash can lose unflushed records.',
+  crashedLeavesElr: 'A broker that restarts after a crash is removed from the ELR.',
+  firstLeads: (set: Value) =>
+    `The first broker in ${set} to be unfenced becomes the leader, with no data loss.`,
   firstMayLack: (set: Value) =>
-    `The first of ${set} that is unfenced leads. In this version it may lack what a too small ISR has committed.`,
+    `The first broker in ${set} to be unfenced becomes the leader. In this version, it may be missing records committed while the ISR was below min.insync.replicas.`,
   lastKnownAwaited: (leader: Value) =>
-    `ISR and ELR are empty: the last known leader, broker ${leader}, is waited for.`,
+    `The ISR and ELR are empty, so the controller waits for the last known leader, broker ${leader}.`,
   uncleanOn:
-    'Unclean election is on: any replica that is unfenced is taken when the controller next looks at the partition. The setting alone does not make it look.',
-  uncleanOff: 'Unclean election is off: a replica that may lack committed records is not taken.',
-  nobodyYet: (epoch: Value) =>
-    `Nobody leads since epoch ${epoch}, but a replica can be elected now.`,
-  nobodyOfIsr: (epoch: Value, isr: Value) =>
-    `Nobody leads since epoch ${epoch}: no member of the ISR ${isr} can be elected.`,
-  nobodyOfElr: (epoch: Value, elr: Value) =>
-    `Nobody leads since epoch ${epoch}: no member of ISR {} and ELR ${elr} can be elected.`,
-  isrLeaderless: (isr: Value) => `The ISR is ${isr} and nobody leads.`,
-  stillCounts: (leader: Value, isr: Value) =>
-    `Leader ${leader} still counts with ${isr}: it has not read the change yet.`,
-  asksSafe: (leader: Value, isr: Value) =>
-    `Leader ${leader} has asked for ${isr}; until the answer it counts with the safe one of both sets.`,
-  asksEarly: (leader: Value, isr: Value) =>
-    `Leader ${leader} has asked for ${isr} and counts with it at once.`,
+    'Unclean leader election is enabled, so any unfenced replica can be elected when the controller next checks the partition. Changing the setting does not trigger that check.',
+  uncleanOff:
+    'Unclean leader election is disabled, so a replica that may be missing committed records cannot be elected.',
+  offlineElectable: (epoch: Value) =>
+    `The partition has had no leader since epoch ${epoch}, but a replica can now be elected.`,
+  offlineIsr: (epoch: Value, isr: Value) =>
+    `The partition has had no leader since epoch ${epoch}. No member of the ISR ${isr} can be elected.`,
+  offlineElr: (epoch: Value, elr: Value) =>
+    `The partition has had no leader since epoch ${epoch}. The ISR is empty, and no member of the ELR ${elr} can be elected.`,
+  isrLeaderless: (isr: Value) => `The ISR is ${isr}, and the partition has no leader.`,
+  leaderHasOldIsr: (leader: Value, isr: Value) =>
+    `Broker ${leader} still uses the ISR ${isr} because it has not received the change yet.`,
+  usesMaximalIsr: (leader: Value, isr: Value) =>
+    `Broker ${leader} has proposed ${isr}. Until the controller responds, it uses the maximal ISR, the union of both sets.`,
+  usesProposedIsr: (leader: Value, isr: Value) =>
+    `Broker ${leader} has proposed ${isr} and uses it without waiting for confirmation.`,
   enough: (size: Value, min: Value) =>
-    `Its size ${size} reaches min.insync.replicas ${min}: acks=all is accepted.`,
+    `The ISR size (${size}) satisfies min.insync.replicas (${min}), so acks=all writes are accepted.`,
   tooFew: (size: Value, min: Value) =>
-    `Its size ${size} is below min.insync.replicas ${min}: acks=all is refused, and the high watermark stands.`,
+    `The ISR size (${size}) is below min.insync.replicas (${min}), so acks=all writes are rejected and the high watermark does not advance.`,
   tooFewMoves: (size: Value, min: Value) =>
-    `Its size ${size} is below min.insync.replicas ${min}: acks=all is refused, but in this version the high watermark moves on.`,
+    `The ISR size (${size}) is below min.insync.replicas (${min}), so acks=all writes are rejected. In this version, the high watermark still advances.`,
   takesNoWrite: (leader: Value) =>
-    `Broker ${leader} does not act as leader now: it takes no write, whatever the size.`,
+    `Broker ${leader} is not acting as leader, so it accepts no writes regardless of the ISR size.`,
   elr: (elr: Value) =>
-    `ELR ${elr}: these left a too small ISR, are trusted to hold all that is committed, and may lead when it is empty.`,
+    `The ELR is ${elr}. These replicas left the ISR when it fell below min.insync.replicas. They should have all committed records and can be elected when the ISR is empty.`,
   isr: (isr: Value, epoch: Value) =>
-    `The ISR is ${isr}, as the controller registered it with partition epoch ${epoch}.`,
+    `The controller committed the ISR ${isr} in partition epoch ${epoch}.`,
   isDown: (broker: Value) => `Broker ${broker} is down.`,
-  hasStopped: (broker: Value) => `Broker ${broker} has stopped.`,
+  hasStopped: (broker: Value) => `Broker ${broker} has shut down.`,
   isPaused: (broker: Value) => `Broker ${broker} is paused.`,
-  isStarting: (broker: Value) => `Broker ${broker} is starting and knows of no registration yet.`,
-  isStillFenced: (broker: Value) => `Broker ${broker} is registered and still fenced.`,
-  waitsForUnfencing: (broker: Value) => `Broker ${broker} waits to hear that it is unfenced.`,
-  brokerStopping: (broker: Value) => `Broker ${broker} is stopping.`,
+  isStarting: (broker: Value) =>
+    `Broker ${broker} is starting, and its registration is not confirmed yet.`,
+  isStillFenced: (broker: Value) => `Broker ${broker} is registered but still fenced.`,
+  waitsForUnfencing: (broker: Value) =>
+    `Broker ${broker} is waiting for confirmation that it is unfenced.`,
+  brokerStopping: (broker: Value) => `Broker ${broker} is shutting down.`,
   brokerNotRegistered: (broker: Value) => `Broker ${broker} is not registered.`,
   hasFenced: (broker: Value) => `The controller has fenced broker ${broker}.`,
   sessionEnds: (until: Value) =>
-    `Its session ends ${until} without a heartbeat; the next check after that fences it.`,
-  sessionUnwatched: 'The controller does not run: until it does, nobody is fenced.',
-  downNoFetch: (broker: Value) => `Broker ${broker} does not fetch: it is down.`,
-  pausedNoFetch: (broker: Value) => `Broker ${broker} does not fetch: it is paused.`,
+    `Without a heartbeat, its session expires ${until}, and the controller fences it at the next check.`,
+  sessionUnwatched: 'No broker can be fenced while the controller is not running.',
+  downNoFetch: (broker: Value) => `Broker ${broker} is not fetching because it is down.`,
+  pausedNoFetch: (broker: Value) => `Broker ${broker} is not fetching because it is paused.`,
   zombieNoFetch: (broker: Value, epoch: Value) =>
-    `Broker ${broker} does not fetch: it believes that it leads in epoch ${epoch}.`,
-  leaderlessNoFetch: (broker: Value) => `Broker ${broker} does not fetch: it knows of no leader.`,
-  stoppingNoFetch: (broker: Value) => `Broker ${broker} does not fetch: it is stopping.`,
+    `Broker ${broker} is not fetching because it thinks it is the leader in epoch ${epoch}.`,
+  leaderlessNoFetch: (broker: Value) =>
+    `Broker ${broker} is not fetching because it knows of no leader.`,
+  stoppingNoFetch: (broker: Value) =>
+    `Broker ${broker} is not fetching because it is shutting down.`,
   fetchesFromOther: (broker: Value, leader: Value) =>
-    `Broker ${broker} still fetches from broker ${leader}.`,
+    `Broker ${broker} is still fetching from broker ${leader}.`,
   stoppedFetching: (broker: Value) =>
-    `Broker ${broker} has stopped fetching: only new metadata starts it again.`,
-  fetchesNow: (broker: Value) => `Broker ${broker} fetches now.`,
+    `Broker ${broker} has stopped fetching until it receives new metadata.`,
+  fetchesNow: (broker: Value) => `Broker ${broker} is about to fetch.`,
   backsOff: (broker: Value, until: Value) =>
-    `Broker ${broker} backs off: it fetches again ${until}.`,
+    `Broker ${broker} is backing off and will fetch again ${until}.`,
   fetchParked: (until: Value) =>
-    `Its fetch is parked at the leader; without data it is answered ${until}.`,
-  linkCut: (from: Value, to: Value) =>
-    `Its fetch has no answer: the link from broker ${from} to broker ${to} is cut.`,
+    `Its fetch is waiting at the leader. If no records arrive, the leader responds ${until}.`,
+  linkDisconnected: (from: Value, to: Value) =>
+    `Its fetch gets no response because the link from broker ${from} to broker ${to} is disconnected.`,
   linkHeld: (from: Value, to: Value) =>
-    `Its fetch has no answer: the link from broker ${from} to broker ${to} is held.`,
+    `Its fetch gets no response because the link from broker ${from} to broker ${to} is holding messages.`,
   fetchLost: (until: Value) =>
-    `No answer to its fetch is on its way: without one it gives up ${until}.`,
-  fetchHeld: 'Its fetch or the answer is held.',
-  fetchAtPaused: 'Its fetch has no answer: the leader is paused.',
-  fetchUnderWay: 'Its fetch is on its way, there or back.',
+    `No response to its fetch is in flight. The fetch times out ${until}.`,
+  fetchHeld: 'Its fetch request or the response is being held.',
+  fetchAtPaused: 'Its fetch gets no response because the leader is paused.',
+  fetchInFlight: 'Its fetch request or the response is in flight.',
 });

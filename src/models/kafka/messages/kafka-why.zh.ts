@@ -6,19 +6,19 @@ export const kafkaWhy: Translation<typeof english> = {
   now: '现在',
   inTime: (time) => `${time} 后`,
   noReplica: (broker) => `broker ${broker} 上没有这个分区的副本。`,
-  nobodyLeads: '没有 leader。',
+  noLeader: '没有 leader。',
   inElr: '它在 ELR 中：controller 相信它有全部已提交的记录，ISR 为空时可以当 leader。',
   zombie: (broker, own, leader, epoch) =>
     `broker ${broker} 以为自己在 epoch ${own} 中是 leader，但 epoch ${epoch} 的 leader 是 broker ${leader}。`,
-  zombieOfNobody: (broker, own, epoch) =>
+  zombieWithoutLeader: (broker, own, epoch) =>
     `broker ${broker} 以为自己在 epoch ${own} 中是 leader，但 epoch ${epoch} 中没有 leader。`,
   zombieAccepts:
     '只要在运行，它仍接受 acks=1；只有它自己的 ISR 全都得到记录，acks=all 才会成功。下一任 leader 没有的记录会丢失。',
-  leadsUnread: (broker, epoch) =>
+  leaderUnaware: (broker, epoch) =>
     `就 controller 而言，broker ${broker} 在 epoch ${epoch} 中是 leader，但它还没有读到。`,
   leadsNotRunning: (broker, epoch) =>
     `就 controller 而言，broker ${broker} 在 epoch ${epoch} 中是 leader，但它没有在运行。`,
-  hasAsked: (isr) => `它已申请 ISR ${isr}，尚未得到确认。`,
+  proposalPending: (isr) => `它已申请 ISR ${isr}，尚未得到确认。`,
   leads: (broker, epoch, isr) =>
     `broker ${broker} 在 epoch ${epoch} 中是 leader，始终在 ISR ${isr} 中。`,
   inIsrLeaderUnread: (broker, leader) =>
@@ -48,15 +48,15 @@ export const kafkaWhy: Translation<typeof english> = {
   uncleanOn:
     '允许 unclean 选举：controller 下次检查这个分区时，任何解除隔离的副本都可以当选。仅修改设置不会触发检查。',
   uncleanOff: '不允许 unclean 选举：可能缺少已提交记录的副本不会被选中。',
-  nobodyYet: (epoch) => `从 epoch ${epoch} 起没有 leader，但现在有副本可以当选。`,
-  nobodyOfIsr: (epoch, isr) => `从 epoch ${epoch} 起没有 leader：ISR ${isr} 中没有成员能当选。`,
-  nobodyOfElr: (epoch, elr) =>
+  offlineElectable: (epoch) => `从 epoch ${epoch} 起没有 leader，但现在有副本可以当选。`,
+  offlineIsr: (epoch, isr) => `从 epoch ${epoch} 起没有 leader：ISR ${isr} 中没有成员能当选。`,
+  offlineElr: (epoch, elr) =>
     `从 epoch ${epoch} 起没有 leader：ISR {} 和 ELR ${elr} 中没有成员能当选。`,
   isrLeaderless: (isr) => `ISR 为 ${isr}，没有 leader。`,
-  stillCounts: (leader, isr) => `leader ${leader} 仍按 ${isr} 计算：它还没有读到这次改动。`,
-  asksSafe: (leader, isr) =>
+  leaderHasOldIsr: (leader, isr) => `leader ${leader} 仍按 ${isr} 计算：它还没有读到这次改动。`,
+  usesMaximalIsr: (leader, isr) =>
     `leader ${leader} 已申请 ${isr}；得到应答之前，它按两个集合中较安全的那个计算。`,
-  asksEarly: (leader, isr) => `leader ${leader} 已申请 ${isr}，并立即按它计算。`,
+  usesProposedIsr: (leader, isr) => `leader ${leader} 已申请 ${isr}，并立即按它计算。`,
   enough: (size, min) => `它的大小 ${size} 达到 min.insync.replicas ${min}：接受 acks=all。`,
   tooFew: (size, min) =>
     `它的大小 ${size} 低于 min.insync.replicas ${min}：拒绝 acks=all，高水位不动。`,
@@ -89,10 +89,11 @@ export const kafkaWhy: Translation<typeof english> = {
   fetchesNow: (broker) => `broker ${broker} 现在拉取。`,
   backsOff: (broker, until) => `broker ${broker} 在退避：再次拉取的时间：${until}。`,
   fetchParked: (until) => `它的拉取在 leader 处等待；若没有数据，得到应答的时间：${until}。`,
-  linkCut: (from, to) => `它的拉取没有应答：从 broker ${from} 到 broker ${to} 的链路被切断。`,
+  linkDisconnected: (from, to) =>
+    `它的拉取没有应答：从 broker ${from} 到 broker ${to} 的链路被切断。`,
   linkHeld: (from, to) => `它的拉取没有应答：从 broker ${from} 到 broker ${to} 的链路被扣住。`,
   fetchLost: (until) => `它的拉取没有应答在途中；若等不到，放弃等待的时间：${until}。`,
   fetchHeld: '它的拉取或应答被扣住。',
   fetchAtPaused: '它的拉取没有应答：leader 被冻结。',
-  fetchUnderWay: '它的拉取在途中，去程或回程。',
+  fetchInFlight: '它的拉取在途中，去程或回程。',
 };

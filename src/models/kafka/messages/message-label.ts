@@ -1,31 +1,31 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What messages between processes say (`MessageSaying`), in a few words: whole and short. */
+/** Long and short labels for messages between processes (`MessageSaying`). */
 export const messageLabels = messages('message-label', {
   records: (count: number) => `${count} ${count === 1 ? 'record' : 'records'}`,
   rec: (count: Value) => `${count} rec`,
-  nothing: 'nothing',
+  nothing: 'no records',
   divergingAt: (offset: Value) => `diverging at ${offset}`,
-  cutTo: (offset: Value) => `cut to ${offset}`,
+  truncateTo: (offset: Value) => `truncate to ${offset}`,
   fetchFrom: (offset: Value, epoch: Value) => `from ${offset}, epoch ${epoch}`,
   from: (offset: Value) => `from ${offset}`,
   upTo: (offset: Value) => `up to ${offset}`,
   to: (offset: Value) => `to ${offset}`,
   offset: (offset: Value) => `offset ${offset}`,
-  endOfTheLog: 'end of the log?',
+  endOfTheLog: 'latest offset?',
   end: (offset: Value) => `end ${offset}`,
   unregister: (broker: Value) => `unregister ${broker}`,
   preferred: 'preferred election',
   unclean: 'unclean election',
   preferredWord: 'preferred',
   uncleanWord: 'unclean',
-  wantsToStop: 'wants to stop',
+  wantsToStop: 'wants to shut down',
   starting: 'starting',
   alive: 'alive',
-  mayStop: 'may stop',
+  mayStop: 'may shut down',
   fenced: 'fenced',
   ok: 'ok',
   register: 'register',
-  answer: 'answer',
+  answer: 'response',
   done: 'done',
 });

@@ -7,7 +7,7 @@ export const messageLabels: Translation<typeof english> = {
   rec: (count) => `${count} 条`,
   nothing: '无记录',
   divergingAt: (offset) => `在 ${offset} 处分叉`,
-  cutTo: (offset) => `截到 ${offset}`,
+  truncateTo: (offset) => `截到 ${offset}`,
   fetchFrom: (offset, epoch) => `从 ${offset} 起，epoch ${epoch}`,
   from: (offset) => `从 ${offset} 起`,
   upTo: (offset) => `到 ${offset} 为止`,

@@ -1,59 +1,46 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/**
- * What a frame says that the controller wrote about the partition. Names with “acts” are who acts and why, with
- * “leads” who leads after it: the starts of sentences. `list` is what is registered now.
- */
+/** Sentences about the controller’s changes to the partition. One event combines several of them. */
 export const partitionSentence = messages('partition-sentence', {
-  elr: (elr: Value) => `ELR ${elr}`,
-  isr: (isr: Value) => `ISR ${isr}`,
-  partitionEpoch: (epoch: Value) => `partition epoch ${epoch}`,
-  inList: ', ',
-  theElr: (elr: Value) => `the ELR ${elr}`,
-  theLastKnown: (leader: Value) => `the last known leader ${leader}`,
   createdLeaderless: (replicas: Value, isr: Value) =>
-    `The controller creates the partition on ${replicas}; nobody leads: ISR ${isr}.`,
+    `The controller creates the partition on ${replicas}. It has no leader, and the ISR is ${isr}.`,
   created: (replicas: Value, leader: Value, epoch: Value, isr: Value) =>
-    `The controller creates the partition on ${replicas}; broker ${leader} leads in epoch ${epoch}: ISR ${isr}.`,
-  leader: (leader: Value) => `leader ${leader}`,
-  broker: (broker: Value) => `broker ${broker}`,
-  actsCreated: () => 'The controller creates the partition',
-  actsFenced: (name: Value) => `The controller fences ${name}`,
-  actsUnfenced: (name: Value) => `The controller unfences ${name}`,
-  actsShutdown: (name: Value) => `The controller lets ${name} shut down`,
-  actsRegistered: (name: Value) => `The controller registers ${name} anew`,
-  actsUnregistered: (name: Value) => `The controller unregisters ${name}`,
-  actsAlterPartition: (name: Value) => `The controller answers ${name}`,
-  actsPreferredElection: () => 'The controller elects the preferred leader',
-  actsUncleanElection: () => 'The controller elects an unclean leader',
-  actsMinIsrChanged: () => 'The controller takes over min.insync.replicas',
-  electedFromIsr: (leads: Value, list: Value) =>
-    `${leads}, the first active ISR member of the assignment: ${list}.`,
-  electedPreferred: (leads: Value, list: Value) =>
-    `${leads}, the first of the assignment: ${list}.`,
-  electedFromElr: (leads: Value, elr: Value, list: Value) =>
-    `${leads}, chosen from the ELR ${elr}: ${list}.`,
-  electedLastKnown: (leads: Value, list: Value) =>
-    `${leads}, the last known leader: ${list}. It may lack committed records.`,
-  electedUnclean: (leads: Value, list: Value) =>
-    `${leads}, from outside ISR and ELR: ${list}. It may lack committed records.`,
-  elected: (leads: Value, list: Value) => `${leads}: ${list}.`,
-  stillNobody: (start: Value) => `${start}; still nobody leads.`,
-  end: (start: Value) => `${start}.`,
-  lastKnown: (leader: Value) => `last known leader ${leader}`,
-  takesFromElr: (acts: Value, list: Value) => `${acts} and takes it out of the ELR: ${list}`,
-  takesNobody: (acts: Value, list: Value) => `${acts}: ${list}`,
-  granted: (leader: Value, isr: Value, change: { with: string; without: string }, list: Value) => {
-    const joined = change.with === '' ? '' : `, with ${change.with}`;
-    const gone = change.without === '' ? '' : `, without ${change.without}`;
-    return `The controller grants leader ${leader} the ISR ${isr}${joined}${gone}: ${list}.`;
-  },
-  clears: (forgotten: Value, list: Value) =>
-    `The controller clears ${forgotten}, because min.insync.replicas changed: ${list}`,
-  leads: (acts: Value, who: { leader: Value | null; still: boolean }, epoch: Value) =>
-    `${acts}, and ${who.leader === null ? 'it' : `broker ${who.leader}`}${who.still ? ' still' : ''} leads in epoch ${epoch}`,
-  nobodyCan: (acts: Value, epoch: Value, isKept: boolean, list: Value) =>
-    `${acts}, and nobody can lead in epoch ${epoch}${isKept ? '; it stays in the ISR as its last member' : ''}: ${list}.`,
-  takes: (acts: Value, who: Value | null, isElr: boolean, list: Value) =>
-    `${acts} and takes ${who ?? 'it'} out of the ISR${isElr ? ' and the ELR' : ''}: ${list}`,
+    `The controller creates the partition on ${replicas}. Broker ${leader} is the leader in epoch ${epoch}, and the ISR is ${isr}.`,
+  fenced: (broker: Value) => `The controller fences broker ${broker}.`,
+  unfenced: (broker: Value) => `The controller unfences broker ${broker}.`,
+  shutdown: (broker: Value) => `The controller begins broker ${broker}’s controlled shutdown.`,
+  registered: (broker: Value) => `The controller registers broker ${broker} again.`,
+  unregistered: (broker: Value) => `The controller unregisters broker ${broker}.`,
+  alterPartition: (broker: Value) =>
+    `The controller accepts broker ${broker}’s AlterPartition request.`,
+  preferredElection: 'The controller runs a preferred leader election.',
+  uncleanElection: 'The controller runs an unclean leader election.',
+  minIsrChanged: 'The controller applies the new min.insync.replicas.',
+  electedFromIsr: (leader: Value, epoch: Value) =>
+    `Broker ${leader}, the first active ISR member, becomes the leader in epoch ${epoch}.`,
+  electedFromElr: (leader: Value, epoch: Value) =>
+    `Broker ${leader} is elected from the ELR and becomes the leader in epoch ${epoch}.`,
+  electedLastKnown: (leader: Value, epoch: Value) =>
+    `Broker ${leader}, the last known leader, is elected in epoch ${epoch} and may be missing committed records.`,
+  electedUnclean: (leader: Value, epoch: Value) =>
+    `Broker ${leader} is elected from outside the ISR in epoch ${epoch} and may be missing committed records.`,
+  elected: (leader: Value, epoch: Value) =>
+    `Broker ${leader} becomes the leader in epoch ${epoch}.`,
+  leaderKept: (leader: Value, epoch: Value) =>
+    `Broker ${leader} remains the leader, now in epoch ${epoch}.`,
+  offline: (epoch: Value) =>
+    `No replica can be elected, so the partition is offline in epoch ${epoch}.`,
+  stillOffline: 'The partition still has no leader.',
+  lastKnownLeader: (leader: Value) => `Broker ${leader} is the last known leader.`,
+  lastKnownLeaderCleared: 'The last known leader is cleared.',
+  lastMemberKept: (broker: Value) => `Broker ${broker} stays in the ISR as its last member.`,
+  shrinkAccepted: (brokers: Value, leader: Value) =>
+    `The controller removes ${brokers} from the ISR, as broker ${leader} requested.`,
+  expansionAccepted: (brokers: Value, leader: Value) =>
+    `The controller adds ${brokers} to the ISR, as broker ${leader} requested.`,
+  isrNow: (isr: Value) => `The ISR is now ${isr}.`,
+  elrNow: (elr: Value) => `The ELR is now ${elr}.`,
+  isrAndElrNow: (isr: Value, elr: Value) => `The ISR is now ${isr} and the ELR is ${elr}.`,
+  emptySet: 'empty',
+  partitionEpochNow: (epoch: Value) => `The partition epoch is now ${epoch}.`,
 });

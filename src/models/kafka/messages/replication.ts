@@ -1,71 +1,67 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame says of followers’ fetches in a cluster of processes. */
+/** Event sentences about follower fetches and log truncation. */
 export const replication = messages('replication', {
-  refused: (leader: Value, follower: Value, offset: Value, reason: Value) =>
-    `Broker ${leader} refuses the fetch of broker ${follower} from offset ${offset}: ${reason}.`,
-  lastEpochParts: (leader: Value, follower: Value, offset: Value, end: Value) =>
-    `Leader ${leader} tells broker ${follower}, which fetches from offset ${offset}, that their logs part: its last epoch ends at offset ${end} here.`,
-  epochParts: (leader: Value, follower: Value, offset: Value, epoch: Value, end: Value) =>
-    `Leader ${leader} tells broker ${follower}, which fetches from offset ${offset}, that their logs part: epoch ${epoch} ends at offset ${end} here.`,
+  fetchRejected: (leader: Value, follower: Value, error: Value) =>
+    `Broker ${leader} rejects broker ${follower}’s fetch with ${error}.`,
+  divergedAtLastEpoch: (leader: Value, follower: Value, offset: Value, end: Value) =>
+    `Broker ${leader} tells broker ${follower} that their logs diverge. The follower fetched from offset ${offset}, but its last epoch ends at offset ${end} on the leader.`,
+  diverged: (leader: Value, follower: Value, offset: Value, epoch: Value, end: Value) =>
+    `Broker ${leader} tells broker ${follower} that their logs diverge. The follower fetched from offset ${offset}, but epoch ${epoch} ends at offset ${end} on the leader.`,
   noRecords: 'no records',
   oneRecord: '1 record',
   records: (count: Value) => `${count} records`,
-  answers: (leader: Value, follower: Value, offset: Value, records: Value) =>
-    `Leader ${leader} answers the fetch of broker ${follower} from offset ${offset} with ${records}.`,
-  answersWithMark: (
+  fetchResponse: (leader: Value, follower: Value, offset: Value, records: Value) =>
+    `Broker ${leader} responds to broker ${follower}’s fetch from offset ${offset} with ${records}.`,
+  fetchResponseWithHighWatermark: (
     leader: Value,
     follower: Value,
     offset: Value,
     records: Value,
     highWatermark: Value,
   ) =>
-    `Leader ${leader} answers the fetch of broker ${follower} from offset ${offset} with ${records} and high watermark ${highWatermark}.`,
-  olderEpoch: 'it carries an older leader epoch',
-  newerEpoch: (leader: Value) =>
-    `it carries a leader epoch that broker ${leader} has not heard of yet`,
+    `Broker ${leader} responds to broker ${follower}’s fetch from offset ${offset} with ${records}. The response carries high watermark ${highWatermark}.`,
+  olderEpoch: 'The fetch has a stale leader epoch.',
+  newerEpoch: (leader: Value) => `The fetch has a newer leader epoch than broker ${leader} knows.`,
   notLeader: (leader: Value, follower: Value) =>
-    `broker ${leader} does not lead, or broker ${follower} has registered anew since`,
-  outsideLog: (leader: Value) => `the offset is outside the log of broker ${leader}`,
-  wentBack: (leader: Value, follower: Value, to: Value, from: Value) =>
-    `Leader ${leader} sees broker ${follower} fetch from offset ${to}, back from ${from}: its log was cut.`,
-  sees: (leader: Value, follower: Value, to: Value, what: Value) =>
-    `Leader ${leader} sees broker ${follower} fetch from offset ${to}: ${what}.`,
-  seesFirst: (leader: Value, follower: Value, to: Value, what: Value) =>
-    `Leader ${leader} sees broker ${follower} fetch from offset ${to}, for the first time in this term: ${what}.`,
-  hasEverything: 'it has everything',
-  hasNothing: 'it has no records yet',
-  hasBelow: 'it has all records below',
-  notYetAtEnd: (has: Value) => `${has}, it was not at the leader’s end yet`,
-  lastCaughtUp: (has: Value, at: Value) => `${has}, last caught up at ${at}`,
+    `Either broker ${leader} is not the leader, or broker ${follower} has a new broker epoch.`,
+  outsideLog: (leader: Value) => `The fetch offset is outside broker ${leader}’s log.`,
+  fetchOffsetDecreased: (leader: Value, follower: Value, to: Value, from: Value) =>
+    `Broker ${leader} sees broker ${follower}’s fetch offset drop from ${from} to ${to}. The follower’s log has been truncated.`,
+  fetchReceived: (leader: Value, follower: Value, offset: Value) =>
+    `Broker ${leader} receives broker ${follower}’s fetch from offset ${offset}.`,
+  firstFetchReceived: (leader: Value, follower: Value, offset: Value) =>
+    `Broker ${leader} receives broker ${follower}’s first fetch in this leader epoch, from offset ${offset}.`,
+  caughtUp: 'The follower is caught up.',
   nothingNew: (broker: Value, leader: Value) =>
-    `Broker ${broker} hears from leader ${leader} that there is nothing new.`,
+    `Broker ${broker} receives no new records from broker ${leader}.`,
   appends: (broker: Value, values: Value, leader: Value, place: Value) =>
     `Broker ${broker} appends ${values} from ${leader} at ${place}.`,
-  lowersMark: (broker: Value, from: Value, to: Value, leader: Value) =>
-    `Broker ${broker} lowers its high watermark from ${from} to ${to}, as ${leader} answered.`,
-  raisesMark: (broker: Value, from: Value, to: Value, leader: Value) =>
-    `Broker ${broker} raises its high watermark from ${from} to ${to}, as ${leader} answered.`,
+  highWatermarkLowered: (broker: Value, from: Value, to: Value, leader: Value) =>
+    `Broker ${broker} lowers its high watermark from ${from} to ${to}, following the response from ${leader}.`,
+  highWatermarkRaised: (broker: Value, from: Value, to: Value, leader: Value) =>
+    `Broker ${broker} raises its high watermark from ${from} to ${to}, following the response from ${leader}.`,
   connectionLost: (broker: Value, leader: Value) =>
-    `Broker ${broker} gets no answer from broker ${leader}: the connection is lost`,
-  isRefused: (broker: Value, leader: Value, error: Value) =>
-    `Broker ${broker} is refused by broker ${leader} with ${error}`,
-  fetchesNoMore: (fails: Value) =>
-    `${fails}; it fetches no more until it hears of a newer leader epoch.`,
-  fetchesAgain: (fails: Value, retry: Value) => `${fails}; it fetches again in ${retry}.`,
+    `Broker ${broker}’s fetch from broker ${leader} fails because the connection is lost.`,
+  fetchFailed: (broker: Value, leader: Value, error: Value) =>
+    `Broker ${broker}’s fetch from broker ${leader} fails with ${error}.`,
+  fetchingStops: 'The follower stops fetching until it learns of a newer leader epoch.',
+  retry: (delay: Value) => `The follower will retry in ${delay}.`,
   theLeader: 'the leader',
-  leader: (leader: Value) => `leader ${leader}`,
-  formerLeader: (leader: Value) => `former leader ${leader}`,
-  cutWhereParts: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
-    `Broker ${broker} cuts its log from ${from} to ${to}, where it parts from the log of ${leader}: ${removed}.`,
-  cutToMark: (broker: Value, from: Value, to: Value, removed: Value) =>
-    `Broker ${broker} cuts its log from ${from} to ${to}, its own high watermark: ${removed}.`,
-  cutToEnd: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
-    `Broker ${broker} cuts its log from ${from} to ${to}, where the log of ${leader} ends: ${removed}.`,
+  leader: (leader: Value) => `broker ${leader}`,
+  formerLeader: (leader: Value) => `its former leader (broker ${leader})`,
+  truncatedAtDivergence: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
+    `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where it diverges from the log of ${leader}. ${removed}.`,
+  truncatedToHighWatermark: (broker: Value, from: Value, to: Value, removed: Value) =>
+    `Broker ${broker} truncates its log from offset ${from} to ${to}, its own high watermark. ${removed}.`,
+  truncatedToLeaderEnd: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
+    `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where the log of ${leader} ends. ${removed}.`,
   losesLog: (broker: Value, from: Value, removed: Value) =>
-    `Broker ${broker} loses its whole log, which ended at ${from}: ${removed}.`,
+    `Broker ${broker} loses its entire log, which ended at offset ${from}. ${removed}.`,
   losesTail: (broker: Value, to: Value, removed: Value) =>
-    `Broker ${broker} loses what was not on disk, from offset ${to} on: ${removed}.`,
-  cuts: (broker: Value, from: Value, to: Value, removed: Value) =>
-    `Broker ${broker} cuts its log from ${from} to ${to}: ${removed}.`,
+    `Broker ${broker} loses its unflushed records, starting at offset ${to}. ${removed}.`,
+  truncated: (broker: Value, from: Value, to: Value, removed: Value) =>
+    `Broker ${broker} truncates its log from offset ${from} to ${to}. ${removed}.`,
+  neverCaughtUp: 'The follower has not caught up yet.',
+  behind: (ago: Value) => `The follower is behind and was last caught up ${ago} ago.`,
 });

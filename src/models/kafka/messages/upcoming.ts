@@ -2,27 +2,26 @@ import { messages, type Value } from '../../../i18n/messages';
 
 /** What a timer will do when it fires; `who` is the process that it belongs to. */
 export const upcoming = messages('upcoming', {
-  register: (who: Value) => `${who} asks the controller to register it`,
-  unfence: (who: Value) => `${who} is ready and asks the controller to let it in`,
+  register: (who: Value) => `${who} registers with the controller`,
+  unfence: (who: Value) => `${who} is ready and asks to be unfenced`,
   heartbeat: (who: Value) => `${who} sends a heartbeat`,
   fetch: (who: Value, leader: Value) => `${who} fetches from broker ${leader}`,
-  fetchTimeout: (who: Value) => `${who} gives up its fetch, if no answer has come`,
-  longPoll: (who: Value) => `if a fetch still waits then, ${who} answers it with nothing new`,
-  produceTimeout: (who: Value) => `if a produce still waits then, ${who} answers REQUEST_TIMED_OUT`,
-  alterPartitionRetry: (who: Value) =>
-    `${who} asks the controller for its ISR again, if no answer has come`,
-  leadsNothing: (broker: Value) =>
-    `broker ${broker} looks for followers to take out of its ISR: it leads nothing`,
-  isrCheckNobody: (broker: Value) =>
-    `broker ${broker} looks for followers to take out of its ISR: nobody, as things stand`,
+  fetchTimeout: (who: Value) => `${who} times out its fetch if no response has arrived`,
+  longPoll: (who: Value) => `${who} sends an empty response to any fetch that is still waiting`,
+  produceTimeout: (who: Value) =>
+    `${who} fails the produce request with REQUEST_TIMED_OUT if it is still waiting`,
+  alterPartitionRetry: (who: Value) => `${who} retries AlterPartition if no response has arrived`,
+  isrCheckNotLeader: (broker: Value) =>
+    `broker ${broker} skips its ISR check because it is not the leader`,
+  isrCheckNoChange: (broker: Value) =>
+    `broker ${broker} runs its ISR check, with no change expected`,
   isrCheck: (broker: Value, out: Value) =>
-    `broker ${broker} looks for followers to take out of its ISR: ${out}, as things stand`,
+    `broker ${broker} runs its ISR check and is expected to propose removing ${out}`,
   checkpoint: (who: Value, highWatermark: Value) =>
-    `${who} writes its high watermark ${highWatermark} to disk`,
-  sessionCheck: 'the controller looks for sessions that are over',
+    `${who} checkpoints its high watermark (${highWatermark}) to disk`,
+  sessionCheck: 'the controller checks for expired broker sessions',
   sessionCheckFences: (over: Value) =>
-    `the controller looks for sessions that are over and fences ${over}`,
-  unclean: 'the controller looks whether an unclean election is allowed and needed',
-  uncleanIs:
-    'the controller looks whether an unclean election is allowed and needed: it is, as things stand',
+    `the controller checks for expired sessions and fences ${over}`,
+  unclean: 'the controller checks whether to run an unclean leader election',
+  uncleanExpected: 'the controller is expected to run an unclean leader election',
 });

@@ -13,8 +13,8 @@ export function clientResponseSentence(event: ClientAnswered): string {
   const { api, broker, error, leaderEpoch } = event;
   if (error !== null) {
     return api === 'Fetch'
-      ? t().fetchRefused(broker, errorOf(event))
-      : t().requestRefused(broker, api, errorOf(event));
+      ? t().fetchRejected(broker, errorOf(event))
+      : t().requestRejected(broker, api, errorOf(event));
   }
   switch (api) {
     case 'Fetch':
@@ -44,9 +44,9 @@ function errorOf({ error, broker }: ClientAnswered): string {
     case 'OFFSET_OUT_OF_RANGE':
       return t().outsideLog;
     case 'OFFSET_NOT_AVAILABLE':
-      return t().markBelowEpoch;
+      return t().highWatermarkBelowEpochStart;
     case 'UNKNOWN_TOPIC_OR_PARTITION':
-      return t().notHeardOf(broker);
+      return t().unknownPartition(broker);
     default:
       return error ?? t().noReason;
   }
@@ -56,17 +56,19 @@ function fetchSentence(event: ClientAnswered): string {
   const { broker, values, diverging, highWatermark: mark, offset } = event;
   if (diverging !== null) {
     return diverging.epoch === null
-      ? t().lastEpochParts(broker, diverging.endOffset)
-      : t().epochParts(broker, diverging.epoch, diverging.endOffset);
+      ? t().divergedAtLastEpoch(broker, diverging.endOffset)
+      : t().diverged(broker, diverging.epoch, diverging.endOffset);
   }
   if (values.length === 0) {
-    return mark === null ? t().nothing(broker) : t().nothingUpTo(broker, mark);
+    return mark === null ? t().noRecords(broker) : t().noRecordsBelowHighWatermark(broker, mark);
   }
   const read =
     offset === null
       ? quoted(values)
       : t().valuesAt(quoted(values), offsetsNamed({ from: offset, to: offset + values.length }));
-  return mark === null ? t().gives(broker, read) : t().givesUpTo(broker, read, mark);
+  return mark === null
+    ? t().records(broker, read)
+    : t().recordsBelowHighWatermark(broker, read, mark);
 }
 
 /** What an operator hears on an election command. Leader and ISR may have changed while the answer travelled. */
@@ -82,8 +84,8 @@ export function electionResponseSentence(event: ElectionAnswered, before: Cluste
     case 'PREFERRED_LEADER_NOT_AVAILABLE':
       return t().preferredNotAvailable(first);
     case 'ELIGIBLE_LEADERS_NOT_AVAILABLE':
-      return t().nobodyAvailable(asked);
+      return t().noReplicaAvailable(asked);
     default:
-      return t().electionRefused(asked, error);
+      return t().electionRejected(asked, error);
   }
 }

@@ -35,10 +35,10 @@ import {
   storedSentence,
 } from './replication';
 import { runEndedSentence } from './run-ended';
-import { braces, capitalized, milliseconds, nodeNamed, paragraph } from '../../../i18n/words';
+import { braces, capitalized, nodeNamed, paragraph, roundedDuration } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
 
-/** What an event says, in one sentence. */
+/** The caption of an event. */
 export function sentenceOf(
   event: SimulationEvent,
   before: ClusterView,
@@ -78,7 +78,7 @@ export function sentenceOf(
     case 'BrokerRegistrationChanged':
       return registrationSentence(event);
     case 'RegistrationRefused':
-      return refusedRegistrationSentence(event);
+      return rejectedRegistrationSentence(event);
     case 'BecameLeader':
       return becameLeaderSentence(event, after);
     case 'BecameFollower':
@@ -92,7 +92,7 @@ export function sentenceOf(
     case 'ConnectionChanged':
       return connectionSentence(event);
     case 'MessageChanged':
-      return messageSentence(event);
+      return messageSentence(event, after);
     case 'ClientAnswered':
       return clientResponseSentence(event);
     case 'RunEnded':
@@ -124,13 +124,13 @@ function highWatermarkSentence(
   const own = moved?.internals ?? null;
   const isr = own?.isr ?? after.partition.isr;
   if (own !== null && usesUnconfirmedShrink(own))
-    return t().markAsked(leader, from, to, braces(own.maximalIsr));
+    return t().advancedByUnconfirmedIsr(leader, from, to, braces(own.maximalIsr));
   const maximal = own?.proposal?.change === 'expand' ? own.proposal.isr : isr;
-  if (maximal.length === 1) return t().markAlone(leader, from, to, maximal[0] ?? '?');
+  if (maximal.length === 1) return t().advancedByLeaderAlone(leader, from, to);
   if (after.brokers.some(({ brokerId, log }) => maximal.includes(brokerId) && log.endOffset < to)) {
-    return t().markBelieved(leader, from, to, braces(maximal));
+    return t().advancedOnStaleView(leader, from, to, braces(maximal));
   }
-  const moves = maximal === isr ? t().markIsr : t().markMaximal;
+  const moves = maximal === isr ? t().advancedByIsr : t().advancedByMaximalIsr;
   return moves(leader, from, to, braces(maximal));
 }
 
@@ -140,13 +140,13 @@ function nodeSentence({ node, change, lostFrom }: NodeChanged): string {
     case 'crashed':
       return lostFrom === null ? t().crashes(name) : t().crashesAndLoses(name, lostFrom);
     case 'paused':
-      return t().freezes(name);
+      return t().paused(name);
     case 'resumed':
       return t().resumes(name);
     case 'started':
-      return node === 'controller' ? t().starts(name) : t().startsAndAsks(name);
+      return node === 'controller' ? t().starts(name) : t().brokerStarts(name);
     case 'stopping':
-      return t().asksToStop(name);
+      return t().shutdownRequested(name);
     case 'stopped':
       return t().stops(name);
     case 'logLost':
@@ -180,22 +180,26 @@ function registrationSentence({
   }
 }
 
-function refusedRegistrationSentence({ broker, error, retryMs }: RegistrationRefused): string {
-  const reason = error === 'DUPLICATE_BROKER_REGISTRATION' ? t().sessionNotOver : error;
-  return t().registrationRefused(broker, reason, milliseconds(retryMs));
+function rejectedRegistrationSentence({ broker, error, retryMs }: RegistrationRefused): string {
+  const reason = error === 'DUPLICATE_BROKER_REGISTRATION' ? t().previousSessionActive : error;
+  return t().registrationRejected(broker, reason, roundedDuration(retryMs));
 }
 
 function becameLeaderSentence(event: BecameLeader, after: ClusterView): string {
   const { broker, leaderEpoch, epochStartOffset } = event;
   const own = brokerOf(after, broker);
-  return t().learnsItLeads(broker, leaderEpoch, epochStartOffset, own?.highWatermark ?? null);
+  return t().becameLeader(broker, leaderEpoch, epochStartOffset, own?.highWatermark ?? null);
 }
 
 /** A broker that is stopping fetches from nobody, also where there is a leader. */
 function becameFollowerSentence(event: BecameFollower, after: ClusterView): string {
   const { broker, follows, leaderEpoch, deposed } = event;
-  const idles = follows === null || brokerOf(after, broker)?.internals?.role === 'none';
-  return t().learns(broker, follows, leaderEpoch, { stepsDown: deposed, fetches: !idles });
+  const isIdle = brokerOf(after, broker)?.internals?.role === 'none';
+  const sentence =
+    follows === null
+      ? t().learnsOfNoLeader(broker, leaderEpoch)
+      : (isIdle ? t().learnsOfLeader : t().becameFollower)(broker, follows, leaderEpoch);
+  return deposed ? paragraph([sentence, t().stepsDown]) : sentence;
 }
 
 function configSentence({ name, from, to, node }: ConfigChanged): string {
@@ -203,18 +207,18 @@ function configSentence({ name, from, to, node }: ConfigChanged): string {
     name === 'unclean.leader.election.enable' ? (value === 0 ? 'false' : 'true') : String(value);
   return node === 'controller'
     ? t().configChanges(name, word(from), word(to))
-    : t().configTakenOver(node, name, word(to), word(from));
+    : t().configApplied(node, name, word(to), word(from));
 }
 
 function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
   const [from, to] = [nodeNamed(link.from), nodeNamed(link.to)];
   switch (state) {
     case 'cut':
-      return t().linkCut(from, to, lost);
+      return withLostMessages(t().linkDisconnected(from, to), lost);
     case 'held':
       return t().linkHeld(from, to);
     case 'open':
-      return t().linkOpen(from, to, delayMs === null ? null : milliseconds(delayMs));
+      return t().linkOpen(from, to, delayMs === null ? null : roundedDuration(delayMs));
     default:
       return state satisfies never;
   }
@@ -226,10 +230,17 @@ function connectionSentence({ node, peer, connected, lost }: ConnectionChanged):
     return peer === null ? t().allReconnected(name) : t().reconnected(name, nodeNamed(peer));
   }
   const change = peer === null ? t().isolated(name) : t().disconnected(name, nodeNamed(peer));
+  return withLostMessages(change, lost);
+}
+
+function withLostMessages(change: string, lost: number): string {
   return lost === 0 ? change : paragraph([change, t().messagesInFlightLost(lost)]);
 }
 
-function messageSentence({ kind, change, dueMs, ...message }: MessageChanged): string {
+function messageSentence(
+  { kind, change, dueMs, ...message }: MessageChanged,
+  { nowMs }: ClusterView,
+): string {
   const [from, to] = [nodeNamed(message.from), nodeNamed(message.to)];
   switch (change) {
     case 'sent':
@@ -239,7 +250,7 @@ function messageSentence({ kind, change, dueMs, ...message }: MessageChanged): s
     case 'dropped':
       return t().messageLost(kind, from, to);
     case 'delayed':
-      return t().messageDelayed(kind, from, to, milliseconds(dueMs ?? '?'));
+      return t().messageDelayed(kind, from, to, roundedDuration((dueMs ?? nowMs) - nowMs));
     case 'held':
       return t().messageHeld(kind, from, to);
     default:

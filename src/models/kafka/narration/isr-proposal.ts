@@ -13,22 +13,33 @@ import {
   type FollowerView,
   type BrokerInternals,
 } from '../../../core/view';
-import { braces, brokersNamed, milliseconds } from '../../../i18n/words';
+import {
+  braces,
+  brokersNamed,
+  milliseconds,
+  paragraph,
+  roundedDuration,
+} from '../../../i18n/words';
 
-/** Leader 1 asks the controller to drop or add members, with what it compared for them. */
+/** A proposal to shrink or expand the ISR, with its reason. */
 export function proposedSentence(event: IsrChangeProposed, after: ClusterView): string {
-  const { leader, change, isr, proposed, partitionEpoch } = event;
-  const list = (reason: string | null): string =>
-    t().list(braces(proposed), partitionEpoch, reason);
+  const { leader, change, isr, proposed } = event;
   if (change === 'shrink') {
     const gone = isr.filter((broker) => !proposed.includes(broker));
-    return t().asks(leader, { takes: brokersNamed(gone) }, list(lagOf(event, after, gone)));
+    return withReason(t().shrinkProposed(leader, brokersNamed(gone)), lagOf(event, after, gone));
   }
   const joined = proposed.filter((broker) => !isr.includes(broker));
-  return t().asks(leader, { adds: brokersNamed(joined) }, list(reachOf(event, after, joined)));
+  return withReason(
+    t().expansionProposed(leader, brokersNamed(joined)),
+    reachOf(event, after, joined),
+  );
 }
 
-function bookOn(
+function withReason(sentence: string, reason: string | null): string {
+  return reason === null ? sentence : paragraph([sentence, reason]);
+}
+
+function followerState(
   view: ClusterView,
   leader: BrokerId,
   follower: BrokerId | undefined,
@@ -37,26 +48,30 @@ function bookOn(
   return followers.find(({ brokerId }) => brokerId === follower);
 }
 
-/** How long ago the one that goes was at the leader's end; null of several. */
+/** The lag of the follower being removed, or null if there are several. */
 function lagOf(
   { leader }: IsrChangeProposed,
   after: ClusterView,
   gone: readonly BrokerId[],
 ): string | null {
-  const book = gone.length === 1 ? bookOn(after, leader, gone[0]) : undefined;
-  if (book === undefined) return null;
-  if (book.lastCaughtUpMs === 0) return t().neverAtEnd;
+  const state = gone.length === 1 ? followerState(after, leader, gone[0]) : undefined;
+  if (state === undefined) return null;
+  if (state.lastCaughtUpMs === 0) return t().neverCaughtUp;
   const limit = after.settings.replicaLagTimeMaxMs;
-  return t().lastHadAll(milliseconds(after.nowMs - book.lastCaughtUpMs), milliseconds(limit));
+  const lag = after.nowMs - state.lastCaughtUpMs;
+  // Rounding must not hide that the lag exceeds the limit.
+  const format = roundedDuration(lag) === roundedDuration(limit) ? milliseconds : roundedDuration;
+  return t().lagging(format(lag), format(limit));
 }
 
-/** What the one that joins has reached; null of several. */
+/** The progress of the follower being added, or null if there are several. */
 function reachOf(
   { leader }: IsrChangeProposed,
   after: ClusterView,
   joined: readonly BrokerId[],
 ): string | null {
-  const end = joined.length === 1 ? bookOn(after, leader, joined[0])?.logEndOffset : undefined;
+  const end =
+    joined.length === 1 ? followerState(after, leader, joined[0])?.logEndOffset : undefined;
   const own = brokerOf(after, leader);
   if (end === undefined || end === null || own === undefined) return null;
   const start = own.leaderEpochStartOffset;
@@ -66,8 +81,8 @@ function reachOf(
     : t().reachedStart(end, own.highWatermark, start);
 }
 
-/** What an error of AlterPartition means, as the end of a sentence. */
-function refusalOf(error: ErrorCode): string {
+/** What an error of AlterPartition means. */
+function errorSentence(error: ErrorCode): string {
   switch (error) {
     case 'STALE_BROKER_EPOCH':
       return t().staleBrokerEpoch;
@@ -86,26 +101,26 @@ function refusalOf(error: ErrorCode): string {
     case 'OPERATION_NOT_ATTEMPTED':
       return t().operationNotAttempted;
     default:
-      return error;
+      return t().otherError(error);
   }
 }
 
-/** The controller refuses a proposal, or grants one that changes nothing. */
+/** The controller rejects a proposal, or accepts one that changes nothing. */
 export function alterPartitionResponseSentence(event: AlterPartitionAnswered): string {
   const { leader, proposed, error } = event;
   return error === null
-    ? t().grantsSame(leader, braces(proposed))
-    : t().refuses(leader, braces(proposed), refusalOf(error));
+    ? t().acceptedUnchanged(leader, braces(proposed))
+    : withReason(t().rejected(leader, braces(proposed), error), errorSentence(error));
 }
 
-/** What a leader does with an answer that did not settle its proposal. */
+/** What a leader does with a response that did not settle its proposal. */
 export function alterPartitionFailedSentence(event: AlterPartitionFailed): string {
   const { leader, error, action } = event;
   switch (action) {
     case 'goesBack':
     case 'staysPending':
     case 'asksAgain':
-      return t().because(t()[action](leader), error === null ? null : refusalOf(error));
+      return withReason(t()[action](leader), error === null ? null : errorSentence(error));
     case 'ignores':
       return t().ignores(leader);
     default:
@@ -113,17 +128,20 @@ export function alterPartitionFailedSentence(event: AlterPartitionFailed): strin
   }
 }
 
-/** Whether a leader counts with a smaller ISR that it has only asked for: it does without the maximal ISR. */
+/** Whether a leader uses a smaller ISR before it is confirmed, instead of the maximal ISR. */
 export function usesUnconfirmedShrink({ isr, maximalIsr }: BrokerInternals): boolean {
   return maximalIsr.length < isr.length;
 }
 
-/** From when on a leader counts with a registered ISR, and how it learned of it. */
+/** The committed ISR that a leader now uses, and how it learned of it. */
 export function isrCommittedSentence(event: IsrCommitted, before: ClusterView): string {
   const { leader, partitionEpoch, by } = event;
   const own = brokerOf(before, leader)?.internals ?? null;
   const isEarly = own !== null && usesUnconfirmedShrink(own);
   const [was, isr] = [braces(isEarly ? own.maximalIsr : event.before), braces(event.isr)];
-  if (isEarly && was === isr) return t().countedAlready(leader, isr, partitionEpoch);
-  return t().counts(leader, isr, partitionEpoch, { by, was: was === isr ? null : was });
+  if (isEarly && was === isr) return t().confirmedLate(leader, isr, partitionEpoch);
+  return paragraph([
+    was === isr ? t().isrKept(leader, isr) : t().isrChanged(leader, isr, was),
+    (by === 'reply' ? t().confirmedByResponse : t().confirmedByMetadata)(partitionEpoch),
+  ]);
 }

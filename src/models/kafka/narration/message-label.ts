@@ -56,7 +56,7 @@ export function shortLabelText(saying: MessageSummary): string {
       return `${count === 0 ? '' : `${t().rec(count)} `}HW ${highWatermark}`;
     }
     case 'diverging':
-      return t().cutTo(saying.offset);
+      return t().truncateTo(saying.offset);
     case 'proposedIsr':
       return `ISR {${saying.isr.join()}}?`;
     case 'registeredIsr':

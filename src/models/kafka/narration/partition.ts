@@ -2,42 +2,18 @@ import { partitionSentence as t } from '../messages/partition-sentence';
 import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
-import { braces, brokersNamed, listed } from '../../../i18n/words';
+import { braces, brokersNamed, paragraph } from '../../../i18n/words';
 
-/** What the controller wrote about the partition: why, who leads now, and what is registered. */
+/** A change to the partition: its cause, what happened to the leader, and the new ISR and ELR. */
 export function partitionChangedSentence(event: PartitionChanged): string {
   const { cause, before, after } = event;
-  if (before === null) return createdSentence(after);
-  const isElection = before.leader !== after.leader || before.leaderEpoch !== after.leaderEpoch;
-  if (after.leader !== null && isElection) return electedSentence(event);
-  if (cause === 'minIsrChanged') return clearedSentence(before, after);
-  if (after.leader === null) return leaderlessSentence(event);
-  const { gone, joined } = membership(before, after);
-  return cause === 'alterPartition'
-    ? grantedSentence(event, gone, joined)
-    : t().end(takenOut(event, gone));
-}
-
-function grantedSentence(
-  { broker, before, after }: PartitionChanged,
-  gone: readonly BrokerId[],
-  joined: readonly BrokerId[],
-): string {
-  const named = (brokers: readonly BrokerId[]): string =>
-    brokers.length === 0 ? '' : brokersNamed(brokers);
-  const change = { with: named(joined), without: named(gone) };
-  return t().granted(broker ?? '?', braces(after.isr), change, listOf(before, after, []));
-}
-
-/** A changed minimum makes the controller forget who may lead (ELR-6). */
-function clearedSentence(before: Registration, after: Registration): string {
-  const { elr, lastKnownLeader } = before;
-  const forgotten = [
-    ...(elr.length === 0 ? [] : [t().theElr(braces(elr))]),
-    ...(lastKnownLeader === null ? [] : [t().theLastKnown(lastKnownLeader)]),
-  ];
-  const clears = t().clears(listed(forgotten), listWithIsr(before, after));
-  return after.leader === null ? t().stillNobody(clears) : t().end(clears);
+  if (before === null || cause === 'created') return createdSentence(after);
+  return paragraph([
+    causeSentence(cause, event.broker ?? '?', membership(before, after)),
+    ...leaderSentences(event, before),
+    ...replicaSetSentences(before, after),
+    ...(cause === 'alterPartition' ? [t().partitionEpochNow(after.partitionEpoch)] : []),
+  ]);
 }
 
 function createdSentence({ leader, leaderEpoch, isr, replicas }: Registration): string {
@@ -46,96 +22,65 @@ function createdSentence({ leader, leaderEpoch, isr, replicas }: Registration): 
     : t().created(brokersNamed(replicas), leader, leaderEpoch, braces(isr));
 }
 
-/** Who acts and why, without what follows from it. */
-function actOf({ cause, broker, before }: PartitionChanged): string {
-  const isLeader = broker !== null && broker === before?.leader;
-  const name = isLeader ? t().leader(broker) : t().broker(broker ?? '?');
-  switch (cause) {
-    case 'created':
-      return t().actsCreated();
-    case 'fenced':
-      return t().actsFenced(name);
-    case 'unfenced':
-      return t().actsUnfenced(name);
-    case 'shutdown':
-      return t().actsShutdown(name);
-    case 'registered':
-      return t().actsRegistered(name);
-    case 'unregistered':
-      return t().actsUnregistered(name);
-    case 'alterPartition':
-      return t().actsAlterPartition(name);
-    case 'preferredElection':
-      return t().actsPreferredElection();
-    case 'uncleanElection':
-      return t().actsUncleanElection();
-    case 'minIsrChanged':
-      return t().actsMinIsrChanged();
-    default:
-      return cause satisfies never;
+function causeSentence(
+  cause: Exclude<PartitionChanged['cause'], 'created'>,
+  broker: BrokerId | '?',
+  { gone, joined }: ReturnType<typeof membership>,
+): string {
+  if (cause === 'alterPartition' && gone.length > 0 && joined.length === 0) {
+    return t().shrinkAccepted(brokersNamed(gone), broker);
   }
+  if (cause === 'alterPartition' && joined.length > 0 && gone.length === 0) {
+    return t().expansionAccepted(brokersNamed(joined), broker);
+  }
+  const message = t()[cause];
+  return typeof message === 'string' ? message : message(broker);
 }
 
-/** Who acts, and who leads after it. */
-function leadsOf(event: PartitionChanged): string {
-  const { broker, before, after } = event;
-  const { leader, leaderEpoch } = after;
-  const named = leader === broker ? null : (leader ?? '?');
-  return t().leads(actOf(event), { leader: named, still: leader === before?.leader }, leaderEpoch);
+function leaderSentences(event: PartitionChanged, before: Registration): readonly string[] {
+  const { leader, leaderEpoch } = event.after;
+  if (leader === null) return leaderlessSentences(event, before);
+  if (leader === before.leader) {
+    return leaderEpoch === before.leaderEpoch ? [] : [t().leaderKept(leader, leaderEpoch)];
+  }
+  const elected = {
+    isr: t().electedFromIsr,
+    preferred: t().elected,
+    elr: t().electedFromElr,
+    lastKnown: t().electedLastKnown,
+    unclean: t().electedUnclean,
+    nobody: t().elected,
+  };
+  return [elected[event.election ?? 'nobody'](leader, leaderEpoch)];
 }
 
-function electedSentence(event: PartitionChanged): string {
-  const { before, after, election } = event;
-  const leads = leadsOf(event);
-  const list = listWithIsr(before, after);
-  switch (election) {
-    case 'isr':
-      return t().electedFromIsr(leads, list);
-    case 'preferred':
-      return t().electedPreferred(leads, list);
-    case 'elr':
-      return t().electedFromElr(leads, braces(before?.elr ?? []), list);
-    case 'lastKnown':
-      return t().electedLastKnown(leads, list);
-    case 'unclean':
-      return t().electedUnclean(leads, list);
-    case 'nobody':
-    case null:
-      return t().elected(leads, list);
-    default:
-      return election satisfies never;
+function leaderlessSentences(
+  { broker, after }: PartitionChanged,
+  before: Registration,
+): readonly string[] {
+  const { lastKnownLeader, leaderEpoch, isr } = after;
+  if (before.leader === null) {
+    const isCleared = before.lastKnownLeader !== null && lastKnownLeader === null;
+    return [t().stillOffline, ...(isCleared ? [t().lastKnownLeaderCleared] : [])];
   }
+  const isKept = broker !== null && isr.length === 1 && isr.includes(broker);
+  return [
+    t().offline(leaderEpoch),
+    ...(isKept ? [t().lastMemberKept(broker)] : []),
+    ...(lastKnownLeader === null ? [] : [t().lastKnownLeader(lastKnownLeader)]),
+  ];
 }
 
-function leaderlessSentence(event: PartitionChanged): string {
-  const { broker, before, after } = event;
-  if (before?.leader === null) {
-    return t().stillNobody(takenOut(event, membership(before, after).gone));
-  }
-  const { lastKnownLeader: last, leaderEpoch } = after;
-  const list = [listWithIsr(before, after), ...(last === null ? [] : [t().lastKnown(last)])].join(
-    t().inList,
-  );
-  const isKept = broker !== null && after.isr.includes(broker) && after.isr.length === 1;
-  return t().nobodyCan(actOf(event), leaderEpoch, isKept, list);
+/** The ISR and the ELR, if they changed. */
+function replicaSetSentences(before: Registration, after: Registration): readonly string[] {
+  const [isr, elr] = [setText(after.isr), setText(after.elr)];
+  const isrChanged = isr !== setText(before.isr);
+  if (elr === setText(before.elr)) return isrChanged ? [t().isrNow(isr)] : [];
+  return [isrChanged ? t().isrAndElrNow(isr, elr) : t().elrNow(elr)];
 }
 
-/** Who acts, and whom it takes out of which list, or what else there is to say; without its end. */
-function takenOut(event: PartitionChanged, gone: readonly BrokerId[]): string {
-  const { broker, before, after } = event;
-  const act = actOf(event);
-  const outOfElr =
-    before !== null &&
-    broker !== null &&
-    before.elr.includes(broker) &&
-    !after.elr.includes(broker);
-  if (gone.length > 0) {
-    const list = listOf(before, after, [braces(after.isr)]);
-    const isItself = gone.length === 1 && gone[0] === broker;
-    return t().takes(act, isItself ? null : brokersNamed(gone), outOfElr, list);
-  }
-  const list = listWithIsr(before, after);
-  return outOfElr ? t().takesFromElr(act, list) : t().takesNobody(act, list);
+function setText(brokers: readonly BrokerId[]): string {
+  return brokers.length === 0 ? t().emptySet : braces(brokers);
 }
 
 function membership(
@@ -146,20 +91,4 @@ function membership(
     gone: before.isr.filter((broker) => !after.isr.includes(broker)),
     joined: after.isr.filter((broker) => !before.isr.includes(broker)),
   };
-}
-
-/** `ISR {1}, ELR {2}, partition epoch 4` */
-function listWithIsr(before: Registration | null, after: Registration): string {
-  return listOf(before, after, [t().isr(braces(after.isr))]);
-}
-
-/** What follows `first`: the ELR where there is or was one, and the partition epoch. */
-function listOf(
-  before: Registration | null,
-  after: Registration,
-  first: readonly string[],
-): string {
-  const hasElr = after.elr.length > 0 || (before?.elr.length ?? 0) > 0;
-  const elr = hasElr ? [t().elr(braces(after.elr))] : [];
-  return [...first, ...elr, t().partitionEpoch(after.partitionEpoch)].join(t().inList);
 }

@@ -18,7 +18,7 @@ import { offsetsNamed, quoted } from '../../../i18n/words';
 
 /** A cluster of processes waits for the high watermark, whoever is in the ISR by then. */
 export function clusterWaitingSentence({ values, target }: ProduceWaiting): string {
-  return t().waitsForMark(quoted(values), target);
+  return t().waitsForHighWatermark(quoted(values), target);
 }
 
 /** An acknowledgement with acks=all, where the high watermark decides; others are as in MiniKafka. */
@@ -32,10 +32,10 @@ export function clusterAcknowledgedSentence(
   }
   const place = offsetsNamed({ from: baseOffset, to: nextOffset });
   const mark = event.why.compared.find(({ left }) => left.name === 'HW')?.left.value;
-  return t().acknowledgedMark(broker, quoted(values), place, mark ?? nextOffset);
+  return t().acknowledged(broker, quoted(values), place, mark ?? nextOffset);
 }
 
-/** A refusal by a broker that does not lead, or has not heard of the partition; others are as in MiniKafka. */
+/** A rejection by a broker that does not lead, or has not heard of the partition; others are as in MiniKafka. */
 export function clusterRejectedSentence(
   event: SimulationEvent & ProduceRejected,
   before: ClusterView,
@@ -43,9 +43,9 @@ export function clusterRejectedSentence(
   const { broker, values, error } = event;
   if (error === 'NOT_LEADER_OR_FOLLOWER') {
     const isElected = before.partition.leader === broker;
-    return (isElected ? t().notToldYet : t().notLeader)(broker, quoted(values));
+    return (isElected ? t().notLeaderYet : t().notLeader)(broker, quoted(values));
   }
-  if (error === 'UNKNOWN_TOPIC_OR_PARTITION') return t().notHeardOf(broker, quoted(values));
+  if (error === 'UNKNOWN_TOPIC_OR_PARTITION') return t().unknownPartition(broker, quoted(values));
   return rejectedSentence(event, before);
 }
 
@@ -58,15 +58,15 @@ export function clusterFailedSentence(
   const pending = pendingRequest(before, { broker, request });
   const { both } = words();
   if (error === 'REQUEST_TIMED_OUT') {
-    // The answer has been on its way: the broker may have other numbers by now.
+    // The response took time to arrive: the broker may have other numbers by now.
     const [covered] = event.why.compared;
     return both(
       t().timedOut(broker, pending, covered?.left.value ?? '?', covered?.right.value ?? '?'),
-      t().stays,
+      t().mayStillCommit,
     );
   }
   if (error === 'NOT_LEADER_OR_FOLLOWER') {
-    return both(t().leadsNoLonger(broker, pending), t().atMercy);
+    return both(t().leadershipLost(broker, pending), t().mayBeLost);
   }
   return failedSentence(event, before);
 }

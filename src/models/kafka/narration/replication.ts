@@ -10,32 +10,34 @@ import type { BrokerId } from '../../../core/ids';
 import { recordsBetween } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
 import { removedValues } from '../../common/narration/events';
-import { milliseconds, offsetsNamed, quoted } from '../../../i18n/words';
+import { offsetsNamed, paragraph, quoted, roundedDuration } from '../../../i18n/words';
 
-/** What a leader answers to a follower's fetch. */
+/** A leader's response to a follower's fetch. */
 export function fetchResponseSentence(event: FetchAnswered): string {
   const { leader, follower, fetchOffset: offset, records, highWatermark, diverging, error } = event;
   if (error !== null) {
-    return t().refused(leader, follower, offset, fetchErrorOf(error, { leader, follower }));
+    const reason = fetchErrorOf(error, { leader, follower });
+    const rejected = t().fetchRejected(leader, follower, error);
+    return reason === null ? rejected : paragraph([rejected, reason]);
   }
   if (diverging !== null) {
     const { epoch, endOffset } = diverging;
     return epoch === null
-      ? t().lastEpochParts(leader, follower, offset, endOffset)
-      : t().epochParts(leader, follower, offset, epoch, endOffset);
+      ? t().divergedAtLastEpoch(leader, follower, offset, endOffset)
+      : t().diverged(leader, follower, offset, epoch, endOffset);
   }
   const some = records === 1 ? t().oneRecord : t().records(records);
   const what = records === 0 ? t().noRecords : some;
   return highWatermark === null
-    ? t().answers(leader, follower, offset, what)
-    : t().answersWithMark(leader, follower, offset, what, highWatermark);
+    ? t().fetchResponse(leader, follower, offset, what)
+    : t().fetchResponseWithHighWatermark(leader, follower, offset, what, highWatermark);
 }
 
-/** What an error of a fetch means, as the end of a sentence. */
+/** What an error of a fetch means. */
 function fetchErrorOf(
   error: NonNullable<FetchAnswered['error']>,
   { leader, follower }: { leader: BrokerId; follower: BrokerId },
-): string {
+): string | null {
   switch (error) {
     case 'FENCED_LEADER_EPOCH':
       return t().olderEpoch;
@@ -46,7 +48,7 @@ function fetchErrorOf(
     case 'OFFSET_OUT_OF_RANGE':
       return t().outsideLog(leader);
     default:
-      return error;
+      return null;
   }
 }
 
@@ -54,17 +56,16 @@ function fetchErrorOf(
 export function progressedSentence(event: FollowerProgressed, after: ClusterView): string {
   const { leader, follower, from, to, lastCaughtUpMs } = event;
   const end = brokerOf(after, leader)?.log.endOffset;
-  if (from !== null && to < from) return t().wentBack(leader, follower, to, from);
-  const has = to === 0 ? t().hasNothing : t().hasBelow;
+  if (from !== null && to < from) return t().fetchOffsetDecreased(leader, follower, to, from);
   const behind =
     lastCaughtUpMs === 0
-      ? t().notYetAtEnd(has)
-      : t().lastCaughtUp(has, milliseconds(lastCaughtUpMs));
-  const sees = from === null ? t().seesFirst : t().sees;
-  return sees(leader, follower, to, end === to ? t().hasEverything : behind);
+      ? t().neverCaughtUp
+      : t().behind(roundedDuration(after.nowMs - lastCaughtUpMs));
+  const received = from === null ? t().firstFetchReceived : t().fetchReceived;
+  return paragraph([received(leader, follower, to), end === to ? t().caughtUp : behind]);
 }
 
-/** Who answered a follower: its leader, or one that it follows no longer. */
+/** The sender of a fetch response: its leader, or one that it follows no longer. */
 function senderNamed(
   { broker, leader }: Pick<LogTruncated, 'broker' | 'leader'>,
   before: ClusterView,
@@ -75,7 +76,7 @@ function senderNamed(
   return sender === followed ? t().leader(sender) : t().formerLeader(sender);
 }
 
-/** A follower stores what its leader answered. */
+/** A follower appends the records that it fetched. */
 export function storedSentence(event: FollowerFetched, before: ClusterView): string {
   const { broker, leader, fetchOffset, batches } = event;
   const values = batches.flatMap((batch) => batch.values);
@@ -84,29 +85,30 @@ export function storedSentence(event: FollowerFetched, before: ClusterView): str
   return t().appends(broker, quoted(values), senderNamed(event, before), place);
 }
 
-/** A follower's own high watermark follows the leader's answer, also downwards. */
+/** A follower's own high watermark follows the leader's response, also downwards. */
 export function followerHighWatermarkSentence(
   event: FollowerHighWatermarkMoved,
   before: ClusterView,
 ): string {
   const { broker, from, to } = event;
-  const moves = to < from ? t().lowersMark : t().raisesMark;
+  const moves = to < from ? t().highWatermarkLowered : t().highWatermarkRaised;
   return moves(broker, from, to, senderNamed(event, before));
 }
 
-/** A fetch that came to nothing, and when the follower tries again. */
+/** A failed fetch, and when the follower tries again. */
 export function fetchFailedSentence({ broker, leader, error, retryMs }: FetchFailed): string {
   const fails =
     error === 'CONNECTION_LOST'
       ? t().connectionLost(broker, leader)
-      : t().isRefused(broker, leader, error);
-  return retryMs === null
-    ? t().fetchesNoMore(fails)
-    : t().fetchesAgain(fails, milliseconds(retryMs));
+      : t().fetchFailed(broker, leader, error);
+  return paragraph([
+    fails,
+    retryMs === null ? t().fetchingStops : t().retry(roundedDuration(retryMs)),
+  ]);
 }
 
-/** Whether the last record that a cut leaves is not the leader's either. */
-function partsEarlier({ broker, leader, to }: LogTruncated, before: ClusterView): boolean {
+/** Whether the last record left by a truncation also differs from the leader's. */
+function divergesEarlier({ broker, leader, to }: LogTruncated, before: ClusterView): boolean {
   const [own, other] = [broker, leader ?? broker].map((id) => {
     const log = brokerOf(before, id)?.log;
     return log && recordsBetween(log, { from: Math.max(0, to - 1), to })[0]?.leaderEpoch;
@@ -121,16 +123,16 @@ export function clusterTruncatedSentence(event: LogTruncated, before: ClusterVie
   const name = senderNamed(event, before);
   switch (cause) {
     case 'divergence':
-      return partsEarlier(event, before)
-        ? t().cuts(broker, from, to, removed)
-        : t().cutWhereParts(broker, from, to, name, removed);
+      return divergesEarlier(event, before)
+        ? t().truncated(broker, from, to, removed)
+        : t().truncatedAtDivergence(broker, from, to, name, removed);
     case 'highWatermark':
-      return t().cutToMark(broker, from, to, removed);
+      return t().truncatedToHighWatermark(broker, from, to, removed);
     case 'leaderEnd':
-      return t().cutToEnd(broker, from, to, name, removed);
+      return t().truncatedToLeaderEnd(broker, from, to, name, removed);
     case 'lostLog':
       return to === 0 ? t().losesLog(broker, from, removed) : t().losesTail(broker, to, removed);
     default:
-      return t().cuts(broker, from, to, removed);
+      return t().truncated(broker, from, to, removed);
   }
 }

@@ -1,50 +1,47 @@
 import { runEnded as ended } from '../messages/run-ended';
 import type { RunEnded } from '../events';
-import { braces, brokersNamed, milliseconds } from '../../../i18n/words';
+import { braces, paragraph, roundedDuration } from '../../../i18n/words';
+import { elapsedSentence } from '../../common/narration/events';
 
-/** What came of a run of the clock: what stopped it and when, or that its limit was over first. */
+/** The outcome of “run until”: its condition was met, or it reached its time limit. */
 export function runEndedSentence(event: RunEnded): string {
-  const { met, until, fromMs, toMs, after } = event;
-  const at = milliseconds(toMs);
-  if (met) {
-    return toMs === fromMs
-      ? ended().staysAt(at, metWords(event))
-      : ended().stopsAfter(milliseconds(toMs - fromMs), at, metWords(event));
+  if (!event.met) {
+    return paragraph([ended().limitReached(roundedDuration(event.limitMs)), unmetSentence(event)]);
   }
-  const limit = milliseconds(event.limitMs);
+  const met = metSentence(event);
+  return event.toMs === event.fromMs ? met : paragraph([elapsedSentence(event), met]);
+}
+
+function unmetSentence({ until, toMs, after }: RunEnded): string {
   switch (until.kind) {
     case 'time':
-      return ended().limitTime(limit, at, milliseconds(until.atMs));
+      return ended().limitTime(roundedDuration(until.atMs - toMs));
     case 'isrChange':
-      return ended().limitIsr(limit, at, braces(after.isr));
+      return ended().limitIsr(braces(after.isr));
     case 'leaderChange':
-      return ended().limitLeader(limit, at, leaderName(after.leader));
+      return after.leader === null ? ended().limitNoLeader : ended().limitLeader(after.leader);
     case 'highWatermark':
-      return ended().limitMark(limit, at, after.highWatermark);
+      return ended().limitHighWatermark(after.highWatermark);
     case 'settled':
-      return ended().limitSettled(limit, at);
+      return ended().limitSettled;
     default:
       return until satisfies never;
   }
 }
 
-function metWords({ until, before, after, quietMs }: RunEnded): string {
+function metSentence({ until, before, after }: RunEnded): string {
   switch (until.kind) {
     case 'time':
       return ended().metTime;
     case 'isrChange':
       return ended().metIsr(braces(after.isr), braces(before.isr));
     case 'leaderChange':
-      return ended().metLeader(leaderName(after.leader), leaderName(before.leader));
+      return after.leader === null ? ended().metNoLeader : ended().metLeader(after.leader);
     case 'highWatermark':
-      return ended().metMark(after.highWatermark, before.highWatermark);
+      return ended().metHighWatermark(after.highWatermark, before.highWatermark);
     case 'settled':
-      return ended().metSettled(milliseconds(quietMs ?? 0));
+      return ended().metSettled;
     default:
       return until satisfies never;
   }
-}
-
-function leaderName(leader: number | null): string {
-  return leader === null ? ended().nobody : brokersNamed([leader]);
 }

@@ -1,11 +1,11 @@
 import { upcoming as t } from '../messages/upcoming';
 import type { BrokerId, Ms, NodeId, Offset } from '../../../core/ids';
 import { brokerOf, type BrokerView, type ClusterView, type TimerView } from '../../../core/view';
-import { braces, brokersNamed, nodeNamed } from '../../../i18n/words';
+import { brokersNamed, nodeNamed } from '../../../i18n/words';
 
 type AnyView = ClusterView<{ readonly endOffset: Offset }>;
 
-/** What a timer will do, as things stand when it is read. `isQuiet`: nothing that has a frame. */
+/** What a timer will do, given the current state. `isQuiet`: nothing that has a frame. */
 export interface UpcomingSentence {
   readonly sentence: string;
   readonly isQuiet: boolean;
@@ -32,7 +32,7 @@ export function upcomingSentence(
       return quiet(t().fetch(who, broker?.believes?.leader ?? '?'));
     case 'fetchTimeout': {
       const sentence = t().fetchTimeout(who);
-      return isAnswered(owner, ['Fetch', 'FetchReply'], view) ? quiet(sentence) : loud(sentence);
+      return isInFlight(owner, ['Fetch', 'FetchReply'], view) ? quiet(sentence) : loud(sentence);
     }
     case 'longPoll':
       return quiet(t().longPoll(who));
@@ -41,7 +41,7 @@ export function upcomingSentence(
     case 'alterPartitionRetry': {
       const sentence = t().alterPartitionRetry(who);
       const kinds = ['AlterPartition', 'AlterPartitionReply'];
-      return isAnswered(owner, kinds, view) ? quiet(sentence) : loud(sentence);
+      return isInFlight(owner, kinds, view) ? quiet(sentence) : loud(sentence);
     }
     case 'isrCheck':
       return isrCheckSentence(broker, dueMs, view);
@@ -56,8 +56,8 @@ export function upcomingSentence(
   }
 }
 
-/** Whether a process's request, or its answer, is on its way still or waits at a leader. */
-function isAnswered(owner: NodeId, kinds: readonly string[], view: AnyView): boolean {
+/** Whether a process's request, or its response, is in flight or waiting at a leader. */
+function isInFlight(owner: NodeId, kinds: readonly string[], view: AnyView): boolean {
   const isParked = view.brokers.some(
     ({ internals, brokerId }) =>
       internals?.parked.some(({ follower }) => follower === owner) === true &&
@@ -81,14 +81,15 @@ function isrCheckSentence(
 ): UpcomingSentence {
   const who = broker?.brokerId ?? '?';
   const internals = broker?.internals ?? null;
-  if (broker === undefined || internals?.role !== 'leader') return quiet(t().leadsNothing(who));
+  if (broker === undefined || internals?.role !== 'leader')
+    return quiet(t().isrCheckNotLeader(who));
   const limit = view.settings.replicaLagTimeMaxMs;
   const end = broker.log.endOffset;
   const out = internals.followers.filter(
     ({ brokerId, logEndOffset, lastCaughtUpMs }) =>
       internals.isr.includes(brokerId) && logEndOffset !== end && dueMs - lastCaughtUpMs > limit,
   );
-  if (out.length === 0 || internals.proposal !== null) return quiet(t().isrCheckNobody(who));
+  if (out.length === 0 || internals.proposal !== null) return quiet(t().isrCheckNoChange(who));
   return loud(t().isrCheck(who, brokersNamed(out.map(({ brokerId }) => brokerId))));
 }
 
@@ -98,7 +99,9 @@ function sessionSentence(dueMs: Ms, { controller }: AnyView): UpcomingSentence {
     ({ brokerId, sessionEndsMs }) =>
       sessionEndsMs !== null && dueMs > sessionEndsMs ? [brokerId] : [],
   );
-  return over.length === 0 ? quiet(t().sessionCheck) : loud(t().sessionCheckFences(braces(over)));
+  return over.length === 0
+    ? quiet(t().sessionCheck)
+    : loud(t().sessionCheckFences(brokersNamed(over)));
 }
 
 /** Every 300 s a partition that nobody leads gets whoever is active, where that is allowed (OP-4). */
@@ -108,5 +111,5 @@ function uncleanSentence({ controller, partition }: AnyView): UpcomingSentence {
     ({ brokerId, fenced, shuttingDown }) =>
       partition.replicas.includes(brokerId) && !fenced && !shuttingDown,
   );
-  return isNeeded && canLead ? loud(t().uncleanIs) : quiet(t().unclean);
+  return isNeeded && canLead ? loud(t().uncleanExpected) : quiet(t().unclean);
 }

@@ -1,23 +1,24 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame of a fetch round of MiniKafka says. */
+/** Event sentences about a fetch round in MiniKafka. */
 export const fetchRound = messages('fetch-round', {
   nothingNew: (broker: Value, offset: Value) =>
-    `Broker ${broker} fetches from offset ${offset} and finds nothing new; its fetch time is renewed.`,
+    `Broker ${broker} fetches from offset ${offset} and gets no records. Its last fetch time is updated.`,
   fetches: (broker: Value, values: Value, offset: Value) =>
     `Broker ${broker} fetches ${values} from offset ${offset}.`,
-  visitFails: (broker: Value, values: Value, offset: Value) =>
-    `Broker ${broker} fetches ${values} from offset ${offset}; its visit fails, so its fetch time stays.`,
-  budgetLeaves: (broker: Value, values: Value, offset: Value) =>
-    `Broker ${broker} fetches ${values} from offset ${offset}; its byte budget leaves the rest for a later round.`,
+  fetchFails: (broker: Value, values: Value, offset: Value) =>
+    `Broker ${broker} fetches ${values} from offset ${offset}. The fetch then fails, so its last fetch time is not updated.`,
+  byteLimitReached: (broker: Value, values: Value, offset: Value) =>
+    `Broker ${broker} fetches ${values} from offset ${offset}. The fetch size limit leaves the rest for a later round.`,
   beyondLeader: (broker: Value, offset: Value, leader: Value, end: Value) =>
-    `Broker ${broker} fetches from ${offset}, beyond the log of leader ${leader}, which ends at ${end}.`,
-  endsBelowMark: (broker: Value, highWatermark: Value, end: Value) =>
-    `Broker ${broker} cannot be cut to the high watermark ${highWatermark}: its log ends at ${end}.`,
-  markInsideBatch: (broker: Value, highWatermark: Value) =>
-    `Broker ${broker} cannot be cut to the high watermark ${highWatermark}, which lies inside one of its batches.`,
+    `Broker ${broker} fetches from offset ${offset}, but broker ${leader}’s log ends at offset ${end}.`,
+  endsBelowHighWatermark: (broker: Value, highWatermark: Value, end: Value) =>
+    `Broker ${broker} cannot truncate to the high watermark (${highWatermark}). Its log ends at offset ${end}.`,
+  highWatermarkInsideBatch: (broker: Value, highWatermark: Value) =>
+    `Broker ${broker} cannot truncate to the high watermark (${highWatermark}), which falls inside a batch.`,
   notContiguous: (broker: Value, start: Value, end: Value) =>
-    `Broker ${broker} cannot store the next batch, which starts at ${start} and not at its LEO ${end}.`,
-  roundEnds: 'The round ends without a refresh.',
-  roundEndsBefore: (brokers: Value) => `The round ends without a refresh, before ${brokers}.`,
+    `Broker ${broker} cannot append the next batch. The batch starts at offset ${start}, but the broker’s LEO is ${end}.`,
+  roundEnds: 'The fetch round ends without an ISR refresh.',
+  roundEndsBefore: (brokers: Value) =>
+    `The fetch round ends before ${brokers} can fetch, and the ISR is not refreshed.`,
 });

@@ -1,35 +1,36 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame says of MiniKafka’s ISR. A name with “start” is the start of a sentence, to which reasons are added. */
+/** Event sentences about MiniKafka’s ISR. Keys with “start” begin a sentence that continues with a reason. */
 export const isrSentence = messages('isr-sentence', {
-  resetTo: (brokers: Value) => `The ISR is reset to ${brokers} alone.`,
-  takenOut: (brokers: Value) =>
-    `${brokers} is taken out of the ISR; the next refresh decides anew.`,
+  resetTo: (brokers: Value) => `The ISR is reset to just ${brokers}.`,
+  removed: (brokers: Value) =>
+    `${brokers} is removed from the ISR. The next refresh may add it back.`,
   rejoinLeaves: (brokers: Value) =>
-    `${brokers} leaves the ISR: a rejoining replica is out until a refresh finds it in sync.`,
-  isOutAlready: (isr: Value) => `The ISR stays ${isr}: the broker to remove is out already.`,
-  noFollower: (isr: Value) => `The ISR stays ${isr}: there is no follower.`,
-  allMeet: (isr: Value) => `The ISR stays ${isr}: every follower meets all three conditions.`,
+    `${brokers} leaves the ISR. A rejoining replica stays out until a refresh finds it in sync.`,
+  isOutAlready: (isr: Value) => `The ISR stays ${isr} because that broker is not in it.`,
+  noFollower: (isr: Value) => `The ISR stays ${isr} because there are no followers.`,
+  allMeet: (isr: Value) =>
+    `The ISR stays ${isr}. Every follower meets all three in-sync conditions.`,
   noReason: (start: Value) => `${start}.`,
   reason: (start: Value, reason: Value) => `${start}: ${reason}.`,
   sameReason: (start: Value, reason: Value) => `${start}, each for the same reason: ${reason}.`,
-  eachFails: (start: Value) => `${start}: each fails one of the conditions.`,
-  reasonOf: (broker: Value, reason: Value) => `broker ${broker}, ${reason}`,
+  eachFails: (start: Value) => `${start}: each fails an in-sync condition.`,
+  reasonOf: (broker: Value, reason: Value) => `for broker ${broker}, ${reason}`,
   betweenReasons: '; ',
-  lagOver: (lag: Value, cap: Value) => `its lag of ${lag} is over the cap of ${cap}`,
+  lagOver: (lag: Value, cap: Value) => `its offset lag of ${lag} exceeds the limit of ${cap}`,
   fetchOver: (age: Value, limit: Value) =>
-    `its last fetch is ${age} old, over the limit of ${limit}`,
+    `its last fetch was ${age} ago, and the limit is ${limit}`,
   endBelow: (end: Value, highWatermark: Value) =>
-    `its LEO ${end} is below the high watermark ${highWatermark}`,
+    `its LEO (${end}) is below the high watermark (${highWatermark})`,
   isNot: (left: Value, operator: Value, right: Value) => `${left} is not ${operator} ${right}`,
   areBack: (brokers: Value, count: number) =>
     count === 1
-      ? `${brokers} is back in the ISR: it meets all three conditions.`
-      : `${brokers} are back in the ISR: they meet all three conditions.`,
+      ? `${brokers} rejoins the ISR. It meets all three in-sync conditions.`
+      : `${brokers} rejoin the ISR. They meet all three in-sync conditions.`,
   startLeave: (brokers: Value, count: number) =>
     `${brokers} ${count === 1 ? 'leaves' : 'leave'} the ISR`,
   startBack: (brokers: Value, count: number) =>
-    `${brokers} ${count === 1 ? 'is' : 'are'} back in the ISR`,
+    `${brokers} ${count === 1 ? 'rejoins' : 'rejoin'} the ISR`,
   startAndLeave: (start: Value, brokers: Value, count: number) =>
     `${start}, and ${brokers} ${count === 1 ? 'leaves' : 'leave'} it`,
   startOut: (isr: Value, brokers: Value, count: number) =>

@@ -4,7 +4,7 @@ import type { Translation } from '../../../i18n/messages';
 /** Chinese of isr-sentence.ts. */
 export const isrSentence: Translation<typeof english> = {
   resetTo: (brokers) => `ISR 被重置，只含 ${brokers}。`,
-  takenOut: (brokers) => `${brokers} 被移出 ISR；下一次刷新会重新判断。`,
+  removed: (brokers) => `${brokers} 被移出 ISR；下一次刷新会重新判断。`,
   rejoinLeaves: (brokers) =>
     `${brokers} 离开 ISR：重新加入的副本要等某次刷新判定它已同步，才能回到 ISR。`,
   isOutAlready: (isr) => `ISR 仍为 ${isr}：要移出的 broker 本来就不在其中。`,

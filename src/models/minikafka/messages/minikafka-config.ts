@@ -2,8 +2,8 @@ import { messages } from '../../../i18n/messages';
 
 /** Texts of MiniKafka's configuration form. */
 export const miniKafkaConfig = messages('minikafka-config', {
-  lagOffsetsLabel: 'offset cap',
-  lagOffsetsHint: 'How many offsets a follower may be behind, inclusive.',
-  lagTimeHint: 'How old a follower’s last fetch may be, inclusive.',
-  fetchBytesHint: 'Budget of one fetch; a one-letter record takes 75 bytes.',
+  lagOffsetsLabel: 'maximum offset lag',
+  lagOffsetsHint: 'How many offsets an in-sync follower can be behind.',
+  lagTimeHint: 'Maximum time since an in-sync follower’s last fetch.',
+  fetchBytesHint: 'Maximum size of one fetch. A one-letter record takes 75 bytes.',
 });

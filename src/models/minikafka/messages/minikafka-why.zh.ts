@@ -20,15 +20,15 @@ export const miniKafkaWhy: Translation<typeof english> = {
     `它的大小 ${size} 低于 min.insync.replicas ${min}：拒绝 acks=all，不拒绝 acks=1 和 acks=0。`,
   nothingReadable: '还没有可读的记录。',
   lastReadable: (offset) => `偏移量 ${offset} 是最后一个可读的。`,
-  markStands: (highWatermark, lowest) =>
+  hwNotRecomputed: (highWatermark, lowest) =>
     `每个同步副本都已到达 ${lowest}，高水位却停在 ${highWatermark}：此后还没有重新计算过。`,
   recomputed: '追加、刷新、移出或一轮完整的拉取会重新计算它。',
-  markHeld: (highWatermark, names, lowest) =>
+  hwHeldBack: (highWatermark, names, lowest) =>
     `高水位被 ${names} 拖在 ${highWatermark}：LEO ${lowest}。`,
-  markAbove: (highWatermark, names, lowest) =>
+  hwAboveLogEnd: (highWatermark, names, lowest) =>
     `${names} 的日志止于 ${lowest}，高水位却仍是 ${highWatermark}：截断日志不会降低它。`,
   leaderEnds: (end) => `leader 的日志止于 ${end}。`,
-  markAtEnd: (highWatermark) =>
+  hwAtLogEnd: (highWatermark) =>
     `高水位为 ${highWatermark}：每个同步副本都已到达 leader 的日志末端。`,
   appendedIn: (epoch) => `它由 epoch ${epoch} 的 leader 追加。`,
   leaderHoldsOther: (leader, epoch) =>

@@ -1,59 +1,60 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** What a frame of MiniKafka says: opening, leader, log, clock, reads and producers. */
+/** Event sentences of MiniKafka: restarts, elections, truncation, the clock, reads and producers. */
 export const sentence = messages('sentence', {
-  clusterCrashes: 'The cluster crashes; logs, leader, leader epoch and producer names are on disk.',
-  clusterStops: 'The cluster stops; logs, leader, leader epoch and producer names are on disk.',
+  clusterCrashes:
+    'The cluster crashes. The logs, leader, leader epoch and producer names survive on disk.',
+  clusterStops:
+    'The cluster shuts down. The logs, leader, leader epoch and producer names are saved on disk.',
   reopensUnderSaved: (leader: Value, epoch: Value, isr: Value, mark: Value) =>
-    `The cluster is open again under its saved leader ${leader} in epoch ${epoch}: the ISR is ${isr}, and ${mark}.`,
+    `The cluster restarts with its saved leader, broker ${leader}, in epoch ${epoch}. The ISR is ${isr}, and ${mark}.`,
   reopens: (isr: Value, mark: Value) =>
-    `The cluster is open again: the ISR is ${isr}, and ${mark}, the lowest log end of all replicas.`,
-  cutToFetch: (broker: Value, leader: Value, to: Value, removed: Value) =>
-    `Broker ${broker} is longer than leader ${leader} and is cut to the high watermark ${to}: ${removed}.`,
-  cutToLead: (broker: Value, to: Value, removed: Value) =>
-    `Broker ${broker} is cut to the high watermark ${to} before it leads: ${removed}.`,
-  cutToFollow: (broker: Value, to: Value, removed: Value) =>
-    `Broker ${broker} is cut to the high watermark ${to} before it follows: ${removed}.`,
-  cutByHand: (broker: Value, to: Value, removed: Value) =>
-    `The log of broker ${broker} is cut to offset ${to} by hand: ${removed}.`,
-  markMoves: (to: Value) =>
-    `The high watermark moves to ${to}: every in-sync replica has reached it.`,
-  markMovesAlone: (to: Value, broker: Value) =>
-    `The high watermark moves to ${to}: every in-sync replica has reached it, and that is broker ${broker} alone.`,
+    `The cluster restarts. The ISR is ${isr}, and ${mark}, the lowest LEO of all replicas.`,
+  truncatedToFetch: (broker: Value, leader: Value, to: Value, removed: Value) =>
+    `Broker ${broker} truncates its log to the high watermark (${to}). Its log was longer than broker ${leader}’s. ${removed}.`,
+  truncatedToLead: (broker: Value, to: Value, removed: Value) =>
+    `Broker ${broker} truncates its log to the high watermark (${to}) before becoming leader. ${removed}.`,
+  truncatedToFollow: (broker: Value, to: Value, removed: Value) =>
+    `Broker ${broker} truncates its log to the high watermark (${to}) before becoming a follower. ${removed}.`,
+  truncatedManually: (broker: Value, to: Value, removed: Value) =>
+    `Broker ${broker}’s log is manually truncated to offset ${to}. ${removed}.`,
+  hwAdvanced: (to: Value) =>
+    `The high watermark advances to ${to}. Every in-sync replica has reached that offset.`,
+  hwAdvancedAlone: (to: Value, broker: Value) =>
+    `The high watermark advances to ${to}. Broker ${broker} is the only in-sync replica.`,
   cannotLeadOutside: (broker: Value, isr: Value) =>
-    `Broker ${broker} cannot lead: it is not in the ISR ${isr}.`,
+    `Broker ${broker} cannot become leader because it is not in the ISR ${isr}.`,
   cannotLeadInside: (broker: Value, highWatermark: Value) =>
-    `Broker ${broker} cannot lead: the high watermark ${highWatermark} lies inside one of its batches.`,
+    `Broker ${broker} cannot become leader. The high watermark (${highWatermark}) falls inside one of its batches.`,
   rejoins: (broker: Value, epoch: Value) =>
-    `Broker ${broker} rejoins as a follower in epoch ${epoch}; its fetch time is renewed.`,
-  clockOnlyMoves: (from: Value, to: Value) =>
-    `The clock moves from ${from} to ${to}; nothing else happens.`,
+    `Broker ${broker} rejoins as a follower in epoch ${epoch}. Its last fetch time is reset.`,
+  timePasses: (elapsed: Value) => `${elapsed} Nothing else changes.`,
   readsNothing: (offset: Value, end: Value) =>
-    `A consumer reads from offset ${offset} and gets nothing: reads end at ${end}.`,
+    `A consumer reads from offset ${offset} and gets no records. The readable log ends at offset ${end}.`,
   reads: (values: Value, offset: Value, broker: Value) =>
-    `A consumer reads ${values} from offset ${offset} of broker ${broker}.`,
-  readRefused: (broker: Value, offset: Value, start: Value, end: Value) =>
-    `Broker ${broker} refuses the read: offset ${offset} is outside its log, which runs from ${start} to ${end}.`,
+    `A consumer reads ${values} from broker ${broker}, starting at offset ${offset}.`,
+  readRejected: (broker: Value, offset: Value, start: Value, end: Value) =>
+    `Broker ${broker} rejects the read at offset ${offset}. Its log runs from offset ${start} to ${end}.`,
   epochAnnounced: (producer: Value, epoch: Value) =>
-    `Producer ${producer} announces producer epoch ${epoch}: older ones are refused from now on.`,
+    `Producer ${producer} announces producer epoch ${epoch}. Older epochs are now rejected.`,
   producerOpened: (name: Value, producer: Value, epoch: Value) =>
-    `Producer ${name} gets id ${producer} and producer epoch ${epoch}, saved at once.`,
-  epochRefused: (producer: Value, epoch: Value) =>
-    `Producer ${producer} cannot announce producer epoch ${epoch}: a newer one is known.`,
-  leaderCannotRejoin: (broker: Value) => `Broker ${broker} leads and cannot rejoin as a follower.`,
-  leaderCannotLeave: (broker: Value) => `Broker ${broker} leads and cannot leave the ISR.`,
+    `Producer ${name} gets ID ${producer} and producer epoch ${epoch}. Both are saved to disk.`,
+  epochRejected: (producer: Value, epoch: Value) =>
+    `Producer ${producer} cannot announce producer epoch ${epoch} because a newer one exists.`,
+  leaderCannotRejoin: (broker: Value) =>
+    `Broker ${broker} is the leader, so it cannot rejoin as a follower.`,
+  leaderCannotLeave: (broker: Value) =>
+    `Broker ${broker} is the leader, so it cannot leave the ISR.`,
   cannotRejoinInside: (broker: Value, highWatermark: Value) =>
-    `Broker ${broker} cannot rejoin: the high watermark ${highWatermark} lies inside one of its batches.`,
-  cannotCutInside: (broker: Value) =>
-    `Broker ${broker} cannot be cut there: the offset lies inside one of its batches.`,
-  cannotCutOutside: (broker: Value, to: Value, start: Value, end: Value) =>
-    `Broker ${broker} cannot be cut to ${to}: its log runs from ${start} to ${end}.`,
-  mark: (from: number, to: number) =>
+    `Broker ${broker} cannot rejoin. The high watermark (${highWatermark}) falls inside one of its batches.`,
+  cannotTruncateInsideBatch: (broker: Value) =>
+    `Broker ${broker} cannot truncate its log in the middle of a batch.`,
+  cannotTruncateOutsideLog: (broker: Value, to: Value, start: Value, end: Value) =>
+    `Broker ${broker} cannot truncate to offset ${to}. Its log runs from offset ${start} to ${end}.`,
+  highWatermarkChange: (from: number, to: number) =>
     to === from
       ? `the high watermark stays at ${to}`
       : `the high watermark ${to < from ? 'falls' : 'rises'} from ${from} to ${to}`,
-  elected: (leader: Value, epoch: Value, how: { stays: boolean; saved: boolean }) => {
-    const leads = how.stays ? 'stays leader and starts' : 'becomes leader in';
-    return `Broker ${leader} ${leads} epoch ${epoch}${how.saved ? '' : ', unsaved: a restart forgets it'}.`;
-  },
+  elected: (leader: Value, epoch: Value, how: { stays: boolean; saved: boolean }) =>
+    `Broker ${leader} ${how.stays ? 'remains the leader, now' : 'becomes the leader'} in epoch ${epoch}.${how.saved ? '' : ' The change is not saved, so a restart will undo it.'}`,
 });

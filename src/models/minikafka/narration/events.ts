@@ -12,7 +12,7 @@ import {
 } from '../../common/narration/produce';
 import { rejectedCommandSentence } from './rejected-commands';
 import { commonSentenceOf, removedValues } from '../../common/narration/events';
-import { braces, milliseconds, quoted } from '../../../i18n/words';
+import { braces, quoted } from '../../../i18n/words';
 
 /**
  * What an event says, in one sentence: present tense, subject first, with the values that decided it. A second
@@ -59,21 +59,21 @@ export function sentenceOf(
     case 'ClockAdvanced':
       return event.toMs === event.fromMs
         ? commonSentenceOf(event, before)
-        : t().clockOnlyMoves(milliseconds(event.fromMs), milliseconds(event.toMs));
+        : t().timePasses(commonSentenceOf(event, before));
     case 'RecordsRead':
       return event.records.length === 0
         ? t().readsNothing(event.offset, readableEnd(after))
         : t().reads(quoted(event.records.map(({ value }) => value)), event.offset, event.broker);
     case 'ReadRejected': {
       const { requested, start, end } = event.range;
-      return t().readRefused(event.broker, requested, start, end);
+      return t().readRejected(event.broker, requested, start, end);
     }
     case 'ProducerEpochRegistered':
       return t().epochAnnounced(event.producerId, event.producerEpoch);
     case 'ProducerOpened':
       return t().producerOpened(quoted([event.name]), event.producerId, event.producerEpoch);
     case 'ProducerRejected':
-      return t().epochRefused(event.producerId, event.producerEpoch);
+      return t().epochRejected(event.producerId, event.producerEpoch);
     case 'CommandRejected':
       return rejectedCommandSentence(event, before);
     default:
@@ -83,7 +83,10 @@ export function sentenceOf(
 
 function reopening(event: ClusterOpened, before: ClusterView): string {
   const { leader, leaderEpoch } = before.partition;
-  const mark = t().mark(event.highWatermarkBefore ?? event.highWatermark, event.highWatermark);
+  const mark = t().highWatermarkChange(
+    event.highWatermarkBefore ?? event.highWatermark,
+    event.highWatermark,
+  );
   return event.leader !== leader || event.leaderEpoch !== leaderEpoch
     ? t().reopensUnderSaved(event.leader, event.leaderEpoch, braces(event.isr), mark)
     : t().reopens(braces(event.isr), mark);
@@ -94,13 +97,13 @@ function truncatedSentence(event: LogTruncated, before: ClusterView): string {
   const gone = removedValues(removed);
   switch (cause) {
     case 'fetch':
-      return t().cutToFetch(broker, before.partition.leader ?? '?', to, gone);
+      return t().truncatedToFetch(broker, before.partition.leader ?? '?', to, gone);
     case 'promotion':
-      return t().cutToLead(broker, to, gone);
+      return t().truncatedToLead(broker, to, gone);
     case 'rejoin':
-      return t().cutToFollow(broker, to, gone);
+      return t().truncatedToFollow(broker, to, gone);
     case 'byHand':
-      return t().cutByHand(broker, to, gone);
+      return t().truncatedManually(broker, to, gone);
     case 'divergence':
     case 'highWatermark':
     case 'leaderEnd':
@@ -113,7 +116,7 @@ function truncatedSentence(event: LogTruncated, before: ClusterView): string {
 
 function highWatermarkSentence(to: number, after: ClusterView): string {
   const { isr } = after.partition;
-  return isr.length === 1 ? t().markMovesAlone(to, isr[0] ?? '?') : t().markMoves(to);
+  return isr.length === 1 ? t().hwAdvancedAlone(to, isr[0] ?? '?') : t().hwAdvanced(to);
 }
 
 function electedSentence(event: EventOf<'LeaderElected'>): string {

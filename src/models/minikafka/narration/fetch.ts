@@ -10,11 +10,11 @@ export function fetchedSentence(event: FollowerFetched, after: ClusterView): str
   const { broker, leader, fetchOffset, batches, fetchTimeMs } = event;
   if (batches.length === 0) return t().nothingNew(broker, fetchOffset);
   const values = quoted(batches.flatMap((batch) => batch.values));
-  if (fetchTimeMs === null) return t().visitFails(broker, values, fetchOffset);
+  if (fetchTimeMs === null) return t().fetchFails(broker, values, fetchOffset);
   const end = brokerOf(after, broker)?.log.endOffset ?? 0;
   const leaderEnd = brokerOf(after, leader)?.log.endOffset ?? 0;
   return end < leaderEnd
-    ? t().budgetLeaves(broker, values, fetchOffset)
+    ? t().byteLimitReached(broker, values, fetchOffset)
     : t().fetches(broker, values, fetchOffset);
 }
 
@@ -35,10 +35,10 @@ function failureOf(event: SimulationEvent & FetchRejected, before: ClusterView):
   if (error === 'OFFSET_OUT_OF_RANGE') {
     return range?.requested === fetchOffset
       ? t().beyondLeader(broker, fetchOffset, leader, range.end)
-      : t().endsBelowMark(broker, highWatermark, fetchOffset);
+      : t().endsBelowHighWatermark(broker, highWatermark, fetchOffset);
   }
   const leaderEnd = brokerOf(before, leader)?.log.endOffset ?? 0;
-  if (fetchOffset > leaderEnd) return t().markInsideBatch(broker, highWatermark);
+  if (fetchOffset > leaderEnd) return t().highWatermarkInsideBatch(broker, highWatermark);
   const start = event.why.compared[0]?.left.value ?? '?';
   return t().notContiguous(broker, start, fetchOffset);
 }

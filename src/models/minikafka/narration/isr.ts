@@ -18,7 +18,7 @@ export function isrChangedSentence(event: IsrChanged & { readonly why: Why }): s
     case 'promotion':
       return t().resetTo(brokersNamed(event.after));
     case 'removal':
-      return t().takenOut(capitalized(brokersNamed(gone)));
+      return t().removed(capitalized(brokersNamed(gone)));
     case 'rejoin':
       return t().rejoinLeaves(capitalized(brokersNamed(gone)));
     case 'refresh':

@@ -16,9 +16,9 @@ export function rejectedCommandSentence(event: CommandRejected, before: ClusterV
     case 'INVALID_RECORD':
       return command === 'rejoin'
         ? t().cannotRejoinInside(id, before.partition.highWatermark)
-        : t().cannotCutInside(id);
+        : t().cannotTruncateInsideBatch(id);
     case 'OFFSET_OUT_OF_RANGE':
-      return t().cannotCutOutside(
+      return t().cannotTruncateOutsideLog(
         id,
         range?.requested ?? '?',
         range?.start ?? '?',
