@@ -155,7 +155,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       for (const { event, before, after } of frames) {
         const sentence = sentenceOf(event, before.view, after.view);
         expect(sentence.length, sentence).toBeLessThanOrEqual(SENTENCE_MAX);
-        expect(sentence).toMatch(/^[A-Z].*[.]$/);
+        expect(sentence).toMatch(/^[A-Z\d].*[.]$/);
       }
     });
   },

@@ -57,7 +57,7 @@ export class ActiveRuns {
     const active = this.find(runId);
     if (active !== null) return active;
     throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
-      reason: t.noneRun,
+      reason: t.noOpenRun,
       advice: t.openOneFirst,
     }));
   }

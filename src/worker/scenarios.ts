@@ -32,7 +32,7 @@ export class Scenarios {
     } catch {
       throw new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
         reason: t.scenarioNotLoaded,
-        advice: t.fetchAgain,
+        advice: t.checkConnection,
       }));
     }
   }

@@ -19,7 +19,7 @@ export const partitionSentence = messages('partition-sentence', {
   electedFromIsr: (leader: Value, epoch: Value) =>
     `Broker ${leader}, the first active ISR member, becomes the leader in epoch ${epoch}.`,
   electedFromElr: (leader: Value, epoch: Value) =>
-    `Broker ${leader} is elected from the ELR and becomes the leader in epoch ${epoch}.`,
+    `Broker ${leader} is elected leader from the ELR in epoch ${epoch}.`,
   electedLastKnown: (leader: Value, epoch: Value) =>
     `Broker ${leader}, the last known leader, is elected in epoch ${epoch} and may be missing committed records.`,
   electedUnclean: (leader: Value, epoch: Value) =>
@@ -29,7 +29,7 @@ export const partitionSentence = messages('partition-sentence', {
   leaderKept: (leader: Value, epoch: Value) =>
     `Broker ${leader} remains the leader, now in epoch ${epoch}.`,
   offline: (epoch: Value) =>
-    `No replica can be elected, so the partition is offline in epoch ${epoch}.`,
+    `The partition is offline in epoch ${epoch}, with no electable replica.`,
   stillOffline: 'The partition still has no leader.',
   lastKnownLeader: (leader: Value) => `Broker ${leader} is the last known leader.`,
   lastKnownLeaderCleared: 'The last known leader is cleared.',

@@ -13,7 +13,8 @@ export const isrSentence = messages('isr-sentence', {
     `The ISR stays ${isr}. Every follower meets all three in-sync conditions.`,
   noReason: (start: Value) => `${start}.`,
   reason: (start: Value, reason: Value) => `${start}: ${reason}.`,
-  sameReason: (start: Value, reason: Value) => `${start}, each for the same reason: ${reason}.`,
+  sameReason: (start: Value, reason: Value) =>
+    `${start}. Each fails the same condition: ${reason}.`,
   eachFails: (start: Value) => `${start}: each fails an in-sync condition.`,
   reasonOf: (broker: Value, reason: Value) => `for broker ${broker}, ${reason}`,
   betweenReasons: '; ',
