@@ -231,7 +231,7 @@ test('a video whose chapters file is missing is removed from the gallery', FULL,
     expectSuccess(await record(folder, scriptOf(`${name}.mjs`, actScript(''))));
     rmSync(join(folder, 'one.chapters.vtt'), { force: true });
   }
-  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('one film');
+  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('1 video');
 });
 
 test('the scripts in e2e/videos work on the current page', FULL, async () => {
@@ -244,5 +244,5 @@ test('the scripts in e2e/videos work on the current page', FULL, async () => {
     expect(transcript.match(/^## /gm)).toHaveLength(5);
     expect(transcript.match(/^- (Click|Press|Drag|Type)/gm)?.length).toBeGreaterThan(5);
   }
-  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('2 films');
+  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('2 videos');
 });

@@ -75,7 +75,8 @@ function readOptions() {
       throw new Error(`--frames must be a whole number of at least 1000, not "${values.frames}".`);
     }
     const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
-    if (missing !== undefined) throw new Error(`There is no built page in ${missing}.`);
+    if (missing !== undefined)
+      throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);
     return { ...values, frames };
   } catch (error) {
     console.error(`bench: ${error.message}\n\n${USAGE}`);

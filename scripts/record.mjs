@@ -44,7 +44,7 @@ async function main(args) {
     return 1;
   } catch (error) {
     if (stop.signal.aborted) {
-      console.error('\nrecord: stopped; what was finished is kept');
+      console.error('\nrecord: stopped; finished videos were kept');
       return 130;
     }
     console.error(`\nrecord: ${error.message}`);

@@ -33,7 +33,7 @@ function installPackages() {
   if (!run('npm', ['ci', '--no-audit', '--no-fund'])) {
     fail(
       'npm ci failed; its message is above.',
-      'Check that the npm registry can be reached (`npm ping`), then run `npm ci` by hand.',
+      'Check that the npm registry can be reached (`npm ping`), then run `npm ci` yourself.',
     );
   }
   writeFileSync(stampFile, stamp);
@@ -59,7 +59,7 @@ function installBrowser() {
   if (browserPath() === undefined) {
     fail(
       'there is no Chromium for the end-to-end tests, and none could be installed.',
-      'Install Chrome or Chromium and name it: CHROMIUM_PATH=/path/to/chrome npm test',
+      'Install Chrome or Chromium and set its path: CHROMIUM_PATH=/path/to/chrome npm test',
       'Without a browser, these still run: npm run lint, npm run check, npm run unit, npm run build',
     );
   }

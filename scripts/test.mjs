@@ -103,7 +103,7 @@ function read(file) {
 async function canDrive(executablePath) {
   if (!existsSync(executablePath)) {
     console.log(
-      `Firefox is left out: there is no ${executablePath}. Set FIREFOX_PATH to name another.`,
+      `Skipping Firefox: ${executablePath} does not exist. Set FIREFOX_PATH to use another one.`,
     );
     return false;
   }
@@ -116,7 +116,9 @@ async function canDrive(executablePath) {
     return true;
   } catch (error) {
     const [reason] = String(error).split('\n');
-    console.log(`Firefox (${executablePath}) is left out, Playwright cannot drive it: ${reason}`);
+    console.log(
+      `Skipping Firefox (${executablePath}) because Playwright cannot drive it: ${reason}`,
+    );
     return false;
   } finally {
     await browser?.close();

@@ -61,7 +61,7 @@ export async function openEncoder(site, { file, format, width, height, fps, bitr
 async function startEncoder({ format, codecs, size, fps, bitrate }) {
   const media = await import('/encoder/mediabunny.mjs');
   const codec = await media.getFirstEncodableVideoCodec(codecs, size);
-  if (codec === null) throw new Error(`this browser encodes none of ${codecs.join(', ')}`);
+  if (codec === null) throw new Error(`this browser cannot encode any of ${codecs.join(', ')}`);
   const write = async ({ data, position }) => {
     let text = '';
     for (let at = 0; at < data.length; at += 0x8000)

@@ -36,13 +36,13 @@ function galleryOf(folder, films) {
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <meta name="color-scheme" content="light dark" />
-    <title>isrscope: films</title>
+    <title>isrscope: videos</title>
     <style>${STYLE}</style>
   </head>
   <body>
     <main>
-      <h1>isrscope: ${films.length === 1 ? 'one film' : `${films.length} films`}</h1>
-      <p>Captions are switched in each player; a chapter’s button goes to its beginning.</p>
+      <h1>isrscope: ${films.length === 1 ? '1 video' : `${films.length} videos`}</h1>
+      <p>Turn captions on or off in each player. Click a chapter to jump to it.</p>
 ${films.map((film) => filmOf(folder, film)).join('\n')}
     </main>
     <script>${SCRIPT}</script>

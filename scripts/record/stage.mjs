@@ -17,7 +17,7 @@ export async function openStage(site, { width, height, theme }) {
   await page.goto(`${site.url}?film#/minikafka/shrink-recover-fence/0`);
   const opened = page.waitForFunction(() => window.isrscopeFilm !== undefined);
   await opened.catch((error) => {
-    throw new Error(`the filmed page does not start: ${problems[0] ?? error.message}`, {
+    throw new Error(`the page to record did not start: ${problems[0] ?? error.message}`, {
       cause: error,
     });
   });

@@ -41,7 +41,7 @@ export function scenariosOf({ chapters }, { scenarios: named, model }) {
   const unknown = named.find((name) => !all.some(({ id }) => id === name));
   if (unknown !== undefined) {
     throw new Error(
-      `there is no scenario “${unknown}”; there are ${all.map((s) => s.id).join(', ')}`,
+      `unknown scenario “${unknown}”; choose one of ${all.map((s) => s.id).join(', ')}`,
     );
   }
   return all

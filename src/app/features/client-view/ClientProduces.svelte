@@ -23,7 +23,7 @@
           <p class="message" lang="en">“{line.message}”</p>{/if}
         <p><b>{t().clientLabel}</b> {line.client}</p>
         <p><b>{t().recordLabel}</b> {line.written}</p>
-        {#if line.stands !== null}<p class="quiet">{line.stands}</p>{/if}
+        {#if line.storedIn !== null}<p class="quiet">{line.storedIn}</p>{/if}
       </li>
     {/each}
   </ol>

@@ -19,9 +19,9 @@
     config: ClusterConfig;
     scenarioId: string | null;
     title: string;
-    /** A refusal of the worker for this form, or null. */
+    /** The worker's rejection of this form, or null. */
     problem: { field: string | null; reason: string } | null;
-    /** The form was changed: a refusal of what it held before is over. */
+    /** The form has changed, so an earlier rejection no longer applies. */
     onedit: () => void;
     oncreate: (config: ClusterConfig, scenarioId: string | null, title: string) => void;
   } = $props();
@@ -37,7 +37,7 @@
   const result = $derived(configForm.parse(filled, config));
   const wrong = $derived('problem' in result ? result.problem : null);
 
-  /** What is wrong with an input: it is no number, or the worker refused what it holds. */
+  /** The problem with an input: it is not a number, or the worker rejected its value. */
   function reasonOf(name: string): string | null {
     if (wrong?.field === name) return wrong.reason;
     return problem?.field === `config.${name}` ? problem.reason : null;

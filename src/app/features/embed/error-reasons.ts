@@ -58,7 +58,7 @@ export function noSuchFrame(frame: number, last: number): string {
   return `There is no frame ${frame}: the last one is ${last}.`;
 }
 
-/** Why a beat cannot be shown: the scenario has none of that label. */
+/** The error for a step label that the scenario does not have. */
 export function noSuchStep(label: string, scenarioId: string): string {
   return `The scenario “${scenarioId}” has no beat “${label}”.`;
 }

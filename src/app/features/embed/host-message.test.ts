@@ -43,7 +43,7 @@ describe('messages of the host', () => {
     [{ isrscope: 1, type: 'seek', frame: 1, beat: 'x' }, 'beat', BEAT],
   ] as const;
 
-  test.each(WRONG)('%j is refused with the field and the reason', (data, field, reason) => {
+  test.each(WRONG)('%j is rejected with the field and the reason', (data, field, reason) => {
     expect(readHostMessage(data)).toEqual({ problem: { field, reason } });
   });
 

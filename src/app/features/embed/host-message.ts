@@ -10,11 +10,11 @@ export interface Problem {
   readonly reason: string;
 }
 
-/** What the host page asks for. A seek names one of the two: `frame` counts from 0, `beat` is a label. */
+/** A request from the host page. A seek gives either `frame`, counted from 0, or `beat`, a step label. */
 export type HostMessage =
   { readonly type: 'play' | 'pause' } | { readonly type: 'seek'; readonly to: number | string };
 
-/** A beat: its label names it in every language, `name` is what is read, `frame` its last frame. */
+/** A step: `label` identifies it in every language, `name` is its display name, and `frame` is its last frame. */
 interface EmbedBeat {
   readonly label: string;
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The version of the messages between an embedded page and the page around it (docs/formats.md). */
 export const EMBED_VERSION = 1;
 
-/** Most characters of the label of a beat. */
+/** The maximum length of a step label. */
 export const LABEL_MAX = 120;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { frameHtml, sizeOf, defaultHeight } from './snippet';
 
-test('the HTML of a frame names title and size, and escapes what stands in attributes', () => {
+test('the iframe HTML has the title and size, and escapes attribute values', () => {
   const html = frameHtml({
     address: 'https://host.example/?embed=1&beat=a%22b#/kafka/x',
     title: 'He said "a < b"',

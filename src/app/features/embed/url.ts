@@ -20,7 +20,7 @@ const KNOWN: readonly string[] = [
   ...['embed', 'parts', 'theme', 'lang', 'frame', 'beat', 'view', 'autoplay', 'origin', 'store'],
 ];
 
-/** A scenario and where in it: a frame, a beat’s label, or (null) where it opens. */
+/** A scenario and a position in it: a frame, a step label, or null for its default position. */
 export interface EmbedPosition {
   readonly modelId: string;
   readonly scenarioId: string;

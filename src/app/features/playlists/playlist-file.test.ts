@@ -35,17 +35,21 @@ describe('a playlist as a text', () => {
   });
 
   test.each([
-    ['file', 'is not JSON', '{"format"'],
-    ['format', 'another version', changed((value) => (value['format'] = 'isrscope-playlist/9'))],
+    ['file', 'is not valid JSON', '{"format"'],
+    [
+      'format',
+      'open the playlist in a newer version',
+      changed((value) => (value['format'] = 'isrscope-playlist/9')),
+    ],
     ['format', '“isrscope-run/1” is not', changed((value) => (value['format'] = 'isrscope-run/1'))],
     ['title', 'is missing', changed((value) => delete value['title'])],
     ['title', 'fewer than 1 character', changed((value) => (value['title'] = ''))],
     ['items', 'is not a list', changed((value) => (value['items'] = 7))],
     ['items', `more than ${PLAYLIST_ITEMS_MAX} items`, manyItems()],
-    ['items[1].beat', '7 is not a text', withItem(1, { beat: 7 })],
+    ['items[1].beat', '7 is not a string', withItem(1, { beat: 7 })],
     ['items[0].scenarioId', 'is missing', withItem(0, { scenarioId: undefined })],
     ['items[1].note', 'more than 2000 characters', withItem(1, { note: 'x'.repeat(2_001) })],
-    ['items[0].color', 'is not a field', withItem(0, { color: 'red' })],
+    ['items[0].color', 'is not a known field', withItem(0, { color: 'red' })],
   ])('names %s where it %s', (field, reason, text) => {
     expect(() => readPlaylist(text)).toThrow(
       expect.objectContaining({ field, reason: expect.stringContaining(reason) as string }),

@@ -2,7 +2,7 @@
   import { present as t } from './messages/present';
   import type { PresentAction } from './keys';
 
-  /** The room's few buttons. They never move; while nobody uses the pointer they are not seen. */
+  /** The audience view's buttons. They never move, and are hidden while the pointer is idle. */
   const {
     awake,
     onact,

@@ -4,7 +4,7 @@
   import { letterOf } from './stops';
   import BreakableName from '../../ui/BreakableName.svelte';
 
-  /** A question for the room: it takes the caption's place, and is dark in both themes. Nothing is chosen here; the next beat answers. */
+  /** A question for the audience. It replaces the caption and is dark in both themes. The next step reveals the answer. */
   const { question }: { question: QuestionInfo } = $props();
   const labels = $derived(question.choices.map(({ label }) => label));
   const size = $derived(sizeOfText(question.ask.length, { height: 68 }));

@@ -106,7 +106,7 @@
     />
     <AudienceControls {awake} onact={performKeyAction} onleave={mode.stop} />
   </div>
-  <!-- A question in a small room may scroll, and has nothing else that takes the focus. -->
+  <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="lower"
@@ -159,7 +159,7 @@
   .small {
     --u: 0.6px;
     --least: 16px;
-    --rail-least: 14px;
+    --progress-min-font: 14px;
     --target: 44px;
     --controls: static;
     --choices: column;

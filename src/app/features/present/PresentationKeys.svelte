@@ -22,8 +22,8 @@
   const { dialogs, toast } = getUiContext();
 
   /**
-   * They open dialogs or a page to read, let the desk appear, or run the clock, which leaves the course of the presentation:
-   * nothing comes before a room unasked. Faults are the presenter's window's.
+   * These shortcuts open dialogs, other pages or the main layout, or run the clock, which would surprise the audience.
+   * Faults are injected from the presenter view instead.
    */
   const NEVER = ['/', 'v', 'c', 'w', 'r', 'e', 'u'];
 

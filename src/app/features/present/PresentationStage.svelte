@@ -18,7 +18,7 @@
     presentation: Presentation;
     /** Whether the pointer's place is shown: a key or button is held. */
     pointing: boolean;
-    /** The stage of a phone, for a small room. */
+    /** Uses the phone layout, for a small screen. */
     phone?: boolean;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
@@ -26,7 +26,7 @@
   const { moment } = $derived(session);
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
-  /** Lanes keep their height on a phone's stage; where the room has less, it scrolls. */
+  /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
   const stageHeight = $derived(
     phone
       ? Math.max(height, phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals))
@@ -68,7 +68,7 @@
   data-testid="stage"
   {@attach observeSize(resized)}
   onmousedown={(event) => {
-    // Pointing leaves no focus: its ring would stay on a broker, for the room to see, at the next key.
+    // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
     event.preventDefault();
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   }}

@@ -45,9 +45,9 @@
   const until = $derived(plan[at + 1] ?? presentation.targetMinutes * 60_000);
   const questions = $derived(run?.questions ?? []);
   const question = $derived(navigation.coming);
-  /** The beat that comes asks one, but is in a scenario that is not open yet. */
+  /** The next step has a question, but belongs to a scenario that is not open yet. */
   const asksElsewhere = $derived(
-    navigation.nextBeat?.frame === null && navigation.beats[at + 1]?.isAsked === true,
+    navigation.nextStep?.frame === null && navigation.beats[at + 1]?.isAsked === true,
   );
   const ahead = new Lookahead(() => startSimulator(false));
   const foreseen = $derived.by(() => {
@@ -67,9 +67,9 @@
   function nameOf(stop: Stop | null): string {
     if (presentation.branched && stop === null) return t().backToStep;
     if (stop === null) {
-      const { nextBeat } = navigation;
-      if (nextBeat === null) return t().theEnd;
-      const step = `${at + 2} ${nextBeat.name}`;
+      const { nextStep } = navigation;
+      if (nextStep === null) return t().theEnd;
+      const step = `${at + 2} ${nextStep.name}`;
       return asksElsewhere ? t().questionBeforeNamedStep(step) : step;
     }
     if (stop.asks !== null) return t().askQuestion(questions.indexOf(stop.asks) + 1);
@@ -96,7 +96,7 @@
   </PresenterPane>
 {/snippet}
 
-<!-- Leaving is the room's matter: this window is closed as any other. -->
+<!-- Only the audience view has an exit button. This window closes like any other. -->
 <PresentationKeys {presentation} keeps={['p']} onact={act} onlaser={setPointing} />
 
 <main
@@ -109,7 +109,7 @@
       <h1 data-testid="beat-number">{t().stepPosition(at + 1, navigation.beats.length)}</h1>
       <small>{run?.scenarioNumber ?? ''} · {run?.title ?? ''}</small>
     </div>
-    <div class="rail">
+    <div class="progress">
       <ProgressBar
         beats={navigation.beats}
         {at}
@@ -221,7 +221,7 @@
     color: var(--ink2);
     font-size: 13px;
   }
-  .rail {
+  .progress {
     --u: max(0.6px, min(100vw / 1280, 100vh / 720) * 0.6);
     overflow: hidden;
   }
@@ -259,7 +259,7 @@
   .small .top {
     grid-template-columns: minmax(0, 1fr) auto;
   }
-  .small .rail {
+  .small .progress {
     grid-area: 2 / 1 / auto / -1;
   }
   .small .panes,

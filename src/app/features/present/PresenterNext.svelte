@@ -6,11 +6,11 @@
   import PresenterPane from './PresenterPane.svelte';
   import { getRunContext } from '../../run/context';
 
-  /** The beat that comes: what will be seen, and what there is to say. */
+  /** A preview of the next step and its narration. */
   const { navigation }: { navigation: PresentationNavigator } = $props();
   const { session } = getRunContext();
-  const { nextBeat } = $derived(navigation);
-  const frame = $derived(nextBeat?.frame ?? null);
+  const { nextStep } = $derived(navigation);
+  const frame = $derived(nextStep?.frame ?? null);
   const { run } = $derived(session);
   const sentence = $derived(
     frame === null || run === null ? t().nextScenario : sentenceAt(run, frame),
@@ -29,22 +29,22 @@
 <PresenterPane label={t().next}>
   {#snippet head()}
     <b class="to-come">{t().nextHeading}</b>
-    {nextBeat === null ? t().nothing : `${navigation.at + 2} ${nextBeat.name}`}
+    {nextStep === null ? t().nothing : `${navigation.at + 2} ${nextStep.name}`}
   {/snippet}
   {#snippet aside()}<span>{navigation.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
   <div class="body">
-    {#if nextBeat === null}
+    {#if nextStep === null}
       <p>{t().lastStep}</p>
     {:else}
       {#await sentence then caption}
-        {@const narration = nextBeat.text}
+        {@const narration = nextStep.text}
         <!-- The caption is often the narration's first sentence, or all of it. -->
         {@const rest = narration.startsWith(caption) ? narration.slice(caption.length) : narration}
         <p>{caption}</p>
         {#if rest !== ''}<p class="second">{rest}</p>{/if}
       {:catch}
         <p>{t().previewUnavailable}</p>
-        <p class="second">{nextBeat.text}</p>
+        <p class="second">{nextStep.text}</p>
       {/await}
     {/if}
   </div>

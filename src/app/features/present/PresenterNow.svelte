@@ -5,7 +5,7 @@
   import PresenterPane from './PresenterPane.svelte';
   import PresentationStage from './PresentationStage.svelte';
 
-  /** What the room sees just now. */
+  /** What the audience currently sees. */
   const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
   const { navigation } = $derived(presentation);
   let paneWidth = $state(756);

@@ -5,7 +5,7 @@
   import { letterOf } from './stops';
   import PresenterPane from './PresenterPane.svelte';
 
-  /** A prediction with its answer, before the room sees it. */
+  /** A question and its answer, shown to the presenter before the audience sees it. */
   const {
     question,
     number,

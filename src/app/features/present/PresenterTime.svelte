@@ -4,7 +4,7 @@
   import { clockText } from './faults';
   import type { Presentation } from './presentation.svelte';
 
-  /** The time that has passed, the time there is, and how long this beat may last. */
+  /** The elapsed time, the target length, and when the current step should end. */
   const {
     presentation,
     until,

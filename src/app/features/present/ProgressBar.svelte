@@ -4,8 +4,8 @@
   import type { AgendaStep } from './agenda';
 
   /**
-   * The beats of a presentation: passed, here, to come; a diamond is a question, dashes lead into another scenario. Longer
-   * presentations show a part.
+   * The past, current and upcoming steps of a presentation. A diamond marks a question, and dashes lead to another
+   * scenario. Long presentations show only some of their steps.
    */
   const {
     beats,
@@ -16,13 +16,13 @@
     onjump,
   }: {
     beats: readonly AgendaStep[];
-    /** The beat that is on, from 0. */
+    /** The index of the current step. */
     at: number;
-    /** The beat whose question is asked just now; null: none is. */
+    /** The step whose question is on screen, or null. */
     askedFor: number | null;
-    /** The planned time of each beat, as text; null shows none. */
+    /** The scheduled time of each step, as text; null hides the times. */
     times?: readonly string[] | null;
-    /** The most beats that are shown. */
+    /** The maximum number of steps shown. */
     most?: number;
     onjump: (beat: number, to: 'beat' | 'question') => void;
   } = $props();
@@ -36,7 +36,7 @@
       .map((beat, place) => ({ ...beat, index: part.from + place, number: part.from + place + 1 })),
   );
 
-  /** Whether a beat was shown to its end. */
+  /** Whether a step has been shown to its end. */
   function isPassed(index: number): boolean {
     return index < at || (index === at && askedFor !== null && askedFor > at);
   }
@@ -88,7 +88,7 @@
     flex: 1 1 0;
     min-width: 0;
   }
-  /* The piece of the rail that leads to this beat. */
+  /* The segment of the progress bar that leads to this step. */
   li::before {
     content: '';
     position: absolute;
@@ -128,7 +128,7 @@
     padding: 0;
     min-height: 0;
     color: var(--ink2);
-    font-size: max(var(--rail-least, 0px), 20 * var(--u));
+    font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
     line-height: 1.35;
   }
   .beat {
@@ -177,7 +177,7 @@
     display: grid;
     place-items: center;
   }
-  /* The first place of the rail has no half place before it. */
+  /* The first step has no segment before it. */
   li:first-child .question {
     left: calc(20 * var(--u));
   }
@@ -191,7 +191,7 @@
   }
   .question b {
     position: relative;
-    font-size: max(var(--rail-least, 0px), 20 * var(--u));
+    font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
     line-height: 1;
   }
   .question.passed i {

@@ -26,14 +26,14 @@ const catalogue: Catalogue = {
   ],
 };
 
-test('a beat of which much is said gets more of the time than one of which nothing is', () => {
+test('a step with long narration gets more time than a step with none', () => {
   const times = plannedTimes([{ letters: 0 }, { letters: 360 }, { letters: 0 }], 12);
   // 120 + 480 + 120 letters in 12 minutes.
   expect(times).toEqual([0, 2 * 60_000, 10 * 60_000]);
   expect(plannedTimes([], 20)).toEqual([]);
 });
 
-test('what is said at a beat of a run is its narration and the question that it answers', () => {
+test('the spoken text of a step is its narration and the question that it answers', () => {
   const beat = {
     step: 0,
     firstFrame: 0,

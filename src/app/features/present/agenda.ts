@@ -5,9 +5,9 @@ import { charactersOf } from '../../../i18n/characters';
 import { scenarioOf } from '../../run/scenario-of';
 import { positionOf, type Stop } from './stops';
 
-/** One beat of a presentation, as the rail and the plan of times need it. */
+/** One step of a presentation, as the progress bar and the schedule need it. */
 export interface AgendaStep {
-  /** Different for every beat of the presentation. */
+  /** Unique within the presentation. */
   readonly key: string;
   readonly name: string;
   /** Whether a question is asked before it. */
@@ -18,10 +18,10 @@ export interface AgendaStep {
   readonly begins: string | null;
 }
 
-/** A beat is looked at as long as it takes to say so many letters, whatever is said of it. */
+/** Each step is on screen for as long as it takes to say this many letters, in addition to its narration. */
 const LOOK_LETTERS = 120;
 
-/** The beats of a presentation about one run. */
+/** The steps of a presentation of one run. */
 export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
   return stops
     .filter(({ asks }) => asks === null)
@@ -34,7 +34,7 @@ export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
     }));
 }
 
-/** The beats of a presentation that follows a playlist. What the page does not know of a scenario counts as nothing said. */
+/** The steps of a playlist. A step of an unknown scenario counts as having no narration. */
 export function agendaOfPlaylist(
   { items }: Playlist,
   catalogue: Catalogue | null,
@@ -52,7 +52,7 @@ export function agendaOfPlaylist(
   });
 }
 
-/** When each beat begins, in ms of the presentation: time is given by what there is to say, and to look at. */
+/** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */
 export function plannedTimes(
   beats: readonly { readonly letters: number }[],
   targetMinutes: number,

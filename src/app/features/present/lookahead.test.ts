@@ -28,7 +28,7 @@ test('a question of a scenario that is not open is known with its answer', async
   expect(started).toBe(1);
 });
 
-test('a scenario that there is not is refused, and the next is looked at all the same', async () => {
+test('an unknown scenario is rejected, and the next lookup still works', async () => {
   const ahead = new Lookahead(() => realSimulator().simulator);
   const refused = ahead.questionBefore(itemOf('nowhere', 'start'), 'en');
   const next = ahead.questionBefore(itemOf(lesson.id, lesson.start.label), 'en');

@@ -12,8 +12,8 @@ export interface UpcomingQuestion {
 }
 
 /**
- * Looks into scenarios that a presentation comes to later, so that the speaker knows a question and its answer before the room
- * is asked. It has a simulator of its own, which must store nothing; `start` is called when it is first needed.
+ * Loads later scenarios of a presentation, so that the presenter sees a question and its answer before the audience
+ * does. It uses its own simulator, which must store nothing; `start` is called when it is first needed.
  */
 export class Lookahead {
   private readonly start: () => Simulator;

@@ -10,7 +10,7 @@ import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
 import type { Toast } from '../../ui/toast.svelte';
 
-/** What the speaker is told of the beat that comes. */
+/** What the presenter is shown about the next step. */
 export interface UpcomingStep {
   readonly name: string;
   /** Its frame in the open run; null: it is in a scenario that is not open. */
@@ -19,7 +19,7 @@ export interface UpcomingStep {
   readonly text: string;
 }
 
-/** Where a presentation is and where it goes: through the beats of one run, or through the items of a playlist. */
+/** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
   private following = $state.raw<PlaylistPosition | null>(null);
@@ -30,7 +30,7 @@ export class PresentationNavigator {
 
   /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
   private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
-  /** The question that the room is asked just now. */
+  /** The question currently on screen. */
   readonly question: QuestionInfo | null = $derived.by(() => {
     const { run } = this.context.session;
     if (!this.asking) return null;
@@ -58,17 +58,17 @@ export class PresentationNavigator {
       ? agendaOfStops(this.stops)
       : agendaOfPlaylist(this.following.playlist, this.context.session.catalogue),
   );
-  /** Which of the beats is on, from 0. */
+  /** The index of the current step. */
   readonly at: number = $derived.by(() =>
     this.following === null ? (reachedStep(this.told, this.reached) ?? 0) : this.following.item,
   );
-  /** The beat whose question is asked just now; null: none. */
+  /** The step whose question is on screen, or null. */
   readonly askedFor: number | null = $derived.by(() => {
     if (this.question === null) return null;
     return this.following === null ? this.at + 1 : this.at;
   });
-  /** The beat that comes; null after the last one. */
-  readonly nextBeat: UpcomingStep | null = $derived.by(() => {
+  /** The next step; null after the last one. */
+  readonly nextStep: UpcomingStep | null = $derived.by(() => {
     const { run, catalogue } = this.context.session;
     const name = this.beats[this.at + 1]?.name;
     if (name === undefined) return null;
@@ -88,7 +88,7 @@ export class PresentationNavigator {
   });
   /** The note of the playlist at this item; empty where it has none. */
   readonly note: string = $derived.by(() => this.item?.note ?? '');
-  /** The question that the frame answers, once the room has been asked. */
+  /** The question that this frame answers, if the audience has seen it. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
     const { run, position } = this.context.session;
     const found = run?.questions.find(({ answeredAt }) => answeredAt === position) ?? null;
@@ -120,7 +120,7 @@ export class PresentationNavigator {
     return this.opening > 0;
   }
 
-  /** Whether the room has seen a question. */
+  /** Whether the audience has seen a question. */
   hasSeen(question: QuestionInfo): boolean {
     return this.asked.includes(this.keyOf(question));
   }
@@ -161,7 +161,7 @@ export class PresentationNavigator {
     await session.seek(session.wanted);
   }
 
-  /** To a beat of the presentation, or to the question before it. */
+  /** Goes to a step, or to the question before it. */
   jump(at: number, to: 'beat' | 'question' = 'beat'): void {
     if (this.following !== null) this.toItem(at, to === 'beat' ? -1 : 1);
     else this.jumpInRun(at, to);
@@ -197,7 +197,7 @@ export class PresentationNavigator {
     this.following = following;
   }
 
-  /** To an item of the playlist: forward to the question before it, if there is one, backward to the beat itself. */
+  /** Goes to a playlist item: forward to the question before it, if any, and backward to the step itself. */
   private toItem(at: number, direction: -1 | 1): void {
     if (this.following === null) return;
     const next = { playlist: this.following.playlist, item: at };
@@ -229,7 +229,7 @@ export class PresentationNavigator {
     const { scenarioId, beat } = item;
     const beats = scenarioOf(session.catalogue, scenarioId)?.beats ?? [];
     const index = beats.findIndex(({ label }) => label === beat);
-    // The beat would give the answer away: a question is reached from the beat before it.
+    // The step would reveal the answer, so a question is reached from the previous step.
     const before = direction === 1 && beats[index]?.isAsked ? beats[index - 1]?.label : undefined;
     const done = await session.open({ type: 'openScenario', scenarioId, at: before ?? beat });
     if (!done) this.toast.show(session.failure?.reason ?? t().openFailed);

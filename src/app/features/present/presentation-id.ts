@@ -1,11 +1,11 @@
 const KEY = 'isrscope.room';
 
-/** A name for a window or a room that no other has. */
+/** A unique id for a window or a session. */
 export function newId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
 }
 
-/** The id of this tab's room: the same after a reload, so that its presenter's window finds it again. */
+/** This tab's session id. It survives a reload, so that the presenter view can find the tab again. */
 export function ownPresentationId(): string {
   try {
     return sessionStorage.getItem(KEY) ?? savePresentationId(newId());
@@ -14,12 +14,12 @@ export function ownPresentationId(): string {
   }
 }
 
-/** Keeps an id as this tab's room and answers it. */
+/** Stores an id as this tab's session id and returns it. */
 export function savePresentationId(id: string): string {
   try {
     sessionStorage.setItem(KEY, id);
   } catch {
-    // A browser that refuses storage names the room anew after a reload.
+    // If the browser blocks storage, the session gets a new id after a reload.
   }
   return id;
 }

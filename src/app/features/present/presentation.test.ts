@@ -12,7 +12,7 @@ afterEach(() => {
   for (const presentation of presentations.splice(0)) presentation.end();
 });
 
-/** A room of its own on a real simulation, at the beat “append”. Replies to `slow` requests take some ms. */
+/** An audience view on a real simulation, at the step “append”. Responses to `slow` requests take a few ms. */
 async function room({ reducedMotion = true } = {}) {
   const slow = new Set<Request['type']>();
   const refused = new Set<Request['type']>();
@@ -77,7 +77,7 @@ test('the next stop is played to, and a press on the way counts from that stop',
   expect([player.playing, session.position]).toEqual([false, first?.frame]);
 });
 
-test('a fault is tried at the beat that was asked for, though its frames are on their way', async () => {
+test('a fault applies at the requested step even while its frames are loading', async () => {
   const { context, presentation, slow } = await room();
   for (let more = 0; more < 40; more += 1) await context.session.perform({ type: 'refreshIsr' });
   slow.add('frames');

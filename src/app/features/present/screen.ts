@@ -30,7 +30,7 @@ export function keepAwake(): () => void {
   };
 }
 
-/** Asks for the full screen. A browser that refuses leaves the window as it is. Answers what gives it back. */
+/** Requests full screen and returns a function that exits it. If the browser declines, the window is unchanged. */
 export function enterFullscreen(): () => void {
   if (document.fullscreenElement !== null) return () => undefined;
   void toggleFullscreen();
@@ -50,7 +50,7 @@ export async function toggleFullscreen(): Promise<boolean> {
   }
 }
 
-/** Opens the presenter's window of a room at an address (with `#`); false where the browser refused. */
+/** Opens the presenter view for a session at a route (including `#`); false if the browser blocked it. */
 export function openPresenter(room: string, hash: string): boolean {
   const { origin, pathname } = location;
   const address = `${origin}${pathname}${presenterUrl(room, hash)}`;

@@ -1,7 +1,7 @@
 /** Windows that are smaller than any projector: a phone, or a laptop's page at 200 %. */
 const SMALL_ROOM = '(width < 1024px) or (height < 560px)';
 
-/** Whether the window is a small room, for as long as the component lives that asks. */
+/** Tracks whether the window is small, for the lifetime of the calling component. */
 export class SmallScreen {
   current = $state(false);
   private readonly query = matchMedia(SMALL_ROOM);

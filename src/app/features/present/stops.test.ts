@@ -27,7 +27,7 @@ const run = {
   questions: [question(2, 5)],
 };
 
-test('a question is a stop of its own between two beats, in both directions', () => {
+test('a question is its own stop between two steps, in both directions', () => {
   const stops = stopsOf(run);
   const names = stops.map(({ beat: at }) => at?.label ?? '?');
   expect(names).toEqual(['start', 'append', '?', 'shrink']);
@@ -43,14 +43,14 @@ test('a question is a stop of its own between two beats, in both directions', ()
   expect(walk({ frame: 1, asking: false }, 1)).toEqual(['append', '?', 'shrink']);
 });
 
-test('the beat after a question answers it, also where its step has no label', () => {
+test('the step after a question answers it, even if that step has no label', () => {
   expect(stopsOf(run).find(({ answers }) => answers !== null)?.beat?.label).toBe('shrink');
   const bare = stopsOf({ ...run, questions: [question(2, 4)] });
   expect(bare.map(({ frame }) => frame)).toEqual([0, 2, 2, 4, 5]);
   expect(bare[3]?.answers?.answeredAt).toBe(4);
 });
 
-test('a beat of a playlist comes with the question before it, and with nothing else', () => {
+test('a playlist step includes the question before it and nothing else', () => {
   const stops = stopsOf(run);
   const names = (label: string) => stopsTo(stops, label).map(({ beat: at }) => at?.label ?? '?');
   expect(names('start')).toEqual(['start']);
@@ -59,7 +59,7 @@ test('a beat of a playlist comes with the question before it, and with nothing e
   expect(names('no such beat')).toEqual([]);
 });
 
-test('where only the clock moved, the room reads the first sentence of the narration', () => {
+test('when only the clock moved, the audience sees the first sentence of the narration', () => {
   const clock = { index: 5, kind: 'ClockAdvanced', sentence: 'The clock moves.' } as const;
   const said = 'Kafka 4.4 waits 1.5 s. Then it answers.';
   // Numbers with points do not end a sentence.
@@ -72,7 +72,7 @@ test('where only the clock moved, the room reads the first sentence of the narra
   expect([0, 3].map(letterOf)).toEqual(['A', 'D']);
 });
 
-test('at the beat of a crash the room reads of the crash, not of who noticed it last', () => {
+test('the caption of a crash step describes the crash, not who noticed it last', () => {
   const said = 'Broker 1 dies. The followers lose the connection.';
   for (const kind of ['FetchFailed', 'ProduceAbandoned'] as const) {
     expect(audienceSentence({ index: 5, kind, sentence: 'No answer.' }, said)).toBe(said);

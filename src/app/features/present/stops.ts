@@ -10,7 +10,7 @@ export interface Stop {
   readonly beat: StepInfo | null;
   /** The question that takes the caption's place here. */
   readonly asks: QuestionInfo | null;
-  /** The question that this beat answers. */
+  /** The question that this step answers. */
   readonly answers: QuestionInfo | null;
 }
 
@@ -20,7 +20,7 @@ export interface PresentationPosition {
   readonly asking: boolean;
 }
 
-/** The stops of a run in their order: its beats, and each question one press before the step that answers it. */
+/** The stops of a run in order: its steps, with each question one key press before the step that answers it. */
 export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): readonly Stop[] {
   if (run === null) return [];
   const { beats, questions } = run;
@@ -46,7 +46,7 @@ export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): reado
   );
 }
 
-/** The stops that lead to the beat with this label: questions after the beat before it, then itself. */
+/** The stops that lead to the step with this label: any questions since the previous step, then the step itself. */
 export function stopsTo(stops: readonly Stop[], label: string): readonly Stop[] {
   const end = stops.findIndex(({ beat }) => beat?.label === label);
   const before = stops.slice(0, Math.max(0, end)).findLastIndex(({ beat }) => beat !== null);
@@ -77,7 +77,7 @@ export function stopFrom(
   return found ?? null;
 }
 
-/** Letter of a choice, as the room sees it. */
+/** The letter that the audience sees for a choice. */
 export function letterOf(choice: number): string {
   return String.fromCharCode(65 + choice);
 }
@@ -88,9 +88,9 @@ export function answerLine({ choices, right }: QuestionInfo): string {
 }
 
 /**
- * What the room reads at a frame. Where only the clock moved, the narration of its beat says more than the frame; so it
- * does where the frame tells of the last of those who notice a crash, and not of the crash. Where one of `questions`
- * is answered, the first sentence alone may be the case for a wrong choice.
+ * The audience's caption at a frame. The step's narration is used when only the clock moved, or when the frame is
+ * about the last process to notice a crash. When one of `questions` is answered, the first sentence alone might
+ * support a wrong choice.
  */
 export function audienceSentence(
   { index, kind, sentence }: Pick<FrameSentence, 'index' | 'kind' | 'sentence'>,

@@ -22,7 +22,7 @@ export interface LinkedPresentation {
   follow(state: PresentationState): Promise<void>;
   laser: StagePoint | null;
   readonly language: Language;
-  /** The room's language, again and again: a presenter's window speaks it too. */
+  /** The audience view's language, sent repeatedly so that the presenter view follows it. */
   hearLanguage(language: Language): void;
 }
 
@@ -39,14 +39,13 @@ export interface WindowChannel {
 }
 
 /**
- * Keeps two windows of one presentation alike. Neither is the master: what changes in one is told to the other, and the
- * newest change counts. A window that is alone works as before. Every message names its room: rooms of one browser
- * share the channel and do not hear each other.
+ * Keeps the two windows of a presentation in sync. Either can change the state, and the newest change wins. A window
+ * also works alone. Every message carries its session id, because all sessions in a browser share the channel.
  */
 export class WindowLink {
   /** Whether a window of the other role answers. */
   connected = $state(false);
-  /** The room of this presentation; null while a presenter's window looks for one. */
+  /** This presentation's session id; null while a presenter view is looking for one. */
   room: string | null;
   private readonly id: string;
   private readonly role: WindowRole;
@@ -60,12 +59,12 @@ export class WindowLink {
   private taking = 0;
   private heardAt = 0;
   private readonly since = Date.now();
-  /** A presenter's window says nothing of its own before it has heard the room or was used. */
+  /** A presenter view sends no state until it has heard from the audience view or has been used. */
   private quiet: boolean;
 
   /**
-   * `rename` is told the room that a presenter's window has joined, or null where this tab was duplicated and its
-   * room needs a name of its own; it answers the name.
+   * `rename` receives the session that a presenter view has joined, or null if this tab was duplicated and needs its
+   * own session id. It returns the id to use.
    */
   constructor(given: {
     role: WindowRole;
@@ -137,7 +136,7 @@ export class WindowLink {
   /** Whether a message is of this presentation. */
   private isOurs(message: WindowMessage): boolean {
     if (this.role === 'room' && message.role === 'room') {
-      // A duplicated tab has the room's id too: the younger one takes another.
+      // A duplicated tab has the same session id, so the newer tab takes a new one.
       const isTwin = message.type === 'hello' && message.room === this.room;
       if (isTwin && message.since <= this.since) this.room = this.rename(null);
       return false;
@@ -146,7 +145,7 @@ export class WindowLink {
       this.room = message.room === null ? null : this.rename(message.room);
       return this.room !== null;
     }
-    // A window that looks for a room is answered, nothing else.
+    // A window that is looking for a session only gets a response; its state is ignored.
     return message.room === this.room || (message.room === null && message.type === 'hello');
   }
 
@@ -188,7 +187,7 @@ export class WindowLink {
     }
   }
 
-  /** Of two windows with the same run the older goes on; with another run the room begins something new. */
+  /** If both windows have the same run, the older one's state wins. Otherwise the audience view starts afresh. */
   private speaksFirst(other: WindowGreeting): boolean {
     return this.runId() === other.runId ? this.since < other.since : this.role === 'room';
   }

@@ -62,7 +62,7 @@ function world() {
   return { open, wait };
 }
 
-test('a window that joins shows what the room shows; then each drives the other', async () => {
+test('a window that joins mirrors the audience view, and then each controls the other', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   await wait(500);
@@ -103,7 +103,7 @@ test('what is half followed is not told back', async () => {
   expect([room.presentation.shown.frame, presenter.presentation.shown.frame]).toEqual([8, 8]);
 });
 
-test('a room that comes back takes up where the presenter is; another run begins anew', async () => {
+test('a reopened audience view resumes at the presenter’s position, unless it has another run', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   await wait(500);
@@ -149,7 +149,7 @@ test('two rooms of one browser do not follow each other, and each has a presente
   expect([one.presentation.shown.frame, two.presentation.shown.frame]).toEqual([5, 9]);
 });
 
-test('a window that was opened by hand joins the room that answers', async () => {
+test('a manually opened window joins the audience view that responds', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   await wait(300);
@@ -160,7 +160,7 @@ test('a window that was opened by hand joins the room that answers', async () =>
   expect(room.link.connected).toBe(true);
 });
 
-test('a duplicated tab gives its room a name of its own', async () => {
+test('a duplicated tab gets its own session id', async () => {
   const { open, wait } = world();
   const one = open('room', 5);
   await wait(1_500);
@@ -170,7 +170,7 @@ test('a duplicated tab gives its room a name of its own', async () => {
   expect([one.presentation.shown.frame, copy.presentation.shown.frame]).toEqual([5, 8]);
 });
 
-test('a presenter’s window speaks the room’s language, also a room’s that came later', async () => {
+test('the presenter view uses the audience view’s language, even if that view opens later', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   const presenter = open('presenter', 5);

@@ -31,7 +31,7 @@ export interface PresentationState {
   readonly black: boolean;
   /** Broker that the stage is zoomed to; null: the whole stage. */
   readonly zoom: number | null;
-  /** Questions that the room has seen, by run and step. */
+  /** The questions that the audience has seen, by run and step. */
   readonly asked: readonly string[];
   /** When the presentation began, in ms of this computer's clock, and how long it may take. */
   readonly startedAt: number;
@@ -40,14 +40,14 @@ export interface PresentationState {
   readonly origin: (RunReference & { readonly frame: FrameIndex; readonly asking: boolean }) | null;
 }
 
-/** The window that the room sees, or the one that only the speaker sees. */
+/** The audience view or the presenter view. */
 export type WindowRole = 'room' | 'presenter';
 
 /** Who says something. Two rooms of one browser do not hear each other. */
 interface Speaker {
   readonly from: string;
   readonly role: WindowRole;
-  /** Null: a presenter's window that has not found its room. */
+  /** Null for a presenter view that has not found its audience view. */
   readonly room: string | null;
 }
 

@@ -11,7 +11,7 @@ export interface PlaceLink {
   readonly text: string;
 }
 
-/** The link to a scenario, or to a beat of it; null where there is no such scenario. */
+/** The link to a scenario or one of its steps; null if the scenario does not exist. */
 export function scenarioLink(
   catalogue: Catalogue | null,
   { scenarioId, beat }: { scenarioId: string; beat: string | null },

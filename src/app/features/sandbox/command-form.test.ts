@@ -31,13 +31,13 @@ describe('the form of a command', () => {
     });
   });
 
-  test('an empty batch is a command: the model refuses it', () => {
+  test('an empty batch is a valid command, which the model rejects', () => {
     expect(submit('produce', { values: '', acks: '1' })).toMatchObject({
       command: { values: [] },
     });
   });
 
-  test('refuses an empty record among others, which a comma too many makes', () => {
+  test('rejects an empty record caused by an extra comma', () => {
     for (const [values, place] of [
       ['a,b,,c', '3 of 4'],
       ['a,', '2 of 2'],
@@ -65,13 +65,19 @@ describe('the form of a command', () => {
       },
     );
     expect(submit('produce', { values: 'x'.repeat(201), acks: '1' })).toMatchObject({
-      problem: { field: 'values', reason: 'a record of 201 characters, at most 200 fit' },
+      problem: {
+        field: 'values',
+        reason: 'A record can have at most 200 characters, and this one has 201.',
+      },
     });
     expect(submit('produce', { values: Array(101).fill('x').join(), acks: '1' })).toMatchObject({
-      problem: { field: 'values', reason: '101 records, at most 100 fit a batch' },
+      problem: {
+        field: 'values',
+        reason: 'A batch holds at most 100 records, and you entered 101.',
+      },
     });
     expect(submit('openProducer', { name: 'x'.repeat(41) })).toMatchObject({
-      problem: { field: 'name', reason: '41 characters, at most 40 fit' },
+      problem: { field: 'name', reason: 'Use at most 40 characters. You entered 41.' },
     });
     expect(submit('openProducer', { name: ' ' })).toMatchObject({
       problem: { field: 'name' },

@@ -28,11 +28,11 @@
   /** The diagram's smallest type is 11 units, and no text may be smaller than 13 px. */
   const MIN_SCALE = 1.19;
   const scale = $derived(Math.max(MIN_SCALE, stageScale({ width, height, phone })));
-  /** The buttons stand above the picture on a phone, on a desk beside its axis. */
+  /** The buttons are above the diagram on a phone, and beside its axis otherwise. */
   const BAR = 52;
   const size = $derived({
     width,
-    // A page that just comes has no room yet.
+    // A page that is still mounting has no size yet.
     height: Math.max(0, phone ? height - BAR : height),
     scale,
     phone,

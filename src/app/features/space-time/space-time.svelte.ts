@@ -41,7 +41,7 @@ export class SpaceTimePages {
     if (range.from > 0) await this.load(shifted(range, -Math.round(size * 0.76), frames));
   }
 
-  /** The page, asked for if need be; null when it was refused. */
+  /** Returns the page, requesting it if needed; null if the request was rejected. */
   async load(range: Range): Promise<SpaceTime | null> {
     const { session } = this;
     const key = this.keyOf(range);

@@ -8,7 +8,7 @@
   import { formatRoute } from '../../ui/routes/route';
   import { getRunContext } from '../../run/context';
 
-  /** The open run in words: the sentence of every frame, under its beats. To read aloud, to copy, to print. */
+  /** The transcript of the open run, grouped by step, for screen readers, copying and printing. */
   const { session } = getRunContext();
   const run = $derived(session.run);
 

@@ -18,10 +18,10 @@
   /** The upcoming events would give away the answer to an open question. */
   const predicting = $derived(predictions.blankAfter !== null);
   /** Whether heartbeats, empty fetches and checks are frames of this run. */
-  const routineShown = $derived(showsBackgroundTraffic(run));
+  const backgroundShown = $derived(showsBackgroundTraffic(run));
 
   const all = $derived(upcoming(view));
-  const told = $derived(all.filter(({ isQuiet }) => !isQuiet));
+  const scheduled = $derived(all.filter(({ isQuiet }) => !isQuiet));
   const quiet = $derived(all.filter(({ isQuiet }) => isQuiet));
   const hasNetwork = $derived(view.capabilities.network);
 
@@ -63,22 +63,22 @@
     <p class="note">{common().restOnceYouPredict}</p>
   {:else}
     <h3>{t().scheduledHeading}</h3>
-    {#if told.length === 0}
+    {#if scheduled.length === 0}
       <p class="note">{t().onlyBackgroundTraffic}</p>
     {:else}
-      {@render lines(told)}
+      {@render lines(scheduled)}
     {/if}
     <h3>{t().backgroundHeading}</h3>
     {@render lines(quiet)}
     <p class="note">
-      {routineShown ? t().backgroundShownNote : t().backgroundHiddenNote}
+      {backgroundShown ? t().backgroundShownNote : t().backgroundHiddenNote}
     </p>
     <button
       type="button"
       onclick={() => {
         player.stop();
-        void showBackgroundTraffic(session, !routineShown);
-      }}>{routineShown ? t().hideBackgroundButton : t().showBackgroundButton}</button
+        void showBackgroundTraffic(session, !backgroundShown);
+      }}>{backgroundShown ? t().hideBackgroundButton : t().showBackgroundButton}</button
     >
   {/if}
 </div>

@@ -16,8 +16,8 @@
   import { captionHeadingOf } from './caption-heading';
 
   /**
-   * One picture of a film: the room's stage, its words and its beats, without anything to press. It follows from
-   * what it is given alone, whatever the window's size: it is filmed in a window, and drawn where there is none.
+   * One video frame: the stage, the caption and the steps, without controls. It depends only on its props and not on
+   * the window size, because it is both captured in a window and rendered without one.
    */
   interface Props {
     readonly run: RunInfo | null;

@@ -10,7 +10,7 @@ function leadsAt(at: number): readonly string[] {
   return [...new Set(shots.map(({ words }) => captionHeadingOf(words, at, SCRIPT.questions)))];
 }
 
-test('a narration says that it is ahead until the picture has reached its beat', () => {
+test('narration is marked as ahead until the video reaches its step', () => {
   expect(leadsAt(1)).toEqual(['By the end of this step:']);
   expect(leadsAt(2)).toEqual(['']);
 });

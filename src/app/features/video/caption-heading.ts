@@ -4,7 +4,7 @@ import type { QuestionInfo } from '../../../worker/protocol';
 import type { Caption } from './layout/script';
 import { answerLine } from '../present/stops';
 
-/** The line above a film's words at a frame: that the picture has yet to reach them, the answer, or empty. */
+/** The heading above a video caption: a note that the caption is ahead of the stage, the answer, or nothing. */
 export function captionHeadingOf(
   words: Caption,
   frame: FrameIndex,

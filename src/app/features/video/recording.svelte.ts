@@ -22,12 +22,12 @@ export class Recording {
     private readonly fit: () => Promise<unknown>,
   ) {}
 
-  /** What there is to film. */
+  /** The scenarios that can be recorded. */
   async catalogue(): Promise<Catalogue> {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /** Opens a scenario's own run and answers what a film of it is made from. Throws with the reason when refused. */
+  /** Opens a scenario's original run and returns its video script. Throws if the worker rejects the request. */
   async open(scenarioId: string): Promise<VideoScript> {
     const { session } = this;
     if (!(await session.open({ type: 'openScenario', scenarioId, at: 0 })))

@@ -5,7 +5,7 @@ import type { Session } from '../../run/session.svelte';
 /** More columns than any scenario has frames: nothing of the overview is thinned. */
 const EVERY_FRAME = 100_000;
 
-/** What a film of the open run is made from; null when none is open. Throws what the worker refuses. */
+/** The video script of the open run; null if no run is open. Throws if the worker rejects a request. */
 export async function scriptOfRun(session: Session): Promise<VideoScript | null> {
   const { run } = session;
   if (run === null) return null;

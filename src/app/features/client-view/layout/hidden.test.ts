@@ -32,13 +32,13 @@ describe('what no tool shows', () => {
     ).toEqual([]);
   });
 
-  test('a leader that was replaced, and who leads instead', () => {
+  test('names a deposed leader and its successor', () => {
     const zombie = { ...LEVEL, internals: { 2: { role: 'leader' as const } } };
     expect(facts(zombie)).toEqual([
-      'A leader that was replaced: Broker 2 still believes that it leads in epoch 0; registered is that broker 1 leads in epoch 0.',
+      'A deposed leader: Broker 2 still thinks it is the leader in epoch 0, but the controller has elected broker 1 in epoch 0.',
     ]);
     const nobody = { ...zombie, partition: { leader: null, leaderEpoch: 4 } };
-    expect(facts(nobody)[0]).toContain('registered is that nobody leads in epoch 4');
+    expect(facts(nobody)[0]).toContain('the partition has no leader in epoch 4');
   });
 
   test('a proposal under way, and the maximal ISR only where it is larger', () => {
@@ -47,12 +47,12 @@ describe('what no tool shows', () => {
     expect(
       facts({ ...LEVEL, internals: { 1: { proposal: shrinks, isr, maximalIsr: isr } } }),
     ).toEqual([
-      'A pending AlterPartition: Leader 1 has asked for the ISR {1, 2} and has no confirmation yet: until then it asks for no other change.',
+      'A pending AlterPartition: Broker 1 has proposed the ISR {1, 2} and is waiting for confirmation. It proposes no other change until then.',
     ]);
     const grows = { change: 'expand', isr } as const;
     const expanding = { 1: { proposal: grows, isr: [1, 2], maximalIsr: isr } };
     expect(facts({ ...LEVEL, internals: expanding })[1]).toBe(
-      'The maximal ISR: The high watermark of leader 1 waits for {1, 2, 3}; its gauges show the committed ISR {1, 2}.',
+      'The maximal ISR: The high watermark on broker 1 waits for {1, 2, 3}, but its metrics report the committed ISR {1, 2}.',
     );
   });
 
@@ -64,7 +64,7 @@ describe('what no tool shows', () => {
   test('the tail above the high watermark, with what is acknowledged of it', () => {
     const tail = { ...LEVEL, logs: { ...LEVEL.logs, 1: 'a0 b0 c0' } };
     expect(facts(tail)).toEqual([
-      'The tail above the high watermark: 2 records stand in the log of leader 1 from offset 1 on that no consumer reads and no tool counts.',
+      'Records above the high watermark: Broker 1 has 2 uncommitted records, starting at offset 1. Consumers cannot read uncommitted records, and no tool counts them.',
     ]);
     const acked = { status: 'acknowledged', nextOffset: 3 };
     const below = { status: 'acknowledged', nextOffset: 1 };
@@ -74,14 +74,14 @@ describe('what no tool shows', () => {
       counts: { lost: 0 },
     } as unknown as FrameData['ledger'];
     expect(facts(tail, { ledger })[0]).toContain(
-      '; 1 of the requests shown below is acknowledged all the same.',
+      '1 of the requests below was acknowledged before being committed.',
     );
   });
 
   test('high watermarks that differ, of processes that are there', () => {
     const behind = { ...LEVEL, brokers: { 2: { highWatermark: 0 } } };
     expect(facts(behind)).toEqual([
-      'The high watermark of each replica: There is no MBean for it, and it differs: broker 1: 1, broker 2: 0, broker 3: 1.',
+      'The high watermark of each replica: The replicas have different high watermarks (broker 1: 1, broker 2: 0, broker 3: 1), and no MBean reports them.',
     ]);
     const down = { ...LEVEL, brokers: { 2: { highWatermark: 0, state: 'crashed' as const } } };
     expect(facts(down).join()).not.toContain('The high watermark of each replica');
@@ -92,43 +92,47 @@ describe('what no tool shows', () => {
     const applied = { partition, fenced: [], minInsyncReplicas: 2 } as never;
     const late = { ...LEVEL, partition: { partitionEpoch: 7 }, internals: { 3: { applied } } };
     expect(facts(late)).toEqual([
-      'Metadata that has not arrived: Broker 3 describes partition epoch 6; the controller has registered 7. Nothing in its answer says so.',
+      'Stale metadata: Broker 3 reports partition epoch 6, but the controller is at 7. Nothing in the response shows that it is stale.',
     ]);
     expect(facts({ ...late, partition: { partitionEpoch: 6 } })).toEqual([]);
   });
 
-  test('a process that is gone and not fenced yet, with the rest of its session', () => {
+  test('names a failed broker that is not fenced yet, and when its session expires', () => {
     const gone = {
       ...LEVEL,
       brokers: { 3: { state: 'crashed' as const } },
       registered: { 3: { sessionEndsMs: 12_500 } },
     };
     expect(facts(gone)).toEqual([
-      'A broker that is gone: Broker 3 is down; it is described as live, and in the ISR, since it is not fenced yet. Its session lasts for 12,500 ms more.',
+      'An undetected broker failure: Broker 3 is down, but it is listed as live because the controller has not fenced it yet. It is still in the ISR. Its session expires in 12,500 ms.',
     ]);
     const paused = { ...gone, isr: [1, 2], brokers: { 3: { state: 'paused' as const } } };
-    expect(facts(paused)[0]).toContain('Broker 3 is paused; it is described as live, since');
+    expect(facts(paused)[0]).toContain(
+      'Broker 3 is paused, but it is listed as live because the controller has not fenced it yet. Its session',
+    );
     expect(facts({ ...gone, registered: { 3: { fenced: true } } })).toEqual([]);
   });
 
   test('a member of the ELR that lacks committed records, but nobody outside it', () => {
     const short = { ...LEVEL, logs: { ...LEVEL.logs, 3: '' }, isr: [1] };
     expect(facts({ ...short, partition: { eligibleLeaderReplicas: [3] } })).toContain(
-      'A member that lacks committed records: Broker 3 is in the ELR, but its log ends at 0 and the high watermark has reached 1. The controller does not know.',
+      'A replica that is missing committed records: Broker 3 is in the ELR, but its log ends at 0 and the high watermark has reached 1. The controller does not know.',
     );
-    expect(facts(short).join()).not.toContain('lacks');
+    expect(facts(short).join()).not.toContain('missing committed');
   });
 
   test('acknowledged writes that are lost', () => {
     const { ledger } = kafkaMoment(LEVEL).frame;
     const counts = { ...ledger.counts, lost: 2 };
-    expect(facts(LEVEL, { ledger: { ...ledger, counts } }).join()).toContain('lost: 2 so far');
+    expect(facts(LEVEL, { ledger: { ...ledger, counts } }).join()).toContain(
+      '2 acknowledged writes have been lost',
+    );
   });
 
   test('logs that differ', () => {
     const divergences = [{ brokers: [1, 2], offset: 1 }] as unknown as FrameData['divergences'];
     expect(facts(LEVEL, { divergences })).toEqual([
-      'Logs that differ: Brokers 1 and 2 hold different records at offset 1: their log ends say nothing of it.',
+      'Diverged logs: Brokers 1 and 2 have different records at offset 1. Their log end offsets do not reveal this.',
     ]);
   });
 });

@@ -18,10 +18,10 @@ const PROMISE: TrackedProduce = {
   duplicate: false,
 };
 
-/** The only line of a ledger with this promise. */
-function line(promise: Partial<TrackedProduce>, picture = LOGS): ProduceLine {
+/** The line shown for a single tracked produce request. */
+function line(produce: Partial<TrackedProduce>, picture = LOGS): ProduceLine {
   const { frame } = kafkaMoment(picture);
-  const promises = [{ ...PROMISE, ...promise }];
+  const promises = [{ ...PROMISE, ...produce }];
   const [only] = produceLines({ ...frame, ledger: { ...frame.ledger, promises } });
   if (only === undefined) throw new Error('no line');
   return only;
@@ -39,42 +39,52 @@ describe('a produce request as its client sees it', () => {
   });
 
   test.each([
-    [{ status: 'pending' }, 'no answer yet', 'waits; after', 'May be written'],
-    [{ status: 'acknowledged', baseOffset: 0 }, 'acknowledged at offset 0', 'is done', 'Written.'],
+    [{ status: 'pending' }, 'no response yet', 'waits, and retries', 'may have been written'],
+    [
+      { status: 'acknowledged', baseOffset: 0 },
+      'acknowledged at offset 0',
+      'send succeeds',
+      'The record was written.',
+    ],
     [
       { status: 'acknowledged', baseOffset: 0, duplicate: true },
-      'acknowledged at offset 0, as an earlier one',
-      'is done',
-      'Written before, by the first attempt',
+      'acknowledged as a duplicate at offset 0',
+      'send succeeds',
+      'first attempt had already written',
     ],
     [
       { status: 'lost', baseOffset: 0 },
       'acknowledged at offset 0',
-      'is done',
-      'not in the log of the newest leader',
+      'send succeeds',
+      'not in the latest leader’s log',
     ],
-    [{ status: 'unanswered', acks: '0' }, 'acks=0', 'takes the record as sent', 'May be written'],
+    [
+      { status: 'unanswered', acks: '0' },
+      'acks=0',
+      'treats the record as sent',
+      'may have been written',
+    ],
     [
       { status: 'unknown' },
       'the connection was lost',
-      'sends the batch again after a back-off',
-      'May be written',
+      'retries the batch after a backoff',
+      'may have been written',
     ],
-    [{ status: 'unknown', acks: '0' }, 'was lost', 'notices nothing', 'May be written'],
+    [{ status: 'unknown', acks: '0' }, 'was lost', 'does not notice', 'may have been written'],
     [
       { status: 'pending', acks: '0' },
-      'no answer comes',
-      'takes the record as sent',
-      'May be written',
+      'no response (acks=0)',
+      'treats the record as sent',
+      'may have been written',
     ],
     [
       { status: 'refused', acks: '0', error: 'NOT_LEADER_OR_FOLLOWER' },
       'closes the connection',
-      'takes the record as sent',
-      'Not written by this request',
+      'treats the record as sent',
+      'wrote nothing',
     ],
-  ] as const)('%o: without an error', (promise, answer, client, written) => {
-    const said = line(promise);
+  ] as const)('%o: without an error', (produce, answer, client, written) => {
+    const said = line(produce);
     expect(said).toMatchObject({ isError: false, code: null, message: null });
     expect(said.answer).toContain(answer);
     expect(said.client).toContain(client);
@@ -82,35 +92,35 @@ describe('a produce request as its client sees it', () => {
   });
 
   test.each([
-    ['NOT_ENOUGH_REPLICAS', {}, 19, 'sends the batch again after a back-off.', 'Not written'],
+    ['NOT_ENOUGH_REPLICAS', {}, 19, 'retries the batch after a backoff.', 'wrote nothing'],
     [
       'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
       { baseOffset: 1 },
       20,
-      'sends the batch again after a back-off.',
-      'Written all the same at offset 1',
+      'retries the batch after a backoff.',
+      'written at offset 1 despite the error',
     ],
-    ['REQUEST_TIMED_OUT', { baseOffset: 1 }, 7, 'sends the batch again', 'Written all the same'],
-    ['NOT_LEADER_OR_FOLLOWER', {}, 6, 'refreshes metadata', 'Not written'],
+    ['REQUEST_TIMED_OUT', { baseOffset: 1 }, 7, 'retries the batch', 'despite the error'],
+    ['NOT_LEADER_OR_FOLLOWER', {}, 6, 'refreshes its metadata', 'wrote nothing'],
     [
       'NOT_LEADER_OR_FOLLOWER',
       { baseOffset: 1 },
       6,
-      'refreshes metadata',
-      'by a leader that was replaced',
+      'refreshes its metadata',
+      'A deposed leader wrote',
     ],
-    ['FENCED_LEADER_EPOCH', { status: 'unknown' }, 74, 'refreshes metadata', 'fenced after'],
-    ['FENCED_LEADER_EPOCH', { status: 'refused' }, 74, 'refreshes metadata', 'Not written'],
-    ['INVALID_PRODUCER_EPOCH', {}, 47, 'fails the batch.', 'Not written'],
+    ['FENCED_LEADER_EPOCH', { status: 'unknown' }, 74, 'refreshes its metadata', 'fenced after'],
+    ['FENCED_LEADER_EPOCH', { status: 'refused' }, 74, 'refreshes its metadata', 'wrote nothing'],
+    ['INVALID_PRODUCER_EPOCH', {}, 47, 'fails the batch.', 'wrote nothing'],
     [
       'OUT_OF_ORDER_SEQUENCE_NUMBER',
       {},
       45,
-      'an idempotent producer tries again all the same',
-      'Not written',
+      'an idempotent producer retries anyway',
+      'wrote nothing',
     ],
-  ] as const)('%s %o', (error, promise, code, client, written) => {
-    const said = line({ status: 'refused', ...promise, error });
+  ] as const)('%s %o', (error, produce, code, client, written) => {
+    const said = line({ status: 'refused', ...produce, error });
     expect(said).toMatchObject({ answer: error, isError: true, code });
     expect(said.client).toContain(client);
     expect(said.written).toContain(written);
@@ -119,24 +129,24 @@ describe('a produce request as its client sees it', () => {
   test('an error of the model’s own has no number, and says so', () => {
     const said = line({ status: 'refused', error: 'STALE_EPOCH' });
     expect(said).toMatchObject({ code: null, message: null });
-    expect(said.client).toContain('This model’s own error');
+    expect(said.client).toContain('exists only in this model');
   });
 });
 
-describe('where the record stands', () => {
+describe('where the record is stored', () => {
   test('in which logs its value is, or in none', () => {
-    expect(line({ baseOffset: 0, values: ['a'] }).stands).toBe(
-      'At offset 0 this value stands in the log of brokers 1, 2, 3.',
+    expect(line({ baseOffset: 0, values: ['a'] }).storedIn).toBe(
+      'This value is stored at offset 0 on brokers 1, 2 and 3.',
     );
-    expect(line({ baseOffset: 1, values: ['b'] }).stands).toContain('in the log of broker 1.');
-    expect(line({ baseOffset: 1, values: ['z'] }).stands).toBe(
-      'At offset 1 no log has this value.',
+    expect(line({ baseOffset: 1, values: ['b'] }).storedIn).toContain('on broker 1.');
+    expect(line({ baseOffset: 1, values: ['z'] }).storedIn).toBe(
+      'No replica has this value at offset 1.',
     );
   });
 
   test('nothing where it was not appended, or where the window does not show it', () => {
-    expect(line({}).stands).toBeNull();
-    expect(line({ baseOffset: 0 }, { ...LOGS, windowFrom: 1 }).stands).toBeNull();
+    expect(line({}).storedIn).toBeNull();
+    expect(line({ baseOffset: 0 }, { ...LOGS, windowFrom: 1 }).storedIn).toBeNull();
   });
 });
 
@@ -148,5 +158,5 @@ test('a client of MiniKafka waits without a timeout', () => {
     ledger,
     view: { ...frame.view, controller: null, capabilities: modelOf('minikafka').capabilities },
   });
-  expect(only?.client).toBe('waits; MiniKafka has no timeout.');
+  expect(only?.client).toBe('The producer keeps waiting, because MiniKafka has no timeout.');
 });

@@ -19,34 +19,37 @@ export interface ProduceLine {
   readonly client: string;
   /** Whether the record may be in a log, as far as the answer tells. */
   readonly written: string;
-  /** Where a record with this value stands in the drawn part of the logs; null when that is not seen. */
-  readonly stands: string | null;
+  /** Which replicas store a record with this value, in the visible part of the logs; null if that is not visible. */
+  readonly storedIn: string | null;
 }
 
 /** The requests of the frame's ledger, newest first. */
 export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[] {
-  return ledger.promises.toReversed().map((promise) => {
+  return ledger.promises.toReversed().map((produce) => {
     // PR-5: Kafka tells a producer with acks=0 of no error, it closes the connection.
-    const isUntold = promise.acks === '0' && view.capabilities.network;
-    const error = isUntold ? null : promise.error;
+    const isUntold = produce.acks === '0' && view.capabilities.network;
+    const error = isUntold ? null : produce.error;
     const known = error === null ? null : clientError(error);
     return {
-      request: promise.request,
-      title: `${promise.values.map((value) => (value === null ? 'null' : `“${value}”`)).join(', ')}, acks=${promise.acks}`,
+      request: produce.request,
+      title: `${produce.values.map((value) => (value === null ? 'null' : `“${value}”`)).join(', ')}, acks=${produce.acks}`,
       isError: error !== null,
       code: known?.code ?? null,
       message: known?.message ?? null,
       ...(isUntold
-        ? untold(promise)
-        : { answer: answerOf(promise), client: nextOf(promise, view) }),
-      written: writtenOf(promise),
-      stands: standsOf(promise, view),
+        ? withoutResponse(produce)
+        : { answer: responseOf(produce), client: nextOf(produce, view) }),
+      written: writtenOf(produce),
+      storedIn: storedInOf(produce, view),
     };
   });
 }
 
 /** A producer with acks=0 waits for nothing and sends nothing again. */
-function untold({ status, error }: TrackedProduce): Pick<ProduceLine, 'answer' | 'client'> {
+function withoutResponse({
+  status,
+  error,
+}: TrackedProduce): Pick<ProduceLine, 'answer' | 'client'> {
   if (status === 'unknown') return { answer: t().connectionLost, client: t().noticesNothing };
   return {
     answer: error === null ? t().noResponseExpected : t().connectionClosed,
@@ -54,8 +57,8 @@ function untold({ status, error }: TrackedProduce): Pick<ProduceLine, 'answer' |
   };
 }
 
-function answerOf(promise: TrackedProduce): string {
-  const { status, error, baseOffset, duplicate } = promise;
+function responseOf(produce: TrackedProduce): string {
+  const { status, error, baseOffset, duplicate } = produce;
   if (error !== null) return error;
   switch (status) {
     case 'pending':
@@ -123,8 +126,8 @@ function writtenOf({ status, error, baseOffset, duplicate, turns }: TrackedProdu
   }
 }
 
-function standsOf(promise: TrackedProduce, view: FrameData['view']): string | null {
-  const { baseOffset, values } = promise;
+function storedInOf(produce: TrackedProduce, view: FrameData['view']): string | null {
+  const { baseOffset, values } = produce;
   if (baseOffset === null) return null;
   const shown = view.brokers.filter(
     ({ log }) =>

@@ -51,7 +51,7 @@ export const client = messages('client', {
     `The high watermark on broker ${leader} waits for ${maximalIsr}, but its metrics report the committed ISR ${committedIsr}.`,
   uncommittedTitle: 'Records above the high watermark',
   uncommittedButAcknowledged: (count: number) =>
-    `Even so, ${count} of the requests for them ${count === 1 ? 'was' : 'were'} acknowledged.`,
+    `${count} of the requests below ${count === 1 ? 'was' : 'were'} acknowledged before being committed.`,
   uncommittedRecords: (count: number, leader: Value, highWatermark: Value) =>
     `Broker ${leader} has ${count} uncommitted ${count === 1 ? 'record' : 'records'}, starting at offset ${highWatermark}. Consumers cannot read uncommitted records, and no tool counts them.`,
   replicaWatermark: (brokerId: number, highWatermark: number) =>

@@ -47,7 +47,7 @@ export const client: Translation<typeof english> = {
   maximalIsr: (brokerId, set, set2) =>
     `leader ${brokerId} 的高水位要等 ${set}；它的仪表显示的是已提交的 ISR ${set2}。`,
   uncommittedTitle: '高水位之上的尾部',
-  uncommittedButAcknowledged: (count) => `尽管如此，其中 ${count} 个请求已被确认。`,
+  uncommittedButAcknowledged: (count) => `尽管如此，下面有 ${count} 个请求已被确认。`,
   uncommittedRecords: (count, leader, highWatermark) =>
     `Broker ${leader} 从 offset ${highWatermark} 起有 ${count} 条未提交的记录。消费者读不到它们，也没有工具统计它们。`,
   replicaWatermark: (brokerId, highWatermark) => `broker ${brokerId}：${highWatermark}`,

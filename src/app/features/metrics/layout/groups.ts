@@ -170,7 +170,7 @@ function entryOf(name: string, measured: readonly Measured[], frame: FrameData):
   return { name, meaning: meaningOf(name), lines };
 }
 
-/** The leader whose id stands in the name of a fetcher's MBean; null for any other metric. */
+/** The leader id in the name of a fetcher's MBean; null for any other metric. */
 function leaderFollowed({ metric, now }: Measured, { view }: FrameData): BrokerId | null {
   if (!metric.name.includes('-0-L,') || now === null) return null;
   return brokerOf(view, metric.broker)?.believes?.leader ?? null;

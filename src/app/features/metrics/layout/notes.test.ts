@@ -20,8 +20,8 @@ function notesOf(by: IsrCommitted['by']): readonly string[] {
 }
 
 test('a change that a leader learns from metadata is counted by no meter, whoever asked for it', () => {
-  const counted = 'counted by neither IsrShrinksPerSec nor IsrExpandsPerSec';
+  const counted = 'neither IsrShrinksPerSec nor IsrExpandsPerSec counts it';
   const note = notesOf('metadata').find((text) => text.includes(counted));
-  expect(note).toMatch(/^Leader 1 hears of this change of the ISR by the metadata record/);
+  expect(note).toMatch(/^Broker 1 learns of this ISR change from the metadata log/);
   expect(notesOf('reply').join(' ')).not.toContain(counted);
 });

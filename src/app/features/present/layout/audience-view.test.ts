@@ -50,7 +50,7 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
   }
 });
 
-test('long sentences get smaller type, long talks a part of the rail', () => {
+test('long captions use a smaller font, and long presentations show part of the progress bar', () => {
   expect(sizeOfText(60, { height: 68 })).toBe(31);
   expect(sizeOfText(300, { height: 68 })).toBe(20);
   expect(progressBarSpace(['start', 'fence'])).toBe(9);

@@ -1,6 +1,6 @@
 import { clamp } from '../../../ui/layout/geometry';
 
-/** Sizes are in units of which 1280 make the width and 720 the height of the smallest room that is wide. */
+/** Sizes are in units in which the smallest widescreen display is 1280 by 720. */
 const WIDTH = 1200;
 /** Mean width of a bold letter in its own height, with what is lost at the ends of lines. */
 const LETTER = 0.61;
@@ -32,7 +32,7 @@ export function sizeOfChoices(labels: readonly string[]): number {
 /** The progress bar shares its row with the clock. */
 const PROGRESS_BAR_WIDTH = 1110;
 
-/** How many labels of a rail fit side by side: at most nine. */
+/** How many progress bar labels fit side by side, at most nine. */
 export function progressBarSpace(labels: readonly string[]): number {
   const longest = Math.max(1, ...labels.map(({ length }) => length));
   return clamp(Math.floor(PROGRESS_BAR_WIDTH / (longest * 11.6 + 14)), { min: 3, max: 9 });

@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** In front of a room: stage and presenter’s window. */
+/** The audience view and the presenter view. */
 export const present = messages('present', {
   backToStep: 'back to the step',
   theEnd: 'the end',

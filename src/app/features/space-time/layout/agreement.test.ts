@@ -94,14 +94,14 @@ describe.each([
       const size = SIZES[next(SIZES.length)] ?? SIZES[0];
       const frame = await run.frame(index);
       const { brokers } = await run.page(0, 1);
-      const desk = sizeFor(size, { brokers, hasController: frame.view.capabilities.controller });
+      const desktop = sizeFor(size, { brokers, hasController: frame.view.capabilities.controller });
       const page = pageAround(index, {
-        count: frameSpacing(desk, 8 + next(60)),
+        count: frameSpacing(desktop, 8 + next(60)),
         frames: run.frames,
       });
       const data = await run.page(page.from, page.to);
       const count = page.to - page.from;
-      const scene = sceneOf(data, spaceTimeLayout(desk, page, count));
+      const scene = sceneOf(data, spaceTimeLayout(desktop, page, count));
       const says = told(scene, index);
       const where = `frame ${index} of page ${page.from} to ${page.to}`;
       expect(says.isr, where).toEqual(frame.view.partition.isr);
@@ -130,7 +130,10 @@ describe.each([
 it('shows the first high watermark and each that follows', async () => {
   const run = await played('slow-follower');
   const data = await run.page(0, run.frames);
-  const desk = sizeFor(SIZES[1], data);
-  const { flags } = sceneOf(data, spaceTimeLayout(desk, { from: 0, to: run.frames }, run.frames));
+  const desktop = sizeFor(SIZES[1], data);
+  const { flags } = sceneOf(
+    data,
+    spaceTimeLayout(desktop, { from: 0, to: run.frames }, run.frames),
+  );
   expect(flags.map(({ highWatermark }) => highWatermark)).toEqual([0, 1, 3]);
 });

@@ -51,9 +51,9 @@ function rank({ journey, look }: ArrowMark): number {
 }
 
 /** Beside the arrow, over and under it, at a few parts of its way; what waits is named on its dotted line. */
-function placesOf({ way, knee, wait }: ArrowMark, layout: SpaceTimeLayout): readonly Place[] {
+function placesOf({ way, bend, wait }: ArrowMark, layout: SpaceTimeLayout): readonly Place[] {
   const k = layout.scale;
-  const [from, to] = [knee ?? way[0], way[1]];
+  const [from, to] = [bend ?? way[0], way[1]];
   const places: Place[] = [];
   if (wait !== null && !layout.turned) {
     const [start] = wait.line;

@@ -14,8 +14,8 @@ export interface ArrowMark {
   readonly journey: Journey;
   /** From the sender to where it arrives, stands or is lost. */
   readonly way: readonly [Point, Point];
-  /** Where its way bends (`withKnees`); null: it is straight. */
-  readonly knee: Point | null;
+  /** Where its way bends (`withBends`); null: it is straight. */
+  readonly bend: Point | null;
   /** The dotted line on which it waits at its receiver's door, and the last piece to the line. */
   readonly wait: { readonly line: readonly [Point, Point]; readonly last: Point | null } | null;
   /** Where a cross says that it is lost. */
@@ -96,7 +96,7 @@ function arrowMark(
   const start = place(sent.at, leave);
   const look = end?.how === 'lost' ? 'lost' : isRejection(journey) ? 'refusal' : 'plain';
   const label = sentenceOf(journey);
-  const base = { journey, look, label, knee: null } as const;
+  const base = { journey, look, label, bend: null } as const;
   if (wait !== null) {
     const stop = place(wait.from.at, door);
     const rest = wait.to === null ? pointOf(layout, until, door) : place(wait.to.at, door);
@@ -165,12 +165,12 @@ function seconds(ms: number): string {
 }
 
 /** The straight pieces of an arrow's way. */
-export function legsOf({ way, knee }: ArrowMark): readonly (readonly [Point, Point])[] {
-  return knee === null
+export function legsOf({ way, bend }: ArrowMark): readonly (readonly [Point, Point])[] {
+  return bend === null
     ? [way]
     : [
-        [way[0], knee],
-        [knee, way[1]],
+        [way[0], bend],
+        [bend, way[1]],
       ];
 }
 

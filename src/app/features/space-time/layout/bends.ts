@@ -19,18 +19,18 @@ export function withBends(
     const { kind, from, sent } = arrow.journey;
     const key = `${kind} ${from} ${sent.ms}`;
     const earlier = sendings.get(key) ?? [];
-    const knee = earlier.reduce<Point | null>(
-      (found, other) => kneeBehind(other, arrow, layout) ?? found,
+    const bend = earlier.reduce<Point | null>(
+      (found, other) => bendBehind(other, arrow, layout) ?? found,
       null,
     );
-    const bent = knee === null ? arrow : { ...arrow, knee };
+    const bent = bend === null ? arrow : { ...arrow, bend };
     sendings.set(key, [...earlier, bent]);
     return bent;
   });
 }
 
 /** Null where a straight arrow stays behind the earlier one, or does not arrive after it. */
-function kneeBehind(
+function bendBehind(
   earlier: ArrowMark,
   { way: [from, to], journey }: ArrowMark,
   layout: SpaceTimeLayout,
@@ -38,7 +38,7 @@ function kneeBehind(
   const [along, across] = layout.turned ? (['y', 'x'] as const) : (['x', 'y'] as const);
   const [, tip] = earlier.way;
   if (journey.to === earlier.journey.to || to[along] <= tip[along]) return null;
-  const corner = earlier.knee ?? tip;
+  const corner = earlier.bend ?? tip;
   const part = (corner[across] - from[across]) / (to[across] - from[across]);
   if (part <= 0 || part >= 1 || from[along] + (to[along] - from[along]) * part > corner[along])
     return null;

@@ -31,7 +31,7 @@ export function headMarks(
     const broker = typeof node === 'number' ? node : null;
     const text = nameOf(node, layout.turned);
     const state = stateText(data, row, node);
-    const place = layout.turned ? phonePlace(across, broker) : deskPlace(layout, across, broker);
+    const place = layout.turned ? phonePlace(across, broker) : desktopPlace(layout, across, broker);
     const withState = !layout.turned && state !== null;
     const nameY = place.name.y - (withState ? 3 * k : 0);
     return {
@@ -57,7 +57,7 @@ type HeadPlace = Pick<HeadMark, 'box' | 'disc'> & {
   readonly name: Point & { readonly anchor: 'start' | 'middle' };
 };
 
-function deskPlace(layout: SpaceTimeLayout, across: number, broker: BrokerId | null): HeadPlace {
+function desktopPlace(layout: SpaceTimeLayout, across: number, broker: BrokerId | null): HeadPlace {
   const k = layout.scale;
   const x = broker === null ? 14 * k : 47 * k;
   return {

@@ -2,7 +2,7 @@ import type { BrokerId, EndPoint } from '../../../../core/ids';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import type { Page } from './pages';
 
-/** A node's line. `across` is its place: y on a desk, x on a phone, where time runs downwards. */
+/** A node's line. `across` is its y position, or its x position on a phone, where time runs downwards. */
 export interface Line {
   readonly node: EndPoint;
   readonly across: number;
@@ -10,7 +10,7 @@ export interface Line {
   readonly strip: { readonly from: number; readonly to: number };
 }
 
-/** Where space-time stands in its svg. Along is the direction of time. */
+/** The position of the diagram in its svg. “Along” is the direction of time. */
 export interface SpaceTimeLayout {
   readonly turned: boolean;
   readonly scale: number;
@@ -25,7 +25,7 @@ export interface SpaceTimeLayout {
   readonly lines: readonly Line[];
   /** Across: baseline (or right end) of the times, the axis, and the lengths of the waits. */
   readonly axis: { readonly times: number; readonly line: number; readonly waits: number };
-  /** Across: middles of the promises' bars; none on a phone. */
+  /** The centres of the produce request bars, across the time axis; empty on a phone. */
   readonly promises: readonly number[];
   /** How far the playhead goes, across. */
   readonly bottom: number;
@@ -67,7 +67,7 @@ export function spaceTimeLayout(size: SpaceTimeSize, page: Page, room: number): 
     ...size.brokers,
     ...(size.hasController ? ['controller' as const] : []),
   ];
-  const places = size.phone ? phonePlaces(size, nodes.length) : deskPlaces(size, nodes.length);
+  const places = size.phone ? phonePlaces(size, nodes.length) : desktopPlaces(size, nodes.length);
   const lines = nodes.map((node, index) => ({
     node,
     across: places.lines[index] ?? 0,
@@ -96,7 +96,7 @@ type Places = Pick<SpaceTimeLayout, 'axis' | 'promises' | 'bottom'> & {
   readonly lines: readonly number[];
 };
 
-function deskPlaces({ height, scale: k }: SpaceTimeSize, lines: number): Places {
+function desktopPlaces({ height, scale: k }: SpaceTimeSize, lines: number): Places {
   const rows = height >= 340 * k ? 2 : 1;
   const first = (rows === 2 ? 110 : 96) * k;
   const last = Math.max(first + lines * 26 * k, height - 54 * k);
@@ -136,7 +136,7 @@ function stripOf(
   };
 }
 
-/** Where a frame, or a place between two, stands in the direction of time. */
+/** The position of a frame, or of a point between two frames, along the time axis. */
 export function alongOf(layout: SpaceTimeLayout, at: number): number {
   return layout.start + (at - layout.page.from + 0.5) * layout.step;
 }

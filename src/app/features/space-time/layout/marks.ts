@@ -16,7 +16,7 @@ export interface FlagMark {
   readonly stem: readonly [Point, Point];
 }
 
-/** A record in a log: stored, or cut away. */
+/** A record that was appended to a log or truncated from it. */
 export interface ChipMark {
   readonly frame: FrameIndex;
   readonly broker: BrokerId;

@@ -13,7 +13,7 @@ function isBackgroundTraffic({ saying }: Saying): boolean {
   return saying.says === 'alive' || saying.says === 'ok';
 }
 
-/** Whether a message is drawn while it is on its way: routine only while something holds it up (`isHeldUp`). */
+/** Whether a message is drawn in flight. Background traffic is drawn only while it is held up (`isHeldUp`). */
 export function isShown(message: Saying, heldUp: boolean): boolean {
   return heldUp || !isBackgroundTraffic(message);
 }

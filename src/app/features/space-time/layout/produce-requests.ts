@@ -26,7 +26,7 @@ export interface ProduceMark {
   readonly y: number;
 }
 
-/** The bars that have room, row by row; the others are in the ledger of the stage. `until`: end of the known part. */
+/** The bars that fit, row by row; the producer's card lists the others. `until` is the end of the loaded range. */
 export function produceMarks(
   data: SpaceTime,
   layout: SpaceTimeLayout,

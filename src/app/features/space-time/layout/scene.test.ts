@@ -125,17 +125,17 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
 });
 
 it.each([
-  { language: ENGLISH, answer: 'answer' },
-  { language: await loadLanguage('zh'), answer: '应答' },
-])('names an answer to a client once: $answer', async ({ language, answer }) => {
+  { language: ENGLISH, word: 'response' },
+  { language: await loadLanguage('zh'), word: '响应' },
+])('names a response to a client once: $word', async ({ language, word }) => {
   const run = await played('acks-0');
   const pages = await pagesOf(run, SIZES[2]);
   choose(language);
   const texts = pages.flatMap(({ data, layout }) => wordsOf(sceneOf(data, layout)));
   choose(ENGLISH);
   const said = new Set(texts.map(({ text }) => text));
-  expect(said).toContain(answer);
-  expect(said).not.toContain(`${answer} ${answer}`);
+  expect(said).toContain(word);
+  expect(said).not.toContain(`${word} ${word}`);
 });
 
 it('names the answers of a resumed leader to its followers once', async () => {

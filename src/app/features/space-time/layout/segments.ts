@@ -16,8 +16,8 @@ export interface Segment<Value> {
 }
 
 /**
- * The page cut into stretches of equal keys. What is at a frame stands from its tick to the next; what was before the
- * page from the edge on. The last reaches the edge, or with a blank future the playhead, at `until`.
+ * Splits the page into segments with equal keys. A frame's state lasts from its tick to the next, and earlier state
+ * starts at the edge. The last segment ends at `until`: the edge, or the playhead if the future is hidden.
  */
 export function segmentsOf<Value>(
   data: SpaceTime,

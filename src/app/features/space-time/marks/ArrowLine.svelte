@@ -54,7 +54,7 @@
   const headPath = $derived(
     tip === null || mark.cross !== null
       ? null
-      : head(mark.wait === null ? (mark.knee ?? mark.way[0]) : mark.wait.line[1], tip),
+      : head(mark.wait === null ? (mark.bend ?? mark.way[0]) : mark.wait.line[1], tip),
   );
 </script>
 

@@ -1,8 +1,8 @@
 import { shortenText, textWidth, type Font } from '../../../ui/layout/text';
 
 /**
- * A value as far as it fits into `room`: its beginning, or, where one of `others` begins the same, the part in which
- * it differs from the most similar. `others` is only asked for a value that is cut.
+ * Shortens a value to fit `room`. It keeps the start or, if one of `others` starts the same way, the part that differs
+ * from the most similar one. `others` is called only if the value must be shortened.
  */
 export function shortenValue(
   value: string,

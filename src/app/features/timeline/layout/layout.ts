@@ -75,7 +75,7 @@ export function layoutOf(options: {
   };
 }
 
-/** The first of the texts that fits whole into `room` px, or null. A label is never cut. */
+/** The first of the texts that fits into `room` px, or null. A label is never clipped. */
 export function firstThatFits(texts: readonly string[], room: number): string | null {
   return texts.find((text) => labelWidth(text) <= room) ?? null;
 }

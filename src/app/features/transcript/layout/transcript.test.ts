@@ -24,7 +24,7 @@ const BEATS = [beat('first', 1, 2, 'What was seen.'), beat('second', 4, 4, null)
 const LINES = [line(0), line(1), line(2, 12_000), line(3, 12_000), line(4, 14_132)];
 
 describe('the transcript of a run', () => {
-  test('has every sentence once, in order, under its beat', () => {
+  test('has every sentence once, in order, under its step', () => {
     const parts = transcriptParts(BEATS, LINES);
     expect(parts.flatMap(({ lines }) => lines)).toEqual(LINES);
     expect(parts.map(({ name, lines }) => [name, lines.map(({ index }) => index)])).toEqual([
@@ -35,7 +35,7 @@ describe('the transcript of a run', () => {
     ]);
   });
 
-  test('the narration stands after the last frame of its beat, not before it is there', () => {
+  test('the narration appears after the last frame of its step, once that frame has loaded', () => {
     expect(transcriptParts(BEATS, LINES)[1]?.text).toBe('What was seen.');
     expect(transcriptParts(BEATS, LINES.slice(0, 2))[1]?.text).toBeNull();
   });

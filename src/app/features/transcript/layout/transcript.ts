@@ -1,18 +1,18 @@
 import { milliseconds } from '../../../../i18n/words';
 import type { StepInfo, FrameSentence } from '../../../../worker/protocol';
 
-/** A beat of a run in words: its frames, and what the scenario says of them. */
+/** One step of the transcript: its frames and its narration. */
 export interface TranscriptPart {
-  /** Null for frames of no beat. */
+  /** Null for frames outside any step. */
   readonly name: string | null;
-  /** Step of the beat; -1 for frames of none. */
+  /** The index of the step; -1 for frames outside any step. */
   readonly step: number;
   readonly lines: readonly FrameSentence[];
-  /** The narration, of the beat as it ends. */
+  /** The narration, which describes the end of the step. */
   readonly text: string | null;
 }
 
-/** All sentences of a run in the order of its frames, under the beats they belong to. Nothing is left out. */
+/** Every sentence of a run in frame order, grouped by step. */
 export function transcriptParts(
   beats: readonly StepInfo[],
   sentences: readonly FrameSentence[],
@@ -20,7 +20,7 @@ export function transcriptParts(
   const parts: { beat: StepInfo | null; lines: FrameSentence[] }[] = [];
   let next = 0;
   for (const line of sentences) {
-    // Both ascend, so one walk is enough: a run of one's own has a beat for each command.
+    // Both lists are sorted, so one pass is enough. A sandbox run has a step for each command.
     while (next < beats.length && (beats[next]?.frame ?? 0) < line.index) next += 1;
     const at = beats[next] ?? null;
     const beat = at !== null && at.firstFrame <= line.index ? at : null;
@@ -36,7 +36,7 @@ export function transcriptParts(
   }));
 }
 
-/** The transcript as plain text: a heading for each beat, a line for each frame with its number and virtual time. */
+/** The transcript as plain text: a heading for each step, and a line for each frame with its number and time. */
 export function transcriptText(title: string, parts: readonly TranscriptPart[]): string {
   const blocks = parts.map(({ name, lines, text }) =>
     [

@@ -36,17 +36,14 @@ describe('what happens next', () => {
     const list = upcoming(viewOf(picture, [[1, 'checkpoint', 100_002]]));
     const seen = list.map(({ inMs, sentence }) => [inMs, sentence]);
     expect(seen[0]).toEqual([2, 'broker 1 writes its high watermark 0 to disk']);
-    expect(seen[1]).toEqual([4, 'Fetch of broker 2 arrives at broker 1: from 1']);
-    expect(seen.at(-1)).toEqual([
-      null,
-      'Fetch of broker 3 arrives at broker 1: from 3, epoch 0; is held',
-    ]);
+    expect(seen[1]).toEqual([4, 'Fetch from broker 2 arrives at broker 1: from 1']);
+    expect(seen.at(-1)).toEqual([null, 'Fetch from broker 3 to broker 1 is held: from 3, epoch 0']);
   });
 
   test('a message to a broker that is down will be lost', () => {
     const view = viewOf({ messages: [{ id: 7, kind: 'Fetch', from: 2, to: 1, dueMs: 100_004 }] });
     const brokers = view.brokers.map((broker) => ({ ...broker, state: 'crashed' as const }));
-    expect(soonest({ ...view, brokers })?.sentence).toContain('is lost: the receiver is down');
+    expect(soonest({ ...view, brokers })?.sentence).toContain('is lost because broker 1 is down');
   });
 
   test('an ISR check says whom it will take out, by the limit at the time it comes', () => {
@@ -87,10 +84,10 @@ describe('what happens next', () => {
       key.startsWith('timer'),
     );
     expect(line).toMatchObject({ atMs: null, inMs: null });
-    expect(line?.sentence).toContain('waits until it resumes');
+    expect(line?.sentence).toContain('once the process resumes');
   });
 
-  test('the soonest is what has a frame, else the next of routine; MiniKafka has none', () => {
+  test('picks the soonest event with a frame, or else background traffic; MiniKafka has neither', () => {
     const timers: readonly [number, string, number][] = [
       [2, 'heartbeat', 100_001],
       [3, 'register', 100_900],

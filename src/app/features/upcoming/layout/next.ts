@@ -50,7 +50,7 @@ function told({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
   return { ...found, inMs, sentence: sentence() };
 }
 
-/** Messages of routine: what they say is only that somebody lives, or that there is nothing new. */
+/** Background messages, which only report that a process is alive or that nothing has changed. */
 const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatReply']);
 
 function messages(view: View): readonly Found[] {
@@ -98,7 +98,7 @@ function timers(view: View): readonly Found[] {
   });
 }
 
-/** Sessions end by themselves unless a heartbeat comes: they are what a crash or a cut leads to. */
+/** A session expires unless a heartbeat arrives, which is how a crash or a network partition is detected. */
 function sessions({ controller }: View): readonly Found[] {
   if (controller?.state !== 'running') return [];
   return controller.brokers.flatMap(({ brokerId, sessionEndsMs }) =>

@@ -23,7 +23,7 @@
     readonly asked: RequestedRange;
     /** Whether one comes back to the form: its button takes the focus. */
     readonly again: boolean;
-    /** The beat at which one stands; null: at none. */
+    /** The current step, or null. */
     readonly beat: StepInfo | null;
     readonly onchange: (choices: ExportChoices) => void;
     readonly onask: (asked: RequestedRange) => void;

@@ -11,7 +11,7 @@
   const { phase, onagain, onclose }: Props = $props();
 
   const names = $derived([t().videoFile, t().captionsFile, t().chaptersFile]);
-  const film = $derived(phase.files[0]);
+  const video = $derived(phase.files[0]);
 
   /** The button that was pressed last is gone. */
   function focusedIf(first: boolean): (node: HTMLAnchorElement) => void {
@@ -21,11 +21,11 @@
   }
 </script>
 
-{#if film !== undefined}
+{#if video !== undefined}
   {#if phase.isGif}
-    <img src={film.url} alt={t().gifPreviewName} />
+    <img src={video.url} alt={t().gifPreviewName} />
   {:else}
-    <video src={film.url} controls muted aria-label={t().videoPreviewName}>
+    <video src={video.url} controls muted aria-label={t().videoPreviewName}>
       {#each phase.files.slice(1) as { url, name }, at (name)}
         <track
           kind={at === 0 ? 'captions' : 'chapters'}

@@ -30,7 +30,7 @@ export type ExportPhase =
       readonly total: number;
       readonly secondsLeft: number | null;
     }
-  /** `files`: the film first, then captions and chapters. */
+  /** `files` holds the video, then the captions and the chapters. */
   | { readonly kind: 'made'; readonly isGif: boolean; readonly files: readonly MadeFile[] }
   | { readonly kind: 'failed'; readonly reason: string };
 
@@ -59,11 +59,11 @@ export class Exporter {
     this.reset();
     const { signal } = this.stop;
     try {
-      const film = await this.make(task, signal);
+      const encoded = await this.make(task, signal);
       signal.throwIfAborted();
       const { name, choices, script, shots } = task;
       const isGif = choices.format === 'gif';
-      const files = [fileOf(`${name}.${choices.format}`, film)];
+      const files = [fileOf(`${name}.${choices.format}`, encoded)];
       if (!isGif) {
         files.push(vttFile(`${name}.vtt`, vttOf(cuesOf(script, shots))));
         files.push(vttFile(`${name}.chapters.vtt`, vttOf(chaptersOf(shots))));

@@ -38,8 +38,8 @@ export function layoutSize({
 }
 
 /**
- * Draws pictures of a film: the component that is filmed stands in the document unseen, and what it shows is painted
- * by the browser on a canvas, from the page's own styles. Nothing is drawn a second way.
+ * Renders video frames. The component is mounted invisibly and the browser paints it onto a canvas with the page's
+ * own styles, so there is no second drawing path.
  */
 export class FrameRenderer {
   private readonly host = document.createElement('div');

@@ -15,7 +15,7 @@ export class Moments {
     private readonly columns: number,
   ) {}
 
-  /** What stands at a position, in frames with their fraction. Throws when the worker refuses or has no such frame. */
+  /** The state at a fractional frame position. Throws if the worker rejects the request or has no such frame. */
   async at(position: number): Promise<Moment> {
     const index = Math.ceil(position);
     if (!this.frames.has(index) || (index > 0 && !this.frames.has(index - 1))) {

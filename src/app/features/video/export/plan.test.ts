@@ -27,7 +27,7 @@ test.each([
   expect(planOf(SCRIPT, range, USUAL).problem).toContain('from 0 to 7');
 });
 
-test('what would not fit the memory is refused with what helps', () => {
+test('an export that would not fit in memory is rejected with advice', () => {
   const slow = planOf(SCRIPT, WHOLE, { ...USUAL, format: 'gif', pace: 0.5 });
   expect(slow.ms).toBeGreaterThan(60_000);
   expect(slow.problem).toContain('a higher speed');
@@ -48,7 +48,7 @@ test('frames as they are asked for', () => {
   expect(rangeOf({ part: 'frames', from: '1e3', to: '' }, beat, 7)).toEqual({ from: NaN, to: NaN });
 });
 
-test('a beat begins with what was before it', () => {
+test('a step starts with the frame before it', () => {
   expect(planOf(SCRIPT, { from: 4, to: 5 }, USUAL).shots.slice(0, 2)).toMatchObject([
     { frame: 3, moves: false },
     { frame: 4, moves: true },

@@ -13,7 +13,7 @@ import type { ExportChoices } from './export-choices';
 const VIDEO_MS_MAX = 30 * 60_000;
 const GIF_MS_MAX = 60_000;
 
-/** How long the frame before a single beat stands, in ms at pace 1. */
+/** How long the frame before a single step is shown, in ms at pace 1. */
 const BEFORE_MS = 1_500;
 
 /** Frames of the run, both inclusive. */
@@ -73,8 +73,8 @@ export function planOf(script: VideoScript, range: FrameRange, choices: ExportCh
 }
 
 /**
- * The shots of some frames. A question belongs to them only with both its asking and its answer. A single beat begins
- * with the frame before it, or what its first frame changes would have happened already.
+ * The shots for a range of frames. A question is included only if it is both asked and answered in the range. A single
+ * step starts with the frame before it, so that the change in its first frame is visible.
  */
 function clipOf(script: VideoScript, { from, to }: FrameRange, pace: number): readonly Shot[] {
   const questions = script.questions.filter(
@@ -99,7 +99,7 @@ export function bytesText(bytes: number): string {
   return `${Number((bytes / size).toPrecision(2))} ${unit}`;
 }
 
-/** A duration of a film in words. */
+/** Formats the duration of a video. */
 export function lengthText(ms: Ms): string {
   if (ms < 99_500) return `${Math.round(ms / 1_000)} s`;
   return ms < 7_200_000 ? `${clock(ms)} min` : `${Math.round(ms / 3_600_000)} h`;

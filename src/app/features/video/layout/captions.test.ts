@@ -33,7 +33,7 @@ test('cues follow each other, each long enough to read', () => {
   expect(cues.map(({ text }) => text)).toContain('Answer B. It counts: 1 < 2.');
 });
 
-test('chapters are the beats and leave no gap', () => {
+test('chapters match the steps and leave no gap', () => {
   const chapters = chaptersOf(shots);
   expect(chapters.map(({ text }) => text)).toEqual(['start', 'crash', 'answer']);
   expect(chapters.map(({ fromMs }) => fromMs)).toEqual([
@@ -55,7 +55,7 @@ test('WebVTT: a head, times with hours, letters that mean something written out,
   );
 });
 
-test('the transcript of a film that is cut anywhere tells what it shows, and no more', () => {
+test('the transcript of a shortened video covers only what it shows', () => {
   for (let count = 1; count <= shots.length; count += 1) {
     const cut = shots.slice(0, count);
     const text = transcriptOf(SCRIPT, cut);
@@ -73,7 +73,7 @@ test('the transcript of a film that is cut anywhere tells what it shows, and no 
   }
 });
 
-test('the transcript of a film that is cut has its beats and frames', () => {
+test('the transcript of a shortened video has its steps and frames', () => {
   const [, crash] = chaptersOf(shots);
   const cut = beginningOf(shots, (crash?.toMs ?? 0) - 100);
   const text = transcriptOf(SCRIPT, cut);
@@ -82,7 +82,7 @@ test('the transcript of a film that is cut has its beats and frames', () => {
   expect(text.match(/^## \w+/gm)).toEqual(['## start', '## crash']);
 });
 
-test('the transcript has every sentence, the questions with their answers, and the times of the beats', () => {
+test('the transcript has every sentence, the questions with their answers, and the step times', () => {
   const text = transcriptOf(SCRIPT, shots);
   for (const { sentence } of SCRIPT.frames) expect(text.split(sentence)).toHaveLength(2);
   const order = ['## start (0:00)', '## answer (', '**Question.**', '**Answer B:** yes', '## End'];

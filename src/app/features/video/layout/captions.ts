@@ -3,19 +3,19 @@ import type { Ms } from '../../../../core/ids';
 import { questionText } from './pacing';
 import type { VideoScript, Shot, Caption } from './script';
 
-/** A text and when it stands: `fromMs` inclusive, `toMs` exclusive, in ms of the film. */
+/** A text and when it is shown: from `fromMs` inclusive to `toMs` exclusive, in ms of video. */
 export interface Cue {
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly text: string;
 }
 
-/** The captions: one cue for each text that the film shows, for as long as it is shown. */
+/** The captions: one cue for each text in the video, for as long as it is shown. */
 export function cuesOf(script: VideoScript, shots: readonly Shot[]): readonly Cue[] {
   return stretches(shots, ({ words }) => captionOf(script, words));
 }
 
-/** The chapters: one cue for each beat, without gaps between them. */
+/** The chapters: one cue for each step, without gaps. */
 export function chaptersOf(shots: readonly Shot[]): readonly Cue[] {
   return stretches(shots, ({ chapter }) => chapter);
 }

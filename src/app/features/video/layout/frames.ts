@@ -1,7 +1,7 @@
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type { VideoScript, Shot, Caption } from './script';
 
-/** What a picture of the film shows; equal values are equal pictures. */
+/** What a video frame shows; equal values give identical images. */
 export interface VideoFrameState {
   /** Position of the playhead: frames, with the fraction of the motion. */
   readonly position: number;
@@ -17,12 +17,12 @@ export interface VideoStill {
 /** Positions are told apart to so many decimals: the same on every machine. */
 const DECIMALS = 1e4;
 
-/** Length of a film in ms. */
+/** The length of a video in ms. */
 export function videoMs(shots: readonly Shot[]): Ms {
   return shots.reduce((sum, { ms }) => sum + ms, 0);
 }
 
-/** The shots of the first `ms` of a film; the last of them is cut. */
+/** The shots in the first `ms` of a video, with the last one shortened to fit. */
 export function beginningOf(shots: readonly Shot[], ms: Ms): readonly Shot[] {
   let left = ms;
   return shots.flatMap((shot) => {
@@ -32,14 +32,14 @@ export function beginningOf(shots: readonly Shot[], ms: Ms): readonly Shot[] {
   });
 }
 
-/** The last frame of the run that a film shows. */
+/** The last frame of the run that a video shows. */
 export function lastFrameOf(shots: readonly Shot[]): FrameIndex {
   return shots.at(-1)?.frame ?? 0;
 }
 
 /**
- * The picture that stands for a film: its title over a frame that tells something, its first answer or the middle, or
- * where it is cut before that, its last.
+ * The poster of a video: its title over the first answer or the middle frame, or over the last frame if the video
+ * ends earlier.
  */
 export function posterOf(
   { questions, beats, frames }: VideoScript,
@@ -54,8 +54,8 @@ export function posterOf(
 }
 
 /**
- * The film as pictures: video frame i shows the time i / fps. Frames in a row that show the same are one picture.
- * There is at least one frame; the counts add up to the length of the film, rounded to whole frames.
+ * The images of a video. Video frame i shows the time i / fps, and identical consecutive frames share one image.
+ * There is at least one frame, and the counts add up to the video's length, rounded to whole frames.
  */
 export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoStill[] {
   const total = Math.max(1, Math.round((videoMs(shots) * fps) / 1_000));

@@ -57,14 +57,14 @@ test('a question is read, then counted down for five seconds at any pace, then a
   expect(shots.slice(answer - 2, answer).every(({ words }) => words.kind === 'silent')).toBe(true);
 });
 
-test('the pace divides what is not the pause; one that is not positive is refused', () => {
+test('the pace scales everything except the pause, and must be positive', () => {
   const pauses = 5_000;
   expect(videoMs(shotsOf(SCRIPT, 2)) - pauses).toBeCloseTo((videoMs(shots) - pauses) / 2);
   expect(() => shotsOf(SCRIPT, 0)).toThrow(RangeError);
   expect(() => shotsOf(SCRIPT, Number.NaN)).toThrow(RangeError);
 });
 
-test('pictures fill the film exactly, and one follows the other only where something changed', () => {
+test('frames fill the video exactly, and a new one starts only when something changes', () => {
   for (const fps of [1, 24, 30, 60]) {
     const pictures = stillsOf(shots, fps);
     const count = pictures.reduce((frames, picture) => frames + picture.count, 0);
@@ -91,7 +91,7 @@ test('the poster shows the first answer, else the middle', () => {
   expect(posterOf({ ...SCRIPT, questions: [] }, shots).position).toBe(2);
 });
 
-test('the poster of a film that is cut shows nothing that comes later', () => {
+test('the poster of a shortened video shows nothing from after its end', () => {
   const at = shots.findIndex(({ frame }) => frame === 2);
   expect(posterOf(SCRIPT, shots.slice(0, at)).position).toBe(1);
 });

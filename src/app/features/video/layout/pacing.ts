@@ -4,7 +4,7 @@ import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
 import { letterOf, type VideoScript, type Shot, type Caption } from './script';
 
-/** Durations in ms of the film at pace 1. */
+/** Durations in ms of video at pace 1. */
 const TITLE_MS = 3_000;
 const REST_MS = 350;
 const BREATH_MS = 900;
@@ -34,7 +34,7 @@ interface Part {
   readonly asks: QuestionInfo | null;
 }
 
-/** The run cut where a beat ends, a question is asked or answered. */
+/** The run, split wherever a step ends or a question is asked or answered. */
 function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
   const last = frames.length - 1;
   const beatAt = new Map(beats.map((beat) => [beat.frame, beat] as const));
@@ -60,9 +60,9 @@ function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
 }
 
 /**
- * The shots of a film, in order: the title, each beat for as long as its narration takes to read, a breath after
- * faults, five seconds for each prediction and then its answer. `pace` 2
- * is twice as fast. Throws a RangeError for a pace that is not positive.
+ * The shots of a video in order: the title, each step for as long as its narration takes to read, a pause after each
+ * fault, and five seconds for each question before its answer. `pace` 2 is twice as fast. Throws a RangeError if the
+ * pace is not positive.
  */
 export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   if (!(pace > 0)) throw new RangeError(`the pace ${pace} is not positive`);
@@ -92,7 +92,7 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   );
 }
 
-/** The name of the beat that a part ends with or leads to; null after the last. */
+/** The name of the step that a part ends with or leads to; null after the last step. */
 function chapterOf({ beats }: VideoScript, { to }: Part): string | null {
   return beats[firstIndex(0, beats.length, (at) => (beats[at]?.frame ?? 0) >= to)]?.name ?? null;
 }
@@ -113,7 +113,7 @@ function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] 
   });
 }
 
-/** A beat: its narration stands from the first motion on and stays until it is read. An answer waits for the motion. */
+/** A step's narration is shown from the first motion until it has been read. An answer waits for the motion to end. */
 function beatShots(script: VideoScript, { from, to, beat, answers }: Part): readonly Cut[] {
   const text = beat?.text ?? script.frames[to]?.sentence ?? '';
   const letter = answers === null ? null : letterOf(answers.right);
@@ -136,7 +136,7 @@ function movesTo(script: VideoScript, frame: FrameIndex, words: Caption): readon
   ];
 }
 
-/** The time for which these words stand in the shots. */
+/** How long these words are on screen in the shots. */
 function sumOf(shots: readonly Cut[], words: Caption): Ms {
   return shots.filter((shot) => shot.words === words).reduce((sum, { ms }) => sum + ms, 0);
 }

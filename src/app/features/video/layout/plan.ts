@@ -1,4 +1,4 @@
-/** All that turns a script into a film: for who records it, in the page or with `npm run record`. */
+/** Everything that turns a script into a video, for both the export dialog and `npm run record`. */
 export { chaptersOf, cuesOf, vttOf } from './captions';
 export { readingMs, shotsOf } from './pacing';
 export { beginningOf, videoMs, stillsOf, posterOf } from './frames';

@@ -8,7 +8,7 @@ const shots = shotsOf(SCRIPT, 1);
 const between = (from: number, to: number): ReturnType<typeof shotsBetween> =>
   shotsBetween(shots, { from, to });
 
-test('the whole run is the whole film', () => {
+test('the full range gives the whole video', () => {
   expect(between(0, 7)).toEqual(shots);
 });
 
@@ -23,12 +23,12 @@ test('a part begins with the motion to its first frame and shows no frame outsid
   }
 });
 
-test('it ends with words of its own: neither the next beat nor a question without an answer', () => {
+test('a range ends with its own caption, not the next step or an unanswered question', () => {
   const fault = between(1, 1);
   expect(fault.at(-1)).toMatchObject({ frame: 1, moves: false });
   const asked = between(3, 3);
   expect(asked.every(({ words }) => words.kind !== 'question')).toBe(true);
-  // Frame 2 ends the beat that tells of a crash; what follows waits 0 ms of another text.
+  // Frame 2 ends the step about a crash, and no other text follows it.
   const told = between(1, 2).map(({ words }) => (words.kind === 'told' ? words.text : words.kind));
   expect(new Set(told)).toEqual(new Set(['Broker 2 crashes. '.repeat(12).trim()]));
 });

@@ -6,9 +6,9 @@ import type { Shot } from './script';
 const LAST_MS = 1_500;
 
 /**
- * The shots that show frames `from` to `to`, both inclusive, of the shots of the whole run: from the motion that leads
- * to the first (from the title where that is frame 0) until the last has been read. A question after the last frame is
- * not asked, since nothing would answer it. Empty where the frames are not in the film.
+ * The shots that show frames `from` to `to` inclusive: from the motion into the first frame (or the title, for frame
+ * 0) until the last has been read. A question after the last frame is left out, because nothing would answer it.
+ * Empty if the frames are not in the video.
  */
 export function shotsBetween(
   shots: readonly Shot[],

@@ -7,7 +7,7 @@ import type {
   ScenarioSummary,
 } from '../../../../worker/protocol';
 
-/** All that a film of a scenario is made from: what the worker tells of its run, nothing that is drawn. */
+/** Everything needed to make a video of a scenario: the worker's data about its run, without any drawing. */
 export interface VideoScript {
   readonly scenario: Pick<ScenarioSummary, 'id' | 'number' | 'title' | 'summary'>;
   readonly modelTitle: string;
@@ -26,7 +26,7 @@ export type Caption =
   | { readonly kind: 'title' }
   /** No narration, which would give away an answer. The frame's own sentence is shown. */
   | { readonly kind: 'silent' }
-  /** A beat's narration or a frame's sentence, true at frame `at`; `letter` of the choice that it proves right, or null. */
+  /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
       readonly kind: 'told';
       readonly text: string;
@@ -36,15 +36,15 @@ export type Caption =
   /** `left`: whole seconds of the pause that are left; null while the question is read. */
   | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };
 
-/** A stretch of the film in which one thing happens. */
+/** A segment of the video in which one thing happens. */
 export interface Shot {
-  /** How long it takes, in ms of the film. */
+  /** The duration in ms of video. */
   readonly ms: Ms;
   readonly frame: FrameIndex;
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
   readonly words: Caption;
-  /** Name of the beat to whose part of the film it belongs. */
+  /** The name of the step that this shot belongs to. */
   readonly chapter: string;
 }
 

@@ -6,7 +6,7 @@ import type { Shot } from './script';
 const BITRATE = 1_500_000;
 const PIXELS = 1_280 * 720;
 
-/** The part of its bitrate that a film takes: most of the time it stands. */
+/** The share of its bitrate that a video uses, given that it is mostly static. */
 const TAKEN = { webm: 0.33, mp4: 0.25 } as const;
 /** Bytes of a picture of 1280x720 in a GIF: the first one, and one that differs from the one before. */
 const GIF = { first: 55_000, change: 5_500 };
@@ -21,7 +21,7 @@ export function bitrateOf(video: {
   return Math.round(BITRATE * ((width * height) / PIXELS) ** 0.75 * (fps / 30) ** 0.5);
 }
 
-/** Bytes of a film, roughly: found by measuring films of several scenarios, within a factor of two. */
+/** The estimated size of a video in bytes. It matched measured videos of several scenarios within a factor of two. */
 export function estimatedBytes(
   shots: readonly Shot[],
   file: {

@@ -1,13 +1,13 @@
 import { presentationScale, STAGE_SHARE } from '../../present/layout/audience-view';
 
-/** Where a picture of a film has its stage. */
+/** The area of a video frame that holds the stage. */
 export interface StageArea {
   /** Size of the stage in px: the upper part of the frame. */
   readonly width: number;
   readonly height: number;
   /** Scale of the stage. */
   readonly scale: number;
-  /** Px of a unit, of which 1280 make the width and 720 the height of the smallest wide room. */
+  /** Pixels per unit, where the smallest widescreen display is 1280 by 720 units. */
   readonly unit: number;
 }
 

@@ -7,8 +7,8 @@ import { lastFrameOf } from './frames';
 import { letterOf, type VideoScript, type Shot } from './script';
 
 /**
- * The film in words, as Markdown: each beat with its time, the sentences of its frames, narration and questions. Of a
- * film that is cut, what it shows.
+ * The transcript in Markdown: each step with its time, frame sentences, narration and questions. For a shortened
+ * video, it covers only what is shown.
  */
 export function transcriptOf(script: VideoScript, shots: readonly Shot[]): string {
   const { scenario, modelTitle, beats, questions } = script;
@@ -43,7 +43,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
       const asked = questions.find(({ askedAt }) => askedAt === index && asks.has(askedAt));
       if (asked !== undefined) lines.push('', ...questionOf(asked), '');
     }
-    // The film ends on the way to the beat, and its narration is on already.
+    // The video ends before the step does, but its narration is already on screen.
     if (to >= frames.length) narrate(text);
   };
   for (const { name, frame, text } of beats) {
@@ -68,7 +68,7 @@ function answerOf({ right, choices }: QuestionInfo): string {
   return t().transcriptAnswer(letterOf(right), choices[right]?.label ?? '');
 }
 
-/** Minutes and seconds of the film. */
+/** A video time in minutes and seconds. */
 export function clock(ms: Ms): string {
   const seconds = Math.floor(ms / 1_000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

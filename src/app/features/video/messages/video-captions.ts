@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** What a film’s captions and transcript say beside the scenario. */
+/** The fixed texts in a video’s captions and transcript. */
 export const videoCaptions = messages('video-captions', {
   answer: (letter: Value, text: Value) => `Answer ${letter}. ${text}`,
   frame: (index: Value, time: Value, sentence: Value) => `Frame ${index}, ${time}: ${sentence}`,

@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** Films: the dialog that makes one, and what stands in its pictures. */
+/** The video export dialog and the texts inside a video. */
 export const video = messages('video', {
   dialogTitle: 'Export video',
   checkingSupport: 'Checking which formats this browser can encode…',

@@ -7,7 +7,7 @@ export function endsClock({ event }: FrameData): boolean {
   return event.type === 'ClockAdvanced' || event.type === 'RunEnded';
 }
 
-/** The first frame of the beat's step, if `frame` ends a run of the clock in which something happened; else null. */
+/** The first frame of the step, if `frame` ends a clock advance in which something happened; otherwise null. */
 export function clockStepFrom(frame: FrameData, beat: StepInfo | null): FrameIndex | null {
   return beat !== null && endsClock(frame) && beat.firstFrame < frame.index
     ? beat.firstFrame

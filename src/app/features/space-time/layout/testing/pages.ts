@@ -47,8 +47,8 @@ export async function pagesOf(
   size: (typeof SIZES)[number],
 ): Promise<readonly { readonly data: SpaceTime; readonly layout: SpaceTimeLayout }[]> {
   const first = await run.page(0, 1);
-  const desk = sizeFor(size, first);
-  const count = frameSpacing(desk, size.px);
+  const desktop = sizeFor(size, first);
+  const count = frameSpacing(desktop, size.px);
   const found: { data: SpaceTime; layout: SpaceTimeLayout }[] = [];
   let last = -1;
   for (let index = 0; index < run.frames; index += 1) {
@@ -56,7 +56,7 @@ export async function pagesOf(
     if (page.from === last) continue;
     last = page.from;
     const data = await run.page(page.from, page.to);
-    found.push({ data, layout: spaceTimeLayout(desk, page, count) });
+    found.push({ data, layout: spaceTimeLayout(desktop, page, count) });
   }
   return found;
 }

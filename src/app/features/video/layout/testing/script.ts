@@ -25,15 +25,15 @@ const QUESTION: QuestionInfo = {
 };
 
 /**
- * A run of eight frames: a start, a beat of frames 1 and 2 whose second is a fault, a frame that no beat tells of, a
- * question that frames 4 and 5 answer after 9 s without an event, and two frames after the last beat.
+ * A run of eight frames: a start, a step of frames 1 and 2 (a fault), a frame outside any step, a question that
+ * frames 4 and 5 answer after 9 s of idle time, and two frames after the last step.
  */
 export const SCRIPT: VideoScript = {
   scenario: {
     id: 'example',
     number: 'X.1',
     title: 'An example',
-    summary: 'What a film does.',
+    summary: 'What a video does.',
   },
   modelTitle: 'Apache Kafka 4.4',
   frames: Array.from({ length: 8 }, (_, index) => ({
