@@ -1,15 +1,15 @@
 import { EMBED_VERSION, LABEL_MAX } from './limits';
 
 /*
- * What a host is told about its own mistakes. It is for the programs of the page around the frame and for who writes
- * them, so it is English whatever the language of the frame is, and stands here and not with the texts of the page.
+ * Errors reported to the host page. They are for its developers, so they are always in English and are kept apart
+ * from the localized messages.
  */
 
 /** What each parameter of the address of an embedded page must be. */
 const OF_ADDRESS: ReadonlyMap<string, string> = new Map([
-  ['address', 'The address must name a scenario after its #: only scenarios can be embedded.'],
-  ['model', 'The model that the address names is not the one of the scenario.'],
-  ['scenario', 'The address must name a scenario that can be opened.'],
+  ['address', 'The URL must name a scenario after the #, because only scenarios can be embedded.'],
+  ['model', 'The scenario does not run on the model named in the URL.'],
+  ['scenario', 'The URL must name a scenario that can be opened.'],
   ['frame', 'The frame must be given once, as the number of a frame of the scenario, from 0 on.'],
   [
     'beat',
@@ -19,10 +19,10 @@ const OF_ADDRESS: ReadonlyMap<string, string> = new Map([
   ['theme', 'The theme must be given once, as system, light or dark.'],
   ['lang', 'The language must be given once, as en or zh.'],
   ['view', 'The view must be given once, as stage or space-time.'],
-  ['autoplay', 'Playing by itself must be given once, as 0 or 1.'],
-  ['origin', 'The origin must be given once, as a browser writes it: https://school.example.'],
-  ['store', 'Keeping the place must be given once, as 0 or 1.'],
-  ['embed', 'That the page is embedded must be given once.'],
+  ['autoplay', 'The autoplay parameter must appear once, as 0 or 1.'],
+  ['origin', 'The origin must be given once, without a path, such as https://school.example.'],
+  ['store', 'The store parameter must appear once, as 0 or 1.'],
+  ['embed', 'The embed parameter must appear only once.'],
 ]);
 
 const SEEK = 'A seek must name a frame, as a whole number from 0 on, or a beat, and not both.';
