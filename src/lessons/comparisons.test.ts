@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonStandardWording } from '../i18n/testing/dialect';
 import { listRecordings, recordingsFolder } from '../cli/recordings';
 import type { KafkaBehaviour } from '../models/kafka/config-schema';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
@@ -57,12 +58,13 @@ describe.each(comparisons.map((one) => [one.id, one] as const))('comparison %s',
     else expect(parting.parts).toBeGreaterThan(0);
   });
 
-  it('tells what it is about, in words that fit a row', () => {
+  it('has short texts in standard terms', () => {
     const texts = [one.title, one.claim, one.before.outcome, one.after.outcome];
     for (const text of texts) {
       expect(text).not.toBe('');
       expect(text.length, text).toBeLessThanOrEqual(240);
       expect(text).not.toMatch(/!|\s\s|["']/);
+      expect(nonStandardWording(text), text).toEqual([]);
     }
     for (const change of one.changes) expect(change).toMatch(/^(KIP|KAFKA)-\d+$/);
     expect(one.changes.length === 0).toBe(one.since === null);

@@ -1,7 +1,7 @@
 import { GENERATION_NAMES } from '../models/kafka/versions';
 import type { Comparison } from './comparison';
 import { epochRules } from './comparisons/epochs';
-import { memberRules } from './comparisons/members';
+import { isrAndElectionRules } from './comparisons/isr-and-elections';
 import { recorded } from './comparisons/recorded';
 
 /** What real clusters did, first: in the order in which it is told. */
@@ -9,7 +9,7 @@ export const recordedComparisons: readonly Comparison[] = recorded;
 
 /** What each proposal and issue changed, by generation. */
 export const ruleComparisons: readonly Comparison[] = GENERATION_NAMES.flatMap((generation) =>
-  [...epochRules, ...memberRules].filter(({ since }) => since === generation),
+  [...epochRules, ...isrAndElectionRules].filter(({ since }) => since === generation),
 );
 
 /** All of them. */

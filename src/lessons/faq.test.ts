@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonStandardWording } from '../i18n/testing/dialect';
 import { openTrack } from '../models/load';
 import { lessonStepsOf } from './check';
 import { comparisons } from './comparisons';
@@ -9,7 +10,7 @@ const questions = questionGroups.flatMap((group) => group.questions);
 
 describe('the questions', () => {
   it.each(questions.map((question) => [question.id, question] as const))(
-    '%s is shown at beats and comparisons that there are',
+    '%s links to steps and comparisons that exist',
     (_id, { shown }) => {
       expect(shown.length).toBeGreaterThan(0);
       for (const place of shown) {
@@ -24,7 +25,7 @@ describe('the questions', () => {
     },
   );
 
-  it('take up every claim of the reference, 1 to 14 and a to h', () => {
+  it('cover every common claim, 1 to 14 and a to h', () => {
     const claims = new Set(questions.flatMap((question) => question.claims));
     const numbers = Array.from({ length: 14 }, (_, index) => String(index + 1));
     expect([...claims].toSorted()).toEqual(
@@ -46,10 +47,18 @@ describe('the questions', () => {
     );
   });
 
-  it('have different addresses, also from their groups', () => {
+  it('have ids that are unique among questions and groups', () => {
     const ids = [...questions, ...questionGroups].map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
+  });
+
+  it('use standard terms', () => {
+    const texts = [
+      ...questionGroups.map(({ title }) => title),
+      ...questions.flatMap(({ ask, claim, exact }) => [ask, claim, exact]),
+    ];
+    expect(texts.flatMap(nonStandardWording)).toEqual([]);
   });
 
   it('are asked and answered in short texts', () => {

@@ -1,13 +1,13 @@
 import type { QuestionGroup } from './faq-entry';
-import { chapter } from './faq/chapter';
-import { leaving } from './faq/leaving';
-import { returning } from './faq/returning';
-import { watching } from './faq/watching';
+import { miniKafkaQuestions } from './faq/minikafka';
+import { leavingQuestions } from './faq/leaving-the-isr';
+import { rejoiningQuestions } from './faq/rejoining-the-isr';
+import { monitoringQuestions } from './faq/monitoring';
 
-/** All questions: the walk of a follower out of the ISR and back, then MiniKafka beside Kafka. */
+/** All questions in page order: leaving the ISR, rejoining it, metrics, and how MiniKafka differs. */
 export const questionGroups: readonly QuestionGroup[] = [
-  ...leaving,
-  ...returning,
-  ...watching,
-  ...chapter,
+  ...leavingQuestions,
+  ...rejoiningQuestions,
+  ...monitoringQuestions,
+  ...miniKafkaQuestions,
 ];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonStandardWording } from '../i18n/testing/dialect';
 import { misconceptions } from './misconceptions';
 
 const CLAIM_MAX = 120;
@@ -11,7 +12,7 @@ describe('misconceptions', () => {
     expect(all.map(([id]) => id)).toEqual(ids);
   });
 
-  it('are each one short sentence, or two, with an answer of their own', () => {
+  it('each have a short, distinct claim and correction in standard terms', () => {
     const texts = all.flatMap(([, { claim, right }]) => [claim, right]);
     expect(new Set(texts).size).toBe(texts.length);
     for (const [id, { claim, right }] of all) {
@@ -20,6 +21,7 @@ describe('misconceptions', () => {
       for (const text of [claim, right]) {
         expect(text, id).toMatch(/^([A-Z]|acks|min).*[.]$/);
         expect(text, id).not.toMatch(/!|\s\s|["']/);
+        expect(nonStandardWording(text), id).toEqual([]);
       }
     }
   });

@@ -1,4 +1,4 @@
-/** What people often believe of replication, and what is so. */
+/** A common false belief about replication, with its correction. */
 export interface Misconception {
   /** The wrong claim, as somebody would say it. */
   readonly claim: string;
@@ -11,221 +11,231 @@ export const misconceptions = {
   M01: {
     claim: 'acks=all waits for min.insync.replicas brokers.',
     right:
-      'It waits for every member of the ISR. min.insync.replicas is the least that the ISR must have, not the number that is waited for.',
+      'acks=all waits for every member of the ISR. min.insync.replicas is the smallest ISR that can accept the write, not the number of brokers to wait for.',
   },
   M02: {
     claim: 'acks=all waits for all replicas.',
     right:
-      'It waits for the members of the ISR, and for a replica that has caught up and is about to join. One outside of it that is fenced or out of sync is not waited for.',
+      'acks=all waits for the ISR members, and for any replica that has caught up and is about to join. It does not wait for a replica outside the ISR that is fenced or out of sync.',
   },
   M03: {
-    claim: 'acks=all with min.insync.replicas 1 is the same as acks=1.',
+    claim: 'acks=all with min.insync.replicas=1 is the same as acks=1.',
     right:
-      'With a full ISR it waits for all of them, whatever the minimum. Only when the ISR is the leader alone do the two wait for the same.',
+      'acks=all waits for the whole ISR, regardless of min.insync.replicas. The two behave the same only when the leader is the only ISR member.',
   },
   M04: {
-    claim: 'Below min.insync.replicas every write is refused.',
-    right: 'Only acks=all is refused. Writes with acks=1 and acks=0 are appended as always.',
+    claim: 'Every write is rejected when the ISR is below min.insync.replicas.',
+    right:
+      'Only acks=all writes are rejected. Writes with acks=1 and acks=0 are appended as usual.',
   },
   M05: {
-    claim: 'What is acknowledged can be read.',
+    claim: 'An acknowledged record is always visible to consumers.',
     right:
-      'Consumers read up to the high watermark, whatever was acknowledged. Below min.insync.replicas it does not move, and an acks=1 record stays invisible.',
+      'Consumers read only up to the high watermark. While the ISR is below min.insync.replicas, the high watermark does not advance, so an acknowledged acks=1 record stays invisible.',
   },
   M06: {
     claim:
-      'Below min.insync.replicas the partition is read-only: nothing more can be lost or be stuck.',
+      'Below min.insync.replicas, the partition is read-only, so no more writes can be lost or get stuck.',
     right:
-      'Writes with acks=1 go on growing a tail that nobody can read, and a later election may cut it. Writes that were under way wait.',
+      'Writes with acks=1 keep adding records that consumers cannot read and that may be truncated after a later election. Any acks=all writes that were already in flight keep waiting.',
   },
   M07: {
-    claim: 'With too few replicas in sync the broker keeps a write until there are enough.',
+    claim: 'When too few replicas are in sync, the broker queues a write until there are enough.',
     right:
-      'It refuses acks=all at once with NOT_ENOUGH_REPLICAS and appends nothing. It is the client that tries again, until delivery.timeout.ms is over.',
+      'The broker immediately rejects an acks=all write with NOT_ENOUGH_REPLICAS and appends nothing. The client then retries until delivery.timeout.ms expires.',
   },
   M08: {
     claim: 'An error means that the record was not written.',
     right:
-      'NOT_ENOUGH_REPLICAS says that this request wrote nothing. After REQUEST_TIMED_OUT, NOT_LEADER_OR_FOLLOWER or a lost answer the record may be in the log and may be read later.',
+      'NOT_ENOUGH_REPLICAS does mean that this request wrote nothing. After REQUEST_TIMED_OUT, NOT_LEADER_OR_FOLLOWER or a lost response, the record may be in the log and may become readable later.',
   },
   M09: {
     claim:
-      'When the ISR falls below the minimum after the append, the answer is NOT_ENOUGH_REPLICAS_AFTER_APPEND.',
+      'If the ISR drops below min.insync.replicas after the append, the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND.',
     right:
-      'Since 3.7 the high watermark stands still then, and the write waits: it succeeds when the ISR recovers in time, else it ends in REQUEST_TIMED_OUT.',
+      'Since Kafka 3.7, the high watermark stops advancing and the write keeps waiting. The write succeeds if the ISR recovers in time, and otherwise fails with REQUEST_TIMED_OUT.',
   },
   M10: {
-    claim: 'min.insync.replicas as large as the replication factor is the safest setting.',
+    claim: 'The safest value for min.insync.replicas is the replication factor.',
     right:
-      'One broker that is out stops every acks=all write and freezes the high watermark. An acknowledged record is on the whole ISR with a lower minimum too.',
+      'With that value, losing one broker blocks every acks=all write and stalls the high watermark. Even with a lower value, an acknowledged record is on every ISR member.',
   },
   M11: {
     claim:
-      'A min.insync.replicas above the replication factor is refused, or lets every write fail.',
-    right: 'Nobody checks it. Since 3.7 it counts as the replication factor.',
+      'A min.insync.replicas value above the replication factor is rejected, or makes every write fail.',
+    right:
+      'Kafka accepts the value. Since Kafka 3.7, the effective value is capped at the replication factor.',
   },
   M12: {
-    claim: 'A producer has acks=1 by default.',
+    claim: 'Producers use acks=1 by default.',
     right:
-      'Since 3.0 the Java producer has acks=all and is idempotent. min.insync.replicas is still 1 by default, so that a lone leader may acknowledge.',
+      'Since Kafka 3.0, the Java producer defaults to acks=all and idempotence, although the idempotence default did not take effect in 3.0.0 and 3.1.0. min.insync.replicas still defaults to 1, so the leader alone can acknowledge a write.',
   },
   M13: {
     claim: 'An acknowledged record is on disk.',
     right:
-      'It is in the memory of every member of the ISR, and reaches the disks later. It is safe because there are copies, and because who crashed has to catch up before it counts again.',
+      'With acks=all, the record is in the page cache of every ISR member and is flushed to disk later. It is safe because it is replicated, and because a crashed broker must catch up before it rejoins the ISR.',
   },
   M14: {
-    claim: 'A planned restart loses nothing and fails nothing; only crashes do.',
+    claim: 'Only crashes lose records or fail writes. A planned restart never does.',
     right:
-      'A controlled shutdown and a preferred election move leadership without waiting for what is not committed yet: acks=1 records may be cut, and waiting writes end in an error.',
+      'A controlled shutdown or a preferred leader election moves leadership without waiting for uncommitted records. Records written with acks=1 may be truncated, and waiting writes fail.',
   },
   M15: {
-    claim: 'A retry cannot make a second copy.',
+    claim: 'A retry cannot create a duplicate.',
     right:
-      'When the first try was written and its answer lost, a retry without sequence numbers appends again. An idempotent producer’s retry is recognised.',
+      'If the first attempt was written but its response was lost, a retry without sequence numbers appends the record again. The leader can detect the retry only if the producer is idempotent.',
   },
   M16: {
-    claim: 'A member of the ISR has exactly what the leader has.',
+    claim: 'Every ISR member has exactly the same records as the leader.',
     right:
-      'It may be behind for replica.lag.time.max.ms, and on until the leader has looked and the controller has agreed. What it has for certain is everything below the high watermark.',
+      'A member can lag for replica.lag.time.max.ms, plus the time until the leader’s next ISR check and the controller’s confirmation. It is only guaranteed to have the records below the high watermark.',
   },
   M17: {
-    claim: 'The ISR counts followers only.',
-    right: 'The leader is a member as long as there is one, and counts for min.insync.replicas.',
+    claim: 'The ISR contains only followers.',
+    right: 'The leader is always a member of the ISR, and it counts towards min.insync.replicas.',
   },
   M18: {
     claim: 'A follower that fetches often enough stays in the ISR.',
     right:
-      'It must have reached the end of the leader’s log, as it is or as it was at its fetch before, within replica.lag.time.max.ms.',
+      'Fetching is not enough. At least once per replica.lag.time.max.ms, the follower must reach the leader’s log end offset, either the current one or the one at the time of its previous fetch.',
   },
   M19: {
-    claim: 'A follower that stops fetching is always dropped after replica.lag.time.max.ms.',
+    claim:
+      'A follower that stops fetching is always removed from the ISR after replica.lag.time.max.ms.',
     right:
-      'While its log ends where the leader’s ends, the leader never drops it. If that time is over when the next record comes, the following check does.',
+      'The leader never removes a follower whose log end offset equals its own. If a new record arrives after the time limit has passed, the next ISR check removes the follower.',
   },
   M20: {
-    claim: 'A dead broker stays in the ISR for replica.lag.time.max.ms, 30 s.',
+    claim: 'A dead broker stays in the ISR for replica.lag.time.max.ms, which is 30 s.',
     right:
-      'There are two clocks. The controller takes a dead broker out when its session is over, 7 to 10 s after it died; the leader’s 30 s are for those that live and lag.',
+      'There are two separate timeouts. The controller removes a dead broker when its session expires, 7 to 10 s after the crash. The leader’s 30 s limit is for followers that are alive but lagging.',
   },
   M21: {
-    claim: 'How many records a follower is behind decides whether it stays in the ISR.',
+    claim: 'ISR membership depends on how many records a follower is behind.',
     right:
-      'Since 0.9 only time decides: replica.lag.time.max.ms, 30 s since 2.5. MiniKafka has a limit of records as well.',
+      'Since Kafka 0.9, only time matters. The limit is replica.lag.time.max.ms, which has defaulted to 30 s since Kafka 2.5. MiniKafka also limits the lag in records.',
   },
   M22: {
-    claim: 'A follower is back in the ISR when it has all that the leader has.',
+    claim: 'A follower rejoins the ISR when it has every record that the leader has.',
     right:
-      'It must have reached the high watermark and the start of the leader’s epoch, and be neither fenced nor stopping. The leader’s end is not asked for.',
+      'The follower must reach the high watermark and the start of the current leader epoch, and must not be fenced or shutting down. It does not need to reach the leader’s log end offset.',
   },
   M23: {
     claim: 'The leader changes the ISR.',
     right:
-      'The leader asks with AlterPartition, and the controller decides and may refuse. The controller also takes brokers out by itself.',
+      'The leader only proposes a change, with AlterPartition, and the controller accepts or rejects it. The controller also removes brokers from the ISR on its own.',
   },
   M24: {
     claim:
-      'A change of the ISR counts from the moment at which it is asked for, or from its commit.',
+      'An ISR change takes effect at a single moment, either when it is proposed or when it is committed.',
     right:
-      'For the high watermark an added member counts from the request on, a removed one until the answer. For min.insync.replicas only the answer counts.',
+      'The high watermark waits for a new member as soon as the change is proposed, and for a removed member until the change is confirmed. min.insync.replicas is checked only against the confirmed ISR.',
   },
   M25: {
-    claim: 'A broker that fetches is in the ISR or on its way there, fenced or not.',
+    claim:
+      'A broker that keeps fetching stays in the ISR or rejoins it, even if the broker is fenced.',
     right:
-      'Fenced and stopping brokers are taken out at once and cannot join, however complete their logs are.',
+      'A broker that is fenced or shutting down is removed from the ISR immediately. It cannot rejoin in that state, even if it is fully caught up.',
   },
   M26: {
     claim: 'The ISR is never empty.',
     right:
-      'With eligible leader replicas it may be: the ELR says who may lead. Without them the last member stays in the ISR, with no leader.',
+      'With eligible leader replicas enabled, the ISR can be empty, and the ELR lists the replicas that can be elected. Without that feature, the last member stays in the ISR and the partition has no leader.',
   },
   M27: {
-    claim: 'An ISR member that lags loses acknowledged records when it is elected.',
+    claim: 'Electing an ISR member that is lagging loses acknowledged records.',
     right:
-      'What it lacks was neither acknowledged with acks=all nor readable: the high watermark waits for every member.',
+      'The high watermark waits for every ISR member. Any record that the new leader is missing was therefore never readable and never acknowledged with acks=all.',
   },
   M28: {
     claim: 'The high watermark is the offset of the last committed record.',
-    right: 'It is the next offset after it. The last readable record is one below.',
+    right:
+      'The high watermark is the offset after the last committed record. If it is 5, consumers can read up to offset 4.',
   },
   M29: {
-    claim: 'Followers know the high watermark when the leader does.',
+    claim: 'Followers learn the new high watermark at the same time as the leader.',
     right:
-      'They hear of it with the answer to their next fetch, up to half a second later when nothing is written.',
+      'Followers learn the high watermark from their next fetch response. On an idle partition, that can take up to half a second.',
   },
   M30: {
-    claim: 'The high watermark moves when the followers have stored the record.',
-    right: 'It moves when their next fetches have told the leader so.',
+    claim: 'The high watermark advances as soon as the followers have stored the record.',
+    right:
+      'The high watermark advances only when the followers’ next fetch requests show the leader that they have the record.',
   },
   M31: {
-    claim: 'The high watermark never goes back.',
+    claim: 'The high watermark never moves backwards.',
     right:
-      'A new leader may begin with a lower one than the old leader had, and a follower takes over what its leader says. Clients see OFFSET_NOT_AVAILABLE or empty reads until it has caught up.',
+      'A new leader can start with a lower high watermark than the old leader had, and followers adopt their leader’s value. Clients get OFFSET_NOT_AVAILABLE or empty reads until the high watermark catches up.',
   },
   M32: {
-    claim: 'When a replica falls out of the ISR, the high watermark jumps.',
+    claim: 'The high watermark jumps forward when a replica falls out of the ISR.',
     right:
-      'Only when the ISR that is left has at least min.insync.replicas members, and only when the leader has heard it from the controller.',
+      'That happens only if the remaining ISR has at least min.insync.replicas members, and only after the controller has confirmed the change to the leader.',
   },
   M33: {
     claim:
-      'After a failover all replicas, the new leader too, cut their logs to the high watermark.',
+      'After a failover, every replica, including the new leader, truncates its log to the high watermark.',
     right:
-      'A new leader keeps its whole log and may commit what stands above its high watermark. Followers cut where the epochs part.',
+      'The new leader keeps its whole log and can commit the records above its high watermark. Followers truncate at the point where their logs diverge from the leader’s.',
   },
   M34: {
-    claim: 'A follower that returns cuts its log to its high watermark.',
+    claim: 'A returning follower truncates its log to its high watermark.',
     right:
-      'Since 0.11 it cuts where its epochs part from the leader’s, and where they do not part it cuts nothing.',
+      'Since Kafka 0.11, a follower uses leader epochs to find where its log diverges from the leader’s, and truncates there. If the logs have not diverged, it truncates nothing.',
   },
   M35: {
-    claim: 'Consumers read whatever the leader has; acks=0 makes it readable sooner.',
+    claim:
+      'Consumers can read everything that the leader has, so acks=0 makes records visible sooner.',
     right:
-      'They read up to the high watermark. acks changes when the producer is answered, not when a record can be read.',
+      'Consumers read only up to the high watermark. The acks setting controls when the producer gets a response, not when a record becomes readable.',
   },
   M36: {
     claim: 'The replica with the longest log is elected.',
     right:
-      'The first one of the assignment that is in the ISR (else in the ELR) and not fenced. Lengths are not compared, not even in an unclean election.',
+      'The controller elects the first unfenced replica in assignment order that is in the ISR or, failing that, in the ELR. It never compares log lengths, even in an unclean election.',
   },
   M37: {
     claim: 'A majority of the replicas must be alive.',
     right:
-      'A majority is what the controllers need among themselves. A partition needs one eligible replica to lead, and min.insync.replicas to take acks=all.',
+      'Only the controller quorum needs a majority. A partition needs one eligible replica to have a leader, and at least min.insync.replicas in-sync replicas to accept acks=all writes.',
   },
   M38: {
     claim: 'A replication factor of n survives n − 1 failures.',
     right:
-      'Only while the ISR is full. What the ISR may shrink to, min.insync.replicas, says how many copies an acknowledged record has for certain.',
+      'That is true only while every replica is in the ISR. A record acknowledged with acks=all is guaranteed only as many copies as min.insync.replicas requires.',
   },
   M39: {
-    claim: 'The first broker that comes back leads.',
+    claim: 'The first broker to come back becomes the leader.',
     right:
-      'Without unclean election only members of the ISR or the ELR may lead, and the last known leader when both are empty. Others wait.',
+      'Without unclean election, only a member of the ISR or the ELR can be elected, or the last known leader if both are empty. Any other broker has to wait.',
   },
   M40: {
-    claim: 'Unclean election is on by default.',
+    claim: 'Unclean leader election is enabled by default.',
     right:
-      'It has been off since 0.11, and can be switched on for a topic or done once by hand. Then the ISR is the elected replica alone, and no producer is told of what was lost.',
+      'It has been disabled by default since Kafka 0.11. You can enable it for a topic or trigger one election manually. The elected replica becomes the only ISR member, and producers are not notified of lost records.',
   },
   M41: {
-    claim: 'The old leader leads again as soon as it is back.',
-    right: 'It comes back as a follower. A preferred election runs every 300 s or by command.',
+    claim: 'The old leader takes over again as soon as it is back.',
+    right:
+      'The old leader comes back as a follower. It regains leadership in a preferred leader election, which runs every 300 s or on demand.',
   },
   M42: {
-    claim: 'When a broker is up again, the next one may be restarted.',
-    right: 'Up is not in sync: wait until it is in the ISR, or acks=all may be refused.',
+    claim:
+      'In a rolling restart, you can restart the next broker as soon as the previous one is up.',
+    right:
+      'A running broker is not necessarily in sync. Wait until it has rejoined the ISR, or acks=all writes may be rejected.',
   },
   M43: {
-    claim: 'There is one epoch, and every change of the ISR raises it.',
+    claim: 'There is only one epoch, and every ISR change increases it.',
     right:
-      'The partition epoch counts every change of the partition, the leader epoch only changes of the leader, its loss too. Broker, controller and producer have epochs of their own.',
+      'The partition epoch increases with every change to the partition. The leader epoch increases only when the leader changes or is lost. Brokers, controllers and producers have their own epochs.',
   },
   M44: {
     claim:
-      'A leader that was replaced can go on committing; or it asks the controller at each write.',
+      'A deposed leader can keep committing records unless it checks with the controller on every write.',
     right:
-      'It asks nobody and acknowledges acks=1, which is lost. It cannot complete acks=all once a follower of its ISR has moved on, nor shrink the ISR by itself. Alone in its ISR, with a minimum of 1, it does go on committing.',
+      'It never checks, so it still acknowledges acks=1 writes, which are lost. It cannot complete acks=all once an ISR follower has moved on, or shrink the ISR by itself. It keeps committing only if it is alone in its ISR and min.insync.replicas is 1.',
   },
 } as const satisfies Readonly<Record<string, Misconception>>;
 

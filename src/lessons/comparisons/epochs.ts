@@ -8,23 +8,23 @@ import { scenario as fetchWithoutEpoch } from '../../models/kafka/scenarios/k7-0
 import { scenario as lateAnswer } from '../../models/kafka/scenarios/k7-09-a-late-answer';
 import { ruleOf } from './rules';
 
-/** The rules by which a follower finds out what it must cut, and by which epochs are compared. */
+/** Changes to how followers truncate their logs and how leader epochs are checked. */
 export const epochRules: readonly Comparison[] = [
   ruleOf(cutToHighWatermark, {
     id: 'truncation-by-epoch',
     changes: ['KIP-101'],
     since: '0.11',
     version: '0.11',
-    title: 'Followers cut where epochs part',
+    title: 'Followers truncate by leader epoch',
     claim:
-      'Records carry the epoch of their leader. A follower asks where its last epoch ended and cuts there, not at its own high watermark.',
+      'Each record carries the epoch of the leader that wrote it. A follower asks the leader where its last epoch ended and truncates there, instead of at its own high watermark.',
     rule: 'truncateByHighWatermark',
     before: {
-      outcome: 'A record that all replicas had is cut off and lost.',
+      outcome: 'A record that every replica had is truncated and lost.',
       expect: { promises: { lost: 1 }, values: { 3: ['m0', 'n1'] } },
     },
     after: {
-      outcome: 'Nothing is cut, nothing is lost.',
+      outcome: 'Nothing is truncated, and no record is lost.',
       expect: { promises: { lost: 0 }, values: { 3: ['m0', 'm1', 'n1'] } },
     },
   }),
@@ -33,17 +33,18 @@ export const epochRules: readonly Comparison[] = [
     changes: ['KIP-279'],
     since: '2.0',
     version: '2.0',
-    title: 'The answer names the epoch',
+    title: 'The OffsetForLeaderEpoch response includes the epoch',
     claim:
-      'Asked where an epoch ended, the leader answers with an offset and the epoch that it means. A follower that does not know that epoch asks again, further down.',
+      'When a follower asks where an epoch ended, the leader returns both an offset and the epoch that the offset belongs to. If the follower does not have that epoch, it asks again about an earlier one.',
     rule: 'epochInReply',
     before: {
       outcome:
-        'Broker 3 keeps “y0” where broker 2 had “x0”, becomes leader, and consumers read it.',
+        'Broker 3 keeps “y0” where broker 2 had “x0”. Broker 3 then becomes the leader, and consumers read “y0”.',
       expect: { values: { 3: ['a0', 'a1', 'y0', 'z0'] } },
     },
     after: {
-      outcome: 'Broker 3 cuts down to what both share and has what broker 2 has.',
+      outcome:
+        'Broker 3 truncates to the last offset that both logs share, and then copies broker 2’s records.',
       expect: { values: { 3: ['a0', 'a1', 'x0', 'z0'] } },
     },
   }),
@@ -65,16 +66,16 @@ export const epochRules: readonly Comparison[] = [
       changes: ['KAFKA-7415'],
       since: '2.0',
       version: '2.0.1',
-      title: 'An epoch exists before its first record',
+      title: 'A new leader records its epoch before the first write',
       claim:
-        'A new leader notes at once where its epoch begins. Before, an epoch without records was unknown to its own leader, and a follower that asked got no answer it could use.',
+        'A new leader immediately records the offset at which its epoch starts. Previously, a leader had no entry for an epoch without records, so it could not tell a follower where that epoch ended.',
       rule: 'epochEntryAtElection',
       before: {
-        outcome: 'Broker 2 leads in epoch 1 and does not know where epoch 1 ends.',
+        outcome: 'Broker 2 is the leader in epoch 1 but cannot say where epoch 1 ends.',
         expect: { leader: 2, leaderEpoch: 1, highWatermark: 1 },
       },
       after: {
-        outcome: 'Broker 2 answers that epoch 1 ends at its log end.',
+        outcome: 'Broker 2 responds that epoch 1 ends at its log end offset.',
         expect: { leader: 2, leaderEpoch: 1, highWatermark: 1 },
       },
     },
@@ -84,17 +85,18 @@ export const epochRules: readonly Comparison[] = [
     changes: ['KIP-320'],
     since: '2.7',
     version: '2.1',
-    title: 'A fetch names its leader epoch',
+    title: 'Fetch requests carry the leader epoch',
     claim:
-      'A fetch that was meant for another term is refused, with FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH.',
+      'The leader rejects a fetch from any other leader epoch, with FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH.',
     rule: 'fetchEpochCheck',
     before: {
       outcome:
-        'The fetches of a broker two epochs behind are counted, and the high watermark moves.',
+        'The leader accepts fetches from a broker that is two epochs behind, and the high watermark advances.',
       expect: { leader: 2, leaderEpoch: 3, highWatermark: 1 },
     },
     after: {
-      outcome: 'They are refused. The high watermark waits for a fetch of this epoch.',
+      outcome:
+        'The leader rejects the stale fetches. The high watermark waits for a fetch in the current epoch.',
       expect: { leader: 2, leaderEpoch: 3, highWatermark: 0 },
     },
     steps: 14,
@@ -104,16 +106,17 @@ export const epochRules: readonly Comparison[] = [
     changes: ['KAFKA-7128'],
     since: '2.7',
     version: '2.1',
-    title: 'Who joins the ISR has reached the start of the epoch',
+    title: 'A follower must reach the epoch’s start offset to join the ISR',
     claim:
-      'The high watermark of a new leader may be late. A follower that wants to join must also have all that the leader had when it took over.',
+      'A new leader’s high watermark can be out of date. To join the ISR, a follower must also have every record that the leader had when it was elected.',
     rule: 'epochStartCheck',
     before: {
-      outcome: 'An empty broker joins the ISR, is elected, and the acknowledged “a” is lost.',
+      outcome: 'An empty broker joins the ISR and is elected. The acknowledged record “a” is lost.',
       expect: { leader: 2, promises: { lost: 1 } },
     },
     after: {
-      outcome: 'It may not join. When the leader dies nobody leads, and “a” is kept.',
+      outcome:
+        'The empty broker cannot join. When the leader dies, the partition goes offline, but “a” is not lost.',
       expect: { leader: null, promises: { lost: 0 } },
     },
   }),
@@ -122,16 +125,16 @@ export const epochRules: readonly Comparison[] = [
     changes: ['KAFKA-15021'],
     since: '3.6',
     version: '3.6',
-    title: 'A smaller ISR is no new leader epoch',
+    title: 'An ISR shrink does not increase the leader epoch',
     claim:
-      'When the controller took a dead follower out, the leader epoch used to rise, and all replicas began a new term without a new leader. Now the partition epoch rises alone.',
+      'When the controller removed a dead follower, it used to increase the leader epoch even though the leader had not changed. Now only the partition epoch increases.',
     rule: 'epochBumpOnShrink',
     before: {
-      outcome: 'Broker 1 leads all the time, and its epoch is 1 at the end.',
+      outcome: 'Broker 1 is the leader throughout, but the leader epoch increases to 1.',
       expect: { leader: 1, leaderEpoch: 1, isr: [1, 2, 3] },
     },
     after: {
-      outcome: 'Broker 1 leads all the time in epoch 0.',
+      outcome: 'Broker 1 is the leader throughout, and the leader epoch stays at 0.',
       expect: { leader: 1, leaderEpoch: 0, isr: [1, 2, 3] },
     },
   }),
@@ -140,17 +143,17 @@ export const epochRules: readonly Comparison[] = [
     changes: ['KAFKA-18723', 'KAFKA-18991'],
     since: '4.0',
     version: '3.9.1',
-    title: 'An answer of the last epoch is not obeyed',
+    title: 'Followers ignore fetch responses from an earlier epoch',
     claim:
-      'A follower drops a fetch reply that was meant for an earlier epoch of its own, and batches newer than its fetch.',
+      'A follower discards the response to a fetch that it sent in an earlier leader epoch. It also skips batches from a later epoch than its fetch. Both fixes are in Kafka 3.9.1 and 4.0.1.',
     rule: 'staleFetchGuard',
     before: {
       outcome:
-        'Broker 3 obeys an order to cut that is one epoch old, and the committed “a” is lost.',
+        'Broker 3 truncates its log based on a response from the previous epoch, and the committed record “a” is lost.',
       expect: { leader: 3, values: { 3: [] } },
     },
     after: {
-      outcome: 'Broker 3 ignores it and leads with “a”.',
+      outcome: 'Broker 3 ignores the stale response and still has “a” when it becomes the leader.',
       expect: { leader: 3, values: { 3: ['a'] } },
     },
   }),

@@ -5,7 +5,7 @@ import { timed, type Comparison } from '../comparison';
 import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { scenario as lostRecord } from '../../models/kafka/scenarios/k7-01-cut-to-high-watermark';
 
-/** The timeouts of most recorded runs: a dead broker is noticed after 3 s. */
+/** The timeouts of most recorded runs: a dead broker is detected after 3 s. */
 const FAST = { brokerSessionTimeoutMs: 3_000, brokerHeartbeatIntervalMs: 500 };
 
 function produce(acks: string, value: string, to: { broker: BrokerId; timeoutMs?: Ms }): Command {
@@ -13,8 +13,8 @@ function produce(acks: string, value: string, to: { broker: BrokerId; timeoutMs?
 }
 
 /**
- * What real clusters did differently, given the same commands (oracle/kafka, generations). Times are near those of
- * the recordings; what happens between them is the model's own.
+ * How real clusters of different versions responded to the same commands. The commands run at about their
+ * recorded times, and the model computes everything in between.
  */
 export const recorded: readonly Comparison[] = [
   {
@@ -24,7 +24,7 @@ export const recorded: readonly Comparison[] = [
     version: null,
     title: 'A record that all three replicas had is lost',
     claim:
-      'Two leaders fail in a row. In 0.10 a follower of the second one cuts its log to its own high watermark, which is late, and then becomes the leader.',
+      'Two leaders fail in a row. In Kafka 0.10, a follower of the second leader truncates its log to its own, outdated high watermark and is then elected.',
     recordings: [
       'generations/0.10.2.2/committed-lost-by-hw-truncation',
       'generations/1.1.1/committed-lost-by-hw-truncation',
@@ -36,7 +36,7 @@ export const recorded: readonly Comparison[] = [
       name: '0.10',
       behaviour: GENERATIONS['0.10'],
       outcome:
-        '“m1”, acknowledged with acks=all, is lost. Then the loss is hidden: broker 1 keeps “m1” at the offset where the others have “n1”, and all three are in the ISR.',
+        '“m1” is lost, although it was acknowledged with acks=all. Broker 1 still has “m1” at the offset where the others have “n1”, yet all three brokers are in the ISR.',
       expect: {
         isr: [1, 2, 3],
         values: { 1: ['m0', 'm1'], 2: ['m0', 'n1'], 3: ['m0', 'n1'] },
@@ -46,7 +46,8 @@ export const recorded: readonly Comparison[] = [
     after: {
       name: '0.11',
       behaviour: GENERATIONS['0.11'],
-      outcome: '“m1” is kept: a follower asks where its last epoch ended, and nothing is cut.',
+      outcome:
+        '“m1” survives. The follower asks the leader where its last epoch ended and truncates nothing.',
       expect: {
         isr: [1, 2, 3],
         values: { 1: ['m0', 'm1', 'n1'], 2: ['m0', 'm1', 'n1'], 3: ['m0', 'm1', 'n1'] },
@@ -59,9 +60,9 @@ export const recorded: readonly Comparison[] = [
     changes: ['KIP-279'],
     since: '2.0',
     version: null,
-    title: 'Replicas differ for good, in an ISR of three',
+    title: 'Three in-sync replicas diverge permanently',
     claim:
-      'Three leaders in turn write alone. In 1.1 the leader’s answer names an offset and no epoch, so the follower cuts too little and keeps a foreign record.',
+      'Three successive leaders each write records that are not replicated. In Kafka 1.1, the leader’s response has an offset but no epoch, so a follower truncates too little and keeps a divergent record.',
     recordings: ['generations/1.1.1/unknown-epoch', 'named/unknown-epoch'],
     scenarioId: 'answer-without-epoch',
     config: kafkaCluster({
@@ -93,7 +94,7 @@ export const recorded: readonly Comparison[] = [
       name: '0.11 to 1.1',
       behaviour: GENERATIONS['0.11'],
       outcome:
-        'Broker 3 has “y0” where the others have “x0”. It is in the ISR, all three logs are equally long, and nothing ever notices.',
+        'Broker 3 has “y0” where the others have “x0”. Broker 3 is in the ISR and all three logs have the same length, so the divergence is never detected.',
       expect: {
         isr: [1, 2, 3],
         values: {
@@ -107,7 +108,7 @@ export const recorded: readonly Comparison[] = [
       name: '2.0',
       behaviour: GENERATIONS['2.0'],
       outcome:
-        'The answer names the epoch too. Broker 3 cuts down to what both share, and all three logs agree.',
+        'The response includes the epoch. Broker 3 truncates to the point of divergence, and all three logs match.',
       expect: {
         isr: [1, 2, 3],
         values: {
@@ -123,9 +124,9 @@ export const recorded: readonly Comparison[] = [
     changes: ['KAFKA-15583', 'KIP-966'],
     since: '4.0',
     version: '3.7',
-    title: 'Which error ends a write when the ISR falls below the minimum',
+    title: 'The error for a waiting write when the ISR falls below min.insync.replicas',
     claim:
-      'An acks=all write waits while both followers leave the ISR. Up to 3.6 it ended at once in NOT_ENOUGH_REPLICAS_AFTER_APPEND, and consumers read the record.',
+      'Both followers leave the ISR while an acks=all write is waiting. Up to Kafka 3.6, the write failed immediately with NOT_ENOUGH_REPLICAS_AFTER_APPEND, and consumers could read the record.',
     recordings: [
       'generations/3.6.2/inflight-below-min-timeout',
       'generations/4.0.2/inflight-below-min-timeout',
@@ -150,7 +151,7 @@ export const recorded: readonly Comparison[] = [
       name: '3.6',
       behaviour: GENERATIONS['3.6'],
       outcome:
-        'NOT_ENOUGH_REPLICAS_AFTER_APPEND as soon as the ISR is {1}. The high watermark moves with one copy, and a consumer reads “b0”.',
+        'The write fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND as soon as the ISR is {1}. The high watermark advances with only one copy, and a consumer reads “b0”.',
       expect: {
         isr: [1],
         highWatermark: 2,
@@ -161,7 +162,7 @@ export const recorded: readonly Comparison[] = [
       name: '4.0',
       behaviour: GENERATIONS['4.0'],
       outcome:
-        'The high watermark stands, the write waits for its 12 s and ends in REQUEST_TIMED_OUT. Nobody reads “b0” until a replica returns.',
+        'The high watermark does not advance, and the write fails with REQUEST_TIMED_OUT after 12 s. Consumers cannot read “b0” until a replica returns.',
       expect: { isr: [1], highWatermark: 1, requests: { 7: 'REQUEST_TIMED_OUT' } },
     },
   },
@@ -170,9 +171,9 @@ export const recorded: readonly Comparison[] = [
     changes: ['KAFKA-15583', 'KIP-966'],
     since: '4.0',
     version: '3.7',
-    title: 'An acks=1 record below the minimum: visible or not',
+    title: 'Whether consumers see an acks=1 record below min.insync.replicas',
     claim:
-      'Both followers are dead, and min.insync.replicas is 2. The leader acknowledges an acks=1 write in every version. Since 3.7 consumers wait for a second copy.',
+      'Both followers are down, and min.insync.replicas is 2. The leader acknowledges an acks=1 write in every version. Since Kafka 3.7, consumers cannot read the record until it has a second copy.',
     recordings: ['generations/3.6.2/below-min', 'generations/4.0.2/below-min', 'named/below-min'],
     scenarioId: 'committed-by-one',
     config: kafkaCluster({ kafka: FAST }),
@@ -189,13 +190,13 @@ export const recorded: readonly Comparison[] = [
     before: {
       name: '3.6',
       behaviour: GENERATIONS['3.6'],
-      outcome: 'A consumer reads “b0”, of which there is one copy.',
+      outcome: 'A consumer reads “b0”, which has only one copy.',
       expect: { isr: [1], highWatermark: 2, readValues: ['a0', 'b0'], promises: { lost: 0 } },
     },
     after: {
       name: '4.0',
       behaviour: GENERATIONS['4.0'],
-      outcome: '“b0” is stored and acknowledged, and the consumer does not get it.',
+      outcome: '“b0” is stored and acknowledged, but the consumer cannot read it.',
       expect: { isr: [1], highWatermark: 1, readValues: ['a0'], promises: { lost: 0 } },
     },
   },
@@ -206,7 +207,7 @@ export const recorded: readonly Comparison[] = [
     version: '4.1',
     title: 'A dead broker is elected',
     claim:
-      'All brokers died, and the ELR became empty. 4.0 then gives the partition to the last known leader, whether it is alive or not.',
+      'Every broker has gone down, and the ELR is empty. Kafka 4.0 then elects the last known leader, even if that broker is not running.',
     recordings: ['generations/4.0.2/last-known-leader-dead', 'named/last-known-leader-dead'],
     scenarioId: 'a-leader-that-is-fenced',
     config: kafkaCluster({ kafka: FAST }),
@@ -224,15 +225,16 @@ export const recorded: readonly Comparison[] = [
       21_500,
     ),
     before: {
-      name: '4.0 with KIP-966 switched on',
+      name: '4.0 with KIP-966 enabled',
       behaviour: { ...GENERATIONS['4.0'], eligibleLeaderReplicas: true },
-      outcome: 'Broker 1 leads, and it is dead. Nobody answers.',
+      outcome: 'Broker 1 is the leader even though it is down, so no broker serves the partition.',
       expect: { leader: 1, isr: [1], fenced: [1, 3] },
     },
     after: {
       name: '4.4',
       behaviour: GENERATIONS['4.4'],
-      outcome: 'Nobody leads. The last known leader is waited for.',
+      outcome:
+        'The partition has no leader. The controller waits for the last known leader to return.',
       expect: { leader: null, isr: [], fenced: [1, 3] },
     },
   },
@@ -241,9 +243,9 @@ export const recorded: readonly Comparison[] = [
     changes: [],
     since: null,
     version: null,
-    title: 'In every version: a paused leader acknowledges a write and loses it',
+    title: 'In every version, a paused leader can lose an acks=1 write',
     claim:
-      'Leader 1 is frozen and replaced. A write with acks=1 waited at it. When it goes on, it appends and acknowledges before it hears of its successor, and then cuts the record.',
+      'Broker 1 is paused with an acks=1 write queued, and another broker is elected. When broker 1 resumes, it appends and acknowledges the write before it learns about the new leader. It then truncates the record.',
     recordings: [
       'generations/0.10.2.2/zombie-leader-acks1',
       'generations/1.1.1/zombie-leader-acks1',
@@ -261,7 +263,7 @@ export const recorded: readonly Comparison[] = [
         [5_500, produce('all', 'b0', { broker: 2 })],
         [7_000, { type: 'resume', node: 1 }],
       ],
-      // Later they part after all: 4.4 lets broker 1 back into the ISR half a second later.
+      // Stop before the runs differ: in 4.4, broker 1 rejoins the ISR half a second later.
       7_010,
     ),
     before: {
@@ -273,7 +275,7 @@ export const recorded: readonly Comparison[] = [
     after: {
       name: '4.4',
       behaviour: GENERATIONS['4.4'],
-      outcome: '“x0” is acknowledged and lost. Only acks=all protects from this.',
+      outcome: '“x0” is acknowledged and lost. Only acks=all prevents this.',
       expect: { leader: 2, values: { 1: ['a0', 'b0'] }, promises: { acknowledged: 2, lost: 1 } },
     },
   },

@@ -4,7 +4,7 @@ import type { GenerationName } from '../../models/kafka/versions';
 import type { Comparison, Side } from '../comparison';
 import type { Scenario } from '../scenario';
 
-/** What a rule's row says beside what its scenario has. */
+/** The parts of a comparison that do not come from its scenario. */
 interface RuleWords {
   readonly id: string;
   readonly changes: readonly string[];
@@ -12,16 +12,16 @@ interface RuleWords {
   readonly version: string;
   readonly title: string;
   readonly claim: string;
-  /** Kafka 4.4 has this rule otherwise before the change. */
+  /** The behaviour switch that the `before` side inverts. */
   readonly rule: keyof KafkaBehaviour;
-  /** With a name where no release behaved so. */
+  /** Needs a name if no release ever behaved this way. */
   readonly before: Pick<Side, 'outcome' | 'expect'> & Partial<Pick<Side, 'name'>>;
   readonly after: Pick<Side, 'outcome' | 'expect'>;
-  /** How many of the scenario's commands are given; all when absent. */
+  /** How many of the scenario's commands to run; all by default. */
   readonly steps?: number;
 }
 
-/** A scenario's commands on Kafka 4.4, with one rule as it was before a change and as it is. */
+/** Runs a scenario's commands on Kafka 4.4 twice: without one change and with it. */
 export function ruleOf(
   scenario: Pick<Scenario, 'config' | 'steps'> & { readonly id: string | null },
   words: RuleWords,

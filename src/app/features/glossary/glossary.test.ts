@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import document from 'virtual:glossary';
 import chinese from 'virtual:glossary.zh';
+import { nonStandardWording } from '../../../i18n/testing/dialect';
 import { plainText } from '../reference/document';
 import { glossaryParts, termFinder } from './glossary';
 
@@ -16,11 +17,30 @@ function marked(text: string): readonly string[] {
 }
 
 describe('docs/glossary.md as the page shows it', () => {
-  test('has Kafka’s words first, then ours, each with an address of its own', () => {
-    expect(parts.map(({ title }) => title)).toEqual(['Kafka’s words', 'Our words']);
+  test('has Kafka’s terms first, then isrscope’s, each with a unique id', () => {
+    expect(parts.map(({ title }) => title)).toEqual(['Kafka terms', 'isrscope terms']);
     const ids = terms.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
+  });
+
+  test('keeps the ids that released URLs name', () => {
+    const released = `kafka-s-words our-words acks alterpartition append batch broker-epoch broker committed consumer controller
+      duplicate elr-eligible-leader-replicas epoch fence fetch-age fetch follower
+      high-watermark-hw idempotent-producer in-sync-replica isr lag last-known-leader
+      leader-epoch leader leo-log-end-offset log maximal-isr metadata-log min-insync-replicas
+      offset-cap offset partition-epoch producer-epoch promote record recovering rejoin replica
+      replica-lag-time-max-ms sequence truncation unclean-election beat branch captured-set
+      check command covering diverge event exercise frame gauge hidden-fact invariant ledger
+      lost meter near promise readable refresh round run scenario step tail target
+      the-model-s-own-numbers timely unknown why`;
+    const ids = [...parts, ...terms].map(({ id }) => id);
+    expect(released.split(/\s+/).filter((id) => !ids.includes(id))).toEqual([]);
+  });
+
+  test('uses standard terms', () => {
+    const texts = terms.flatMap(({ title, meaning }) => [title, plainText(meaning)]);
+    expect(texts.flatMap(nonStandardWording)).toEqual([]);
   });
 
   test('no name belongs to two terms, and none is empty', () => {
@@ -87,7 +107,7 @@ describe('terms in a text', () => {
 
   test('are not parts of other words, nor those that need no entry', () => {
     expect(
-      marked('Every step of the run has a frame; NOT_LEADER_OR_FOLLOWER, leadership.'),
+      marked('Every step of the run has a frame; UNKNOWN_LEADER_EPOCH, leadership.'),
     ).toEqual([]);
   });
 

@@ -11,21 +11,21 @@ import { ruleOf } from './rules';
 
 const KAFKA_4_0 = GENERATIONS['4.0'];
 
-/** The rules by which replicas join the ISR, count, and are elected. */
-export const memberRules: readonly Comparison[] = [
+/** Changes to how replicas join the ISR, when records are committed and who can be elected. */
+export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(unconfirmedShrink, {
     id: 'confirmed-isr',
     changes: ['KIP-497'],
     since: '2.7',
     version: '2.7',
-    title: 'An ISR change is asked for, and counts when it is confirmed',
+    title: 'An ISR shrink takes effect only after it is confirmed',
     claim:
-      'A leader asks the controller with AlterIsr, today AlterPartition, and until it is answered counts with the larger set. Before, it wrote to ZooKeeper and waited: no release counted with a shrink that it had only asked for.',
+      'The leader sends AlterPartition (originally AlterIsr) and uses the larger ISR until the controller responds. Earlier leaders wrote to ZooKeeper and waited, so no release ever acted on an unconfirmed shrink.',
     rule: 'maximalIsr',
     before: {
       name: 'without the maximal ISR',
       outcome:
-        'Leader 1 acknowledges without broker 3. The controller never hears of it and elects broker 3: both acknowledged records are lost.',
+        'Broker 1 acknowledges writes without waiting for broker 3. The controller never receives the ISR change and elects broker 3, so both acknowledged records are lost.',
       expect: { leader: 3, promises: { lost: 2 } },
     },
     after: {
@@ -38,16 +38,16 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KIP-841'],
     since: '3.6',
     version: '3.3',
-    title: 'No fenced or stopping broker joins the ISR',
+    title: 'Brokers that are fenced or shutting down cannot join the ISR',
     claim:
-      'The controller refuses a proposal with a member that may not lead, and the leader does not even ask.',
+      'The leader does not propose such a broker for the ISR, and the controller rejects any proposal that adds one.',
     rule: 'eligibilityCheck',
     before: {
-      outcome: 'A fenced broker joins the ISR while it may not lead.',
+      outcome: 'A fenced broker joins the ISR even though it cannot be elected.',
       expect: { leader: 3, isr: [3] },
     },
     after: {
-      outcome: 'It is not let in as long as it is fenced.',
+      outcome: 'The broker stays out of the ISR for as long as it is fenced.',
       expect: { leader: null, isr: [] },
     },
   }),
@@ -56,16 +56,16 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KIP-903'],
     since: '3.6',
     version: '3.5',
-    title: 'A fetch of an earlier start does not count',
+    title: 'A fetch with a stale broker epoch cannot expand the ISR',
     claim:
-      'Fetches and proposals carry the broker epoch, which is new with every start of a process. A fetch that was sent before a restart proves nothing about the log of today.',
+      'Fetch and AlterPartition requests carry the broker epoch, which changes on every restart. A fetch that was sent before a restart says nothing about what is in the broker’s log now.',
     rule: 'brokerEpochCheck',
     before: {
-      outcome: 'A broker with an empty disk joins the ISR, is elected, and “a” is lost.',
+      outcome: 'A broker with an empty disk joins the ISR and is elected, so “a” is lost.',
       expect: { leader: 2, promises: { lost: 1 } },
     },
     after: {
-      outcome: 'It stays out, broker 3 is elected, and “a” is kept.',
+      outcome: 'The empty broker stays out of the ISR. Broker 3 is elected, and “a” survives.',
       expect: { leader: 3, promises: { lost: 0 } },
     },
   }),
@@ -74,16 +74,16 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KAFKA-15583', 'KIP-966'],
     since: '4.0',
     version: '3.7',
-    title: 'The high watermark stands below min.insync.replicas',
+    title: 'The high watermark stops while the ISR is below min.insync.replicas',
     claim:
-      'What is committed has as many copies as min.insync.replicas asks for. The ELR of KIP-966 relies on it.',
+      'Every committed record has at least min.insync.replicas copies. Eligible leader replicas (KIP-966) depend on this guarantee.',
     rule: 'strictMinIsr',
     before: {
       outcome: 'A consumer reads “a” at offset 0, and later “b” at the same offset.',
       expect: { highWatermark: 1, readValues: ['b'] },
     },
     after: {
-      outcome: 'Nobody reads what has one copy.',
+      outcome: 'Consumers cannot read a record that has only one copy.',
       expect: { highWatermark: 0, readValues: [] },
     },
   }),
@@ -92,9 +92,9 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KAFKA-12670'],
     since: '4.0',
     version: '3.9',
-    title: 'The KRaft controller heeds the unclean setting',
+    title: 'The KRaft controller honours unclean.leader.election.enable',
     claim:
-      'unclean.leader.election.enable is true. With ZooKeeper a leader was then elected among those that are alive; early KRaft controllers did so only on command.',
+      'With unclean.leader.election.enable=true, a ZooKeeper cluster automatically elected a live replica. Early KRaft controllers ran an unclean election only when an operator requested one.',
     recordings: ['generations/3.6.2/unclean-by-config', 'generations/4.0.2/unclean-by-config'],
     scenarioId: null,
     config: kafkaCluster({ brokers: [1, 2], minIsr: 1, kafka: { uncleanLeaderElection: true } }),
@@ -111,13 +111,14 @@ export const memberRules: readonly Comparison[] = [
     before: {
       name: 'before 3.9',
       behaviour: { ...KAFKA_4_0, uncleanElectionSetting: false },
-      outcome: 'Broker 2 comes back, and nobody leads.',
+      outcome: 'Broker 2 comes back, but the partition still has no leader.',
       expect: { leader: null, promises: { lost: 0 } },
     },
     after: {
       name: 'since 3.9',
       behaviour: KAFKA_4_0,
-      outcome: 'Broker 2 comes back and leads, and “b” is lost: that is what the setting allows.',
+      outcome:
+        'Broker 2 comes back and is elected. The record “b” is lost, which is the risk that this setting accepts.',
       expect: { leader: 2, promises: { lost: 1 } },
     },
   },
@@ -126,16 +127,16 @@ export const memberRules: readonly Comparison[] = [
     changes: ['KIP-966'],
     since: '4.4',
     version: '4.1',
-    title: 'Eligible leader replicas are kept',
+    title: 'The controller tracks eligible leader replicas',
     claim:
-      'Who leaves the ISR below the minimum still has all that is committed, and may be elected. In 4.0 this is there and off; new clusters have it on from 4.1.',
+      'A replica whose removal leaves the ISR below min.insync.replicas still has every committed record, so it can be elected. The feature is off by default in Kafka 4.0 and on for new clusters from 4.1.',
     rule: 'eligibleLeaderReplicas',
     before: {
-      outcome: 'The last member of the ISR loses its disk, is elected again, and “a” is lost.',
+      outcome: 'The last ISR member loses its disk and is elected again, so “a” is lost.',
       expect: { leader: 1, promises: { lost: 1 } },
     },
     after: {
-      outcome: 'A broker of the ELR is elected instead, and “a” is kept.',
+      outcome: 'The controller elects an ELR member instead, and “a” survives.',
       expect: { leader: 3, promises: { lost: 0 } },
     },
   }),
@@ -145,9 +146,13 @@ export const memberRules: readonly Comparison[] = [
     since: '4.4',
     version: '4.1',
     title: 'The last known leader must be alive',
-    claim: 'When ISR and ELR are empty, the last known leader is waited for, not elected unseen.',
+    claim:
+      'When the ISR and the ELR are both empty, the controller waits until the last known leader is unfenced before electing it.',
     rule: 'lastKnownLeaderAlive',
-    before: { outcome: 'A fenced broker is made leader.', expect: { leader: 1, isr: [1] } },
-    after: { outcome: 'Nobody leads while it is fenced.', expect: { leader: null, isr: [] } },
+    before: { outcome: 'The controller elects a fenced broker.', expect: { leader: 1, isr: [1] } },
+    after: {
+      outcome: 'The partition has no leader while that broker is fenced.',
+      expect: { leader: null, isr: [] },
+    },
   }),
 ];
