@@ -79,11 +79,11 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
     });
     if (at === null) continue;
     expect(at.ring, `focus ring on ${at.html}`).toBe(true);
-    if (at.text.includes('Three tests for the ISR')) break;
+    if (at.text.includes('three conditions for ISR membership')) break;
   }
   await page.keyboard.press('Enter');
   await simulator.idle();
-  await expect(simulator.title).toContainText('Three tests for the ISR');
+  await expect(simulator.title).toContainText('three conditions for ISR membership');
   await simulator.press('Home');
   await simulator.press('Shift+ArrowRight', 3);
   expect(await simulator.frame()).toBeGreaterThan(2);

@@ -47,7 +47,7 @@ test('the transcript can be copied as a text', async ({ simulator, browserName }
   await page.getByRole('button', { name: 'Copy as text' }).click();
   await expect(page.getByText(/lines were copied/)).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(text).toContain('6.1 Shrink, recover, fence');
+  expect(text).toContain('6.1 ISR shrink, recovery and fencing in MiniKafka');
   expect(text).toContain(`5. 0 ms: ${sentence}`);
 });
 

@@ -108,7 +108,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
     for (const value of told.corner) expect(value).toBeGreaterThan(235);
     expect(told.colours).toBeGreaterThan(20);
     expect(told.captions).toEqual([
-      [0, 3, '6.1 Shrink, recover, fence'],
+      [0, 3, '6.1 ISR shrink, recovery and fencing in MiniKafka'],
       [3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
     expect(told.chapters).toBeGreaterThanOrEqual(1);

@@ -91,7 +91,7 @@ test('the open run can be deleted', async ({ simulator }) => {
   await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Delete Branch 1/ })).toBeHidden();
   await simulator.leaveLibrary();
-  await expect(simulator.title).toHaveText('6.1 · Shrink, recover, fence');
+  await expect(simulator.title).toHaveText('6.1 · ISR shrink, recovery and fencing in MiniKafka');
 });
 
 test('restarting the cluster is a command, and the page says how it differs from a reload', async ({
@@ -210,7 +210,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
     .last()
     .click();
   await page.getByRole('button', { name: 'Open its scenario' }).click();
-  await expect(simulator.title).toContainText('Shrink, recover, fence');
+  await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
   await simulator.press('Home');
   await simulator.command('produce', { Records: 'x', acks: 'all' });
   await simulator.press('End');

@@ -4,7 +4,7 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
 test('the first visit opens the first scenario at a frame worth seeing', async ({ simulator }) => {
   await simulator.open();
-  await expect(simulator.title).toContainText('Shrink, recover, fence');
+  await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
   await expect(simulator.sentence).toContainText(
     'acks=all needs 2 in-sync replicas, and the ISR has 1',
   );
@@ -162,7 +162,7 @@ test('an invalid URL says what is wrong and opens the first scenario', async ({ 
     await simulator.page.goto('about:blank');
     await simulator.open(hash);
     await expect(simulator.page.getByTestId('failure')).toContainText(reason);
-    await expect(simulator.title).toContainText('Shrink, recover, fence');
+    await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
   }
 });
 

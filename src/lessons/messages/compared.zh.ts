@@ -1,10 +1,9 @@
 /**
- * Chinese of the names of the numbers that rules compare, and of words that stand for one; `#` is the id of a broker.
- * English has no table of them: there they are called what the models call them. What is missing is the same in both:
- * HW, LEO, leader, the keys of settings.
+ * Chinese names of the values that rules compare, keyed by the English names that the models use. `#` is a broker id.
+ * Names that are the same in both languages, such as HW, LEO and config keys, have no entry.
  */
 export const compared: Readonly<Record<string, string>> = {
-  'HW in the reply': '应答中的 HW',
+  'HW in the reply': '响应中的 HW',
   'HW of leader #': 'leader # 的 HW',
   'HW of broker #': 'broker # 的 HW',
   'HW of the leader': 'leader 的 HW',
@@ -32,7 +31,7 @@ export const compared: Readonly<Record<string, string>> = {
   'end of its last epoch': '其最后一个 epoch 的末端',
   'end of the batch': '批次末端',
   'epoch in the clean-shutdown file': '正常关闭文件中的 epoch',
-  'epoch of the answer': '应答中的 epoch',
+  'epoch of the answer': '响应中的 epoch',
   'epoch of the record': '记录的 epoch',
   'epoch of the request': '请求中的 epoch',
   'epoch there on leader #': 'leader # 上该处的 epoch',
@@ -53,7 +52,7 @@ export const compared: Readonly<Record<string, string>> = {
   'latest batch, first': '最近批次的首个',
   'latest batch, last': '最近批次的末尾',
   'leader LEO': 'leader 的 LEO',
-  'leader epoch of the answer': '应答中的 leader epoch',
+  'leader epoch of the answer': '响应中的 leader epoch',
   'leader epoch of the request': '请求中的 leader epoch',
   least: '最小值',
   'limit (ms)': '限制（ms）',
