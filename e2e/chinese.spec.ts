@@ -76,7 +76,7 @@ test('the audience view and the presenter window', async ({ simulator, context }
   await expect(page.getByRole('button', { name: '退出' })).toBeVisible();
   expect(await untranslatedTexts(page), 'room').toEqual([]);
   const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
-  await expect(presenter.getByTestId('notes')).toContainText('刷新用三个条件检查');
+  await expect(presenter.getByTestId('notes')).toContainText('ISR 刷新移除了');
   expect(await untranslatedTexts(presenter), 'presenter').toEqual([]);
 });
 

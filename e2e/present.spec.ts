@@ -201,7 +201,7 @@ test('without a second window, the notes appear in the audience view', async ({ 
   await page.keyboard.press('o');
   await expect(page.getByTestId('message')).toContainText('no second window');
   await page.keyboard.press('o');
-  await expect(audienceCaption(page)).toContainText('acks=1 would have been accepted here');
+  await expect(audienceCaption(page)).toContainText('acks=1 would have been accepted');
 });
 
 for (const theme of ['light', 'dark']) {

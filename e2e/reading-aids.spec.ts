@@ -59,7 +59,7 @@ test('a term opens its glossary entry in place, and returns the focus', async ({
   await term.press('Enter');
   const entry = page.getByTestId('term');
   await expect(entry).toBeFocused();
-  await expect(entry).toContainText('the set of replicas that the current promise counts on');
+  await expect(entry).toContainText('The set of in-sync replicas');
   await page.keyboard.press('Escape');
   await expect(entry).toBeHidden();
   await expect(term).toBeFocused();

@@ -137,7 +137,9 @@ test('a question’s link opens its step, and Back returns to the question', asy
 }) => {
   const { page } = simulator;
   await read(simulator, '#/questions');
-  const article = page.getByRole('article').filter({ hasText: 'How do the brokers hear of it?' });
+  const article = page
+    .getByRole('article')
+    .filter({ hasText: 'How do the brokers find out about the change?' });
   const link = article.getByRole('link', { name: 'A follower falls behind, at “answered”' });
   await link.click();
   await simulator.idle();

@@ -159,7 +159,7 @@ describe('what real clusters did', () => {
     };
     expect(told(one.before)).toEqual(['Broker 2 does not know where that leader epoch ends.']);
     expect(told(one.after)).toEqual([
-      'Broker 2 answers that leader epoch 1 ends at offset 1 in its log.',
+      'Broker 2 responds that leader epoch 1 ends at offset 1 in its log.',
     ]);
   });
 });
