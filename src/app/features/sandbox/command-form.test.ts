@@ -46,7 +46,7 @@ describe('the form of a command', () => {
       expect(submit('produce', { values, acks: '1' })).toEqual({
         problem: {
           field: 'values',
-          reason: `record ${place} is empty: take out the extra comma`,
+          reason: `Record ${place} is empty. Remove the extra comma.`,
         },
       });
     }

@@ -94,7 +94,7 @@ describe('opening', () => {
       {
         type: 'error',
         field: 'scenario',
-        reason: 'The address must name a scenario that can be opened.',
+        reason: 'The URL must name a scenario that can be opened.',
       },
       { type: 'error', field: 'type', reason: 'No scenario is open: wait for “ready”.' },
     ]);
