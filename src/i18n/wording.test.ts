@@ -19,9 +19,15 @@ const COUNTER_KEY = /(?<!acks|kafka)(?<=[a-z])\d$/i;
 function textsOf(message: Message): readonly string[] {
   if (typeof message === 'string') return [message];
   const format = message as (...values: unknown[]) => string;
-  return [0, 1, 2, '1'].map((value) =>
-    format(...Array.from({ length: message.length }, () => value)),
-  );
+  const fill = (value: unknown) => format(...Array.from({ length: message.length }, () => value));
+  const texts = [fill('1'), fill('2')];
+  try {
+    return [...texts, fill(0), fill(1)];
+  } catch (error) {
+    // A message that calls a string method on a parameter cannot take numbers.
+    if (error instanceof TypeError) return texts;
+    throw error;
+  }
 }
 
 /** The paragraphs of a Markdown document, without code and link targets. */

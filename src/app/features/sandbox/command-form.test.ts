@@ -60,7 +60,7 @@ describe('the form of a command', () => {
       {
         problem: {
           field: 'producer.producerEpoch',
-          reason: 'an idempotent producer needs id, epoch and first sequence',
+          reason: 'an idempotent producer needs an ID, an epoch and a first sequence number',
         },
       },
     );
