@@ -18,6 +18,15 @@ export interface ScenarioTexts<Label extends string = string> {
   /** One sentence: what one will see. */
   readonly summary: string;
   readonly beats: Readonly<Record<Label, BeatTexts>>;
+  readonly conclusion?: ConclusionTexts;
+}
+
+/** A lesson's takeaway and the texts of its challenge. */
+export interface ConclusionTexts {
+  readonly takeaway: string;
+  readonly task: string;
+  readonly hint: string;
+  readonly success: string;
 }
 
 /** The texts of an exercise in another language. */

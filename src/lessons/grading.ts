@@ -62,7 +62,11 @@ function labelOf(about: Probe, answer: ProbeValue): string {
     if (about.of === 'isr' || about.of === 'elr') return `{${members}}`;
     return members === '' ? t().nothing : members;
   }
-  if ((about.of === 'answer' || about.of === 'reply') && answer === 'none') return t().noAnswerYet;
+  if (answer === 'none') {
+    if (about.of === 'leader') return t().noLeader;
+    if (about.of === 'error') return t().noError;
+    if (['answer', 'reply', 'produceResponse'].includes(about.of)) return t().noAnswerYet;
+  }
   return isWord(answer) ? t()[answer] : String(answer);
 }
 

@@ -53,6 +53,12 @@ export function probeStep(
       return requestStatusOf(last.after, stepOf(probe.sentAt)) ?? 'none';
     case 'answer':
       return answerOf(frames, stepOf(probe.sentAt));
+    case 'produceResponse': {
+      const { promises } = last.after.history.ledger;
+      return answerOf(frames, at(promises, promises.size - 1)?.request);
+    }
+    case 'error':
+      return firstErrorIn(frames, probe.in) ?? 'none';
     case 'reply':
       return replyOnItsWay(view);
     case 'offset':
@@ -64,6 +70,12 @@ export function probeStep(
     default:
       return probe satisfies never;
   }
+}
+
+function firstErrorIn(frames: readonly LessonFrame[], type: EventType): string | undefined {
+  return frames.flatMap(({ event }) =>
+    event.type === type && 'error' in event ? (event.error ?? []) : [],
+  )[0];
 }
 
 function replyOnItsWay({ messages }: ClusterView): string {

@@ -94,7 +94,14 @@ const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
 };
 
 /** These read the events of the step, so they have no value on the stage before it. */
-const EVENT_PROBES: readonly Probe['of'][] = ['outcome', 'answer', 'reply', 'readValues'];
+const EVENT_PROBES: readonly Probe['of'][] = [
+  'outcome',
+  'answer',
+  'produceResponse',
+  'error',
+  'reply',
+  'readValues',
+];
 
 const asked = await Promise.all(
   scenarios.map(async (scenario) => {

@@ -1,4 +1,5 @@
 import type { Command } from '../core/command';
+import type { SimulationEvent } from '../core/event';
 import type { BrokerId, LeaderEpoch, Offset } from '../core/ids';
 import type { ErrorCode } from '../core/error-codes';
 import type { Internal } from '../core/internals';
@@ -46,7 +47,7 @@ export type Source =
 export interface Scenario<Label extends string = string> {
   /** Kebab-case, stable: links name it. */
   readonly id: string;
-  /** Place in its chapter, for example `6.1` or `K2.1`. */
+  /** Place in its chapter, for example `6.1` or `K2.1`. A lesson of the course has a plain number, such as `4`. */
   readonly number: string;
   readonly chapter: Chapter;
   readonly title: string;
@@ -65,16 +66,50 @@ export interface Scenario<Label extends string = string> {
   readonly config: ClusterConfig;
   /**
    * Beat that the first visit, an exercise and an address without a place show; it has a past to go back to and a future
-   * to predict. From the list a scenario opens at its start.
+   * to predict. From the list a scenario opens at its start, and a lesson of the course always does.
    */
   readonly opensAt: NoInfer<Label>;
   /** The beat of the opening itself. */
   readonly start: LessonStep<Label>;
   readonly steps: readonly ScenarioStep<Label>[];
+  /** Only the lessons of the course have one. */
+  readonly conclusion?: Conclusion<NoInfer<Label>>;
   readonly checks: readonly Check<NoInfer<Label>>[];
   /** Invariants that this scenario breaks on purpose, and the beat at which each first breaks. No other may. */
   readonly breaks: readonly ExpectedBreak<NoInfer<Label>>[];
 }
+
+/** What follows the last step of a lesson. */
+interface Conclusion<Label extends string = string> {
+  readonly takeaway: string;
+  readonly challenge: Challenge<Label>;
+  /** The ids of scenarios that go deeper. */
+  readonly related: readonly string[];
+}
+
+/** A task that the learner solves on the stage, in a branch of the lesson. */
+export interface Challenge<Label extends string = string> {
+  readonly task: string;
+  readonly hint: string;
+  /** Shown once the goal is reached: why the solution worked. */
+  readonly success: string;
+  /** The step that the learner starts from. Absent: the last one. */
+  readonly from?: Label;
+  /** How far the clock advances by itself after each of the learner's actions. */
+  readonly waitMs: number;
+  /** What must happen, in this order. */
+  readonly goal: readonly Milestone[];
+}
+
+/** Part of a goal. All but `event` are tested only when the clock stops, so a state that passes by itself does not count. */
+export type Milestone =
+  /** An event that has all of these fields. */
+  | { readonly of: 'event'; readonly event: Partial<SimulationEvent> }
+  | { readonly of: 'state'; readonly expect: Expectation<never> }
+  /** The broker is at least this many records behind the leader. */
+  | { readonly of: 'lag'; readonly broker: BrokerId; readonly records: number }
+  /** The broker is outside the ISR although its process is up. */
+  | { readonly of: 'outOfSync'; readonly broker: BrokerId };
 
 /** A step of a lesson: a named moment with a caption. */
 export interface LessonStep<Label extends string = string> {
@@ -127,6 +162,10 @@ export type Probe<Label extends string = string> =
   | { readonly of: 'request'; readonly sentAt: Label }
   /** What a client, whose request this beat sent, was told during the step: see `answerOf`. */
   | { readonly of: 'answer'; readonly sentAt: Label }
+  /** Like `answer`, for the newest produce request. */
+  | { readonly of: 'produceResponse' }
+  /** The first error in the step's responses of this kind between nodes, or `none`. */
+  | { readonly of: 'error'; readonly in: 'AlterPartitionAnswered' | 'FetchAnswered' }
   /** What the first reply says that is on its way to a producer after the step, in the words of `answer`. */
   | { readonly of: 'reply' }
   /** First offset that the batch of this beat's request got; `none` where nothing was appended. */

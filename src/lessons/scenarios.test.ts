@@ -60,8 +60,9 @@ function play(scenario: Scenario): Played {
   }
 }
 
-/** `6.1` and `K2.1` as the files begin: 01, k2-01. */
+/** `6.1`, `K2.1` and lesson `4` as the files begin: 01, k2-01, k0-04. */
 function filePrefix(number: string): string {
+  if (!number.includes('.')) return filePrefix(`K0.${number}`);
   const [chapter = '', place = ''] = number.split('.');
   const padded = place.padStart(2, '0');
   return chapter.startsWith('K') ? `${chapter.toLowerCase()}-${padded}` : padded;
@@ -136,7 +137,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       expect(new Set(labels).size).toBe(labels.length);
       for (const label of labels) expect(label.length, label).toBeLessThanOrEqual(LABEL_MAX);
       expect(labels).toContain(scenario.opensAt);
-      expect(labels.indexOf(scenario.opensAt)).toBeGreaterThan(0);
+      expect(labels.indexOf(scenario.opensAt) === 0).toBe(scenario.chapter === 'The course');
       expect(labels.indexOf(scenario.opensAt)).toBeLessThan(labels.length - 1);
       const questions = scenario.steps.flatMap(({ question }) =>
         question === undefined
@@ -167,8 +168,8 @@ describe('the chapters', () => {
     expect(order).toEqual(order.toSorted((one, other) => one - other));
     for (const chapter of new Set(scenarios.map((scenario) => scenario.chapter))) {
       const numbers = scenarios.filter((s) => s.chapter === chapter).map((s) => s.number);
-      const [prefix = ''] = numbers[0]?.split('.') ?? [];
-      expect(numbers).toEqual(numbers.map((_number, place) => `${prefix}.${place + 1}`));
+      const prefix = numbers[0]?.replace(/\d+$/, '') ?? '';
+      expect(numbers).toEqual(numbers.map((_number, place) => `${prefix}${place + 1}`));
     }
   });
 

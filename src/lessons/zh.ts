@@ -1,6 +1,16 @@
 import type { Chapter } from './scenario';
 import type { LessonTexts } from '../i18n/lesson-texts';
 import { exercises } from './exercise.zh';
+import { texts as acksAndMinIsr } from '../models/kafka/scenarios/zh/acks-and-min-isr';
+import { texts as deposedLeaderIsFenced } from '../models/kafka/scenarios/zh/deposed-leader-is-fenced';
+import { texts as followerLeavesTheIsr } from '../models/kafka/scenarios/zh/follower-leaves-the-isr';
+import { texts as followerRejoinsTheIsr } from '../models/kafka/scenarios/zh/follower-rejoins-the-isr';
+import { texts as howARecordIsCommitted } from '../models/kafka/scenarios/zh/how-a-record-is-committed';
+import { texts as leaderAndFollowers } from '../models/kafka/scenarios/zh/leader-and-followers';
+import { texts as leaderFailover } from '../models/kafka/scenarios/zh/leader-failover';
+import { texts as logTruncation } from '../models/kafka/scenarios/zh/log-truncation';
+import { texts as retriesAndIdempotence } from '../models/kafka/scenarios/zh/retries-and-idempotence';
+import { texts as uncleanLeaderElection } from '../models/kafka/scenarios/zh/unclean-leader-election';
 import { texts as capturedSet } from '../models/minikafka/scenarios/zh/captured-set';
 import { texts as minInsync } from '../models/minikafka/scenarios/zh/min-insync';
 import { texts as shrinkRecoverFence } from '../models/minikafka/scenarios/zh/shrink-recover-fence';
@@ -22,11 +32,21 @@ const chapters: Readonly<Record<Chapter, string>> = {
   'Counterexamples found by random testing': '随机测试发现的反例',
 };
 
-/** The Chinese lesson texts: chapter titles, exercises and the first scenarios of the list. */
+/** The Chinese lesson texts: chapter titles, exercises, the course and the first MiniKafka scenarios. */
 export const lessons: LessonTexts = {
   chapters,
   exercises,
   scenarios: {
+    'leader-and-followers': leaderAndFollowers,
+    'how-a-record-is-committed': howARecordIsCommitted,
+    'acks-and-min-isr': acksAndMinIsr,
+    'follower-leaves-the-isr': followerLeavesTheIsr,
+    'follower-rejoins-the-isr': followerRejoinsTheIsr,
+    'leader-failover': leaderFailover,
+    'deposed-leader-is-fenced': deposedLeaderIsFenced,
+    'log-truncation': logTruncation,
+    'unclean-leader-election': uncleanLeaderElection,
+    'retries-and-idempotence': retriesAndIdempotence,
     'shrink-recover-fence': shrinkRecoverFence,
     'three-predicates': threePredicates,
     'two-ways-acks-all-fails': twoWays,

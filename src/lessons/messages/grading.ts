@@ -3,6 +3,8 @@ import { messages } from '../../i18n/messages';
 /** Labels for the answer choices that are not numbers, sets or error names. */
 export const grading = messages('grading', {
   nothing: 'nothing',
+  noLeader: 'no leader',
+  noError: 'no error',
   noAnswerYet: 'no response yet',
   waiting: 'still waiting',
   done: 'done',

@@ -4,6 +4,8 @@ import type { Translation } from '../../i18n/messages';
 /** grading.ts in Chinese. */
 export const grading: Translation<typeof english> = {
   nothing: '什么都没有',
+  noLeader: '没有 leader',
+  noError: '没有错误',
   noAnswerYet: '还没有响应',
   waiting: '等待',
   done: '完成',
