@@ -17,6 +17,8 @@ export interface SpaceTime {
   readonly to: FrameIndex;
   /** Number of all frames of the run. */
   readonly frames: number;
+  /** The model time at which the timeline's clock shows 0. */
+  readonly startMs: Ms;
   readonly brokers: readonly BrokerId[];
   /** Whether the model has a controller and messages (Kafka). */
   readonly hasController: boolean;
@@ -75,6 +77,7 @@ export function spaceTimeOf(
     from,
     to,
     frames: track.frameCount,
+    startMs: track.rows.nowMs[0] ?? 0,
     brokers: track.rows.brokers,
     hasController: track.rows.capabilities.controller,
     before: from === 0 || first === undefined ? null : rowOf(track, first),

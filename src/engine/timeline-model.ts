@@ -48,11 +48,11 @@ export interface MessageExplainer {
   causeOf(rows: Rows, message: SentMessage): FrameIndex | null;
   /**
    * Explains a message that the state no longer holds. `inFlight` is its last explanation while it travelled, `arrival`
-   * the sentence of the frame that ended it.
+   * the sentence of the frame that ended it, `startMs` the model time at which the timeline's clock shows 0.
    */
   explainEnded(
     journey: EndedJourney,
-    context: { inFlight: Explanation; arrival: string },
+    context: { inFlight: Explanation; arrival: string; startMs: number },
   ): Explanation;
 }
 

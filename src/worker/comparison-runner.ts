@@ -66,7 +66,7 @@ function comparedAt(
     instants: instants.length,
     at,
     parts,
-    nowMs: instant.nowMs,
+    nowMs: instant.nowMs - (instants[0]?.nowMs ?? 0),
     before: frameOf(before, instant.one, columns),
     after: frameOf(after, instant.other, columns),
     facts: before.facts.at(instant.one).map(({ name, lines }, place) => ({

@@ -2,7 +2,7 @@ import type { FrameIndex } from '../core/ids';
 import { findJourney, sentAt } from '../engine/find-journey';
 import type { TrackHandle } from '../engine/track-handle';
 import { localizeWhy } from '../models/common/operand-name';
-import { causeAt, frameAnswer } from './frame-data';
+import { causeAt, frameAnswer, startMsOf } from './frame-data';
 import type { Answer } from './protocol';
 
 /**
@@ -23,13 +23,13 @@ export function explainEndedMessage(
   const arrival = frameAnswer(track, track.frame(end.frame));
   const explanation = messages.explainEnded(
     { ...journey, end },
-    { inFlight, arrival: arrival.sentence },
+    { inFlight, arrival: arrival.sentence, startMs: startMsOf(track) },
   );
   // The only frame of a response to a client is its arrival, which knows the cause.
   const isResponse = journey.hasEffect && journey.to === 'client';
   return {
     ...explanation,
-    why: localizeWhy(explanation.why),
+    why: localizeWhy(explanation.why, startMsOf(track)),
     cause: isResponse ? arrival.cause : causeAt(track, messages.causeOf(rows, journey)),
   };
 }

@@ -12,7 +12,7 @@ import { requestFacts as t } from './messages/request-facts';
 import { causeOfSelection } from '../engine/selection-cause';
 import type { TrackHandle } from '../engine/track-handle';
 import { committedBefore } from './explain-committed';
-import { causeAt, frameAnswer } from './frame-data';
+import { causeAt, frameAnswer, startMsOf } from './frame-data';
 import type { Answer } from './protocol';
 import { causeUnderWay, explainEndedMessage } from './explain-message';
 
@@ -47,7 +47,7 @@ export function explainSelection(
   return {
     ...explanation,
     sentence: earlier ?? explanation.sentence,
-    why: localizeWhy(explanation.why),
+    why: localizeWhy(explanation.why, startMsOf(track)),
     cause: causeAt(track, cause),
   };
 }
@@ -143,7 +143,7 @@ function requestFacts(track: TrackHandle, index: FrameIndex, request: StepNumber
   const first = track.stepStarts[request];
   if (promise === null || first === undefined) return [];
   const { values, acks, broker, status, error, baseOffset, nextOffset } = promise;
-  const sentMs = track.frame(first).after.view.nowMs;
+  const sentMs = track.frame(first).after.view.nowMs - startMsOf(track);
   const offsets =
     baseOffset === null || nextOffset === null ? t().none : t().range(baseOffset, nextOffset - 1);
   return [

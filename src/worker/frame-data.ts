@@ -48,9 +48,14 @@ export function frameData(
     readableEnd: readableEnd(view),
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
-    startMs: track.rows.nowMs[0] ?? 0,
+    startMs: startMsOf(track),
     transition: transitionTo(track, frame),
   };
+}
+
+/** The model time of the first frame, where the timeline's clock shows 0. */
+export function startMsOf(track: TrackHandle): number {
+  return track.rows.nowMs[0] ?? 0;
 }
 
 /** A line of the Events list. */
@@ -58,7 +63,7 @@ export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
   return {
     index: frame.index,
     step: frame.step,
-    nowMs: frame.after.view.nowMs,
+    nowMs: frame.after.view.nowMs - startMsOf(track),
     kind: frame.event.type,
     sentence: sentenceOfFrame(track, frame),
     error: errorOf(frame.event),
@@ -69,7 +74,7 @@ export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
 export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
   return {
     sentence: sentenceOfFrame(track, frame),
-    why: localizeWhy(frame.event.why),
+    why: localizeWhy(frame.event.why, startMsOf(track)),
     notes: [],
     cause: causeAt(track, track.causeOf(frame)),
   };

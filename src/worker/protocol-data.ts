@@ -291,6 +291,7 @@ export interface ComparedFact {
 export interface FrameSentence {
   readonly index: FrameIndex;
   readonly step: StepNumber;
+  /** On the timeline's clock, which starts at 0. */
   readonly nowMs: Ms;
   readonly kind: SimulationEvent['type'];
   readonly sentence: string;

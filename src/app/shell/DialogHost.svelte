@@ -69,7 +69,11 @@
 {:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}
   <CommandDialog
     modelId={session.run.modelId}
-    context={{ view: session.moment.frame.view, produced: session.moment.frame.ledger.total }}
+    context={{
+      view: session.moment.frame.view,
+      startMs: session.moment.frame.startMs,
+      produced: session.moment.frame.ledger.total,
+    }}
     opened={dialog.type}
     start={dialog.values}
     note={commands.continues ? t().itContinuesThisRun : t().itStartsABranch}

@@ -38,6 +38,8 @@ export interface InputHints {
   /** Bounds that are narrower in the form than in the schema, both inclusive. */
   readonly min?: number;
   readonly max?: number;
+  /** Added to the typed number after the bounds are checked, to convert timeline time to model time. */
+  readonly origin?: number;
   /** The message for leaving it empty when it is needed. */
   readonly missing?: string;
   /** The message for filling it in when the other inputs leave no use for it. */
@@ -64,6 +66,8 @@ export interface FieldProblem {
 export interface FormContext {
   /** How many produce requests the run has had. */
   readonly produced: number;
+  /** The model time at which the timeline's clock shows 0. Defaults to 0. */
+  readonly startMs?: number;
   readonly view: Pick<ClusterView, 'nowMs' | 'messages' | 'timers'> & {
     readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'state'>[];
   };

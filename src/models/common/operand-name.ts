@@ -14,9 +14,16 @@ function told({ name, value }: Operand): Operand {
 }
 
 /** A reason with its names and words in the language chosen. */
-export function localizeWhy({ rule, compared: rows }: Why): Why {
+export function localizeWhy({ rule, compared: rows }: Why, startMs = 0): Why {
+  // Rules compare model time, but people read the timeline's clock, which starts at `startMs`.
+  const shown = ({ name, value }: Operand): Operand =>
+    told({ name, value: isTimestamp(name) && typeof value === 'number' ? value - startMs : value });
   return {
     rule,
-    compared: rows.map((row) => ({ ...row, left: told(row.left), right: told(row.right) })),
+    compared: rows.map((row) => ({ ...row, left: shown(row.left), right: shown(row.right) })),
   };
+}
+
+function isTimestamp(name: string): boolean {
+  return name === 'now' || name === 'deadline';
 }

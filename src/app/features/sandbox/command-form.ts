@@ -123,7 +123,7 @@ function parse(text: string, { hints, schema }: Input): { value: unknown } | str
   if (isNamed && (text === 'controller' || text === 'client')) return { value: text };
   const min = hints.min ?? schema.min ?? -Infinity;
   const value = parseWholeNumber(text, { min, max: hints.max ?? schema.max ?? Infinity });
-  return typeof value === 'string' ? value : { value };
+  return typeof value === 'string' ? value : { value: value + (hints.origin ?? 0) };
 }
 
 /** Puts what the schema rejected into the words of the form, at the input that it concerns. */

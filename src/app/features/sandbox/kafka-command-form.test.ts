@@ -113,7 +113,7 @@ describe('the form of a Kafka command', () => {
     ['offsetForLeaderEpoch', { leaderEpoch: '-2' }, 'leaderEpoch', '-2 is below the minimum of -1'],
     ['crash', { node: 'controller', keep: '2' }, 'keep', 'only for a broker'],
     ['start', { node: 'controller', unfenceMs: '2' }, 'unfenceMs', 'only for a broker'],
-    ['runUntil', { 'until.atMs': '100500' }, 'until.atMs', 'choose “a moment”'],
+    ['runUntil', { 'until.atMs': '100500' }, 'until.atMs', 'choose “a specific time”'],
     ['setTimer', { ms: '-5' }, 'ms', '-5 is below the minimum of 0'],
     ['start', { registerMs: '-1' }, 'registerMs', '-1 is below the minimum of 0'],
     ['setLink', { delayMs: 'x' }, 'delayMs', '“x” is not a whole number'],
@@ -180,5 +180,13 @@ describe('the form of a Kafka command', () => {
     expect(names).not.toContain('broker');
     expect(names).not.toContain('timeoutMs');
     expect(fields('produce').map(({ name }) => name)).not.toContain('leaderEpoch');
+  });
+});
+
+it('converts a time on the timeline’s clock to model time', () => {
+  const values = { 'until.kind': 'time', 'until.atMs': '500', limitMs: '60000' };
+  const context = { view, produced: 0, startMs: 100_000 };
+  expect(commandFrom(offeredCommand('kafka', 'runUntil'), values, context)).toEqual({
+    command: { type: 'runUntil', until: { kind: 'time', atMs: 100_500 }, limitMs: 60_000 },
   });
 });

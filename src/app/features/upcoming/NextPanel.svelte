@@ -14,7 +14,7 @@
   /** What is due as things stand: messages, timers and sessions, with their times. */
   const { run, moment }: PanelProps = $props();
   const { session, player, commands, predictions } = getRunContext();
-  const { view } = $derived(moment.frame);
+  const { view, startMs } = $derived(moment.frame);
   /** The upcoming events would give away the answer to an open question. */
   const predicting = $derived(predictions.blankAfter !== null);
   /** Whether heartbeats, empty fetches and checks are frames of this run. */
@@ -41,8 +41,8 @@
           {@const at = line.atMs}
           <button
             type="button"
-            aria-label={t().runUntil(milliseconds(at), line.sentence)}
-            title={t().runUntilTooltip(milliseconds(at))}
+            aria-label={t().runUntil(milliseconds(at - startMs), line.sentence)}
+            title={t().runUntilTooltip(milliseconds(at - startMs))}
             onclick={() => {
               commands.runUntil({ kind: 'time', atMs: at });
             }}>▸</button
@@ -54,7 +54,7 @@
 {/snippet}
 
 <div class="next" data-testid="next">
-  <p class="clock">{t().clockLabel} <b>{milliseconds(view.nowMs)}</b>.</p>
+  <p class="clock">{t().clockLabel} <b>{milliseconds(view.nowMs - startMs)}</b>.</p>
   {#if !hasNetwork}
     <p class="note">
       {t().noTimersNote(run.modelTitle)}

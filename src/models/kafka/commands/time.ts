@@ -42,7 +42,7 @@ export const TIME_COMMANDS = [
       };
       return sentences[until.kind](limit);
     },
-    form: ({ view }) => ({
+    form: ({ view, startMs = 0 }) => ({
       'until.kind': {
         label: t().untilLabel,
         start: 'settled',
@@ -56,8 +56,9 @@ export const TIME_COMMANDS = [
       },
       'until.atMs': {
         label: t().timeLabel,
-        hint: t().timeHint(milliseconds(view.nowMs)),
-        min: view.nowMs,
+        hint: t().timeHint(milliseconds(view.nowMs - startMs)),
+        min: view.nowMs - startMs,
+        origin: startMs,
         missing: t().timeMissing,
         unexpected: t().timeUnexpected,
       },

@@ -13,8 +13,8 @@ export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fac
   const known = replica.leaderEpoch >= 0;
   const epochs = disk.epochs.map(({ epoch, startOffset }) => t().epochFrom(epoch, startOffset));
   return [
-    fact('believes in', known ? leaderName(broker) : t().noLeaderYet),
-    fact('partition epoch it has', known ? replica.partitionEpoch : null),
+    fact('known leader', known ? leaderName(broker) : t().noLeaderYet),
+    fact('known partition epoch', known ? replica.partitionEpoch : null),
     fact('metadata records applied', t().of(image.offset, state.controller.image.offset)),
     fact('broker epoch', broker.brokerEpoch < 0 ? word('not registered') : broker.brokerEpoch),
     fact('log end offset', disk.log.endOffset),
@@ -22,10 +22,10 @@ export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fac
     fact('checkpointed high watermark', disk.checkpointedHighWatermark),
     fact('epoch cache', epochs.join(t().inList) || word('empty')),
     fact(
-      'clean-shutdown file',
+      'clean-shutdown marker',
       disk.cleanShutdown === null ? null : t().brokerEpoch(disk.cleanShutdown),
     ),
-    fact('min.insync.replicas it has', broker.minInsyncReplicas),
+    fact('known min.insync.replicas', broker.minInsyncReplicas),
     ...(leading === null ? followingFacts(state, broker) : leadingFacts(state, broker, leading)),
     ...bookedFacts(state, broker),
   ];
@@ -42,9 +42,9 @@ function followingFacts(state: KafkaState, { fetcher }: BrokerState): readonly F
   const { leader, leaderEpoch, dueMs, inFlight, backoffMs } = fetcher;
   const next =
     inFlight !== null
-      ? timeFact('its fetch was sent', inFlight.sentMs, state)
+      ? timeFact('fetch sent', inFlight.sentMs, state)
       : dueMs === null
-        ? fact('next fetch', word('not before new metadata'))
+        ? fact('next fetch', word('after the next metadata update'))
         : timeFact('next fetch', dueMs, state);
   return [
     fact('fetches from', t().leaderEpoch(leader, leaderEpoch)),
@@ -57,12 +57,10 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
   const { isr, proposal, epochStartOffset, waiters, parked, remotes } = leading;
   const { nowMs } = state;
   return [
-    fact('start of its leader epoch', epochStartOffset),
-    fact('committed ISR it counts with', braces(isr)),
-    fact('ISR it has asked for', proposal === null ? null : braces(proposal.isr)),
-    ...remotes.map((remote) =>
-      fact(`its book on broker ${remote.brokerId}`, bookOf(state, remote)),
-    ),
+    fact('leader epoch start offset', epochStartOffset),
+    fact('committed ISR', braces(isr)),
+    fact('pending ISR', proposal === null ? null : braces(proposal.isr)),
+    ...remotes.map((remote) => fact(`view of broker ${remote.brokerId}`, bookOf(state, remote))),
     ...waiters.map(({ request, requiredOffset, deadlineMs }) =>
       fact(
         `write of step ${request}`,
@@ -101,7 +99,5 @@ function bookedFacts(state: KafkaState, { brokerId }: BrokerState): readonly Fac
   const remote = brokerState(state, leader).leading?.remotes.find(
     (known) => known.brokerId === brokerId,
   );
-  return remote === undefined
-    ? []
-    : [fact(`in the book of broker ${leader}`, bookOf(state, remote))];
+  return remote === undefined ? [] : [fact(`as seen by broker ${leader}`, bookOf(state, remote))];
 }

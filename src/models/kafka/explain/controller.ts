@@ -39,7 +39,7 @@ export function explainController(state: KafkaState, registration: Registration)
       fact('unclean election', controller.uncleanLeaderElection ? word('on') : word('off')),
       ...controller.image.brokers.map((broker) => brokerFact(state, broker)),
       fact('session timeout', milliseconds(settings.brokerSessionTimeoutMs)),
-      timeFact('next look at the sessions', controller.sessionCheckMs, state),
+      timeFact('next session check', controller.sessionCheckMs, state),
       ...controller.records
         .slice(-RECORDS_LISTED)
         .toReversed()
@@ -107,7 +107,7 @@ export function explainMetadata(state: KafkaState, offset: number): Explanation 
       ...fieldsOf(record, before(records, record)),
       timeFact('written', record.writtenMs, state),
       fact('applied by', listed(applied(true))),
-      fact('not yet by', listed(applied(false))),
+      fact('not yet applied by', listed(applied(false))),
     ],
   };
 }

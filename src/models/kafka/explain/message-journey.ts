@@ -35,7 +35,7 @@ function causeOf(rows: Rows, journey: SentMessage): FrameIndex | null {
 
 function explainEnded(
   journey: EndedJourney,
-  { inFlight, arrival }: { inFlight: Explanation; arrival: string },
+  { inFlight, arrival, startMs }: { inFlight: Explanation; arrival: string; startMs: number },
 ): Explanation {
   const { kind, from, to, saying, sent, end, hasEffect } = journey;
   const ends = { from: nodeNamed(from), to: nodeNamed(to) };
@@ -47,17 +47,20 @@ function explainEnded(
       kind,
       ends,
       labelText(saying),
-      ended(milliseconds(sent.ms), milliseconds(end.ms)),
+      ended(milliseconds(sent.ms - startMs), milliseconds(end.ms - startMs)),
     ),
     why: inFlight.why,
-    notes: [...(hasEffect ? [t().arrivalFrame(end.frame, arrival)] : []), ...waitNotes(journey)],
+    notes: [
+      ...(hasEffect ? [t().arrivalFrame(end.frame, arrival)] : []),
+      ...waitNotes(journey, startMs),
+    ],
     facts: (inFlight.facts ?? []).filter(({ name }) => !times.includes(name)),
   };
 }
 
-function waitNotes({ wait, to }: Journey): readonly string[] {
+function waitNotes({ wait, to }: Journey, startMs: number): readonly string[] {
   if (!wait?.to) return [];
-  if (wait.why === 'held') return [t().wasHeldUntil(milliseconds(wait.to.ms))];
+  if (wait.why === 'held') return [t().wasHeldUntil(milliseconds(wait.to.ms - startMs))];
   const time = milliseconds(wait.to.ms - wait.from.ms);
   return [wait.why === 'paused' ? t().waitedAtPaused(time, nodeNamed(to)) : t().waitedAtLink(time)];
 }

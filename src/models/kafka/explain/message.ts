@@ -17,7 +17,7 @@ export function explainMessage(state: KafkaState, id: number): Explanation | nul
   if (message === undefined) return null;
   const { from, to, content, sentMs, dueMs } = message;
   const due =
-    dueMs === null ? fact('due', word('never: it is held')) : timeFact('due', dueMs, state);
+    dueMs === null ? fact('due', word('not while it is held')) : timeFact('due', dueMs, state);
   return {
     sentence: t().message(
       content.kind,
@@ -75,7 +75,10 @@ export function fetchFacts(request: FetchRequest): readonly Fact[] {
 function replyFacts({ error, batches, highWatermark, diverging }: FetchResponse): readonly Fact[] {
   if (error !== null) return [fact('error', error)];
   if (diverging !== null) {
-    return [fact('diverging epoch', diverging.epoch), fact('its end offset', diverging.endOffset)];
+    return [
+      fact('diverging epoch', diverging.epoch),
+      fact('epoch end offset', diverging.endOffset),
+    ];
   }
   const first = batches[0]?.baseOffset ?? null;
   const end = batches.at(-1)?.nextOffset ?? null;
@@ -117,7 +120,7 @@ function carried(content: Content): readonly Fact[] {
       return fetchFacts(content.request);
     case 'FetchReply':
       return [
-        fact('answers the fetch from', content.request.fetchOffset),
+        fact('fetch offset of the request', content.request.fetchOffset),
         ...replyFacts(content.reply),
       ];
     case 'ListOffsets':

@@ -32,8 +32,8 @@ export function explainParked(
     notes: [t().fetchCompletedBy],
     facts: [
       ...fetchFacts(request),
-      fact('waits at', t().broker(place.broker)),
-      timeFact('deadline of its wait', deadlineMs, state),
+      fact('waiting at', t().broker(place.broker)),
+      timeFact('wait deadline', deadlineMs, state),
     ],
   };
 }

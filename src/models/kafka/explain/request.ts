@@ -34,9 +34,9 @@ function explainWaiter(state: KafkaState, broker: BrokerState, waiter: Waiter): 
   const ends = deposed ? [t().isDeposed(broker.brokerId)] : [];
   return {
     facts: [
-      fact('waits at', t().broker(broker.brokerId)),
+      fact('waiting at', t().broker(broker.brokerId)),
       fact('base offset', waiter.baseOffset),
-      fact('needs a high watermark of', requiredOffset),
+      fact('required high watermark', requiredOffset),
       timeFact('times out', deadlineMs, state),
     ],
     sentence: isCovered

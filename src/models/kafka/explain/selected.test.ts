@@ -121,7 +121,7 @@ describe('the controller and its log', () => {
       'partition epoch': '0 → 1',
       leader: '1',
       'applied by': '1, 2',
-      'not yet by': '3',
+      'not yet applied by': '3',
     });
     expect(explain(run.state, { kind: 'metadata', offset: 999 })).toBeNull();
   });
@@ -132,15 +132,15 @@ describe('a broker', () => {
     const run = new Run().then(produce('all', 'a'), clock(3));
     const leader = factsOf(run, { kind: 'broker', broker: 1 });
     expect(leader).toMatchObject({
-      'believes in': 'itself, epoch 0',
+      'known leader': 'itself, epoch 0',
       'broker epoch': '0',
       'epoch cache': '0 from 0',
-      'committed ISR it counts with': '{1, 2, 3}',
+      'committed ISR': '{1, 2, 3}',
     });
-    expect(leader['its book on broker 2']).toMatch(/^LEO 0, caught up/);
+    expect(leader['view of broker 2']).toMatch(/^LEO 0, caught up/);
     expect(Object.keys(leader).some((name) => name.startsWith('write of step'))).toBe(true);
     const follower = factsOf(run, { kind: 'broker', broker: 2 });
     expect(follower['fetches from']).toBe('broker 1, epoch 0');
-    expect(follower['in the book of broker 1']).toMatch(/^LEO 0/);
+    expect(follower['as seen by broker 1']).toMatch(/^LEO 0/);
   });
 });

@@ -8,7 +8,7 @@ export const partitionSentence = messages('partition-sentence', {
     `The controller creates the partition on ${replicas}. Broker ${leader} is the leader in epoch ${epoch}, and the ISR is ${isr}.`,
   fenced: (broker: Value) => `The controller fences broker ${broker}.`,
   unfenced: (broker: Value) => `The controller unfences broker ${broker}.`,
-  shutdown: (broker: Value) => `The controller begins broker ${broker}’s controlled shutdown.`,
+  shutdown: (broker: Value) => `The controller lets broker ${broker} shut down.`,
   registered: (broker: Value) => `The controller registers broker ${broker} again.`,
   unregistered: (broker: Value) => `The controller unregisters broker ${broker}.`,
   alterPartition: (broker: Value) =>
@@ -21,15 +21,14 @@ export const partitionSentence = messages('partition-sentence', {
   electedFromElr: (leader: Value, epoch: Value) =>
     `Broker ${leader} is elected leader from the ELR in epoch ${epoch}.`,
   electedLastKnown: (leader: Value, epoch: Value) =>
-    `Broker ${leader}, the last known leader, is elected in epoch ${epoch} and may be missing committed records.`,
+    `Broker ${leader}, the last known leader, is elected in epoch ${epoch}, risking data loss.`,
   electedUnclean: (leader: Value, epoch: Value) =>
-    `Broker ${leader} is elected from outside the ISR in epoch ${epoch} and may be missing committed records.`,
+    `Broker ${leader} is elected from outside the ISR in epoch ${epoch}, risking data loss.`,
   elected: (leader: Value, epoch: Value) =>
     `Broker ${leader} becomes the leader in epoch ${epoch}.`,
   leaderKept: (leader: Value, epoch: Value) =>
     `Broker ${leader} remains the leader, now in epoch ${epoch}.`,
-  offline: (epoch: Value) =>
-    `The partition is offline in epoch ${epoch}, with no electable replica.`,
+  offline: (epoch: Value) => `The partition goes offline in epoch ${epoch}.`,
   stillOffline: 'The partition still has no leader.',
   lastKnownLeader: (leader: Value) => `Broker ${leader} is the last known leader.`,
   lastKnownLeaderCleared: 'The last known leader is cleared.',
@@ -40,7 +39,7 @@ export const partitionSentence = messages('partition-sentence', {
     `The controller adds ${brokers} to the ISR, as broker ${leader} requested.`,
   isrNow: (isr: Value) => `The ISR is now ${isr}.`,
   elrNow: (elr: Value) => `The ELR is now ${elr}.`,
-  isrAndElrNow: (isr: Value, elr: Value) => `The ISR is now ${isr} and the ELR is ${elr}.`,
+  isrAndElrNow: (isr: Value, elr: Value) => `The ISR is ${isr} and the ELR is ${elr}.`,
   emptySet: 'empty',
   partitionEpochNow: (epoch: Value) => `The partition epoch is now ${epoch}.`,
 });

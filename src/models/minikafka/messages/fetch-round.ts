@@ -17,7 +17,7 @@ export const fetchRound = messages('fetch-round', {
   highWatermarkInsideBatch: (broker: Value, highWatermark: Value) =>
     `Broker ${broker} cannot truncate to the high watermark (${highWatermark}), which falls inside a batch.`,
   notContiguous: (broker: Value, start: Value, end: Value) =>
-    `Broker ${broker} cannot append the next batch. The batch starts at offset ${start}, but the broker’s LEO is ${end}.`,
+    `Broker ${broker} cannot append a batch starting at offset ${start} because its LEO is ${end}.`,
   roundEnds: 'The fetch round ends without an ISR refresh.',
   roundEndsBefore: (brokers: Value) =>
     `The fetch round ends before ${brokers} can fetch, and the ISR is not refreshed.`,

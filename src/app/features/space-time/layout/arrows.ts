@@ -71,7 +71,17 @@ export function arrowMarks(
     if (from === undefined || to === undefined) return [];
     const arrival = journey.end === null ? '' : `${journey.end.frame} ${journey.to}`;
     const gap = chips.has(arrival) || journey.to === 'controller' ? CHIP_GAP : GAP;
-    return [arrowMark(journey, { from: from.across, to: to.across, gap, layout, doors, until })];
+    return [
+      arrowMark(journey, {
+        from: from.across,
+        to: to.across,
+        gap,
+        layout,
+        doors,
+        until,
+        startMs: data.startMs,
+      }),
+    ];
   });
 }
 
@@ -84,6 +94,7 @@ function arrowMark(
     layout: SpaceTimeLayout;
     doors: Map<string, number>;
     until: number;
+    startMs: number;
   },
 ): ArrowMark {
   const { from, to, layout, until } = world;
@@ -95,7 +106,7 @@ function arrowMark(
   const place = (at: number, across: number): Point => pointOf(layout, alongOf(layout, at), across);
   const start = place(sent.at, leave);
   const look = end?.how === 'lost' ? 'lost' : isRejection(journey) ? 'refusal' : 'plain';
-  const label = sentenceOf(journey);
+  const label = sentenceOf(journey, world.startMs);
   const base = { journey, look, label, bend: null } as const;
   if (wait !== null) {
     const stop = place(wait.from.at, door);
@@ -146,7 +157,11 @@ function nodeName(end: EndPoint): string {
 }
 
 /** All about a message, in one sentence. */
-export function sentenceOf({ kind, from, to, saying, sent, wait, end, count }: Journey): string {
+export function sentenceOf(
+  { kind, from, to, saying, sent, wait, end, count }: Journey,
+  startMs: number,
+): string {
+  const seconds = (ms: number): string => `${((ms - startMs) / 1000).toFixed(3)} s`;
   const sentences = [
     t().messageSent(kind, nodeName(from), nodeName(to), labelText(saying), seconds(sent.ms)),
   ];
@@ -158,10 +173,6 @@ export function sentenceOf({ kind, from, to, saying, sent, wait, end, count }: J
   if (end === null) sentences.push(t().messageInFlight);
   else sentences.push((end.how === 'lost' ? t().messageLost : t().messageArrived)(seconds(end.ms)));
   return paragraph(sentences);
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(3)} s`;
 }
 
 /** The straight pieces of an arrow's way. */

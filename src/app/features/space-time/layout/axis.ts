@@ -86,7 +86,7 @@ function lengthWord(
 
 /** Times of ticks, where the time is another than that before and there is room. */
 function times(
-  { rows }: SpaceTime,
+  { rows, startMs }: SpaceTime,
   layout: SpaceTimeLayout,
   placer: LabelPlacer,
   taken: readonly Label[],
@@ -97,7 +97,7 @@ function times(
   return rows.flatMap(({ frame, nowMs }) => {
     if (nowMs === last) return [];
     const along = alongOf(layout, frame);
-    const text = timeText(nowMs);
+    const text = timeText(nowMs - startMs);
     const written = placer.write({
       key: `time ${frame}`,
       texts: [text],

@@ -194,7 +194,7 @@
           font-size={11 * k}
           font-weight="700"
           stroke-width={5 * k}
-          fill="var(--ink)">{timeText(row.nowMs)}</text
+          fill="var(--ink)">{timeText(row.nowMs - data.startMs)}</text
         >
       {/if}
     </g>

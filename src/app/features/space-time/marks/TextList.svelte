@@ -22,7 +22,7 @@
       <li>
         {t().frameDescription(
           frame,
-          timeText(nowMs),
+          timeText(nowMs - data.startMs),
           sentence,
           leader ?? t().none,
           `{${isr.join(', ')}}`,
@@ -34,7 +34,7 @@
   {#if known.journeys.length > 0}
     <ul aria-label={t().messages}>
       {#each known.journeys.filter(isDrawn) as journey (journey.id)}
-        <li>{sentenceOf(journey)}</li>
+        <li>{sentenceOf(journey, data.startMs)}</li>
       {/each}
     </ul>
   {/if}
