@@ -91,7 +91,7 @@ describe('the facts of a run', () => {
       { name: 'Producers', lines: ['“a” acks=all: acknowledged', '“b” acks=1: acknowledged'] },
       {
         name: 'Consumers',
-        lines: ['Broker 1 gives a consumer “a”; consumers read up to its high watermark 1.'],
+        lines: ['A consumer reads “a” from broker 1. The high watermark is 1.'],
       },
     ]);
     expect(() => facts.at(facts.frames.length)).toThrow(RangeError);

@@ -35,7 +35,7 @@ describe('commandName', () => {
     const names = offeredTypes('minikafka').map(commandName);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name.length).toBeLessThanOrEqual(16);
-    expect(commandName('truncateReplica')).toBe('cut a log');
+    expect(commandName('truncateReplica')).toBe('truncate log');
   });
 });
 
@@ -53,24 +53,24 @@ describe('commandSentence', () => {
       'Produce “a”, null with acks=1, leader epoch 3, producer 1, producer epoch 0, sequence 2.',
     ],
     [{ type: 'produce', acks: '1', values: [] }, 'Produce an empty batch with acks=1.'],
-    [{ type: 'fetchFollowers' }, 'Let every follower fetch once.'],
-    [{ type: 'fetchFollowers', only: [2, 3] }, 'Let brokers 2 and 3 fetch once.'],
+    [{ type: 'fetchFollowers' }, 'Run one fetch for every follower.'],
+    [{ type: 'fetchFollowers', only: [2, 3] }, 'Run one fetch for brokers 2 and 3.'],
     [{ type: 'refreshIsr' }, 'Refresh the ISR.'],
     [{ type: 'advanceClock', ms: 10_000 }, 'Advance the clock by 10,000 ms.'],
     [{ type: 'removeFromIsr', broker: 2 }, 'Remove broker 2 from the ISR.'],
     [{ type: 'promote', broker: 2 }, 'Promote broker 2.'],
     [{ type: 'promote', broker: 2, persist: false }, 'Promote broker 2 without saving it.'],
-    [{ type: 'rejoin', broker: 1 }, 'Let broker 1 rejoin as a follower.'],
-    [{ type: 'restartCluster', how: 'clean' }, 'Stop the cluster and open it again.'],
-    [{ type: 'restartCluster', how: 'crash' }, 'Crash the cluster and open it again.'],
+    [{ type: 'rejoin', broker: 1 }, 'Rejoin broker 1 as a follower.'],
+    [{ type: 'restartCluster', how: 'clean' }, 'Shut down and restart the cluster.'],
+    [{ type: 'restartCluster', how: 'crash' }, 'Crash and restart the cluster.'],
     [{ type: 'read', offset: 0, max: 0 }, 'Read from offset 0.'],
-    [{ type: 'read', offset: 3, max: 1 }, 'Read at most 1 record from offset 3.'],
+    [{ type: 'read', offset: 3, max: 1 }, 'Read up to 1 record from offset 3.'],
     [
       { type: 'registerProducer', producerId: 1, producerEpoch: 2 },
-      'Announce producer epoch 2 of producer 1.',
+      'Announce producer epoch 2 for producer 1.',
     ],
     [{ type: 'openProducer', name: 'p' }, 'Open producer “p”.'],
-    [{ type: 'truncateReplica', broker: 1, to: 2 }, 'Cut the log of broker 1 to offset 2 by hand.'],
+    [{ type: 'truncateReplica', broker: 1, to: 2 }, 'Truncate broker 1’s log to offset 2.'],
   ])('of %j', (command, sentence) => {
     expect(commandSentence(command)).toBe(sentence);
   });

@@ -98,7 +98,9 @@ describe('a command for a cluster as it enters', () => {
       checkGrowth(track, { type: 'advanceClock', ms }, 'command');
     };
     expect(pass(600_000)).not.toThrow();
-    expect(pass(600_001)).toThrow('command.ms: one command passes at most 600,000 ms');
+    expect(pass(600_001)).toThrow(
+      'command.ms: one command can advance the clock by at most 600,000 ms',
+    );
   });
 });
 

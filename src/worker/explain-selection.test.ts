@@ -31,8 +31,8 @@ test('a record that a later leader has is lost no more, and what broke stays bro
   const selection = { kind: 'request', request: span?.request ?? 0 } as const;
   const then = explainSelection(track, back - 1, selection);
   const now = explainSelection(track, 76, selection);
-  expect(then?.sentence).toContain('is lost: the newest leader, broker 1');
-  expect(now?.sentence).toContain('is back: the newest leader, broker 2');
+  expect(then?.sentence).toContain('has been lost. The latest leader, broker 1');
+  expect(now?.sentence).toContain('has reappeared. The latest leader, broker 2');
   expect([then?.cause?.frame, now?.cause?.frame]).toEqual([lost, back]);
   expect(track.breaks).not.toEqual([]);
 });
@@ -56,8 +56,8 @@ test.each<Selection>([
 test('the controller says why it elects nobody', async () => {
   const { rows, notes } = await asked('a-setting-elects-nobody', 43, { kind: 'controller' });
   expect(rows).toHaveLength(6);
-  expect(notes).toContain('Broker 2 is in neither ISR nor ELR.');
-  expect(notes).toContain('A broker that comes back from a crash is taken out of the ELR.');
+  expect(notes).toContain('Broker 2 is in neither the ISR nor the ELR.');
+  expect(notes).toContain('A broker that restarts after a crash is removed from the ELR.');
 });
 
 test.each(scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id))(
@@ -90,10 +90,10 @@ test('an answer that has arrived tells what it carried and what came of it', asy
   const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
   const at = (frame: number) => asked('a-late-answer', frame, { kind: 'message', message });
   const [underWay, arrived] = [await at(46), await at(47)];
-  expect(arrived.sentence).toMatch(/FetchReply .* sent at 113,046 ms and arrived at 124,047 ms/);
+  expect(arrived.sentence).toMatch(/FetchReply .* sent at 13,046 ms and arrived at 24,047 ms/);
   expect(arrived.why).toEqual(underWay.why);
   expect(arrived.facts).toEqual(underWay.facts?.slice(0, -2));
-  expect(arrived.notes?.[0]).toContain('frame 47: Broker 3 cuts its log');
+  expect(arrived.notes?.[0]).toContain('frame 47: Broker 3 truncates its log');
   expect(await at(54)).toEqual(arrived);
   expect((await at(33)).sentence).toBeUndefined();
 });
@@ -117,15 +117,15 @@ test('a record stays committed when the high watermark falls back', async () => 
     asked('a-setting-elects-nobody', frame, { kind: 'record', broker: 1, offset: 1 });
   expect((await at(27)).sentence).toContain('is not committed');
   expect((await at(45)).sentence).toContain(
-    'was committed, but the high watermark of broker 1 is only 1',
+    'was committed, but broker 1’s high watermark is now only 1',
   );
 });
 
 test.each<[Selection, string]>([
-  [{ kind: 'request', request: 4 }, 'its receiver is paused'],
-  [{ kind: 'parkedFetch', broker: 1, follower: 2 }, 'answered only after the broker resumes'],
-  [{ kind: 'broker', broker: 1 }, 'answered only after the broker resumes'],
-  [{ kind: 'broker', broker: 3 }, 'the controller takes it out'],
+  [{ kind: 'request', request: 4 }, 'when the paused receiver resumes'],
+  [{ kind: 'parkedFetch', broker: 1, follower: 2 }, 'only after the broker resumes'],
+  [{ kind: 'broker', broker: 1 }, 'only after the broker resumes'],
+  [{ kind: 'broker', broker: 3 }, 'the controller removes it'],
 ])('%o is promised nothing that a pause prevents', async (selection, words) => {
   expect(JSON.stringify(await asked('frozen-leader', 32, selection))).toContain(words);
 });
@@ -134,14 +134,14 @@ test('a message on a held link is not said to arrive', async () => {
   const { frames } = await played('a-late-answer');
   const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
   const { sentence } = await asked('a-late-answer', 40, { kind: 'message', message });
-  expect(sentence).toContain('until its link is opened');
+  expect(sentence).toContain('until the link is restored');
 });
 
 test('a message that has arrived tells its wait, and what sent it', async () => {
   const { frames } = await played('frozen-leader');
   const message = frames[32]?.after.view.messages[1]?.id ?? -1;
   const { notes, cause } = await asked('frozen-leader', 50, { kind: 'message', message });
-  expect(notes).toContain('It waited for 9,998 ms: broker 1 was paused when it was due.');
+  expect(notes).toContain('It waited 9,998 ms because broker 1 was paused.');
   expect(cause?.sentence).toContain('A producer sends “c”');
   expect((await asked('frozen-leader', 32, { kind: 'message', message })).cause).toEqual(cause);
 });
@@ -154,6 +154,6 @@ test('the producer is explained by its latest request, and the consumer by the h
   expect(at(0, 'consumer')?.sentence).toContain('cannot see any records yet');
   const committed = frames.findIndex(({ after }) => after.view.partition.highWatermark === 1);
   expect(at(committed, 'consumer')?.sentence).toContain('records below offset 1');
-  expect(at(committed, 'producer')?.sentence).toContain('the request is answered now');
+  expect(at(committed, 'producer')?.sentence).toContain('the request can complete');
   expect(at(committed, 'producer')?.notes[0]).toContain('Requests sent so far: 1.');
 });

@@ -75,7 +75,7 @@ describe('free play', () => {
     });
     expect(await give({ type: 'truncateReplica', broker: 1, to: 0 })).toMatchObject({
       field: 'command.type',
-      reason: 'MiniKafka offers no truncateReplica',
+      reason: 'MiniKafka has no truncateReplica command',
     });
     expect(await give({ type: 'fly' })).toMatchObject({ field: 'command.type' });
     expect(await give({ type: 'promote' })).toMatchObject({

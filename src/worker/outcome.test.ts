@@ -74,8 +74,8 @@ test('a write that fails while the clock runs is named first, before and after',
   const frame = await give(tab, produce('a', 'all'));
   const second: Command = { type: 'advanceClock', ms: 1_000 };
   const { changes, sentences } = await preview(tab, second, frame);
-  expect(changes[0]).toBe('a write ends with NOT_LEADER_OR_FOLLOWER');
-  expect(sentences.join()).toContain('Broker 2 refuses “a”: it is elected, but');
+  expect(changes[0]).toBe('a write fails with NOT_LEADER_OR_FOLLOWER');
+  expect(sentences.join()).toContain('Broker 2 rejects “a”. It has been elected, but');
   expect(await tab.ask({ type: 'outcome', at: await give(tab, second) })).toMatchObject({
     changes,
   });
@@ -102,7 +102,7 @@ test('what changes at once is named before and after', async () => {
   const done = await give(tab, crash);
   expect(await tab.ask({ type: 'outcome', at: done })).toMatchObject({
     step: 3,
-    command: 'Crash broker 1 and lose its records from offset 0 on.',
+    command: 'Crash broker 1 and lose its records, starting at offset 0.',
     changes: before.changes,
   });
   // Nothing was done by asking.
@@ -128,7 +128,7 @@ test('a refusal is named, and a run of the clock says what stopped it', async ()
     'partition epoch 0 → 1',
     'ISR {1, 2, 3} → {2, 3}',
   ]);
-  expect(sentence).toContain('broker 2 leads now, in place of broker 1.');
+  expect(sentence).toContain('Broker 2 is now the leader.');
 });
 
 test('what an unclean election changes at the controller is named whole', async () => {
@@ -167,7 +167,7 @@ test('the picture does not wait for a preview, and a preview looks a minute ahea
     tab.ask({ type: 'overview', columns: 8 }).then(note('overview')),
   ]);
   expect(answered).toEqual(['frames', 'overview', 'preview']);
-  expect((await looked).sentences.at(-1)).toBe('One looks 60,000 ms ahead, no further.');
+  expect((await looked).sentences.at(-1)).toBe('The preview covers only the next 60,000 ms.');
   // What ends it earlier is told as the command itself tells it.
   const crash = await give(tab, { type: 'crash', node: 1 });
   const met = await preview(tab, long, crash);

@@ -178,7 +178,7 @@ describe('run files', () => {
     const clock = Array.from({ length: 3 }, () => ({ type: 'advanceClock', ms: 5e14 }));
     expect(await fail({ ...file, config: PAIR, commands: clock })).toMatchObject({
       field: 'commands[2].ms',
-      reason: 'the clock would pass 1000000000000000',
+      reason: 'the clock would exceed 1000000000000000',
     });
   });
 

@@ -36,7 +36,7 @@ describe('opening', () => {
     expect(await tab.fail({ ...open, at: 99 })).toMatchObject({ kind: 'input', field: 'at' });
     expect(await tab.fail({ ...open, at: 'nowhere' })).toMatchObject({
       field: 'at',
-      reason: '“nowhere” is not a beat of this scenario',
+      reason: 'this scenario has no step “nowhere”',
     });
     expect(await tab.fail({ ...open, scenarioId: 'no', at: null })).toMatchObject({
       kind: 'not-found',

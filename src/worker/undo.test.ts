@@ -45,11 +45,11 @@ describe('undo', () => {
   test('stops where the scenario’s own steps begin, and redo at the newest command', async () => {
     const tab = openTab();
     await open(tab, await grownBranch(tab));
-    expect((await tab.fail({ type: 'redo' })).reason).toContain('no command to give again');
+    expect((await tab.fail({ type: 'redo' })).reason).toContain('no command to redo');
     await tab.ask({ type: 'undo' });
     const { run } = await tab.ask({ type: 'undo' });
     expect(run).toMatchObject({ undo: null, redo: 'produce' });
-    expect((await tab.fail({ type: 'undo' })).reason).toContain('no command to take back');
+    expect((await tab.fail({ type: 'undo' })).reason).toContain('no command to undo');
   });
 
   test('leaves the scenario’s steps alone in a copy under other settings too', async () => {

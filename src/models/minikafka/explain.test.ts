@@ -19,7 +19,7 @@ const broker = (id: number): Selection => ({ kind: 'broker', broker: id });
 describe('explain a broker', () => {
   it('says why it is outside the ISR, with every condition that fails', () => {
     const run = new Run({ replicaLagMaxOffsets: 0 }).then(produce('1', 'a'), REFRESH);
-    expect(said(run, broker(2))).toMatch(/^Broker 2 is outside the ISR: /);
+    expect(said(run, broker(2))).toMatch(/^Broker 2 is not in the ISR: /);
     const failed = explain(run.state, broker(2))?.why.compared.filter(({ holds }) => !holds);
     expect(failed?.map(({ left }) => left.name)).toEqual(['lag', 'LEO']);
   });
@@ -30,11 +30,15 @@ describe('explain a broker', () => {
   });
 
   it('says that a broker is out although it meets all conditions', () => {
-    expect(said(new Run().then(remove(2)), broker(2))).toMatch('although it meets all three');
+    expect(said(new Run().then(remove(2)), broker(2))).toMatch(
+      'meets all three in-sync conditions, but',
+    );
   });
 
   it('says of the leader that it is always a member, and nothing of a stranger', () => {
-    expect(said(new Run(), broker(1))).toBe('Broker 1 leads in epoch 0 and is always in the ISR.');
+    expect(said(new Run(), broker(1))).toBe(
+      'Broker 1 is the leader in epoch 0. The leader is always in the ISR.',
+    );
     expect(said(new Run(), broker(9))).toBeNull();
   });
 });
@@ -44,7 +48,7 @@ describe('explain the high watermark', () => {
 
   it('names who holds it back', () => {
     const run = new Run({ brokers: [1, 2, 3] }).then(produce('1', 'a'), fetchOnly(2));
-    expect(said(run, HW)).toBe('The high watermark is held at 0 by broker 3: LEO 0.');
+    expect(said(run, HW)).toBe('The high watermark is held at 0 by broker 3 (LEO 0).');
   });
 
   it('says when a log was cut below it', () => {
@@ -53,17 +57,17 @@ describe('explain the high watermark', () => {
       broker: 2,
       to: 0,
     });
-    expect(said(run, HW)).toMatch('stays at 1 although the log of broker 2 ends at 0');
+    expect(said(run, HW)).toMatch('stays at 1 although the log on broker 2 ends at offset 0');
   });
 
   it('says when nothing has recomputed it', () => {
     const run = new Run({ brokers: [1, 2, 3] }).then(produce('1', 'a'), fetchOnly(2), rejoin(3));
-    expect(said(run, HW)).toMatch('nothing has recomputed it since');
+    expect(said(run, HW)).toMatch('it has not been recomputed yet');
   });
 
   it('says when it stands at the end', () => {
     expect(said(new Run().then(produce('1', 'a'), FETCH), HW)).toMatch(
-      /^The high watermark is 1: /,
+      /^The high watermark is 1\. /,
     );
   });
 });
@@ -73,23 +77,25 @@ describe('explain the others', () => {
     const run = new Run().then(produce('1', 'o'), promote(2), produce('1', 'n'));
     const old = explain(run.state, { kind: 'record', broker: 1, offset: 0 });
     expect(old?.sentence).toBe(
-      'Record “o” at offset 0 on broker 1 is below the high watermark: it counts as committed.',
+      'Record “o” at offset 0 on broker 1 is below the high watermark, so it counts as committed.',
     );
-    expect(old?.notes).toContain('Leader 2 holds another record at this offset, from epoch 1.');
+    expect(old?.notes).toContain(
+      'The leader, broker 2, has a different record at this offset, from epoch 1.',
+    );
     expect(said(run, { kind: 'record', broker: 1, offset: 5 })).toBeNull();
   });
 
   it('a waiting request: for whom it waits', () => {
     const run = new Run({ minInsyncReplicas: 2 }).then(produce('all', 'a'));
     expect(said(run, { kind: 'request', request: 1 })).toBe(
-      'The request waits for broker 2 to reach offset 1.',
+      'The request is waiting for broker 2 to reach offset 1.',
     );
     expect(said(run, { kind: 'request', request: 9 })).toBeNull();
   });
 
   it('the ISR, and nothing for the frame itself', () => {
     expect(said(new Run(), { kind: 'isr', broker: null })).toMatch(/^The ISR is \{1, 2\}: /);
-    expect(said(new Run(), { kind: 'isr', broker: 1 })).toMatch(/^Broker 1 leads/);
+    expect(said(new Run(), { kind: 'isr', broker: 1 })).toMatch(/^Broker 1 is the leader/);
     expect(said(new Run(), { kind: 'frame' })).toBeNull();
   });
 });

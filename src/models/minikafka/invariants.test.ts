@@ -105,10 +105,10 @@ describe('the invariants of MiniKafka', () => {
     for (const command of [produce('1', 'm0'), promote(2), produce('all', 'm1'), FETCH, promote(1)])
       appendStep(track, miniKafka, command);
     expect(track.breaks.map(({ finding }) => finding)).toEqual([
-      'Brokers 1 and 2 hold different records at offset 0, below the high watermark 1.',
-      'Broker 1 is in the ISR and differs from leader 2 at offset 0, below the high watermark 1.',
-      'The record at offset 0 was acknowledged with acks=all and is not in the log of leader 1.',
-      'Offset 0 was read from broker 2 and is another record on broker 1.',
+      'Brokers 1 and 2 have different records at offset 0, below the high watermark (1).',
+      'Broker 1 is in the ISR but diverges from broker 2 at offset 0, below the high watermark (1).',
+      'The record at offset 0 was acknowledged with acks=all but is missing from the leader, broker 1.',
+      'Broker 1 serves a different record at offset 0 than broker 2 did.',
     ]);
   });
 });

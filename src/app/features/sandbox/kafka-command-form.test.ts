@@ -183,9 +183,9 @@ describe('the form of a Kafka command', () => {
   });
 });
 
-it('converts a time on the timeline’s clock to model time', () => {
+test('converts a time on the timeline’s clock to model time', () => {
   const values = { 'until.kind': 'time', 'until.atMs': '500', limitMs: '60000' };
-  const context = { view, produced: 0, startMs: 100_000 };
+  const context = { view: VIEW, produced: 0, startMs: 100_000 };
   expect(commandFrom(offeredCommand('kafka', 'runUntil'), values, context)).toEqual({
     command: { type: 'runUntil', until: { kind: 'time', atMs: 100_500 }, limitMs: 60_000 },
   });

@@ -13,5 +13,6 @@ export const commonEvents = messages('common-events', {
   recordsRemoved: (values: Value, count: number) =>
     `${values} ${count === 1 ? 'is' : 'are'} removed`,
   noTimePasses: 'No time passes.',
-  timePasses: (duration: string) => `${duration} ${duration.startsWith('1 ') ? 'passes' : 'pass'}.`,
+  timePasses: (duration: Value) =>
+    `${duration} ${String(duration).startsWith('1 ') ? 'passes' : 'pass'}.`,
 });

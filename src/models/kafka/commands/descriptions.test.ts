@@ -4,17 +4,20 @@ import { commandName, commandSentence } from '../../index';
 
 const SENTENCES: readonly (readonly [Command, string])[] = [
   [{ type: 'crash', node: 1 }, 'Crash broker 1.'],
-  [{ type: 'crash', node: 1, keep: 2 }, 'Crash broker 1 and lose its records from offset 2 on.'],
+  [
+    { type: 'crash', node: 1, keep: 2 },
+    'Crash broker 1 and lose its records, starting at offset 2.',
+  ],
   [{ type: 'pause', node: 'controller' }, 'Pause the controller.'],
-  [{ type: 'resume', node: 2 }, 'Let broker 2 resume.'],
+  [{ type: 'resume', node: 2 }, 'Resume broker 2.'],
   [{ type: 'start', node: 2 }, 'Start broker 2.'],
   [
     { type: 'start', node: 2, registerMs: 5, unfenceMs: 7 },
-    'Start broker 2 and let it register after 5 ms and ask to be unfenced 7 ms later.',
+    'Start broker 2, which registers after 5 ms and asks to be unfenced 7 ms later.',
   ],
-  [{ type: 'shutdown', broker: 3 }, 'Shut broker 3 down in a controlled way.'],
-  [{ type: 'loseLog', broker: 3 }, 'Delete the folder of the partition on broker 3.'],
-  [{ type: 'loseCleanShutdownFile', broker: 3 }, 'Delete the clean-shutdown marker of broker 3.'],
+  [{ type: 'shutdown', broker: 3 }, 'Shut down broker 3 cleanly.'],
+  [{ type: 'loseLog', broker: 3 }, 'Delete the partition directory on broker 3.'],
+  [{ type: 'loseCleanShutdownFile', broker: 3 }, 'Delete broker 3’s clean-shutdown marker.'],
   [
     { type: 'alterConfig', name: 'unclean.leader.election.enable', value: 1 },
     'Set unclean.leader.election.enable to true.',
@@ -27,17 +30,17 @@ const SENTENCES: readonly (readonly [Command, string])[] = [
   ],
   [
     { type: 'setLink', from: 1, to: 2, state: 'open', delayMs: 30 },
-    'Open the link from broker 1 to broker 2 with a delay of 30 ms.',
+    'Restore the link from broker 1 to broker 2 with a delay of 30 ms.',
   ],
   [{ type: 'disconnect', node: 1 }, 'Isolate broker 1 from the rest of the cluster.'],
   [{ type: 'disconnect', node: 1, peer: 2 }, 'Disconnect broker 1 from broker 2.'],
   [{ type: 'reconnect', node: 1 }, 'Restore all connections of broker 1.'],
   [{ type: 'reconnect', node: 1, peer: 'controller' }, 'Reconnect broker 1 to the controller.'],
   [{ type: 'dropMessage', message: 4 }, 'Drop message 4.'],
-  [{ type: 'delayMessage', message: 4, ms: null }, 'Hold message 4 back.'],
+  [{ type: 'delayMessage', message: 4, ms: null }, 'Hold message 4.'],
   [
     { type: 'setTimer', node: 1, timer: 'isr-expiration', ms: 0 },
-    'Let the timer “isr-expiration” of broker 1 fire in 0 ms.',
+    'Fire the “isr-expiration” timer of broker 1 in 0 ms.',
   ],
   [{ type: 'listOffsets', broker: 1 }, 'Ask broker 1 for its latest offset.'],
   [
@@ -50,7 +53,7 @@ const SENTENCES: readonly (readonly [Command, string])[] = [
   ],
   [
     { type: 'read', offset: 3, max: 1, broker: 2, leaderEpoch: 1 },
-    'Read at most 1 record from offset 3 of broker 2, in leader epoch 1.',
+    'Read up to 1 record from offset 3 on broker 2, in leader epoch 1.',
   ],
 ];
 

@@ -74,7 +74,9 @@ describe('a parked fetch', () => {
     const parked = run.broker(leader).leading?.parked[0];
     const said = ask(run, parkedAt(leader, parked?.request.follower ?? 0));
     expect(said.rule).toBe('FF-8');
-    expect(said.sentence).toMatch(/waits at broker \d for a record; without one it is answered in/);
+    expect(said.sentence).toMatch(
+      /waiting for records on broker \d\. If none arrive, the leader responds in/,
+    );
     expect(explain(run.state, parkedAt(leader, leader))).toBeNull();
   });
 });

@@ -19,15 +19,15 @@ describe('sentenceOf what is heard between brokers', () => {
   it.each<readonly [KafkaEvent, string]>([
     [
       answered,
-      'Leader 1 answers the fetch of broker 2 from offset 1 with 1 record and high watermark 1.',
+      'Broker 1 responds to broker 2’s fetch from offset 1 with 1 record. The response carries high watermark 1.',
     ],
     [
       { ...answered, records: 0, diverging: { epoch: 1, endOffset: 3 } },
-      'Leader 1 tells broker 2, which fetches from offset 1, that their logs part: epoch 1 ends at offset 3 here.',
+      'Broker 1 tells broker 2 that their logs diverge. The follower fetched from offset 1, but epoch 1 ends at offset 3 on the leader.',
     ],
     [
       { ...answered, records: 0, error: 'UNKNOWN_LEADER_EPOCH' },
-      'Broker 1 refuses the fetch of broker 2 from offset 1: it carries a leader epoch that broker 1 has not heard of yet.',
+      'Broker 1 rejects broker 2’s fetch with UNKNOWN_LEADER_EPOCH. The fetch has a newer leader epoch than broker 1 knows.',
     ],
     [
       {
@@ -38,7 +38,7 @@ describe('sentenceOf what is heard between brokers', () => {
         to: 1,
         lastCaughtUpMs: 999_000,
       },
-      'Leader 1 sees broker 2 fetch from offset 1: it has all records below, last caught up at 999,000 ms.',
+      'Broker 1 receives broker 2’s fetch from offset 1. The follower is behind and was last caught up 1 s ago.',
     ],
     [
       {
@@ -49,23 +49,23 @@ describe('sentenceOf what is heard between brokers', () => {
         to: 2,
         lastCaughtUpMs: 999_000,
       },
-      'Leader 1 sees broker 2 fetch from offset 2: it has everything.',
+      'Broker 1 receives broker 2’s fetch from offset 2. The follower is caught up.',
     ],
     [
       { type: 'FollowerHighWatermarkMoved', broker: 2, leader: 1, from: 3, to: 2 },
-      'Broker 2 lowers its high watermark from 3 to 2, as leader 1 answered.',
+      'Broker 2 lowers its high watermark from 3 to 2, following the response from broker 1.',
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'CONNECTION_LOST', retryMs: 1000 },
-      'Broker 2 gets no answer from broker 1: the connection is lost; it fetches again in 1,000 ms.',
+      'Broker 2’s fetch from broker 1 fails because the connection is lost. The follower will retry in 1 s.',
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'FENCED_LEADER_EPOCH', retryMs: null },
-      'Broker 2 is refused by broker 1 with FENCED_LEADER_EPOCH; it fetches no more until it hears of a newer leader epoch.',
+      'Broker 2’s fetch from broker 1 fails with FENCED_LEADER_EPOCH. The follower stops fetching until it learns of a newer leader epoch.',
     ],
     [
       { type: 'AlterPartitionAnswered', leader: 1, proposed: [1, 2], error: 'INELIGIBLE_REPLICA' },
-      'The controller refuses leader 1 the ISR {1, 2}: a member is fenced, shutting down or registered anew.',
+      'The controller rejects broker 1’s proposed ISR {1, 2} with INELIGIBLE_REPLICA. A proposed replica is fenced, is shutting down or has a new broker epoch.',
     ],
     [
       {
@@ -74,7 +74,7 @@ describe('sentenceOf what is heard between brokers', () => {
         error: 'INVALID_UPDATE_VERSION',
         action: 'staysPending',
       },
-      'Leader 1 keeps its proposal open until metadata settles it: its partition epoch is not the newest.',
+      'Broker 1 keeps its proposal pending until a metadata update settles it. The request has a stale partition epoch.',
     ],
     [
       {
@@ -85,7 +85,7 @@ describe('sentenceOf what is heard between brokers', () => {
         partitionEpoch: 4,
         by: 'reply',
       },
-      'Leader 1 counts with the ISR {1, 2} instead of {1, 2, 3} from now on, by the controller’s answer of partition epoch 4.',
+      'Broker 1 now uses the ISR {1, 2} instead of {1, 2, 3}. The controller’s response confirms it, with partition epoch 4.',
     ],
     [
       {
@@ -96,7 +96,7 @@ describe('sentenceOf what is heard between brokers', () => {
         partitionEpoch: 5,
         deposed: true,
       },
-      'Broker 1 learns that broker 2 leads in epoch 3, steps down and fetches from it.',
+      'Broker 1 starts following broker 2 in leader epoch 3. It steps down as leader.',
     ],
     [
       {
@@ -107,7 +107,7 @@ describe('sentenceOf what is heard between brokers', () => {
         partitionEpoch: 6,
         deposed: false,
       },
-      'Broker 2 learns that nobody leads in epoch 4 and does not fetch.',
+      'Broker 2 learns that the partition has no leader in epoch 4.',
     ],
     [
       {
@@ -118,7 +118,7 @@ describe('sentenceOf what is heard between brokers', () => {
         epochStartOffset: 1,
         isr: [2],
       },
-      'Broker 2 learns that it leads in epoch 3, which starts at offset 1; it keeps its log and its high watermark 0.',
+      'Broker 2 becomes the leader in epoch 3. The epoch starts at offset 1, and the broker keeps its log and its high watermark of 0.',
     ],
     [
       {
@@ -127,11 +127,11 @@ describe('sentenceOf what is heard between brokers', () => {
         error: 'DUPLICATE_BROKER_REGISTRATION',
         retryMs: 2000,
       },
-      'The controller does not register broker 1 yet: the session of its earlier start has not run out. It asks again in 2,000 ms.',
+      'The controller rejects broker 1’s registration. The session of its previous incarnation has not expired. The broker will retry in 2 s.',
     ],
     [
       { type: 'NodeChanged', node: 1, change: 'crashed', lostFrom: 2 },
-      'Broker 1 crashes, and its records from offset 2 on were not on disk.',
+      'Broker 1 crashes and loses its unflushed records, starting at offset 2.',
     ],
     [
       { type: 'NodeChanged', node: 'controller', change: 'started', lostFrom: null },
@@ -139,7 +139,7 @@ describe('sentenceOf what is heard between brokers', () => {
     ],
     [
       { type: 'LinkChanged', from: 3, to: 'controller', state: 'cut', delayMs: null, lost: 2 },
-      'The link from broker 3 to the controller is cut; 2 messages on the way are lost.',
+      'The link from broker 3 to the controller is disconnected. 2 messages in flight are lost.',
     ],
     [
       {
@@ -175,10 +175,10 @@ describe('sentenceOf what is heard between brokers', () => {
     } as const;
     const view = { ...PLAIN, followers: [book], marks: { 1: 1 } };
     expect(narrate(proposal, view)).toBe(
-      'Leader 1 asks the controller to take broker 3 out: ISR {1, 2}, partition epoch 3; it last had everything 30,001 ms ago, over the limit of 30,000 ms.',
+      'Broker 1 asks the controller to remove broker 3 from the ISR. The follower was last caught up 30,001 ms ago, and the limit is 30,000 ms.',
     );
     expect(narrate({ ...proposal, change: 'expand', isr: [1, 2], proposed: [1, 2, 3] }, view)).toBe(
-      'Leader 1 asks the controller to add broker 3: ISR {1, 2, 3}, partition epoch 3; its LEO 1 has reached the high watermark 1 and the start 0 of this epoch.',
+      'Broker 1 asks the controller to add broker 3 to the ISR. The follower’s LEO (1) has reached the high watermark (1) and the start of the leader epoch (0).',
     );
   });
 });
@@ -194,7 +194,7 @@ describe('sentenceOf a leader that is deposed because it is stopping', () => {
       deposed: true,
     } as const;
     expect(narrate(deposed, PLAIN, { ...PLAIN, beliefs: { 1: [null, 3] } })).toBe(
-      'Broker 1 learns that broker 2 leads in epoch 3, steps down and does not fetch.',
+      'Broker 1 learns that broker 2 is the leader in epoch 3, but does not fetch. It steps down as leader.',
     );
   });
 });
@@ -207,9 +207,11 @@ describe('sentenceOf a shared event in a cluster', () => {
     const why = because('PR-8', compare('HW', 1, '>=', 'end of the batch', 2));
     const failed = { type: 'ProduceFailed', request: 7, broker: 1, why } as const;
     const late = { ...failed, error: 'REQUEST_TIMED_OUT' } as const;
-    expect(narrate(late, { ...PLAIN, marks: { 1: 2 } })).toContain('watermark 1 has not reached 2');
+    expect(narrate(late, { ...PLAIN, marks: { 1: 2 } })).toContain(
+      'watermark is 1 and needed to reach 2',
+    );
     expect(narrate(late, waiting)).toBe(
-      'Broker 1 lets the request for “b” time out: its high watermark 1 has not reached 2. The record stays in its log and may yet be committed.',
+      'The request for “b” times out on broker 1. The high watermark is 1 and needed to reach 2. The record stays in the log and may still be committed.',
     );
     expect(
       narrate(
@@ -217,7 +219,7 @@ describe('sentenceOf a shared event in a cluster', () => {
         waiting,
       ),
     ).toBe(
-      'Broker 1 ends the request for “b” because it leads no longer. The record stays in its log, and the new leader may have it or not.',
+      'Broker 1 fails the request for “b” because it is no longer the leader. The record is still in its log, but the new leader may not have it.',
     );
   });
 
@@ -230,7 +232,7 @@ describe('sentenceOf a shared event in a cluster', () => {
         moved,
       ),
     ).toBe(
-      'The high watermark of leader 1 moves from 1 to 2: every member of its ISR {1, 2, 3} has these records.',
+      'Broker 1 advances the high watermark from 1 to 2. Every replica in the ISR {1, 2, 3} has reached that offset.',
     );
     expect(
       narrate({
@@ -241,13 +243,11 @@ describe('sentenceOf a shared event in a cluster', () => {
         target: 2,
         captured: null,
       }),
-    ).toBe('The producer of “b” waits until the high watermark reaches 2.');
+    ).toBe('The produce request for “b” waits for the high watermark to reach 2.');
   });
 
   it('says of the clock only that it moves', () => {
-    expect(narrate({ type: 'ClockAdvanced', fromMs: 1, toMs: 6 })).toBe(
-      'The clock moves from 1 ms to 6 ms.',
-    );
+    expect(narrate({ type: 'ClockAdvanced', fromMs: 1, toMs: 6 })).toBe('5 ms pass.');
   });
 
   it('tells a follower’s copy and its cuts', () => {
@@ -262,16 +262,16 @@ describe('sentenceOf a shared event in a cluster', () => {
         highWatermark: 1,
         fetchTimeMs: null,
       }),
-    ).toBe('Broker 2 appends “b” from leader 1 at offset 1.');
+    ).toBe('Broker 2 appends “b” from broker 1 at offset 1.');
     const removed = [{ offset: 1, leaderEpoch: 0, value: 'b' }];
     expect(
       narrate({ type: 'LogTruncated', broker: 2, from: 2, to: 1, cause: 'divergence', removed }),
     ).toBe(
-      'Broker 2 cuts its log from 2 to 1, where it parts from the log of leader 1: “b” is removed.',
+      'Broker 2 truncates its log from offset 2 to 1. That is where it diverges from the log of broker 1. “b” is removed.',
     );
     expect(
       narrate({ type: 'LogTruncated', broker: 2, from: 2, to: 1, cause: 'lostLog', removed }),
-    ).toBe('Broker 2 loses what was not on disk, from offset 1 on: “b” is removed.');
+    ).toBe('Broker 2 loses its unflushed records, starting at offset 1. “b” is removed.');
   });
 
   it('tells requests and refused commands', () => {
@@ -283,10 +283,10 @@ describe('sentenceOf a shared event in a cluster', () => {
       'Broker 7 is not in this cluster.',
     );
     expect(narrate({ ...refused, command: 'runUntil', broker: null, error: 'VALUE_ERROR' })).toBe(
-      'The clock cannot move back.',
+      'The clock cannot go backward.',
     );
     expect(narrate({ ...refused, command: 'produce', broker: 1, error: 'INVALID_RECORD' })).toBe(
-      'The produce request is refused: a batch needs at least one record.',
+      'The produce request is rejected because its batch has no records.',
     );
   });
 });

@@ -24,25 +24,25 @@ function changed(
 describe('sentenceOf a partition change', () => {
   it('says who leaves and who comes back', () => {
     expect(changed({}, {}, { isr: [1, 2] })).toBe(
-      'The controller fences broker 3 and takes it out of the ISR: {1, 2}, partition epoch 4.',
+      'The controller fences broker 3. The ISR is now {1, 2}.',
     );
     expect(changed({}, { isr: [1, 3] }, { isr: [1], elr: [3] })).toBe(
-      'The controller fences broker 3 and takes it out of the ISR: {1}, ELR {3}, partition epoch 4.',
+      'The controller fences broker 3. The ISR is {1} and the ELR is {3}.',
     );
     expect(changed({ cause: 'registered' }, { isr: [1], elr: [3] }, { elr: [] })).toBe(
-      'The controller registers broker 3 anew and takes it out of the ELR: ISR {1}, ELR {}, partition epoch 4.',
+      'The controller registers broker 3 again. The ELR is now empty.',
     );
     expect(
       changed({ cause: 'alterPartition', broker: 1 }, { isr: [1, 2] }, { isr: [1, 2, 3] }),
-    ).toBe('The controller grants leader 1 the ISR {1, 2, 3}, with broker 3: partition epoch 4.');
+    ).toBe(
+      'The controller adds broker 3 to the ISR, as broker 1 requested. The ISR is now {1, 2, 3}. The partition epoch is now 4.',
+    );
     expect(changed({ cause: 'alterPartition', broker: 1 }, {}, { isr: [1] })).toBe(
-      'The controller grants leader 1 the ISR {1}, without brokers 2 and 3: partition epoch 4.',
+      'The controller removes brokers 2 and 3 from the ISR, as broker 1 requested. The ISR is now {1}. The partition epoch is now 4.',
     );
     expect(
       changed({ cause: 'minIsrChanged', broker: null }, { isr: [1], elr: [2] }, { elr: [] }),
-    ).toBe(
-      'The controller clears the ELR {2}, because min.insync.replicas changed: ISR {1}, ELR {}, partition epoch 4.',
-    );
+    ).toBe('The controller applies the new min.insync.replicas. The ELR is now empty.');
     expect(
       changed(
         { cause: 'minIsrChanged', broker: null },
@@ -50,14 +50,14 @@ describe('sentenceOf a partition change', () => {
         { elr: [], lastKnownLeader: null },
       ),
     ).toBe(
-      'The controller clears the ELR {1, 2} and the last known leader 1, because min.insync.replicas changed: ISR {}, ELR {}, partition epoch 4; still nobody leads.',
+      'The controller applies the new min.insync.replicas. The partition still has no leader. The last known leader is cleared. The ELR is now empty.',
     );
   });
 
   it('says how a leader was chosen, and what it may lack', () => {
     const moved = { leader: 2, leaderEpoch: 3 };
     expect(changed({ broker: 1, election: 'isr' }, {}, { ...moved, isr: [2, 3] })).toBe(
-      'The controller fences leader 1, and broker 2 leads in epoch 3, the first active ISR member of the assignment: ISR {2, 3}, partition epoch 4.',
+      'The controller fences broker 1. Broker 2, the first active ISR member, becomes the leader in epoch 3. The ISR is now {2, 3}.',
     );
     expect(
       changed(
@@ -66,7 +66,7 @@ describe('sentenceOf a partition change', () => {
         { ...moved, isr: [2], elr: [1] },
       ),
     ).toBe(
-      'The controller fences leader 1, and broker 2 leads in epoch 3, chosen from the ELR {2}: ISR {2}, ELR {1}, partition epoch 4.',
+      'The controller fences broker 1. Broker 2 is elected leader from the ELR in epoch 3. The ISR is {2} and the ELR is {1}.',
     );
     expect(
       changed(
@@ -75,7 +75,7 @@ describe('sentenceOf a partition change', () => {
         { ...moved, isr: [2], recovering: true },
       ),
     ).toBe(
-      'The controller fences leader 1, and broker 2 leads in epoch 3, from outside ISR and ELR: ISR {2}, partition epoch 4. It may lack committed records.',
+      'The controller fences broker 1. Broker 2 is elected from outside the ISR in epoch 3, risking data loss. The ISR is now {2}.',
     );
     expect(
       changed(
@@ -84,7 +84,7 @@ describe('sentenceOf a partition change', () => {
         { leader: 1, leaderEpoch: 3, isr: [1], lastKnownLeader: null },
       ),
     ).toBe(
-      'The controller unfences broker 1, and it leads in epoch 3, the last known leader: ISR {1}, partition epoch 4. It may lack committed records.',
+      'The controller unfences broker 1. Broker 1, the last known leader, is elected in epoch 3, risking data loss. The ISR is now {1}.',
     );
     expect(
       changed(
@@ -93,7 +93,7 @@ describe('sentenceOf a partition change', () => {
         { leader: 1, leaderEpoch: 3 },
       ),
     ).toBe(
-      'The controller elects the preferred leader, and broker 1 leads in epoch 3, the first of the assignment: ISR {1, 2, 3}, partition epoch 4.',
+      'The controller runs a preferred leader election. Broker 1 becomes the leader in epoch 3.',
     );
   });
 
@@ -106,21 +106,21 @@ describe('sentenceOf a partition change', () => {
         { ...none, isr: [], elr: [1], lastKnownLeader: 1 },
       ),
     ).toBe(
-      'The controller fences leader 1, and nobody can lead in epoch 3: ISR {}, ELR {1}, partition epoch 4, last known leader 1.',
+      'The controller fences broker 1. The partition goes offline in epoch 3. Broker 1 is the last known leader. The ISR is empty and the ELR is {1}.',
     );
     expect(changed({ broker: 1, election: 'nobody' }, { isr: [1] }, { ...none, isr: [1] })).toBe(
-      'The controller fences leader 1, and nobody can lead in epoch 3; it stays in the ISR as its last member: ISR {1}, partition epoch 4.',
+      'The controller fences broker 1. The partition goes offline in epoch 3. Broker 1 stays in the ISR as its last member.',
     );
     expect(
       changed({ cause: 'registered' }, { leader: null, isr: [], elr: [1, 3] }, { elr: [1] }),
     ).toBe(
-      'The controller registers broker 3 anew and takes it out of the ELR: ISR {}, ELR {1}, partition epoch 4; still nobody leads.',
+      'The controller registers broker 3 again. The partition still has no leader. The ELR is now {1}.',
     );
   });
 
   it('says how it was created', () => {
     expect(changed({ cause: 'created', broker: null, before: null }, {}, { leaderEpoch: 0 })).toBe(
-      'The controller creates the partition on brokers 1, 2 and 3; broker 1 leads in epoch 0: ISR {1, 2, 3}.',
+      'The controller creates the partition on brokers 1, 2 and 3. Broker 1 is the leader in epoch 0, and the ISR is {1, 2, 3}.',
     );
   });
 });

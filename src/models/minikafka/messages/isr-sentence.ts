@@ -20,7 +20,7 @@ export const isrSentence = messages('isr-sentence', {
   betweenReasons: '; ',
   lagOver: (lag: Value, cap: Value) => `its offset lag of ${lag} exceeds the limit of ${cap}`,
   fetchOver: (age: Value, limit: Value) =>
-    `its last fetch was ${age} ago, and the limit is ${limit}`,
+    `its last fetch was ${age} ago, beyond the limit of ${limit}`,
   endBelow: (end: Value, highWatermark: Value) =>
     `its LEO (${end}) is below the high watermark (${highWatermark})`,
   isNot: (left: Value, operator: Value, right: Value) => `${left} is not ${operator} ${right}`,

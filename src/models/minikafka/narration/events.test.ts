@@ -9,11 +9,11 @@ import { quoted } from '../../../i18n/words';
 describe('sentenceOf the opening', () => {
   it('names the leader and says that the replicas are empty', () => {
     expect(narrate(CONFIG)).toEqual([
-      'Broker 1 leads in epoch 0; both replicas are empty and in the ISR.',
+      'Broker 1 is the leader in epoch 0. Both replicas are empty and in the ISR.',
     ]);
-    expect(narrate(THREE)[0]).toMatch('all 3 replicas are empty and in the ISR.');
+    expect(narrate(THREE)[0]).toMatch('All 3 replicas are empty and in the ISR.');
     expect(narrate({ ...CONFIG, brokers: [7] })).toEqual([
-      'Broker 7 leads in epoch 0; its replica is empty and alone in the ISR.',
+      'Broker 7 is the leader in epoch 0. Its log is empty, and it is the only member of the ISR.',
     ]);
   });
 
@@ -21,23 +21,23 @@ describe('sentenceOf the opening', () => {
     expect(
       narrate(CONFIG, produce('1', 'a'), REFRESH, { type: 'restartCluster', how: 'clean' }),
     ).toEqual([
-      'The cluster stops; logs, leader, leader epoch and producer names are on disk.',
-      'The cluster is open again: the ISR is {1}, and the high watermark falls from 1 to 0, the lowest log end of all replicas.',
+      'The cluster shuts down. The logs, leader, leader epoch and producer names are saved on disk.',
+      'The cluster restarts. The ISR is {1}, and the high watermark falls from 1 to 0, the lowest LEO of all replicas.',
     ]);
     expect(narrate(CONFIG, produce('all', 'a'), { type: 'restartCluster', how: 'crash' })).toEqual([
-      'The cluster crashes; logs, leader, leader epoch and producer names are on disk.',
-      'Nobody will answer the pending request for “a” any more. The producer cannot know whether the record was written.',
-      'The cluster is open again: the ISR is {1}, and the high watermark stays at 0, the lowest log end of all replicas.',
+      'The cluster crashes. The logs, leader, leader epoch and producer names survive on disk.',
+      'The pending request for “a” will never get a response. The producer cannot tell whether the write succeeded.',
+      'The cluster restarts. The ISR is {1}, and the high watermark stays at 0, the lowest LEO of all replicas.',
     ]);
   });
 
   it('names the saved leader when a promotion was not saved', () => {
     const unsaved: Command = { type: 'promote', broker: 2, persist: false };
     expect(narrate(CONFIG, unsaved)[0]).toBe(
-      'Broker 2 becomes leader in epoch 1, unsaved: a restart forgets it.',
+      'Broker 2 becomes the leader in epoch 1. The change is not saved, so a restart will undo it.',
     );
     expect(narrate(CONFIG, unsaved, { type: 'restartCluster', how: 'clean' })[1]).toBe(
-      'The cluster is open again under its saved leader 1 in epoch 0: the ISR is {1, 2}, and the high watermark stays at 0.',
+      'The cluster restarts with its saved leader, broker 1, in epoch 0. The ISR is {1, 2}, and the high watermark stays at 0.',
     );
   });
 });
@@ -47,27 +47,27 @@ describe('sentenceOf the other events', () => {
     const read = (offset: number): Command => ({ type: 'read', offset, max: 10 });
     const run = [produce('1', 'a', 'b'), FETCH];
     expect(narrate(CONFIG, ...run, read(0))).toEqual([
-      'A consumer reads “a”, “b” from offset 0 of broker 1.',
+      'A consumer reads “a”, “b” from broker 1, starting at offset 0.',
     ]);
     expect(narrate(CONFIG, ...run, read(2))).toEqual([
-      'A consumer reads from offset 2 and gets nothing: reads end at 2.',
+      'A consumer reads from offset 2 and gets no records. The readable log ends at offset 2.',
     ]);
     expect(narrate(CONFIG, ...run, read(3))).toEqual([
-      'Broker 1 refuses the read: offset 3 is outside its log, which runs from 0 to 2.',
+      'Broker 1 rejects the read at offset 3. Its log runs from offset 0 to 2.',
     ]);
   });
 
   it('tells the clock, producers and refused commands', () => {
     expect(narrate(CONFIG, { type: 'advanceClock', ms: 5 })).toEqual([
-      'The clock moves from 0 ms to 5 ms; nothing else happens.',
+      '5 ms pass. Nothing else changes.',
     ]);
-    expect(narrate(CONFIG, { type: 'advanceClock', ms: 0 })).toEqual(['The clock stays at 0 ms.']);
+    expect(narrate(CONFIG, { type: 'advanceClock', ms: 0 })).toEqual(['No time passes.']);
     expect(narrate(CONFIG, { type: 'advanceClock', ms: -1 })).toEqual([
-      'The clock cannot move back.',
+      'The clock cannot go backward.',
     ]);
     expect(narrate(CONFIG, { type: 'openProducer', name: 'p' })).toEqual([
-      'Producer “p” gets id 1 and producer epoch 0, saved at once.',
-      'Producer 1 announces producer epoch 0: older ones are refused from now on.',
+      'Producer “p” gets ID 1 and producer epoch 0. Both are saved to disk.',
+      'Producer 1 announces producer epoch 0. Older epochs are now rejected.',
     ]);
     const announce = (producerEpoch: number): Command => ({
       type: 'registerProducer',
@@ -75,13 +75,13 @@ describe('sentenceOf the other events', () => {
       producerEpoch,
     });
     expect(narrate(CONFIG, announce(2), announce(1))).toEqual([
-      'Producer 4 cannot announce producer epoch 1: a newer one is known.',
+      'Producer 4 cannot announce producer epoch 1 because a newer one exists.',
     ]);
     expect(narrate(CONFIG, { type: 'rejoin', broker: 1 })).toEqual([
-      'Broker 1 leads and cannot rejoin as a follower.',
+      'Broker 1 is the leader, so it cannot rejoin as a follower.',
     ]);
     expect(narrate(CONFIG, { type: 'removeFromIsr', broker: 1 })).toEqual([
-      'Broker 1 leads and cannot leave the ISR.',
+      'Broker 1 is the leader, so it cannot leave the ISR.',
     ]);
     expect(narrate(CONFIG, { type: 'removeFromIsr', broker: 9 })).toEqual([
       'Broker 9 is not in this cluster.',
@@ -92,13 +92,13 @@ describe('sentenceOf the other events', () => {
     const cut = (to: number): Command => ({ type: 'truncateReplica', broker: 1, to });
     const run = produce('1', 'a', 'b');
     expect(narrate(CONFIG, run, cut(0))).toEqual([
-      'The log of broker 1 is cut to offset 0 by hand: “a”, “b” are removed.',
+      'Broker 1’s log is manually truncated to offset 0. “a”, “b” are removed.',
     ]);
     expect(narrate(CONFIG, run, cut(1))).toEqual([
-      'Broker 1 cannot be cut there: the offset lies inside one of its batches.',
+      'Broker 1 cannot truncate its log in the middle of a batch.',
     ]);
     expect(narrate(CONFIG, run, cut(3))).toEqual([
-      'Broker 1 cannot be cut to 3: its log runs from 0 to 2.',
+      'Broker 1 cannot truncate to offset 3. Its log runs from offset 0 to 2.',
     ]);
   });
 
@@ -112,7 +112,7 @@ describe('sentenceOf the other events', () => {
       why: { rule: 'X', compared: [] },
     } as const;
     expect(sentenceOf(event, view, view)).toBe(
-      'The command “refresh ISR” does not apply: its leader computes the ISR by itself.',
+      'The “refresh ISR” command cannot run: its leader computes the ISR by itself.',
     );
   });
 });

@@ -7,11 +7,11 @@ describe('sentenceOf a fetch round', () => {
       'Broker 2 fetches “one” from offset 0.',
     );
     expect(narrate(CONFIG, FETCH)).toEqual([
-      'Broker 2 fetches from offset 0 and finds nothing new; its fetch time is renewed.',
+      'Broker 2 fetches from offset 0 and gets no records. Its last fetch time is updated.',
     ]);
     const small = { ...CONFIG, replicaFetchMaxBytes: 1 };
     expect(narrate(small, produce('1', 'a'), produce('1', 'b'), FETCH)[0]).toBe(
-      'Broker 2 fetches “a” from offset 0; its byte budget leaves the rest for a later round.',
+      'Broker 2 fetches “a” from offset 0. The fetch size limit leaves the rest for a later round.',
     );
   });
 
@@ -20,7 +20,7 @@ describe('sentenceOf a fetch round', () => {
     const broken = [produce('1', 'old'), promote(1), produce('1', 'n1', 'n2'), FETCH];
     expect(narrate(four, ...broken)).toEqual([
       'Broker 2 fetches “n1”, “n2” from offset 0.',
-      'Broker 3 cannot store the next batch, which starts at 0 and not at its LEO 1. The round ends without a refresh, before broker 4.',
+      'Broker 3 cannot append a batch starting at offset 0 because its LEO is 1. The fetch round ends before broker 4 can fetch, and the ISR is not refreshed.',
     ]);
   });
 
@@ -34,7 +34,7 @@ describe('sentenceOf a fetch round', () => {
       FETCH,
     ];
     expect(narrate(GENEROUS, ...tail)[0]).toBe(
-      'Broker 1 is longer than leader 2 and is cut to the high watermark 1: “b”, “c” are removed.',
+      'Broker 1 truncates its log to the high watermark (1). Its log was longer than broker 2’s. “b”, “c” are removed.',
     );
   });
 
@@ -47,13 +47,13 @@ describe('sentenceOf a fetch round', () => {
       { type: 'fetchFollowers' },
     ] as const;
     expect(narrate(GENEROUS, ...run)).toEqual([
-      'Broker 1 cannot be cut to the high watermark 1, which lies inside one of its batches. The round ends without a refresh.',
+      'Broker 1 cannot truncate to the high watermark (1), which falls inside a batch. The fetch round ends without an ISR refresh.',
     ]);
     expect(narrate(GENEROUS, ...run, { type: 'rejoin', broker: 1 })).toEqual([
-      'Broker 1 cannot rejoin: the high watermark 1 lies inside one of its batches.',
+      'Broker 1 cannot rejoin. The high watermark (1) falls inside one of its batches.',
     ]);
     expect(narrate(GENEROUS, ...run, REFRESH, promote(1))).toEqual([
-      'Broker 1 cannot lead: the high watermark 1 lies inside one of its batches.',
+      'Broker 1 cannot become leader. The high watermark (1) falls inside one of its batches.',
     ]);
   });
 });
