@@ -39,10 +39,7 @@ test('a record that a later leader has is lost no more, and what broke stays bro
 
 test('a member of the ISR is shown what keeps it in', async () => {
   const { rows } = await asked('frozen-leader', 42, { kind: 'broker', broker: 3 });
-  expect(rows).toEqual([
-    '✓ LEO = LEO of the leader',
-    '✓ ms since caught up <= replica.lag.time.max.ms',
-  ]);
+  expect(rows).toEqual(['✓ LEO = leader LEO', '✓ ms since caught up <= replica.lag.time.max.ms']);
 });
 
 test.each<Selection>([

@@ -75,7 +75,7 @@ describe('what a run tells about itself', () => {
     ]);
     expect(run.questions[1]?.choices.map(({ label }) => label)).toEqual([
       'NOT_ENOUGH_REPLICAS',
-      'waits',
+      'still waiting',
     ]);
   });
 

@@ -347,7 +347,7 @@ export const kafkaRules = {
       'SH-1': {
         name: 'Periodic ISR check',
         statement:
-          'The leader looks for out-of-sync followers at intervals of half of replica.lag.time.max.ms.',
+          'The leader checks for out-of-sync followers at intervals of half of replica.lag.time.max.ms.',
         sources: ['ReplicaManager.maybeShrinkIsr'],
       },
       'SH-2': {

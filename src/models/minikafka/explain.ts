@@ -173,7 +173,7 @@ function explainRecord(
   };
 }
 
-/** What a pending request still waits for. Null when it is not pending: then the ledger's frame answers. */
+/** What a pending request still waits for. Null when it is not pending: the frame of its outcome explains it then. */
 function explainRequest(state: MiniKafkaState, request: StepNumber): Explanation | null {
   const waiter = state.waiters.find((candidate) => candidate.request === request);
   if (waiter === undefined) return null;

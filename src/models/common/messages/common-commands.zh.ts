@@ -13,7 +13,7 @@ export const commonCommands: Translation<typeof english> = {
   recordsLabel: '记录',
   recordsHint: '同一批的记录用逗号分开。',
   acksOne: '1：只要 leader',
-  acksZero: '0：不要应答',
+  acksZero: '0：不要响应',
   producerIncomplete: '幂等生产者需要 id、epoch 和第一个序列号',
   producerIdLabel: 'Producer id',
   producerHint: '要用幂等生产者，请把三项都填上。',

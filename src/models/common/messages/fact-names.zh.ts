@@ -4,13 +4,13 @@
  */
 export const factNames: Readonly<Record<string, string>> = {
   'wait deadline': '等待期限',
-  'fetch offset of the request': '应答的拉取起点',
+  'fetch offset of the request': '响应的拉取起点',
   'applied by': '已应用',
   'back-off': '退避',
   'base offset': '起始偏移量',
   'known leader': '认为的 leader',
   'checkpointed high watermark': '检查点中的高水位',
-  'clean-shutdown marker': '正常关闭文件',
+  'clean-shutdown marker': '正常关闭标记',
   command: '命令',
   'committed ISR': '已提交的 ISR',
   'current leader epoch': '当前 leader epoch',

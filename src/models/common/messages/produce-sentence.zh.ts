@@ -7,9 +7,9 @@ export const produceSentence: Translation<typeof english> = {
   appended: (broker, values, place, epoch) =>
     `broker ${broker} 在 epoch ${epoch} 中把 ${values} 追加到${place}。`,
   duplicate: (broker, values, offset) =>
-    `broker ${broker} 按序列号认出 ${values} 是重复的：它以保存的偏移量 ${offset} 应答，不追加任何东西。`,
+    `broker ${broker} 按序列号认出 ${values} 是重复的：它以保存的偏移量 ${offset} 响应，不追加任何东西。`,
   noResponse: (broker, values) =>
-    `broker ${broker} 不为 ${values} 发送应答：acks=0 不要应答，生产者永远不知道偏移量。`,
+    `broker ${broker} 不为 ${values} 发送响应：acks=0 不要响应，生产者永远不知道偏移量。`,
   acknowledged: (broker, values, place) => `broker ${broker} 确认${place} 的 ${values}。`,
   acknowledgedAcks1: (broker, values, place) =>
     `broker ${broker} 确认${place} 的 ${values}：acks=1 只要求 leader 写入。`,
@@ -33,7 +33,7 @@ export const produceSentence: Translation<typeof english> = {
   epochEnded: (request) => `等待中的${request}失败：它的 leader epoch 已经结束。`,
   notEnoughReplicasAfterAppend: (broker, request, size, least) =>
     `broker ${broker} 在追加之后让${request}失败：ISR 有 ${size} 个，acks=all 需要 ${least} 个。`,
-  abandoned: (request) => `等待中的${request}再也不会得到应答。`,
+  abandoned: (request) => `等待中的${request}再也不会得到响应。`,
   waits: (values, brokers, target) =>
     `${values} 的生产者等待此刻的 ISR，即 ${brokers}，到达 LEO ${target}。`,
 };

@@ -14,7 +14,7 @@ describe('why a follower is not back in the ISR', () => {
     rig.fetch(1, 2, 2);
     const said = ask(rig, broker(2));
     expect(said.sentence).toBe(
-      'Broker 2 is not in the ISR: LEO 2 < HW of the leader 4, LEO 2 < start of the leader epoch 5.',
+      'Broker 2 is not in the ISR: LEO 2 < leader HW 4, LEO 2 < start of the leader epoch 5.',
     );
     expect(said.rule).toBe('EX-2');
   });

@@ -10,7 +10,7 @@ import { changedBrokers } from './high-watermark';
 
 /**
  * May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
- * controller grants a proposal that its leader dropped (BL-1).
+ * controller accepts a proposal that its leader dropped (BL-1).
  */
 export const quorumSuperset: KafkaInvariant = {
   id: 'quorumSuperset',

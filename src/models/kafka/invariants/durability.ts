@@ -10,12 +10,12 @@ import { brokerOf, type ClusterView } from '../../../core/view';
  * What the promises of Kafka rest on. “Unless lossy” they may be broken: after an
  * unclean or last-known-leader election, when disks lost records, or with older behaviour; while a leader still goes by
  * a lower min.insync.replicas than the controller, or has dropped a proposal for a record that it knew (BL-1) and that
- * the controller then grants. The last two are gaps of Kafka's own, milliseconds wide, that random walks found.
+ * the controller then accepts. The last two are gaps of Kafka's own, milliseconds wide, that random walks found.
  */
 
 /**
  * The broker whose log counts from this event on: one that was elected or learned that it was, or a leader that was
- * cut. An election may still name a process that is dead: it never leads, and its return is another election.
+ * truncated. An election may still name a process that is dead: it never leads, and its return is another election.
  */
 function leaderToCheck(event: SimulationEvent, view: ClusterView): BrokerId | null {
   const { leader, leaderEpoch } = view.partition;

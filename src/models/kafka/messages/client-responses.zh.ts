@@ -12,7 +12,7 @@ export const clientResponses: Translation<typeof english> = {
     `broker ${broker} 给出的 epoch ${epoch} 中的最新偏移量是 ${offset}：消费者读到它的高水位为止。`,
   epochNotKnown: (broker) => `broker ${broker} 不知道那个 leader epoch 止于何处。`,
   epochEnds: (broker, epoch, end) =>
-    `broker ${broker} 应答：在它的日志里，leader epoch ${epoch} 止于偏移量 ${end}。`,
+    `broker ${broker} 响应：在它的日志里，leader epoch ${epoch} 止于偏移量 ${end}。`,
   olderEpoch: '请求带的 leader epoch 比它所知的旧',
   newerEpoch: '请求带的 leader epoch 比它所知的新',
   doesNotLead: (broker) => `broker ${broker} 不是这个分区的 leader`,
@@ -33,7 +33,7 @@ export const clientResponses: Translation<typeof english> = {
   valuesAt: (values, place) => `${place} 的 ${values}`,
   preferred: '首选副本选举',
   unclean: 'unclean 选举',
-  electionDone: (election) => `controller 应答：${election}已完成。`,
+  electionDone: (election) => `controller 响应：${election}已完成。`,
   uncleanNotNeeded: 'controller 没有举行 unclean 选举：当时已有 leader。',
   preferredNotNeeded: (broker) =>
     `controller 没有举行首选副本选举：broker ${broker} 当时已是 leader。`,

@@ -17,10 +17,10 @@ export const isrProposal: Translation<typeof english> = {
   invalidRequest: '请求与分区的当前状态不符。',
   operationNotAttempted: '先前的提议仍在途。',
   acceptedUnchanged: (leader, isr) =>
-    `controller 准予 leader ${leader} 的 ISR ${isr}，它本来就已注册：没有变化。`,
+    `controller 接受 leader ${leader} 的 ISR ${isr}，它本来就已注册：没有变化。`,
   rejected: (leader, isr, error) =>
     `controller 以 ${error} 拒绝 broker ${leader} 提议的 ISR ${isr}。`,
-  ignores: (leader) => `leader ${leader} 忽略 controller 的应答：元数据先前已了结这个提议。`,
+  ignores: (leader) => `leader ${leader} 忽略 controller 的响应：元数据先前已了结这个提议。`,
   goesBack: (leader) => `broker ${leader} 放弃提议，恢复使用上次提交的 ISR。`,
   staysPending: (leader) => `broker ${leader} 保留未决的提议，等待元数据更新。`,
   asksAgain: (leader) => `broker ${leader} 重试 AlterPartition 请求。`,

@@ -28,6 +28,6 @@ export const kafkaConfig: Translation<typeof english> = {
   elrHint: 'KIP-966，从 4.1 起在新集群中默认开启。',
   metadataDelaysLabel: '元数据延迟（ms）',
   metadataDelaysHint: (delays) => `各 broker 得知的时间，按其顺序。留空：${delays}。`,
-  backgroundTrafficLabel: '显示例行事件',
+  backgroundTrafficLabel: '显示后台流量',
   backgroundTrafficHint: '心跳、空拉取和检查也成为帧。',
 };

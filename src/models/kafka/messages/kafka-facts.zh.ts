@@ -14,7 +14,7 @@ export const kafkaFacts: Translation<typeof english> = {
   itselfEpoch: (epoch) => `自己，epoch ${epoch}`,
   leaderEpoch: (leader, epoch) => `broker ${leader}，epoch ${epoch}`,
   waitsForHighWatermark: (highWatermark, time) => `等待 HW ${highWatermark}，最多 ${time}`,
-  parkedFrom: (offset, until) => `自 ${offset} 起等待，应答时间：${until}`,
+  parkedFrom: (offset, until) => `自 ${offset} 起等待，响应时间：${until}`,
   noFetch: '在这个 epoch 中没有拉取过',
   neverCaughtUp: '从未追上',
   caughtUp: (ago) => `${ago} 前追上`,
@@ -82,16 +82,16 @@ export const kafkaFacts: Translation<typeof english> = {
     `broker ${broker} 上偏移量 ${offset} 的记录 ${value} 还没有提交：${whose} 的高水位是 ${highWatermark}。`,
   waitsForEnd: (target, highWatermark) =>
     `请求等待高水位到达 ${target}，即它的批次末端；现在是 ${highWatermark}。`,
-  endReached: (target) => `高水位已到达它的批次末端 ${target}：请求现在得到应答。`,
+  endReached: (target) => `高水位已到达它的批次末端 ${target}：请求现在得到响应。`,
   isDeposed: (broker) =>
     `broker ${broker} 已被取代而不自知：它得知时，请求以 NOT_LEADER_OR_FOLLOWER 结束。`,
   timesOut: (until) => `它到期的时间：${until}；届时以 REQUEST_TIMED_OUT 结束，记录则保留。`,
   requestInFlight: (from, to, when) => `请求正从 ${from} 前往 ${to}：${when}。`,
-  responseInFlight: (from, to, when) => `对请求的应答正从 ${from} 前往 ${to}：${when}。`,
+  responseInFlight: (from, to, when) => `对请求的响应正从 ${from} 前往 ${to}：${when}。`,
   theClient: '客户端',
   heldThere: '它被扣在途中，直到链路恢复',
   fetchWaits: (follower, offset, broker, until) =>
-    `broker ${follower} 从偏移量 ${offset} 的拉取在 broker ${broker} 处等待记录；若没有，应答时间：${until}。`,
-  fetchCompletedBy: '新记录、分叉或任期结束会让它立即得到应答；仅有新的高水位则不会。',
+    `broker ${follower} 从偏移量 ${offset} 的拉取在 broker ${broker} 处等待记录；若没有，响应时间：${until}。`,
+  fetchCompletedBy: '新记录、分叉或任期结束会让它立即得到响应；仅有新的高水位则不会。',
   beforeRun: '运行开始之前',
 };

@@ -26,14 +26,14 @@ export const kafkaFollower: Translation<typeof english> = {
   endKnown: (end, leaderEnd, until) =>
     `按上次拉取，它的 LEO 是 ${end}，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
   endUnknown: (leaderEnd, until) =>
-    `它的 LEO 在这个任期内还不知道，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
+    `它的 LEO 在本 leader epoch 内还不知道，leader 的是 ${leaderEnd}。若不追上，变为不同步的时间：${until}。`,
   leaderViewDiffers: (broker, booked, end) =>
     `leader 依据的是 broker ${broker} 上次从偏移量 ${booked} 的拉取；它的日志现在止于 ${end}。`,
   noRegistration: 'leader 找不到它的注册',
   isFenced: '它被隔离',
   seemsFenced: 'leader 仍以为它被隔离',
   isStopping: '它正在停止',
-  notFetched: '它在这个任期内还没有拉取过',
+  notFetched: '它在本 leader epoch 内还没有拉取过',
   otherEpoch: (fetched, known) =>
     `它上次拉取的 broker epoch 是 ${fetched}，leader 的元数据里是 ${known}`,
   additionPending: (broker, isr) =>
@@ -45,13 +45,13 @@ export const kafkaFollower: Translation<typeof english> = {
   outInFlight: (broker, isr) =>
     `broker ${broker} 已同步且有资格，却不在 ISR 中：改为 ${isr} 的申请悬而未决，不会申请别的。`,
   outOlderRequest: (broker) =>
-    `broker ${broker} 已同步且有资格，却不在 ISR 中：leader 先前的一个请求尚无应答。`,
+    `broker ${broker} 已同步且有资格，却不在 ISR 中：leader 先前的一个请求尚无响应。`,
   outUntilFetch: (broker) =>
     `broker ${broker} 已同步且有资格，却不在 ISR 中：要等它下一次拉取，leader 才会申请加入它。`,
   hwLeaderless: '高水位不会移动：没有 leader。',
   nothingReadable: '还没有可读的记录。',
   lastReadable: (offset) => `偏移量 ${offset} 是最后一个可读的。`,
-  servesNobody: (broker) => `broker ${broker} 现在不应答任何消费者。`,
+  servesNobody: (broker) => `broker ${broker} 现在不响应任何消费者。`,
   fromCheckpoint: '这是它磁盘上检查点的值：已提交的可能更多。',
   hwUnchanged: (highWatermark) => `高水位停在 ${highWatermark}。`,
   notReadYet: (broker) => `broker ${broker} 还没有读到自己是 leader。`,
@@ -61,8 +61,8 @@ export const kafkaFollower: Translation<typeof english> = {
   hwNotRecomputed: (highWatermark, target) =>
     `计入的副本都已到达 ${target}，高水位却停在 ${highWatermark}：此后还没有什么触发过检查。`,
   triggers:
-    '追加、使 follower 前进的拉取、对 ISR 改动的应答或分区的新元数据会触发它；时间流逝不会。',
-  askedCounts: (isr) => `已申请 ISR ${isr}；controller 应答之后才算数。`,
+    '追加、使 follower 前进的拉取、对 ISR 改动的响应或分区的新元数据会触发它；时间流逝不会。',
+  askedCounts: (isr) => `已申请 ISR ${isr}；controller 响应之后才算数。`,
   controllerHas: (isr) => `controller 处的 ISR 是 ${isr}；leader 还不知道。`,
   hwUnderMinIsr: (highWatermark, isr, min) =>
     `高水位停在 ${highWatermark}：ISR ${isr} 小于 min.insync.replicas ${min}。`,
@@ -73,6 +73,6 @@ export const kafkaFollower: Translation<typeof english> = {
   countsEligible: (broker) =>
     `broker ${broker} 计入：它不在 ISR 中，但按时追上且有资格，所以 leader 预期它会回来。`,
   countsAsked: (broker) => `broker ${broker} 计入：leader 已申请让它加入 ISR。`,
-  countsLeaving: (broker) => `broker ${broker} 计入：controller 还没有应答它离开 ISR。`,
+  countsLeaving: (broker) => `broker ${broker} 计入：controller 还没有响应它离开 ISR。`,
   countsMember: (broker) => `broker ${broker} 计入：它在 ISR 中。`,
 };

@@ -55,7 +55,7 @@ export const kafkaWhy: Translation<typeof english> = {
   isrLeaderless: (isr) => `ISR 为 ${isr}，没有 leader。`,
   leaderHasOldIsr: (leader, isr) => `leader ${leader} 仍按 ${isr} 计算：它还没有读到这次改动。`,
   usesMaximalIsr: (leader, isr) =>
-    `leader ${leader} 已申请 ${isr}；得到应答之前，它按两个集合中较安全的那个计算。`,
+    `leader ${leader} 已申请 ${isr}；得到响应之前，它按两个集合中较安全的那个计算。`,
   usesProposedIsr: (leader, isr) => `leader ${leader} 已申请 ${isr}，并立即按它计算。`,
   enough: (size, min) => `它的大小 ${size} 达到 min.insync.replicas ${min}：接受 acks=all。`,
   tooFew: (size, min) =>
@@ -88,12 +88,12 @@ export const kafkaWhy: Translation<typeof english> = {
   stoppedFetching: (broker) => `broker ${broker} 已停止拉取：只有新的元数据才会让它重新开始。`,
   fetchesNow: (broker) => `broker ${broker} 现在拉取。`,
   backsOff: (broker, until) => `broker ${broker} 在退避：再次拉取的时间：${until}。`,
-  fetchParked: (until) => `它的拉取在 leader 处等待；若没有数据，得到应答的时间：${until}。`,
+  fetchParked: (until) => `它的拉取在 leader 处等待；若没有数据，得到响应的时间：${until}。`,
   linkDisconnected: (from, to) =>
-    `它的拉取没有应答：从 broker ${from} 到 broker ${to} 的链路被切断。`,
-  linkHeld: (from, to) => `它的拉取没有应答：从 broker ${from} 到 broker ${to} 的链路被扣住。`,
-  fetchLost: (until) => `它的拉取没有应答在途中；若等不到，放弃等待的时间：${until}。`,
-  fetchHeld: '它的拉取或应答被扣住。',
-  fetchAtPaused: '它的拉取没有应答：leader 被冻结。',
+    `它的拉取没有响应：从 broker ${from} 到 broker ${to} 的链路断开。`,
+  linkHeld: (from, to) => `它的拉取没有响应：从 broker ${from} 到 broker ${to} 的链路被扣住。`,
+  fetchLost: (until) => `它的拉取没有响应在途中；若等不到，放弃等待的时间：${until}。`,
+  fetchHeld: '它的拉取或响应被扣住。',
+  fetchAtPaused: '它的拉取没有响应：leader 被冻结。',
   fetchInFlight: '它的拉取在途中，去程或回程。',
 };

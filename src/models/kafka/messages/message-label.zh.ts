@@ -27,6 +27,6 @@ export const messageLabels: Translation<typeof english> = {
   fenced: '被隔离',
   ok: '好',
   register: '注册',
-  answer: '应答',
+  answer: '响应',
   done: '完成',
 };

@@ -13,9 +13,9 @@ export const replication: Translation<typeof english> = {
   oneRecord: '带 1 条记录',
   records: (count) => `带 ${count} 条记录`,
   fetchResponse: (leader, follower, offset, records) =>
-    `leader ${leader} 应答 broker ${follower} 从偏移量 ${offset} 的拉取，${records}。`,
+    `leader ${leader} 响应 broker ${follower} 从偏移量 ${offset} 的拉取，${records}。`,
   fetchResponseWithHighWatermark: (leader, follower, offset, records, highWatermark) =>
-    `leader ${leader} 应答 broker ${follower} 从偏移量 ${offset} 的拉取，${records}，附高水位 ${highWatermark}。`,
+    `leader ${leader} 响应 broker ${follower} 从偏移量 ${offset} 的拉取，${records}，附高水位 ${highWatermark}。`,
   olderEpoch: '拉取请求中的 leader epoch 已过时。',
   newerEpoch: (leader) => `拉取请求中的 leader epoch 比 broker ${leader} 所知的新。`,
   notLeader: (leader, follower) =>
@@ -32,9 +32,9 @@ export const replication: Translation<typeof english> = {
   appends: (broker, values, leader, place) =>
     `broker ${broker} 把来自 ${leader} 的 ${values} 追加到${place}。`,
   highWatermarkLowered: (broker, from, to, leader) =>
-    `broker ${broker} 按 ${leader} 的应答把高水位从 ${from} 降到 ${to}。`,
+    `broker ${broker} 按 ${leader} 的响应把高水位从 ${from} 降到 ${to}。`,
   highWatermarkRaised: (broker, from, to, leader) =>
-    `broker ${broker} 按 ${leader} 的应答把高水位从 ${from} 升到 ${to}。`,
+    `broker ${broker} 按 ${leader} 的响应把高水位从 ${from} 升到 ${to}。`,
   connectionLost: (broker, leader) => `连接中断，broker ${broker} 向 broker ${leader} 的拉取失败。`,
   fetchFailed: (broker, leader, error) =>
     `broker ${broker} 向 broker ${leader} 的拉取以 ${error} 失败。`,

@@ -108,7 +108,7 @@ function truncatedSentence(event: LogTruncated, before: ClusterView): string {
     case 'highWatermark':
     case 'leaderEnd':
     case 'lostLog':
-      throw new TypeError(`only a cluster of processes cuts a log for ${cause}`);
+      throw new TypeError(`only a cluster of processes truncates a log for ${cause}`);
     default:
       return cause satisfies never;
   }

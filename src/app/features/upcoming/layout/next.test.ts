@@ -54,7 +54,7 @@ describe('what happens next', () => {
       );
     // replica.lag.time.max.ms of the picture is 10 s.
     expect(at(105_000)).toMatchObject({ isQuiet: true });
-    expect(at(105_001)?.sentence).toContain('take out of its ISR: broker 3, as things stand');
+    expect(at(105_001)?.sentence).toContain('is expected to propose removing broker 3');
     expect(at(105_001)?.isQuiet).toBe(false);
   });
 
