@@ -17,14 +17,14 @@ function refused(change: Partial<ClusterConfig>): string | null {
 describe('checkConfig', () => {
   it.each<readonly [Partial<ClusterConfig>, string]>([
     [{ brokers: [] }, 'brokers: at least one broker is needed'],
-    [{ brokers: [1, 2, 3, 4, 5, 6, 7] }, 'brokers: 7 brokers, at most 6 fit'],
+    [{ brokers: [1, 2, 3, 4, 5, 6, 7] }, 'brokers: there are 7 brokers, but the maximum is 6'],
     [{ brokers: [1, 1] }, 'brokers[1]: 1 is listed twice'],
-    [{ brokers: [-1] }, 'brokers[0]: -1 is below 0'],
-    [{ minInsyncReplicas: 0 }, 'minInsyncReplicas: 0 is below 1'],
-    [{ replicaLagMaxOffsets: -1 }, 'replicaLagMaxOffsets: -1 is below 0'],
-    [{ replicaLagTimeMaxMs: 0 }, 'replicaLagTimeMaxMs: 0 is below 1'],
+    [{ brokers: [-1] }, 'brokers[0]: -1 is below the minimum of 0'],
+    [{ minInsyncReplicas: 0 }, 'minInsyncReplicas: 0 is below the minimum of 1'],
+    [{ replicaLagMaxOffsets: -1 }, 'replicaLagMaxOffsets: -1 is below the minimum of 0'],
+    [{ replicaLagTimeMaxMs: 0 }, 'replicaLagTimeMaxMs: 0 is below the minimum of 1'],
     [{ replicaFetchMaxBytes: 0.5 }, 'replicaFetchMaxBytes: 0.5 is not a whole number'],
-    [{ startMs: 2e15 }, 'startMs: 2000000000000000 is above 1000000000000000'],
+    [{ startMs: 2e15 }, 'startMs: 2000000000000000 is above the maximum of 1000000000000000'],
   ])('refuses %j', (change, message) => {
     expect(refused(change)).toBe(message);
   });

@@ -134,8 +134,11 @@ describe('OP-5: min.insync.replicas', () => {
 
 describe('the answer to an election', () => {
   it.each([
-    ['preferred', 'The controller held no preferred election: broker 1 led already.'],
-    ['unclean', 'The controller held no unclean election: there was a leader.'],
+    [
+      'preferred',
+      'No preferred leader election was needed, because broker 1 was already the leader.',
+    ],
+    ['unclean', 'No unclean leader election was needed, because the partition had a leader.'],
   ] as const)('stays true when the leader changes while it travels: %s', (election, sentence) => {
     const run = new Run().then({ type: 'electLeader', election }, clock(1), {
       type: 'shutdown',

@@ -51,7 +51,7 @@ describe('commands that make no sense', () => {
   });
 
   it.each([
-    [{ type: 'crash', node: 1 }, 'broker 1 is down already'],
+    [{ type: 'crash', node: 1 }, 'broker 1 is already down'],
     [{ type: 'pause', node: 1 }, 'broker 1 is down'],
     [{ type: 'shutdown', broker: 1 }, 'broker 1 is down'],
   ] as const)('after a crash, %o: %s', (command, reason) => {

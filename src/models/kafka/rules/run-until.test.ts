@@ -31,7 +31,7 @@ describe('a run until a change', () => {
     const run = new Run().then(produce('all', 'a'), until('highWatermark'));
     expect(run.events.at(-2)).toMatchObject({ type: 'HighWatermarkAdvanced', from: 0, to: 1 });
     expect(ended(run)).toMatchObject({ met: true, before: { highWatermark: 0 } });
-    expect(sentence(run)).toContain('the high watermark is now 1, before 0.');
+    expect(sentence(run)).toContain('The high watermark has moved from 0 to 1.');
     // The answer to the producer is on its way still.
     expect(run.underWay('ProduceReply')).toHaveLength(1);
   });
@@ -45,7 +45,7 @@ describe('a run until a change', () => {
       before: { isr: [1, 2, 3] },
       after: { isr: [1, 2] },
     });
-    expect(sentence(run)).toContain('the ISR is now {1, 2}, before {1, 2, 3}.');
+    expect(sentence(run)).toContain('The ISR has changed from {1, 2, 3} to {1, 2}.');
   });
 
   it('ends when another broker leads', () => {
@@ -53,7 +53,7 @@ describe('a run until a change', () => {
     expect(ended(run)).toMatchObject({ met: true, before: { leader: 1 }, after: { leader: 2 } });
     const { toMs, fromMs } = ended(run);
     expect(toMs - fromMs).toBeGreaterThan(6_000);
-    expect(sentence(run)).toContain('broker 2 leads now, in place of broker 1.');
+    expect(sentence(run)).toContain('Broker 2 is now the leader.');
   });
 
   it('stops at its limit when that is over first, and the clock stands there', () => {
@@ -123,7 +123,7 @@ describe('a run until nothing but routine follows', () => {
   it('says so when its limit is over before the last event', () => {
     const run = new Run().then({ type: 'crash', node: 1 }, until('settled', 1_000));
     expect(ended(run).met).toBe(false);
-    expect(sentence(run)).toContain('something other than routine goes on.');
+    expect(sentence(run)).toContain('The cluster is not idle yet.');
   });
 
   it('is the same whether routine is shown or not', () => {
@@ -151,7 +151,7 @@ describe('a message that is delivered by hand', () => {
     run.then({ type: 'deliverMessage', message: message?.id ?? -1 });
     expect(run.events.at(-1)).toMatchObject({
       type: 'CommandNotApplicable',
-      reason: 'broker 1 is paused and takes it when it resumes',
+      reason: 'broker 1 is paused and will receive the message when it resumes',
     });
     expect(run.underWay('Produce')).toHaveLength(1);
   });
