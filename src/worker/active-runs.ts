@@ -93,6 +93,11 @@ export class ActiveRuns {
         return open;
       });
     }
+    if (await active.open.writer?.isOutdated()) {
+      const { run, fullTrack } = active.open;
+      active.open = await this.load(runId, { run, commands: fullTrack.commands }, active.role);
+      await this.announce(active);
+    }
     const { open } = active;
     movePlayhead(open, frameOf(open.fullTrack));
     if (active.role === 'writer') retryWriting(open);

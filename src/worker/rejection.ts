@@ -74,3 +74,11 @@ export function failureOf(error: unknown): Failure {
   const reason = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   return { kind: 'bug', field: null, reason, advice: t.internalError };
 }
+
+/** Without Web Locks, another tab has extended or deleted the run that this tab shows. */
+export function changedByAnotherTab(title: string): Rejection {
+  return new Rejection({ kind: 'reader', field: null }, (t) => ({
+    reason: t.changedElsewhere(title),
+    advice: t.reloadToSeeChanges,
+  }));
+}

@@ -19,7 +19,14 @@ import type { StorageTrouble } from './protocol';
 import { checkGrowth } from './growth-limits';
 import { rejections } from './messages/rejections';
 import { checkFrame } from './queries';
-import { notFound, nothingTo, lockedByAnotherTab, Rejection, wrongInput } from './rejection';
+import {
+  changedByAnotherTab,
+  notFound,
+  nothingTo,
+  lockedByAnotherTab,
+  Rejection,
+  wrongInput,
+} from './rejection';
 import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
 import type { Scenarios } from './scenarios';
 import { UnusableRun } from './storage/store-problem';
@@ -127,14 +134,17 @@ export class RunLoader {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
     const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneCount(open) === 0;
-    if (isEnd && run.kind === 'own' && role === 'writer')
-      return await this.runs.extend(active, command);
+    if (isEnd && run.kind === 'own' && role === 'writer') {
+      if (!(await open.writer?.isOutdated())) return await this.runs.extend(active, command);
+      // The branch's title must not repeat one that the other tab has used.
+      await this.repository.refresh();
+    }
     return await this.branch(active, after, command);
   }
 
   /** Undoes the newest command of a user's run. Commands that came from the scenario cannot be undone. */
   async undo(active: ActiveRun): Promise<ActiveRun> {
-    const { run, track } = this.editable(active);
+    const { run, track } = await this.editable(active);
     const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
     const { length } = track.commands;
     if (length <= given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
@@ -143,7 +153,7 @@ export class RunLoader {
 
   /** Redoes the command that was undone last. */
   async redo(active: ActiveRun): Promise<ActiveRun> {
-    const { track, fullTrack } = this.editable(active);
+    const { track, fullTrack } = await this.editable(active);
     const { length } = track.commands;
     if (length === fullTrack.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
@@ -152,10 +162,11 @@ export class RunLoader {
   }
 
   /** Throws a Rejection unless this is a user's run and this tab writes it. */
-  private editable({ open, role }: ActiveRun): OpenRun {
+  private async editable({ open, role }: ActiveRun): Promise<OpenRun> {
     if (role === 'reader') throw lockedByAnotherTab(this.repository.titleOf(open.run));
-    if (open.run.kind === 'own') return open;
-    throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
+    if (open.run.kind !== 'own') throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
+    if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
+    return open;
   }
 
   private async openFirst(): Promise<ActiveRun> {

@@ -21,7 +21,10 @@ export interface TabCoordinator {
   listen(listener: (message: TabMessage) => void): void;
 }
 
-/** For a browser without Web Locks: this tab always writes and ignores other tabs. */
+/**
+ * For a page without Web Locks, which browsers withhold on plain HTTP. Every tab is a writer, and finds out from the
+ * store that another one wrote first (`RunWriter.isOutdated`).
+ */
 export class OnlyTab implements TabCoordinator {
   lock(): Promise<RunLock> {
     return Promise.resolve({

@@ -33,9 +33,10 @@ export const rejections = messages('rejections', {
   different: (field: Value, stored: Value, replayed: Value) =>
     `The saved run differs from its replay at ${field}: the saved value is ${stored}, but the replay gives ${replayed}. ${KEPT}`,
   nothing: 'nothing',
-  storedMeanwhile: 'was saved by another tab in the meantime',
-  aLongerRun: 'a longer run',
-  thisOne: 'this one',
+  savedByAnotherTab:
+    'Another tab changed this run, so the commands from this tab are not saved. Save the run as a file to keep them.',
+  changedElsewhere: (title: Value) => `“${title}” was changed in another tab`,
+  reloadToSeeChanges: 'Reload the page to see the changes.',
   storageFull:
     'Browser storage is full, so this run will be lost when you close the tab. Save it as a file, or delete other runs and reopen it.',
   storageUnavailable: (name: Value) =>

@@ -30,9 +30,10 @@ export const rejections: Translation<typeof english> = {
   different: (field, stored, replayed) =>
     `保存的运行与重放的在 ${field} 处不同：保存的是 ${stored}，重放的是 ${replayed}。${KEPT}`,
   nothing: '无',
-  storedMeanwhile: '在此期间已被另一个标签页保存',
-  aLongerRun: '更长的运行',
-  thisOne: '这一个',
+  savedByAnotherTab:
+    '另一个标签页修改了这次运行，因此本标签页的命令没有保存。请将运行存为文件以保留这些命令。',
+  changedElsewhere: (title) => `“${title}”已在另一个标签页中被修改`,
+  reloadToSeeChanges: '请重新加载页面以查看修改。',
   storageFull:
     '这个浏览器没有空间保存运行了。这次运行在内存中继续，关闭标签页后就会消失；请存为文件，或删除一些运行后重新打开它。',
   storageUnavailable: (name) =>

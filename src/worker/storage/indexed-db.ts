@@ -4,23 +4,20 @@ import { Superseded, type Change, type KeyValue } from './key-value';
 const DATABASE = 'isrscope';
 const STORE = 'keyval';
 
+/** The errors of a transaction whose connection was closed before it started or while it ran. */
+const CONNECTION_ERRORS = ['InvalidStateError', 'UnknownError', 'AbortError'];
+
 /** IndexedDB through idb-keyval. A write is durable before it resolves: the browser has flushed it to the disk. */
 export class IndexedDbKeyValue implements KeyValue {
-  private readonly store: UseStore;
+  private connection: IDBDatabase;
 
-  private constructor(store: UseStore) {
-    this.store = store;
+  private constructor(connection: IDBDatabase) {
+    this.connection = connection;
   }
 
   /** Opens the database. Rejects when the browser denies storage. */
   static async open(): Promise<IndexedDbKeyValue> {
-    const database = await openDatabase();
-    // idb-keyval's createStore knows no durability.
-    const store: UseStore = async (mode, callback) =>
-      await callback(
-        database.transaction(STORE, mode, { durability: 'strict' }).objectStore(STORE),
-      );
-    return new IndexedDbKeyValue(store);
+    return new IndexedDbKeyValue(await openDatabase());
   }
 
   keys(): Promise<readonly string[]> {
@@ -39,9 +36,43 @@ export class IndexedDbKeyValue implements KeyValue {
       if (guard?.holds(value) === false) throw new Superseded(value);
       for (const [key, text] of puts) store.put(text, key);
       for (const key of deletes) store.delete(key);
-      await promisifyRequest(store.transaction);
+      await committed(store.transaction);
     });
   }
+
+  /**
+   * Runs a transaction, and repeats it once on a new connection if the connection was lost. Safari closes idle
+   * connections, not always with a `close` event. A failed transaction wrote nothing, so repeating it is safe.
+   */
+  private readonly store: UseStore = async (mode, callback) => {
+    // idb-keyval's createStore has no durability option.
+    const attempt = async (database: IDBDatabase) =>
+      await callback(
+        database.transaction(STORE, mode, { durability: 'strict' }).objectStore(STORE),
+      );
+    const { connection } = this;
+    try {
+      return await attempt(connection);
+    } catch (error) {
+      if (!(error instanceof Error && CONNECTION_ERRORS.includes(error.name))) throw error;
+      const reopened = await openDatabase();
+      this.connection.close();
+      this.connection = reopened;
+      return await attempt(reopened);
+    }
+  };
+}
+
+/** Resolves when the transaction has committed. Safari aborts without an error when the storage is full. */
+function committed(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => {
+      resolve();
+    };
+    transaction.onabort = () => {
+      reject(transaction.error ?? new DOMException('', 'QuotaExceededError'));
+    };
+  });
 }
 
 async function openDatabase(): Promise<IDBDatabase> {

@@ -14,6 +14,7 @@ import {
   playheadKey,
   SEGMENT_SIZE,
   segmentsFor,
+  undoneKey,
 } from './stored-format';
 
 type Put = Change['puts'][number];
@@ -49,6 +50,8 @@ export class RunWriter {
     const puts: Put[] = [[headKey(this.runId), JSON.stringify(headOf(run, track))]];
     const deletes: string[] = [];
     this.addCommands(track, puts);
+    // A tab without Web Locks may have undone commands meanwhile, and its count would now hide the new ones.
+    if (this.steps >= 0 && track.commands.length > this.steps) deletes.push(undoneKey(this.runId));
     for (const { brokerId, log } of track.end.view.brokers) {
       this.addLog({ brokerId, log, end: this.lowestEnd(track, brokerId) }, puts, deletes);
       const metadata = JSON.stringify(metadataOf(track, brokerId));
@@ -62,6 +65,15 @@ export class RunWriter {
     const guard = { key: headKey(this.runId), holds: (head: unknown) => this.isMine(head) };
     await this.keyValue.write({ puts: [...puts, ...extra.puts], deletes, guard });
     this.stored(track);
+  }
+
+  /**
+   * Whether another tab has extended or deleted the run since this writer's last commit. That happens only without
+   * Web Locks, on plain HTTP. False if the store cannot be read: the next commit then reports the failure.
+   */
+  async isOutdated(): Promise<boolean> {
+    const stored = await this.keyValue.read([headKey(this.runId)]).catch(() => null);
+    return stored !== null && !this.isMine(stored[0]);
   }
 
   /** Whether the stored head is as this writer left it: steps of another tab are never written over. */

@@ -121,7 +121,7 @@ describe('in IndexedDB', () => {
 });
 
 describe('a store that another tab wrote to', () => {
-  test('is never written over: the run goes on in memory and both values are said', async () => {
+  test('is never written over: the outdated tab’s command starts a branch', async () => {
     const keyValue = new MemoryKeyValue();
     const openStore = () => Promise.resolve(keyValue);
     const first = openTab({ openStore });
@@ -136,9 +136,9 @@ describe('a store that another tab wrote to', () => {
       command: produce('stale'),
       after: frames - 1,
     });
-    expect(run.storage.trouble?.kind).toBe('different');
+    expect(run).toMatchObject({ forkedFrom: { runId }, storage: { trouble: null } });
     const { run: again } = await first.ask({ type: 'openRun', runId, frame: null });
-    expect(again.storage.trouble?.kind).toBe('different');
+    expect(again).toMatchObject({ runId, steps: run.steps, storage: { trouble: null } });
     const after = await contents(keyValue);
     for (const key of [`run/${runId}`, `run/${runId}/commands/0`]) {
       expect(after.get(key)).toEqual(stored.get(key));

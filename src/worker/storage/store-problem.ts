@@ -64,10 +64,8 @@ function troubleOf(problem: StoreProblem): StorageTrouble {
 export function anyTrouble(error: unknown, runId: string): StorageTrouble {
   if (error instanceof UnusableRun) return error.trouble;
   if (error instanceof Superseded) {
-    const t = rejections();
-    const reason = t.storedMeanwhile;
-    const detail = { field: runId, reason, stored: t.aLongerRun, replayed: t.thisOne };
-    return troubleOf(new StoreProblem('different', runId, detail));
+    const sentence = rejections().savedByAnotherTab;
+    return { kind: 'different', sentence, field: null, stored: null, replayed: null, runId };
   }
   return error instanceof StoreProblem ? troubleOf(error) : browserTrouble(error, runId);
 }

@@ -2,6 +2,7 @@ import type { Playlist } from './playlist';
 import { readPlaylist, writePlaylist } from './playlist-file';
 import { InputError } from '../../../core/model';
 import { removeSaved, writeSaved, readSaved, savedNames } from '../../ui/local-storage';
+import { randomId } from '../../ui/random-id';
 import { textOfCode } from './link-code';
 
 const START = 'isrscope.playlist/1/';
@@ -39,7 +40,7 @@ class Shelf {
 
   /** Keeps a playlist under a new id and answers it. */
   add(playlist: Playlist): string {
-    const id = `p-${crypto.randomUUID().slice(0, 8)}`;
+    const id = `p-${randomId()}`;
     this.put(id, playlist);
     return id;
   }
