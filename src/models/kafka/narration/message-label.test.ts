@@ -91,7 +91,7 @@ const TOLD: readonly Told[] = [
   plain({ says: 'fenced' }, 'fenced', '被隔离'),
   plain({ says: 'ok' }, 'ok', '好'),
   plain({ says: 'register' }, 'register', '注册'),
-  plain({ says: 'answer' }, 'response', '应答'),
+  plain({ says: 'answer' }, 'response', '响应'),
   plain({ says: 'preferred' }, 'preferred election', '首选副本选举'),
   plain({ says: 'unclean' }, 'unclean election', 'unclean 选举'),
   plain({ says: 'done' }, 'done', '完成'),

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunCondition } from '../commands/time';
 import { sentenceOf } from '../narration/events';
-import { milliseconds } from '../../../i18n/words';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
 
@@ -63,7 +62,7 @@ describe('a run until a change', () => {
     expect(run.state.nowMs).toBe(from + 5_000);
     expect(ended(run)).toMatchObject({ met: false, fromMs: from, toMs: from + 5_000 });
     expect(sentence(run)).toBe(
-      `The limit of 5,000 ms is over first, at ${milliseconds(from + 5_000)}: broker 1 leads still.`,
+      'The clock stops at the limit of 5 s. Broker 1 is still the leader.',
     );
   });
 });
@@ -115,9 +114,7 @@ describe('a run until nothing but routine follows', () => {
     const { nowMs } = run.state;
     run.then(until('settled'));
     expect(run.state.nowMs).toBe(nowMs);
-    expect(sentence(run)).toContain(
-      `The clock stays at ${milliseconds(nowMs)}: nothing but routine`,
-    );
+    expect(sentence(run)).toContain('The cluster is idle except for background traffic.');
   });
 
   it('says so when its limit is over before the last event', () => {
