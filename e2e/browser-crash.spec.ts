@@ -14,7 +14,7 @@ test('killing the browser keeps the run', async ({ browserName, baseURL, launchO
   await first.kill();
   const second = await startBrowserProcess(profile, launchOptions);
   const again = await second.open(baseURL ?? '');
-  await again.open();
+  await again.resume();
   await expect(again.title).toHaveText(title);
   expect(await again.frame()).toBe(frame);
   await second.kill();

@@ -18,9 +18,17 @@ export class SimulatorPage {
     opened.push(this);
   }
 
-  /** Opens a URL hash such as `#/minikafka/shrink-recover-fence/5`. */
-  async open(hash = ''): Promise<void> {
+  /** Opens a URL hash such as `#/kafka/slow-follower/5`. By default it opens the MiniKafka experiment. */
+  async open(hash = '#/minikafka/shrink-recover-fence'): Promise<void> {
     await this.page.goto(`${this.base}${hash}`);
+    await this.idle();
+  }
+
+  /** Opens the home page and continues the run that was open last. */
+  async resume(): Promise<void> {
+    await this.open('');
+    await this.page.getByTestId('resume').click();
+    await expect(this.stage).toBeVisible();
     await this.idle();
   }
 
@@ -105,13 +113,23 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** Goes to the library of scenarios, exercises and own runs, and returns it. */
+  /** Goes to the library of scenarios and own runs, and returns it. */
   async library(): Promise<Locator> {
-    const library = this.page.getByTestId('scenarios');
+    const library = this.page.getByTestId('library');
     if (!(await library.isVisible())) await this.page.locator('header a[href="#/library"]').click();
     await expect(library).toBeVisible();
     await this.idle();
     return library;
+  }
+
+  /** Goes to the library, expands the chapter of a scenario and returns the scenario's link. */
+  async libraryRow(scenarioId: string): Promise<Locator> {
+    const selector = `a[data-scenario="${scenarioId}"]`;
+    const library = await this.library();
+    await library.locator(selector).waitFor({ state: 'attached' });
+    const collapsed = library.locator(`details:not([open]):has(${selector}) summary`);
+    if ((await collapsed.count()) > 0) await collapsed.click();
+    return library.locator(selector);
   }
 
   /** Goes from the library back to the open run. */

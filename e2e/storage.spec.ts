@@ -30,7 +30,7 @@ test('a closed tab comes back without an address', async ({ simulator, context }
   const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
   await simulator.page.close();
   const again = new SimulatorPage(await context.newPage());
-  await again.open();
+  await again.resume();
   await expect(again.title).toHaveText(title);
   expect(await again.frame()).toBe(frame);
 });
@@ -44,7 +44,7 @@ test('a crashed tab comes back', async ({ simulator, context, browserName }) => 
   void cdp.send('Page.crash').catch(() => undefined);
   await crashed;
   const again = new SimulatorPage(await context.newPage());
-  await again.open();
+  await again.resume();
   await expect(again.title).toHaveText(title);
   expect(await again.frame()).toBe(frame);
 });
@@ -186,7 +186,7 @@ test.describe('storage that does not work', () => {
     };
     await visit((simulator) => branchWith(simulator, 'kept'));
     await visit(async (simulator) => {
-      await simulator.open();
+      await simulator.resume();
       await simulator.press('End');
       await simulator.command('produce', { Records: 'unsaved', acks: '1' });
       await expect(simulator.page.getByTestId('storage')).toContainText('no room');
@@ -194,7 +194,7 @@ test.describe('storage that does not work', () => {
       await expect(simulator.sentence).toContainText('“unsaved”');
     }, 1);
     await visit(async (simulator) => {
-      await simulator.open();
+      await simulator.resume();
       await simulator.tab('Events');
       await expect(simulator.page.getByTestId('events')).toContainText('“kept”');
       await expect(simulator.page.getByTestId('events')).not.toContainText('“unsaved”');

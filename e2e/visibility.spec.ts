@@ -54,16 +54,16 @@ test('on a phone the inspector is a sheet between the stage and the buttons', as
   await expect(page.locator('.choices')).toBeVisible();
 });
 
-test('the first visit shows its choices whole', async ({ simulator, page }) => {
-  await simulator.open('');
+test('the experiment opens with its choices in view', async ({ simulator, page }) => {
+  await simulator.open();
   await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
 });
 
-test('the list has a dot for each step', async ({ simulator, page }) => {
+test('the library shows the position in the open scenario', async ({ simulator, page }) => {
   await simulator.open('#/kafka/leader-crash/elected');
   await simulator.library();
-  await expect(page.locator('.pips')).toHaveText('9 of 19');
-  await expect(page.locator('.pips i')).toHaveCount(19);
+  await expect(page.getByTestId('current-step')).toHaveText('Open at step 9 of 19');
+  await expect(page.getByTestId('current-step')).toBeVisible();
 });
 
 test('the next event is revealed only after the prediction', async ({ simulator, page }) => {

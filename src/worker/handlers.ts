@@ -5,6 +5,7 @@ import { loadLanguageAndLessons } from '../lessons/load-language';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
 import type { NewRunOptions } from './create-run';
+import { lastVisit } from './last-visit';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
 import type { Opened } from './protocol';
@@ -18,6 +19,7 @@ import {
   sentencesResponse,
   spaceTimeResponse,
 } from './queries';
+import { scenarioNotLoaded } from './scenarios';
 import type { WorkerContext } from './worker-context';
 
 /** The parameter of every request about one run. */
@@ -57,6 +59,27 @@ export const handlers = {
       return { type: 'catalogue', catalogue: catalogueOf(loaded, exercises, repository) } as const;
     });
   },
+
+  /** Describes some scenarios for the library, or (null) all of them. No other scenario is loaded. */
+  library: async (
+    { queue, scenarios }: WorkerContext,
+    { ids }: { ids: readonly string[] | null },
+  ) => {
+    const [{ libraryEntryOf }, loaded] = await Promise.all([
+      import('./library').catch(() => {
+        throw scenarioNotLoaded();
+      }),
+      scenarios.loadAll(ids ?? undefined),
+    ]);
+    return await queue.run(
+      () => ({ type: 'library', entries: loaded.map(libraryEntryOf) }) as const,
+    );
+  },
+
+  /** Describes the run that was open last, without opening it. */
+  lastVisit: queued(
+    async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
+  ),
 
   /** Opens the run that was open last, or else the first scenario. */
   openLast: opening(({ loader }) => loader.openLast()),

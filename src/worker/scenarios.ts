@@ -10,7 +10,7 @@ export class Scenarios {
 
   constructor(private readonly loaders: ScenarioLoaders) {}
 
-  /** The scenario that a first visit opens. */
+  /** The scenario that opens when a run is needed and there is no other. */
   get firstId(): string {
     const [first = ''] = this.loaders.keys();
     return first;
@@ -30,17 +30,20 @@ export class Scenarios {
       this.cache.set(scenario.id, scenario);
       return scenario;
     } catch {
-      throw new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
-        reason: t.scenarioNotLoaded,
-        advice: t.checkConnection,
-      }));
+      throw scenarioNotLoaded();
     }
   }
 
-  /** All scenarios that can be loaded, in the order of the list. */
-  async loadAll(): Promise<readonly Scenario[]> {
-    const ids = [...this.loaders.keys()];
+  /** Those of some scenarios that can be loaded; by default all, in the order of the list. */
+  async loadAll(ids: readonly string[] = [...this.loaders.keys()]): Promise<readonly Scenario[]> {
     const found = await Promise.all(ids.map((id) => this.find(id).catch(() => null)));
     return found.filter((scenario) => scenario !== null);
   }
+}
+
+export function scenarioNotLoaded(): Rejection {
+  return new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
+    reason: t.scenarioNotLoaded,
+    advice: t.checkConnection,
+  }));
 }

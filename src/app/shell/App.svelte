@@ -11,7 +11,7 @@
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import { contentPage, libraryPage, presentationViews, tools } from './chunks';
+  import { contentPage, presentationViews, sitePages, tools } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -29,12 +29,14 @@
 
   const windowKind = isRecorded() ? 'recording' : isPresenterWindow() ? 'presenter' : 'audience';
   presentation.active = windowKind !== 'audience';
-  const started = router.start(location.hash);
+  const started = router.start(location.hash, { hasHome: windowKind === 'audience' });
+  const sitePage = $derived(router.content === null ? undefined : sitePages[router.content.page]);
   const showsMainLayout = $derived(router.content === null && !presentation.active);
   const idle = $derived(
     session.pending === 0 &&
       !player.moving &&
-      session.moment !== null &&
+      (session.moment !== null || router.content !== null) &&
+      sitePage?.settled !== false &&
       addressBar.upToDate &&
       (tools.settled || !showsMainLayout),
   );
@@ -105,12 +107,12 @@
   class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
-  {#if router.content?.page === 'library'}
+  {#if sitePage !== undefined}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
-    <ChunkOutlet chunk={libraryPage}>
-      {#snippet children({ default: LibraryPage })}
-        <LibraryPage {progress} />
+    <ChunkOutlet chunk={sitePage}>
+      {#snippet children({ default: SitePage })}
+        <SitePage {router} {progress} onpresent={presentPlaylist} />
       {/snippet}
     </ChunkOutlet>
   {:else if router.content !== null}

@@ -27,12 +27,12 @@
         type="button"
         onclick={() => {
           saveFile('isrscope-run.json', rescued);
-        }}>{t().saveTheRunAs}</button
+        }}>{t().saveRun}</button
       >
     {/if}
     <button
       type="button"
-      aria-label={t().closeThisMessage}
+      aria-label={t().closeMessage}
       onclick={() => {
         session.failure = null;
       }}>×</button
@@ -48,24 +48,24 @@
       type="button"
       onclick={() => {
         runs.exportRun(trouble.runId);
-      }}>{t().saveTheRunAs}</button
+      }}>{t().saveRun}</button
     >
   </div>
 {/if}
 {#if offer !== 'none'}
   <div class="banner" role="status" data-testid="update">
     <p>
-      {t().yourRunsAndYour(offer === 'ready' ? t().aNewerVersionOf : t().anotherTabUsesA)}
+      {offer === 'ready' ? t().updateReady : t().updatedInAnotherTab}
     </p>
     <button type="button" onclick={updates.useNow}
-      >{offer === 'ready' ? t().useItNow : t().reload}</button
+      >{offer === 'ready' ? t().updateNow : t().reload}</button
     >
   </div>
 {/if}
 {#if run?.role === 'reader'}
   <div class="banner" role="status" data-testid="reader">
     <p>
-      {t().thisRunIsOpen}
+      {t().openInAnotherTab}
     </p>
   </div>
 {/if}

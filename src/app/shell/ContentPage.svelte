@@ -22,10 +22,7 @@
     readonly id: string | null;
     readonly onpresent: (from: PlaylistPosition) => void;
   }
-  const PAGES: Record<
-    Exclude<ContentRoute['page'], 'library'>,
-    Component<PageProps> | Component
-  > = {
+  const PAGES: Partial<Record<ContentRoute['page'], Component<PageProps> | Component>> = {
     kips: Kips,
     questions: Questions,
     glossary: Glossary,
@@ -44,18 +41,19 @@
   const { session } = getRunContext();
   const { theme, dialogs } = getUiContext();
   const run = $derived(session.run);
+  const backTitle = $derived(
+    run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`.trim(),
+  );
   // Derived separately, so that stepping through a comparison does not count as navigation.
   const name = $derived(route.page);
   const id = $derived(route.id);
-  const Content = $derived(name === 'library' ? null : PAGES[name]);
+  const Content = $derived(PAGES[name]);
 </script>
 
 <header>
-  <a class="back" href={router.runHash ?? '#/'}>
+  <a class="back" href={router.runHash ?? '#/'} aria-label={t().backTo(backTitle)}>
     <span aria-hidden="true">‹</span>
-    <span class="visually-hidden">{t().backTo} </span>
-    <span class="run">{run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`}</span
-    >
+    <span class="run">{backTitle}</span>
   </a>
   <nav aria-label={t().referencePages}>
     {#each contentPages() as { page: listed, title } (listed)}

@@ -57,7 +57,7 @@
       <ExportDialog {run} onclose={dialogs.close} />
     {/snippet}
     {#snippet failed()}
-      <Dialog title={t().exportAVideo} onclose={dialogs.close}>
+      <Dialog title={t().exportVideoTitle} onclose={dialogs.close}>
         <p role="alert">
           {common().chunkLoadFailed}
         </p>
@@ -76,7 +76,7 @@
     }}
     opened={dialog.type}
     start={dialog.values}
-    note={commands.continues ? t().itContinuesThisRun : t().itStartsABranch}
+    note={commands.continues ? t().commandContinuesRun : t().commandStartsBranch}
     onpreview={(command: Command) => commands.preview(command, commands.frame)}
     onsend={commands.perform}
     onclose={dialogs.close}
@@ -94,11 +94,11 @@
     onclose={dialogs.close}
   />
 {:else if deleting !== null}
-  <Dialog title={t().deleteThisRun} onclose={dialogs.close}>
+  <Dialog title={t().deleteTitle} onclose={dialogs.close}>
     <p>
-      {t().stepsItCannotBe(deleting.title, deleting.steps)}
+      {t().deleteWarning(deleting.title, deleting.steps)}
       {#if deleting.runId === session.run?.runId}
-        {t().itIsOpenThe}
+        {t().deleteOpenRun}
       {/if}
     </p>
     <p class="buttons">
@@ -106,7 +106,7 @@
         type="button"
         onclick={() => {
           runs.exportRun(deleting.runId);
-        }}>{t().saveAsAFile}</button
+        }}>{t().saveAsFile}</button
       >
       <button
         type="button"

@@ -16,42 +16,42 @@
     ontour: (() => void) | null;
   } = $props();
   const KEYS = $derived([
-    ['← →', t().oneFrameBackOr],
-    ['Shift ← →, PageUp PageDown, .', t().previousOrNextBeat],
-    ['Home End', t().firstOrLastFrame],
-    [t().space, t().playOrPause],
-    [t().to, t().speedTimes],
-    ['r', t().letTheClockRun],
-    ['e', t().letItRunTo],
-    ['u', t().letItRunUntil],
-    ['Ctrl+Z', t().takeTheNewestCommand],
-    ['Ctrl+Shift+Z', t().giveItAgain],
-    ['b', t().startABranchAfter],
-    ['w', t().whyThisFrameOr],
-    ['n', t().notesOfTheScenario],
-    ['s', t().stageOrSpaceTime],
-    ['/', t().giveACommandBy],
-    ['v', t().videoMakeAFilm],
-    ['p', t().presentStageSentenceAnd],
-    ['← → PageUp PageDown, .', t().presentingOneBeatOr],
-    ['b', t().presentingBlackScreen],
-    [t().zTo, t().presentingZoomToA],
-    ['l', t().presentingHeldLaserDot],
-    ['o', t().presentingThePresentersWindow],
+    ['← →', t().stepFrame],
+    ['Shift ← →, PageUp PageDown, .', t().stepLesson],
+    ['Home End', t().jumpToEnd],
+    [t().spaceKey, t().playOrPause],
+    [t().speedKeys, t().setSpeed],
+    ['r', t().advanceSecond],
+    ['e', t().advanceToEvent],
+    ['u', t().advanceUntil],
+    ['Ctrl+Z', t().undo],
+    ['Ctrl+Shift+Z', t().redo],
+    ['b', t().branch],
+    ['w', t().openWhy],
+    ['n', t().openNotes],
+    ['s', t().toggleView],
+    ['/', t().runCommand],
+    ['v', t().exportVideo],
+    ['p', t().present],
+    ['← → PageUp PageDown, .', t().presentingStep],
+    ['b', t().presentingBlack],
+    [t().zoomKeys, t().presentingZoom],
+    ['l', t().presentingLaser],
+    ['o', t().presentingWindow],
     ['n', t().presentingNotes],
     ['f', t().presentingFullScreen],
-    ['c', t().compareVersionsOfKafka],
-    ['?', t().thisSheet],
-    ['Esc', t().closeWhatIsOpen],
+    ['c', t().compareVersions],
+    ['?', t().showShortcuts],
+    ['Esc', t().escape],
   ] as const);
 </script>
 
-<Dialog title={modelId === null ? t().keys : t().keysAndMarks} {onclose}>
+<Dialog title={modelId === null ? t().title : t().titleWithLegend} {onclose}>
   <dl>
     {#each KEYS as [keys, what] (what)}
       <dt>
         {#each keys.split(/(, | to )/) as part, index (index)}
-          {#if part === ', ' || part === ' to '}{part === ', ' ? part : t().between}{:else}
+          {#if part === ', ' || part === ' to '}{part === ', ' ? part : t().rangeSeparator}{:else}
             {#each part.split(' ') as key, place (place)}<kbd>{key}</kbd>{/each}
           {/if}
         {/each}
@@ -60,16 +60,15 @@
     {/each}
   </dl>
   {#if ontour !== null}
-    <p><button type="button" onclick={ontour}>{t().tourOfThePage}</button></p>
+    <p><button type="button" onclick={ontour}>{t().startTour}</button></p>
   {/if}
   <p>
-    {t().toRead}
+    {t().referencePages}
     {#each contentPages() as { page, title }, place (page)}
       {place > 0 ? ' · ' : ''}<a href={`#/${page}`}>{title}</a>
     {/each}
-    (<kbd>←</kbd> <kbd>→</kbd> <kbd>{t().home}</kbd> <kbd>{t().end}</kbd>
-    {t().stepThroughAComparison}
   </p>
+  <p>{t().comparisonKeys}</p>
   {#if modelId !== null}
     <h3>{common().legend}</h3>
     <MarkList {modelId} />

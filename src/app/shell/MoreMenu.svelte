@@ -32,7 +32,7 @@
 
   const runItems: readonly Item[] = $derived([
     ...(phone.current
-      ? [...runActions, { name: t().sandbox, perform: openSandbox.bind(null, context) }]
+      ? [...runActions, { name: t().sandbox, perform: () => void openSandbox(context) }]
       : []),
     {
       name: view.current === 'stage' ? t().showSpaceTime : t().showStage,

@@ -21,7 +21,7 @@
       {#if toast.action !== null}<button type="button" onclick={toast.action.run}
           >{toast.action.label}</button
         >{/if}
-      <button type="button" aria-label={t().closeThisMessage} onclick={toast.dismiss}>×</button>
+      <button type="button" aria-label={t().closeMessage} onclick={toast.dismiss}>×</button>
     </div>
   {/if}
 </div>

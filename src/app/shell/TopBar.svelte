@@ -16,8 +16,9 @@
   const context = getRunContext();
   const ui = getUiContext();
   const { run } = $derived(context.session);
-  const inLibrary = $derived(router.content !== null);
-  const inSandbox = $derived(!inLibrary && run?.scenarioId === null);
+  const page = $derived(router.content?.page ?? null);
+  const showsRun = $derived(page === null);
+  const inSandbox = $derived(showsRun && run?.scenarioId === null);
   const title = $derived(
     run === null
       ? ''
@@ -35,36 +36,34 @@
   ]);
 </script>
 
-<header class:library={inLibrary}>
-  <b class="name">isrscope</b>
+<header class:shows-run={showsRun} class:home={page === 'home'}>
+  <a class="name" href="#/">isrscope</a>
   <nav aria-label={t().mainNavigation}>
-    <a href="#/library" aria-current={inLibrary ? 'page' : undefined}>{t().scenarios}</a>
+    <a href="#/" aria-current={page === 'home' ? 'page' : undefined}>{t().learn}</a>
     <button
       type="button"
       class="sandbox"
       aria-current={inSandbox ? 'page' : undefined}
-      onclick={() => {
-        openSandbox(context);
-      }}>{t().sandbox}</button
+      onclick={() => void openSandbox(context)}>{t().sandbox}</button
     >
+    <a href="#/library" aria-current={page === 'library' ? 'page' : undefined}>{t().library}</a>
   </nav>
-  {#if inLibrary}
-    <a class="title" href={router.runHash ?? '#/'}>
-      <span aria-hidden="true">‹</span>
-      {t().backTo}
-      {title || 'isrscope'}
-    </a>
-  {:else}
+  {#if showsRun}
     <h1 class="title" data-testid="title" {title}>{title}</h1>
     <span class="model" data-testid="run-model">{run?.modelTitle}</span>
+  {:else if page !== 'home' && router.runHash !== null}
+    <a class="title" href={router.runHash}>
+      <span aria-hidden="true">‹</span>
+      {t().backTo(title)}
+    </a>
   {/if}
   <div class="actions">
-    {#if !inLibrary}
+    {#if showsRun}
       {#each runActions as { name, perform }, index (index)}
         <button type="button" class="run-action" onclick={perform}>{name}</button>
       {/each}
     {/if}
-    <MoreMenu showsRun={!inLibrary} {runActions} {ontour} />
+    <MoreMenu {showsRun} {runActions} {ontour} />
   </div>
 </header>
 
@@ -84,7 +83,10 @@
     white-space: nowrap;
   }
   .name {
+    color: var(--ink);
     font-size: 18px;
+    font-weight: 700;
+    text-decoration: none;
     letter-spacing: -0.01em;
   }
   nav {
@@ -158,12 +160,16 @@
       padding-block: 12px;
     }
   }
-  /* On a phone, the menu offers Share and Present, and the library offers the sandbox. */
+  /* On a phone, the menu offers Share and Present, and the sandbox too while a run is shown. */
   @media (width < 700px) {
-    .name,
+    header:not(.home) .name,
     .run-action,
-    header:not(.library) .sandbox {
+    .shows-run .sandbox {
       display: none;
+    }
+    nav > * {
+      min-width: 44px;
+      padding-inline: 8px;
     }
   }
 </style>

@@ -1,3 +1,4 @@
+import { paragraph } from '../../i18n/words';
 import { modelOf } from '../../models/index';
 import { sandboxBar } from '../features/sandbox/messages/sandbox-bar';
 import type { RunContext } from '../run/context';
@@ -28,20 +29,21 @@ export async function share(
   // Other browsers do not have the user's own runs, so only a scenario can be embedded.
   const isOwn = session.run?.isOwn ?? true;
   const url = new URL(hash, location.href).href;
-  const note = isOwn ? t().itOpensInThis : '';
   const copied = await copyToClipboard(url);
   const embed = (): void => {
     toast.dismiss();
     dialogs.open({ kind: 'embed' });
   };
   notify(
-    copied ? t().theAddressOfThis(note) : t().copyThisAddress(url, note),
+    paragraph([copied ? t().linkCopied : t().copyLink(url), ...(isOwn ? [t().linkIsLocal] : [])]),
     isOwn ? null : { label: t().embed, run: embed },
   );
 }
 
 /** Opens the user's newest run that started empty, or starts one with the Kafka model. */
-export function openSandbox({ session, runs }: RunContext): void {
+export async function openSandbox({ session, runs }: RunContext): Promise<void> {
+  // The home page has not loaded the list of runs.
+  if (session.catalogue === null) await session.refreshCatalogue();
   const { run, catalogue } = session;
   if (catalogue === null) return;
   const newest = catalogue.runs.find(

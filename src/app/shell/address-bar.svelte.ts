@@ -7,7 +7,7 @@ const OTHER_RUN_DELAY_MS = 20;
 
 /** Keeps the browser's address bar and the router in step. */
 export class AddressBar {
-  private written = $state(location.hash);
+  private written = $state(orHome(location.hash));
   private timer = 0;
   readonly upToDate: boolean = $derived.by(
     () => this.router.hash === null || this.router.hash === this.written,
@@ -20,7 +20,7 @@ export class AddressBar {
     const isSameRun = withoutFrame(hash) === withoutFrame(this.written);
     this.timer = window.setTimeout(
       () => {
-        if (location.hash !== hash) history.replaceState(history.state, '', hash);
+        if (orHome(location.hash) !== hash) history.replaceState(history.state, '', hash);
         this.written = hash;
       },
       isSameRun ? SAME_RUN_DELAY_MS : OTHER_RUN_DELAY_MS,
@@ -36,13 +36,19 @@ export class AddressBar {
     this.written = hash;
   }
 
-  async follow(hash: string): Promise<void> {
+  async follow(given: string): Promise<void> {
+    const hash = orHome(given);
     clearTimeout(this.timer);
     this.written = hash;
     await this.router.follow(hash);
     // An invalid hash changes nothing on screen, so nothing else would replace it.
     if (this.written === hash && this.router.hash !== null) this.write(this.router.hash);
   }
+}
+
+/** The home page keeps a URL without a hash as it is. */
+function orHome(hash: string): string {
+  return hash === '' ? '#/' : hash;
 }
 
 function withoutFrame(hash: string): string {

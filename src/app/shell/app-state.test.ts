@@ -16,7 +16,7 @@ test.each(['9999', 'no-beat'])('a scenario without the place %s opens at its sta
   for (const {
     run: { session },
   } of [await appAt(hash), followed]) {
-    await expect.poll(() => session.failure?.field).toBe('address, frame');
+    await expect.poll(() => session.failure?.field).toBe('URL, frame');
     expect(session.failure?.reason).toContain(at);
     expect(session.failure?.advice).toBe('The start of this scenario is open instead.');
     expect([session.run?.scenarioId, session.position]).toEqual([breaking.id, 0]);
@@ -24,17 +24,17 @@ test.each(['9999', 'no-beat'])('a scenario without the place %s opens at its sta
 });
 
 test.each([
-  ['#/%zz', 'address'],
-  ['#/minikafka/nothing', 'address, scenario'],
-  ['#/run/nobody/3', 'address, run'],
+  ['#/%zz', 'URL'],
+  ['#/minikafka/nothing', 'URL, scenario'],
+  ['#/run/nobody/3', 'URL, run'],
 ])('%s names its wrong part and what is open instead', async (hash, field) => {
   const { session } = (await appAt(hash)).run;
   await expect.poll(() => session.failure?.field).toBe(field);
   expect(session.failure?.advice).toContain(`“${lesson.title}” is open instead.`);
 });
 
-test('a scenario that is chosen opens at its start, the first visit further on', async () => {
-  const app = await appAt('');
+test('a chosen scenario opens at its start, and a URL without a position at its opening step', async () => {
+  const app = await appAt(`#/minikafka/${lesson.id}`);
   expect(app.run.narrative.reachedStep?.label).toBe(lesson.opensAt);
   app.run.runs.openScenario(lesson.id);
   await expect.poll(() => app.run.narrative.narration).toBe(lesson.start.text);
@@ -73,4 +73,30 @@ test('the stage and the caption follow a drag together', async () => {
   expect(player.dragging).toBe(true);
   player.drag(false);
   expect(player.dragging).toBe(false);
+});
+
+test.each(['', '#', '#/'])('the hash “%s” shows the home page and opens nothing', async (hash) => {
+  const { router, run } = await appAt(hash);
+  expect([router.content?.page, run.session.run, run.session.catalogue]).toEqual([
+    'home',
+    null,
+    null,
+  ]);
+});
+
+test('a window without a home page opens a run for an empty hash', async () => {
+  const { router, run } = createAppState(realSimulator().simulator, () => true);
+  await router.start('', { hasHome: false });
+  expect([router.content, run.session.run?.scenarioId]).toEqual([null, lesson.id]);
+});
+
+test.each([
+  ['#/library', undefined],
+  ['#/transcript', lesson.id],
+  ['#/%zz', lesson.id],
+])('going from the home page to %s opens a run only if one is shown', async (hash, scenarioId) => {
+  const { router, run } = await appAt('');
+  await router.follow(hash);
+  expect(run.session.run?.scenarioId).toBe(scenarioId);
+  expect(run.session.catalogue).not.toBeNull();
 });

@@ -2,6 +2,8 @@ import type { Component } from 'svelte';
 import type { WindowProps } from '../features/present/window-props';
 import { Chunk } from '../ui/chunk.svelte';
 import type { RunContext } from '../run/context';
+import type { ContentRoute } from '../ui/routes/content-route';
+import type { SitePageProps } from './site-page-props';
 
 /** The views that replace the main layout while the window is presenting. */
 export const presentationViews: Record<
@@ -14,7 +16,16 @@ export const presentationViews: Record<
 };
 
 export const contentPage = new Chunk(() => import('./ContentPage.svelte'));
-export const libraryPage = new Chunk(() => import('./LibraryPage.svelte'));
+
+/** The pages under the top bar. */
+export const sitePages: Partial<
+  Record<ContentRoute['page'], Chunk<{ default: Component<SitePageProps> }>>
+> = {
+  home: new Chunk(() => import('./HomePage.svelte')),
+  library: new Chunk(() => import('./LibraryPage.svelte')),
+  chapter: new Chunk(() => import('./ChapterPage.svelte')),
+};
+
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
 /**

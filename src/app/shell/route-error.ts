@@ -20,16 +20,16 @@ export function routeFailure(
   rejected: Failure | null,
 ): Failure | null {
   if (run === null || route.kind === 'none' || route.kind === 'learn') return null;
-  const advice = t().isOpenInstead(run.title);
+  const advice = t().openedInstead(run.title);
   if (route.kind === 'wrong') {
-    return { kind: 'input', field: t().address(route.field), reason: `${route.reason}.`, advice };
+    return { kind: 'input', field: t().urlPart(route.field), reason: `${route.reason}.`, advice };
   }
   const part = PART_OF_FIELD[rejected?.field ?? ''];
   if (rejected !== null && part !== undefined) {
     return {
       ...rejected,
-      field: t().address(part),
-      advice: rejected.field === 'at' ? t().theStartIsOpen : advice,
+      field: t().urlPart(part),
+      advice: rejected.field === 'at' ? t().openedAtStart : advice,
     };
   }
   if (
@@ -39,9 +39,9 @@ export function routeFailure(
   ) {
     return {
       kind: 'input',
-      field: t().addressModel,
-      reason: t().isNotAModel(route.modelId),
-      advice: t().itIsShownWith(run.modelTitle),
+      field: t().urlPart('model'),
+      reason: t().wrongModel(route.modelId),
+      advice: t().shownWithModel(run.modelTitle),
     };
   }
   return null;

@@ -1,7 +1,7 @@
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
-import { formatContentRoute, type ContentRoute } from '../ui/routes/content-route';
+import { formatContentRoute, HOME, type ContentRoute } from '../ui/routes/content-route';
 import { frameHash, parseRoute, requestOf, splitView, type Route } from '../ui/routes/route';
 import { routeFailure } from './route-error';
 
@@ -23,15 +23,19 @@ export class Router {
     private readonly ui: UiContext,
   ) {}
 
-  /** Opens the first URL. An invalid one is explained, and the last run or the first scenario opens instead. */
-  async start(hash: string): Promise<void> {
+  /**
+   * Opens the first URL. An invalid one is explained, and the last run or the first scenario opens instead. A window
+   * that only shows runs, such as the presenter's, has no home page and opens the last run for an empty hash.
+   */
+  async start(hash: string, { hasHome = true } = {}): Promise<void> {
     const { session } = this.run;
     const { place, view } = splitView(hash);
     const route = parseRoute(place);
     this.run.view.current = view;
-    if (route.kind === 'learn') this.content = route.place;
+    if (hasHome || route.kind !== 'none') this.content = contentOf(route);
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
-    await session.start(requestOf(route) ?? { type: 'openLast' });
+    if (this.content === null) await session.start(requestOf(route) ?? { type: 'openLast' });
+    else await this.loadForContent();
     this.explainError(route);
   }
 
@@ -40,26 +44,59 @@ export class Router {
     if (hash === this.hash) return;
     const { place, view } = splitView(hash);
     const route = parseRoute(place);
-    if (route.kind !== 'learn') this.run.view.current = view;
+    this.content = contentOf(route);
+    if (this.content === null) this.run.view.current = view;
     this.run.player.stop();
     this.ui.dialogs.close();
     this.ui.toast.dismiss();
-    this.content = route.kind === 'learn' ? route.place : null;
+    if (this.content !== null) return this.loadForContent();
     // On the way back from a content page, the run is still as it was left.
-    if (route.kind === 'learn' || hash === this.runHash) return;
+    if (hash === this.runHash) return;
+    const { session } = this.run;
     const request = requestOf(route);
-    if (request !== null && route.kind !== 'none') await this.run.session.start(request);
+    if (request !== null || session.run === null)
+      await session.start(request ?? { type: 'openLast' });
     this.explainError(route);
   }
 
   /** Returns to the run with a new history entry, so that Back leads to the content page. */
   leaveContent(): void {
-    if (this.runHash !== null) history.pushState(null, '', this.runHash);
+    history.pushState(null, '', this.runHash);
     this.content = null;
+  }
+
+  /** Returns to the run that is open, or else to the one that was open last. */
+  readonly resume = (): void => {
+    this.leaveContent();
+    const { session } = this.run;
+    if (session.run === null) void session.start({ type: 'openLast' });
+  };
+
+  /**
+   * Every page but the home page needs the catalogue, and links back to the last run. On a first visit no run is
+   * opened unless the page shows one, because the home page would then offer to continue it.
+   */
+  private async loadForContent(): Promise<void> {
+    const { session } = this.run;
+    const { content } = this;
+    if (content === null || content.page === 'home' || session.run !== null) return;
+    await session.attempt(async () => {
+      const { visit } = await session.request({ type: 'lastVisit' });
+      // The user may have opened a run in the meantime.
+      if (this.content === null) return;
+      if (visit !== null || content.page === 'transcript')
+        await session.start({ type: 'openLast' });
+      else await session.refreshCatalogue();
+    });
   }
 
   private explainError(route: Route): void {
     const { session } = this.run;
     session.failure = routeFailure(route, session.run, session.failure) ?? session.failure;
   }
+}
+
+function contentOf(route: Route): ContentRoute | null {
+  if (route.kind === 'none') return HOME;
+  return route.kind === 'learn' ? route.place : null;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list as t } from './messages/list';
+  import { library as t } from './messages/library';
   import type { RunSummary } from '../../../worker/protocol';
   import ListSection from '../../ui/ListSection.svelte';
   import ListRow from '../../ui/ListRow.svelte';
@@ -27,7 +27,7 @@
       <li class="own">
         <ListRow
           current={openId === own.runId}
-          title={own.problem ?? t().steps(own.steps)}
+          title={own.problem ?? t().commandCount(own.steps)}
           onclick={() => {
             onrun(own.runId);
           }}
@@ -38,8 +38,8 @@
         <button
           type="button"
           class="small"
-          aria-label={t().saveAsAFile(own.title)}
-          title={t().saveAsAFile2}
+          aria-label={t().saveRun(own.title)}
+          title={t().saveTooltip}
           onclick={() => {
             onexport(own.runId);
           }}>↓</button
@@ -47,19 +47,19 @@
         <button
           type="button"
           class="small"
-          aria-label={t().delete(own.title)}
-          title={t().delete2}
+          aria-label={t().deleteRun(own.title)}
+          title={t().deleteTooltip}
           onclick={() => {
             ondelete(own.runId);
           }}>×</button
         >
       </li>
     {:else}
-      <li class="quiet">{t().giveACommandIt}</li>
+      <li class="quiet">{t().noRuns}</li>
     {/each}
   </ol>
   <label class="file">
-    <span>{t().openARunFile}</span>
+    <span>{t().openRunFile}</span>
     <input
       type="file"
       accept=".json,application/json"

@@ -1,215 +1,139 @@
 <script lang="ts">
-  import { series } from '../../../i18n/words';
-  import { foreign, languageTag } from '../../../i18n/format';
-  import { list as t } from './messages/list';
   import { reachedStep } from '../../../engine/reached-step';
-  import type { Catalogue, RunInfo } from '../../../worker/protocol';
-  import type { Progress } from './progress.svelte';
-  import ExerciseList from './ExerciseList.svelte';
-  import ListRow from '../../ui/ListRow.svelte';
+  import { foreign } from '../../../i18n/format';
+  import { modelOf } from '../../../models/index';
+  import type { LibraryEntry } from '../../../worker/protocol-library';
+  import { getRunContext } from '../../run/context';
+  import { startHash } from './entries.svelte';
+  import { library as t } from './messages/library';
+  import type { LessonProgress } from './progress.svelte';
+  import ProgressMark from './ProgressMark.svelte';
 
-  const {
-    catalogue,
-    run,
-    index,
-    progressOf,
-    onscenario,
-    onexercise,
-  }: {
-    catalogue: Catalogue;
-    run: RunInfo | null;
-    index: number;
-    progressOf: (scenarioId: string) => Progress;
-    onscenario: (scenarioId: string) => void;
-    onexercise: (exerciseId: string) => void;
-  } = $props();
-
-  const WORDS: Readonly<Record<Progress, string>> = $derived({
-    new: t().notOpened,
-    begun: t().begun,
-    finished: t().finished,
-  });
-  /** The names of the models of some scenarios, each once. */
-  function modelsOf(scenarios: readonly { readonly modelId: string }[]): string {
-    const ids = new Set(scenarios.map(({ modelId }) => modelId));
-    const names = catalogue.models.filter(({ id }) => ids.has(id)).map(({ name }) => name);
-    return series(names);
+  interface Props {
+    readonly entries: readonly LibraryEntry[];
+    readonly progress: LessonProgress;
+    /** For search results: the text that matched, by scenario id. */
+    readonly excerpts?: ReadonlyMap<string, string | null>;
   }
+  const { entries, progress, excerpts }: Props = $props();
+  const { session } = getRunContext();
+  const open = $derived(session.run?.isOwn === false ? session.run : null);
 
-  const passed = $derived(run === null ? 0 : (reachedStep(run.beats, index) ?? -1) + 1);
+  function versionOf({ version, modelId }: LibraryEntry): string {
+    if (version === null) return modelOf(modelId).name;
+    const { release, olderRules } = version;
+    return olderRules === 0
+      ? t().kafkaRelease(release)
+      : t().kafkaWithOlderRules(release, olderRules);
+  }
 </script>
 
-<div class="list">
-  {#each catalogue.chapters as chapter (chapter.title)}
-    {@const done = chapter.scenarios.filter((s) => progressOf(s.id) === 'finished').length}
-    {@const exercises = catalogue.exercises.filter(({ scenarioId }) =>
-      chapter.scenarios.some(({ id }) => id === scenarioId),
-    )}
-    <section>
-      <h2>
-        <span
-          >{chapter.title}
-          <span class="model" data-testid="model">{modelsOf(chapter.scenarios)}</span></span
-        >
-        <span class="count" aria-label={t().ofFinished(done, chapter.scenarios.length)}
-          >{t().of(done, chapter.scenarios.length)}</span
-        >
-      </h2>
-      <progress
-        max={chapter.scenarios.length}
-        value={done}
-        aria-label={t().progressIn(chapter.title)}
-      ></progress>
-      <ol>
-        {#each chapter.scenarios as scenario (scenario.id)}
-          {@const beats = run?.scenarioId === scenario.id && !run.isOwn ? run.beats : null}
-          {@const progress = progressOf(scenario.id)}
-          <li>
-            <ListRow
-              current={beats !== null}
-              lang={foreign(scenario.language)}
-              onclick={() => {
-                onscenario(scenario.id);
-              }}
-            >
-              <svg class={progress} width="10" height="10" aria-hidden="true">
-                <circle cx="5" cy="5" r="4" />
-                <path
-                  d={progress === 'finished'
-                    ? 'M5 1a4 4 0 0 1 0 8a4 4 0 0 1 0-8'
-                    : 'M5 1a4 4 0 0 0 0 8z'}
-                />
-              </svg>
-              <span class="number">{scenario.number}</span>
-              <span
-                >{scenario.title}<span class="visually-hidden" lang={languageTag()}
-                  >, {WORDS[progress]}</span
-                ></span
-              >
-              <span class="summary">{scenario.summary}</span>
-              {#if beats !== null}
-                <span class="pips">
-                  {#each beats as beat, place (beat.step)}
-                    <i class:on={place < passed}></i>
-                  {/each}
-                  <span class="passed">{t().of(passed, beats.length)}</span>
-                </span>
-              {/if}
-            </ListRow>
-          </li>
-        {/each}
-      </ol>
-      {#if exercises.length > 0}<ExerciseList {exercises} {onexercise} />{/if}
-    </section>
+<ol>
+  {#each entries as entry (entry.id)}
+    {@const excerpt = excerpts?.get(entry.id) ?? null}
+    {@const isOpen = open?.scenarioId === entry.id}
+    <li>
+      <a
+        href={startHash(entry)}
+        aria-current={isOpen ? 'true' : undefined}
+        data-scenario={entry.id}
+      >
+        <span class="number">{entry.number}</span>
+        <span class="text">
+          <b lang={foreign(entry.language)}>{entry.title}</b>
+          <ProgressMark progress={progress.progressOf(entry.id)} />
+          <span class="summary" lang={foreign(entry.language)}>{entry.summary}</span>
+          {#if excerpt !== null}<span class="note">{t().excerpt(excerpt)}</span>{/if}
+          {#if open !== null && isOpen}
+            <span class="note" data-testid="current-step">
+              {t().currentStep(
+                (reachedStep(open.beats, session.index) ?? 0) + 1,
+                open.beats.length,
+              )}
+            </span>
+          {/if}
+        </span>
+        <span class="facts">
+          <span
+            >{entry.level === null ? '' : `${t()[entry.level]} · `}{t().minutes(
+              entry.minutes,
+            )}</span
+          >
+          <span data-testid="model">{versionOf(entry)}</span>
+        </span>
+      </a>
+    </li>
   {/each}
-  <p class="foot">{t().progressStaysInThis}</p>
-</div>
+</ol>
 
 <style>
-  .list {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 16px;
-  }
-  section {
-    padding-top: 14px;
-    border: 1px solid var(--line);
-    border-radius: 12px;
-    background: var(--surface);
-    overflow: clip;
-  }
-  h2 {
-    display: flex;
-    justify-content: space-between;
-    margin: 0;
-    padding: 0 14px;
-    font-size: 18px;
-  }
-  .summary {
-    grid-column: 3;
-    color: var(--ink2);
-    font-size: 14px;
-    font-weight: 400;
-  }
-  .model {
-    display: block;
-    font: 13px/1.4 var(--mono);
-    color: var(--ink2);
-  }
-  .count {
-    padding-left: 8px;
-    white-space: nowrap;
-    font: 13px/1.7 var(--mono);
-    color: var(--ink2);
-    font-weight: 400;
-  }
-  progress {
-    appearance: none;
-    display: block;
-    width: calc(100% - 28px);
-    height: 6px;
-    margin: 4px 14px 6px;
-    border: 1px solid var(--ink3);
-    border-radius: 3px;
-    background: none;
-    overflow: hidden;
-  }
-  progress::-webkit-progress-bar {
-    background: none;
-  }
-  progress::-webkit-progress-value {
-    background: var(--accent);
-  }
-  progress::-moz-progress-bar {
-    background: var(--accent);
-  }
   ol {
     list-style: none;
     margin: 0;
-    padding: 0 0 6px;
+    padding: 0;
   }
-  .number {
-    font: 13px var(--mono);
+  li + li {
+    border-top: 1px solid var(--line);
   }
-  svg circle {
-    fill: none;
-    stroke: var(--ink3);
-    stroke-width: 1.5;
+  a {
+    display: grid;
+    grid-template-columns: 44px minmax(0, 1fr) 150px;
+    gap: 2px 12px;
+    align-items: baseline;
+    padding: 10px 16px;
+    color: var(--ink);
+    text-decoration: none;
+    outline-offset: -2px;
+    /* Error names can be wider than a phone. */
+    overflow-wrap: anywhere;
   }
-  svg path {
-    fill: none;
+  a:hover {
+    background: var(--bg);
   }
-  svg.begun circle,
-  svg.finished circle {
-    stroke: var(--accent);
+  a:hover b {
+    color: var(--accent);
   }
-  svg.begun path,
-  svg.finished path {
-    fill: var(--accent);
+  a[aria-current] {
+    background: var(--isr);
+    box-shadow: inset 3px 0 0 var(--accent);
   }
-  .pips {
-    grid-column: 3;
+  b {
+    margin-right: 4px;
+    font-weight: 600;
+  }
+  .number,
+  .facts,
+  .note {
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .summary {
+    display: block;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  .note {
+    display: block;
+    margin-top: 4px;
+    padding-left: 8px;
+    border-left: 2px solid var(--line2);
+  }
+  .facts {
     display: flex;
-    flex-wrap: wrap;
-    gap: 3px;
-    align-items: center;
-    font: 13px/1.3 var(--mono);
-    color: var(--ink2);
+    flex-direction: column;
+    text-align: right;
   }
-  .pips i {
-    width: 8px;
-    height: 6px;
-    border: 1px solid var(--accent);
-    border-radius: 2px;
-  }
-  .passed {
-    margin-left: 3px;
-  }
-  .pips i.on {
-    background: var(--accent);
-  }
-  .foot {
-    margin: 0;
-    color: var(--ink2);
+  @media (width < 700px) {
+    a {
+      grid-template-columns: 38px minmax(0, 1fr);
+      column-gap: 6px;
+      padding-inline: 12px;
+    }
+    .facts {
+      grid-column: 2;
+      flex-flow: row wrap;
+      column-gap: 12px;
+      text-align: left;
+    }
   }
 </style>

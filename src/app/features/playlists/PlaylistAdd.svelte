@@ -4,7 +4,7 @@
   import type { Catalogue, ScenarioSummary } from '../../../worker/protocol';
   import { scenarioOf } from '../../run/scenario-of';
 
-  /** Picks beats of a scenario. */
+  /** Adds steps of a scenario to a playlist. */
   const {
     catalogue,
     start,
@@ -38,7 +38,7 @@
 </script>
 
 <fieldset>
-  <legend>{t().addBeats}</legend>
+  <legend>{t().addSteps}</legend>
   <div class="scenario">
     <label for="scenario">{t().scenario}</label>
     <select
@@ -69,7 +69,7 @@
               pick(label, event.currentTarget.checked);
             }}
           />
-          {name}{isAsked ? t().afterAQuestion : ''}</label
+          {isAsked ? t().stepWithQuestion(name) : name}</label
         >
       {/each}
     </div>
@@ -83,7 +83,7 @@
             scenario,
             all.filter((label) => picked.has(label)),
           );
-        }}>{t().addChosenBeats}</button
+        }}>{t().addSelected}</button
       >
       <button
         type="button"
@@ -92,7 +92,7 @@
           add(scenario, all);
         }}>{t().addAll(all.length)}</button
       >
-      {#if room < 20}<span>{t().moreFit(room)}</span>{/if}
+      {#if room < 20}<span>{t().remainingCapacity(room)}</span>{/if}
     </p>
   {/if}
 </fieldset>

@@ -4,9 +4,11 @@
   import { writePlaylist } from './playlist-file';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '../../../i18n/file-name';
+  import { paragraph } from '../../../i18n/words';
   import type { Catalogue } from '../../../worker/protocol';
   import { copyToClipboard } from '../../ui/clipboard';
   import { titled, withItems } from './edit';
+  import { lengthText } from './labels';
   import { linkCode } from './link-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '../../run/run-files';
@@ -45,9 +47,9 @@
     const code = await linkCode(writePlaylist(playlist));
     const url = new URL(`#/playlists/${code}`, location.href).href;
     const isCopied = await copyToClipboard(url);
-    const warning = url.length > LONG_LINK ? t().itIsLong : '';
+    const warning = url.length > LONG_LINK ? [t().longLinkWarning] : [];
     link = isCopied ? null : url;
-    notify(isCopied ? t().theLinkWasCopied(warning) : t().copyTheLinkBelow(warning));
+    notify(paragraph([isCopied ? t().linkCopied : t().copyLinkManually, ...warning]));
   }
 </script>
 
@@ -65,17 +67,17 @@
 </label>
 {#if playlistStore.refused}
   <p class="bad" role="alert">
-    {t().theBrowserDidNot}
+    {t().saveFailed}
   </p>
 {/if}
 <p class="actions">
   <PresentPlaylist {onpresent} {catalogue} {playlist} />
-  <button type="button" onclick={() => void copyLink()}>{t().copyTheLink}</button>
+  <button type="button" onclick={() => void copyLink()}>{t().copyLink}</button>
   <button
     type="button"
     onclick={() => {
       saveFile(fileNameOf(playlist.title, 'playlist.json'), writePlaylist(playlist));
-    }}>{t().saveAsAFile}</button
+    }}>{t().saveAsFile}</button
   >
   {#if deleting}
     <button
@@ -83,27 +85,27 @@
       onclick={() => {
         location.hash = '#/playlists';
         playlistStore.remove(id);
-      }}>{t().deleteForGood}</button
+      }}>{t().confirmDelete}</button
     >
     <button
       type="button"
       onclick={() => {
         deleting = false;
-      }}>{t().keepIt}</button
+      }}>{t().cancelDelete}</button
     >
   {:else}
     <button
       type="button"
       onclick={() => {
         deleting = true;
-      }}>{t().deleteAsks}</button
+      }}>{t().askToDelete}</button
     >
   {/if}
 </p>
 {#if link !== null}
-  <p><input class="link" aria-label={t().linkOfThisPlaylist} readonly value={link} /></p>
+  <p><input class="link" aria-label={t().linkLabel} readonly value={link} /></p>
 {/if}
-<p class="count">{t().keptInThisBrowser(t().beats(playlist.items.length))}</p>
+<p class="count">{lengthText(catalogue, playlist)}</p>
 {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
 <PlaylistAdd
   {catalogue}

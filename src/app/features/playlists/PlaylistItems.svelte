@@ -109,7 +109,7 @@
           <button
             type="button"
             class="remove"
-            aria-label={t().takeOut(name)}
+            aria-label={t().remove(name)}
             onclick={() => void remove(at, item)}>×</button
           >
         {/if}
@@ -127,8 +127,8 @@
         <textarea
           rows="2"
           maxlength={PLAYLIST_NOTE_MAX}
-          aria-label={t().noteAt(name)}
-          placeholder={t().noteWithoutOne}
+          aria-label={t().noteLabel(name)}
+          placeholder={t().notePlaceholder}
           value={item.note}
           oninput={(event) => {
             onchange(noted(playlist, at, event.currentTarget.value));
@@ -138,7 +138,7 @@
       {/if}
     </li>
   {:else}
-    <li class="none">{t().noBeatYet}</li>
+    <li class="none">{t().emptyPlaylist}</li>
   {/each}
   {@render undoRow(items.length)}
 </ol>

@@ -3,24 +3,28 @@
   import { PLAYLIST_BYTES_MAX } from './limits';
   import { isLinkCode } from './link-code';
   import { savedPlaylist, playlistStore, type SavedPlaylist } from './store.svelte';
-  import { problemText } from './labels';
+  import { lengthText, problemText } from './labels';
   import { saveFile } from '../../run/run-files';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';
+  import ReadyMadeTalk from './ReadyMadeTalk.svelte';
+  import TalkList from './TalkList.svelte';
+  import { readyMadeTalks } from './talks';
   import type { PlaylistPosition } from '../present/window-messages';
   import { getRunContext } from '../../run/context';
 
-  /** The playlists of this browser, one of them, or one that came with a link. */
+  /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
   const {
     onpresent,
     id,
   }: {
     onpresent: (from: PlaylistPosition) => void;
-    /** Of a kept one, or a link's code. */ id: string | null;
+    /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
   const { session } = getRunContext();
   const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
+  const talk = $derived(readyMadeTalks().find((each) => each.id === id));
   /** Why the last file was not opened. */
   let refused = $state<string | null>(null);
 
@@ -31,12 +35,12 @@
   async function openFile(file: File): Promise<void> {
     refused = null;
     if (file.size > PLAYLIST_BYTES_MAX) {
-      refused = t().fileIsTooLarge(file.name, file.size, PLAYLIST_BYTES_MAX);
+      refused = t().fileTooLarge(file.name, file.size, PLAYLIST_BYTES_MAX);
       return;
     }
     const { playlist, problem } = savedPlaylist('', await file.text());
     if (playlist !== null) goTo(playlistStore.add(playlist));
-    else if (problem !== null) refused = t().fileProblem(file.name, problemText(problem));
+    else if (problem !== null) refused = t().fileInvalid(file.name, problemText(problem));
   }
 
   /** A name that tells them apart, until they have their own. */
@@ -57,6 +61,8 @@
 
 {#if catalogue === null}
   <p role="status">{t().loading}</p>
+{:else if talk !== undefined}
+  <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
 {:else if id !== null && isLinkCode(id)}
   {#key id}
     <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
@@ -68,28 +74,30 @@
 {:else}
   {#if id !== null && open === null}
     <p class="bad" role="alert">
-      {t().thereIsNoPlaylist(id)}
+      {t().notFound(id)}
     </p>
   {/if}
+  <TalkList {catalogue} {onpresent} />
+  <h2>{t().ownHeading}</h2>
   <p>
-    {t().beatsOfScenarios}
+    {t().introduction}
   </p>
   {#if refused !== null}
-    <p class="bad" role="alert">{t().nothingWasChanged(refused)}</p>
+    <p class="bad" role="alert">{refused}</p>
   {/if}
   <ul>
     {#each playlistStore.kept as kept (kept.id)}
       <li>
-        {#if kept.problem === null}
+        {#if kept.playlist !== null}
           <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
-          <span>{t().beats(kept.playlist?.items.length ?? 0)}</span>
-        {:else}
-          <span class="bad">{t().cannotBeRead(nameOf(kept), problemText(kept.problem))}</span>
+          <span>{lengthText(catalogue, kept.playlist)}</span>
+        {:else if kept.problem !== null}
+          <span class="bad">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
           <button
             type="button"
             onclick={() => {
               saveFile(`${kept.id}.json`, kept.text);
-            }}>{t().saveAsAFile}</button
+            }}>{t().saveAsFile}</button
           >
           <button
             type="button"
@@ -100,7 +108,7 @@
         {/if}
       </li>
     {:else}
-      <li>{t().noneYet}</li>
+      <li>{t().noPlaylists}</li>
     {/each}
   </ul>
   <p class="make">
@@ -112,7 +120,7 @@
       }}>{t().newPlaylist}</button
     >
     <label>
-      {t().openAPlaylistFile}
+      {t().openFile}
       <input
         type="file"
         accept=".json,application/json"
@@ -127,8 +135,12 @@
 {/if}
 
 <style>
+  h2 {
+    margin-block: 28px 0;
+    font-size: 16px;
+  }
   p {
-    max-width: 90ch;
+    margin-block: 6px;
   }
   ul {
     list-style: none;

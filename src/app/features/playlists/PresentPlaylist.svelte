@@ -5,7 +5,7 @@
   import { playlistProblem } from './labels';
   import type { PlaylistPosition } from '../present/window-messages';
 
-  /** Shows a playlist to a room, from its first item on. */
+  /** Presents a playlist from its first step. */
   const {
     onpresent,
     catalogue,
@@ -23,7 +23,7 @@
     onpresent({ playlist, item: 0 });
   }}>{t().present}</button
 >
-{#if problem !== null}<span>{t().cannotBePresented(problem)}</span>{/if}
+{#if problem !== null}<span>{problem}</span>{/if}
 
 <style>
   span {

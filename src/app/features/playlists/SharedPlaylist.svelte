@@ -2,7 +2,7 @@
   import { playlist as t } from './messages/playlist';
   import type { Catalogue } from '../../../worker/protocol';
   import { sharedPlaylist, playlistStore } from './store.svelte';
-  import { problemText } from './labels';
+  import { lengthText, problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
   import type { PlaylistPosition } from '../present/window-messages';
@@ -24,19 +24,20 @@
 {#await sharedPlaylist(code) then { playlist, problem }}
   {#if playlist === null}
     <p class="bad" role="alert">
-      {t().linkCannotBeOpened(problem === null ? '' : problemText(problem))}
+      {t().linkInvalid(problem === null ? '' : problemText(problem))}
     </p>
-    <p><a href="#/playlists">{t().thePlaylistsOfThis}</a></p>
+    <p><a href="#/playlists">{t().ownPlaylistsLink}</a></p>
   {:else}
     <h2 data-testid="playlist-title">{playlist.title}</h2>
-    <p>{t().fromALink(t().beats(playlist.items.length))}</p>
+    <p>{lengthText(catalogue, playlist)}</p>
+    <p>{t().fromLink}</p>
     <p class="actions">
       <PresentPlaylist {onpresent} {catalogue} {playlist} />
       <button
         type="button"
         onclick={() => {
           onkept(playlistStore.add(playlist));
-        }}>{t().keepInThisBrowser}</button
+        }}>{t().saveInBrowser}</button
       >
     </p>
     <PlaylistItems {onpresent} {catalogue} {playlist} />

@@ -1,3 +1,4 @@
+import { playlistMinutes } from './duration';
 import type { Playlist, PlaylistItem } from './playlist';
 import { problemOf } from './playlist-file';
 import { playlist as t } from './messages/playlist';
@@ -28,12 +29,18 @@ export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | 
   return problem === null ? null : problemText(problem);
 }
 
-/** Why a playlist cannot be presented, as a sentence that names the item's field; null: it can be. */
+/** Why a playlist cannot be presented, as a sentence; null if it can. */
 export function playlistProblem(catalogue: Catalogue, { items }: Playlist): string | null {
-  if (items.length === 0) return t().problem('items', t().thereIsNoBeat);
+  if (items.length === 0) return t().addStepFirst;
   for (const [at, item] of items.entries()) {
     const problem = itemProblem(catalogue, item);
-    if (problem !== null) return `items[${at}].${problem}`;
+    if (problem !== null) return t().fixStepFirst(at + 1, problem);
   }
   return null;
+}
+
+/** The number of steps and the estimated time to present them. */
+export function lengthText(catalogue: Catalogue, playlist: Playlist): string {
+  const { length } = playlist.items;
+  return length === 0 ? t().noSteps : t().length(length, playlistMinutes(catalogue, playlist));
 }

@@ -23,7 +23,7 @@ export async function linkCode(text: string): Promise<string> {
 /** The text of a code. Throws InputError (field `link`) for one that is cut, damaged or unpacks to too much. */
 export async function textOfCode(code: string): Promise<string> {
   if (!code.startsWith(MARK)) {
-    throw new InputError('link', t().beginsWith(code.slice(0, 2), MARK));
+    throw new InputError('link', t().wrongPrefix(code.slice(0, 2), MARK));
   }
   const bytes = bytesOf(code.slice(MARK.length));
   const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
@@ -31,7 +31,7 @@ export async function textOfCode(code: string): Promise<string> {
     return await readAtMost(unpacked, PLAYLIST_BYTES_MAX);
   } catch (error) {
     if (error instanceof InputError) throw error;
-    throw new InputError('link', t().isCutOrDamaged);
+    throw new InputError('link', t().cannotDecompress);
   }
 }
 
@@ -40,7 +40,7 @@ function bytesOf(code: string): Uint8Array<ArrayBuffer> {
     const binary = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
     return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
   } catch {
-    throw new InputError('link', t().holdsOtherLetters);
+    throw new InputError('link', t().invalidCharacters);
   }
 }
 
@@ -56,7 +56,7 @@ async function readAtMost(stream: ReadableStream<Uint8Array>, most: number): Pro
     read += value.byteLength;
     if (read > most) {
       await reader.cancel();
-      throw new InputError('link', t().unpacksToMore(most));
+      throw new InputError('link', t().decompressedTooLarge(most));
     }
     text += decoder.decode(value, { stream: true });
   }

@@ -65,6 +65,7 @@ export class Presentation {
     playlist: PlaylistPosition | null = null,
   ) {
     context.session.followsWriter = false;
+    this.targetMinutes = playlist?.minutes ?? this.targetMinutes;
     this.navigation = new PresentationNavigator(context, ui.toast, playlist);
     this.link = new WindowLink({
       role,

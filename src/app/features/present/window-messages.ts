@@ -19,6 +19,8 @@ export interface StagePoint {
 export interface PlaylistPosition {
   readonly playlist: Playlist;
   readonly item: number;
+  /** The planned duration, if the playlist is written for a time slot. */
+  readonly minutes?: number;
 }
 
 /** What both windows of a presentation show alike. */

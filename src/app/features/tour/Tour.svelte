@@ -85,7 +85,7 @@
     class="card"
     class:narrow
     role="dialog"
-    aria-label={t().tourOf(at + 1, tourSteps().length, step.title)}
+    aria-label={t().cardLabel(at + 1, tourSteps().length, step.title)}
     aria-describedby="tour-text"
     tabindex="-1"
     data-testid="tour"
@@ -93,10 +93,10 @@
     style:top={place === null ? null : `${place.y}px`}
     {@attach arrive}
   >
-    <p class="head"><b>{step.title}</b><span>{t().of(at + 1, tourSteps().length)}</span></p>
+    <p class="head"><b>{step.title}</b><span>{t().position(at + 1, tourSteps().length)}</span></p>
     <p id="tour-text" aria-live="polite">{step.text}</p>
     <p class="ways">
-      <button type="button" onclick={end}>{t().endTheTour}</button>
+      <button type="button" onclick={end}>{t().end}</button>
       <span></span>
       <button
         type="button"

@@ -4,18 +4,18 @@ import { routes as t } from '../messages/routes';
 /** The pages beside the runs, in the order of their menu. */
 export const contentPages = () =>
   [
-    { page: 'kips', title: t().whatEachKipChanged },
+    { page: 'kips', title: t().kips },
     { page: 'questions', title: t().questions },
     { page: 'glossary', title: t().glossary },
     { page: 'transcript', title: t().transcript },
-    { page: 'fidelity', title: t().checkedAgainst },
+    { page: 'fidelity', title: t().fidelity },
     { page: 'rules', title: t().rules },
     { page: 'playlists', title: t().playlists },
   ] as const satisfies readonly { readonly page: ContentRoute['page']; readonly title: string }[];
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
-  // The library has its own entry in the top bar.
-  if (name === 'library') return t().library;
+  // These pages are not in the menu.
+  if (name === 'home' || name === 'library' || name === 'chapter') return t()[name];
   return contentPages().find(({ page }) => page === name)?.title ?? '';
 }

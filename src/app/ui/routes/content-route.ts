@@ -4,7 +4,9 @@
  */
 export interface ContentRoute {
   readonly page:
+    | 'home'
     | 'library'
+    | 'chapter'
     | 'kips'
     | 'questions'
     | 'fidelity'
@@ -14,14 +16,22 @@ export interface ContentRoute {
     | 'rules';
   readonly id: string | null;
   readonly at: number | null;
+  /** The library's search. */
+  readonly query?: string;
 }
+
+export const HOME: ContentRoute = { page: 'home', id: null, at: null };
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(library|kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(name);
+  return /^(library|chapter|kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
+    name,
+  );
 }
 
-/** The hash that names a place: `#/kips`, `#/kips/lost-record/35`. */
-export function formatContentRoute({ page, id, at }: ContentRoute): string {
+/** The hash of a page: `#/`, `#/kips/lost-record/35`, `#/library?q=data+loss`. */
+export function formatContentRoute({ page, id, at, query = '' }: ContentRoute): string {
+  if (page === 'home') return '#/';
+  if (query !== '') return `#/${page}?${new URLSearchParams({ q: query }).toString()}`;
   return ['#', page, id, at].filter((part) => part !== null).join('/');
 }

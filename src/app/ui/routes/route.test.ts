@@ -70,3 +70,14 @@ describe('link', () => {
     );
   });
 });
+
+test.each(['data loss', 'a/b?c&d=%#', '数据丢失', '?view=space-time'])(
+  'the search “%s” survives the URL',
+  (query) => {
+    const place = { page: 'library', id: null, at: null, query } as const;
+    expect(parseRoute(splitView(formatContentRoute(place)).place)).toEqual({
+      kind: 'learn',
+      place,
+    });
+  },
+);

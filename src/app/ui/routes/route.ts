@@ -33,6 +33,10 @@ function placeOf(text: string): number | string {
 export function parseRoute(hash: string): Route {
   const text = hash.replace(/^#?\/?/, '');
   if (text === '') return { kind: 'none' };
+  if (text.startsWith('library?')) {
+    const query = new URLSearchParams(text.slice(text.indexOf('?'))).get('q') ?? '';
+    return { kind: 'learn', place: { page: 'library', id: null, at: null, query } };
+  }
   let parts: readonly string[];
   try {
     parts = text.split('/').map(decodeURIComponent);
@@ -44,7 +48,7 @@ export function parseRoute(hash: string): Route {
     return {
       kind: 'wrong',
       field: 'address',
-      reason: t().isMoreThanModel(rest.join('/')),
+      reason: t().tooManyParts(rest.join('/')),
     };
   }
   if (isContentPage(model)) {
@@ -52,11 +56,12 @@ export function parseRoute(hash: string): Route {
     // The content page checks whether the id exists.
     return { kind: 'learn', place: { page: model, id: name || null, at: number } };
   }
-  if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().isNotAName(model) };
-  if (!NAME.test(name)) return { kind: 'wrong', field: 'scenario', reason: t().isNotAName(name) };
+  if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().invalidName(model) };
+  if (!NAME.test(name)) return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
   const at = place === undefined || place === '' ? null : placeOf(place);
   if (model !== 'run') return { kind: 'scenario', modelId: model, scenarioId: name, at };
-  if (typeof at === 'string') return { kind: 'wrong', field: 'frame', reason: t().isNotAFrame(at) };
+  if (typeof at === 'string')
+    return { kind: 'wrong', field: 'frame', reason: t().invalidFrame(at) };
   return { kind: 'run', runId: name, frame: at };
 }
 

@@ -1,72 +1,82 @@
 import { messages, type Value } from '../../../../i18n/messages';
 
-/** The pages of playlists, and what is told of one that cannot be read or presented. */
+/** The pages for talks and playlists, and the errors of a playlist that cannot be read or presented. */
 export const playlist = messages('playlist', {
-  addBeats: 'Add beats',
-  scenario: 'Scenario',
-  afterAQuestion: ' (after a question)',
-  addChosenBeats: 'Add chosen beats',
-  addAll: (count: Value) => `Add all ${count}`,
-  moreFit: (room: Value) => `${room} more fit.`,
+  talksHeading: 'Ready-made talks',
+  talkName: (minutes: Value) => `${minutes}-minute talk`,
+  presentTalk: (minutes: Value) => `Present the ${minutes}-minute talk`,
+  copyAndEdit: 'Copy and edit',
+  copyTitle: (title: Value) => `${title} (copy)`,
+  notesHint: 'While presenting, press O to open the presenter window with these notes.',
+  length: (steps: Value, minutes: Value) =>
+    `${steps} ${steps === 1 ? 'step' : 'steps'}, about ${minutes} min`,
+  noSteps: 'No steps',
 
-  itIsLong: ' It is long: some programs cut it; a file is safer.',
-  theLinkWasCopied: (warning: Value) => `The link of this playlist was copied.${warning}`,
-  copyTheLinkBelow: (warning: Value) => `Copy the link below.${warning}`,
+  addSteps: 'Add steps',
+  scenario: 'Scenario',
+  stepWithQuestion: (step: Value) => `${step} (with a question)`,
+  addSelected: 'Add selected steps',
+  addAll: (count: Value) => `Add all ${count}`,
+  remainingCapacity: (count: Value) => `The playlist has room for ${count} more.`,
+
+  longLinkWarning: 'Some apps truncate links this long, so a file is safer.',
+  linkCopied: 'The link to this playlist was copied.',
+  copyLinkManually: 'Copy the link below.',
   allPlaylists: '‹ All playlists',
   title: 'Title',
-  theBrowserDidNot:
-    'The browser did not keep this change: it is full, or keeps nothing. Save the playlist as a file.',
-  copyTheLink: 'Copy the link',
-  saveAsAFile: 'Save as a file',
-  deleteForGood: 'Delete for good',
-  keepIt: 'Keep it',
-  deleteAsks: 'Delete…',
-  linkOfThisPlaylist: 'Link of this playlist',
-  beats: (count: Value) => `${count} beat${count === 1 ? '' : 's'}`,
-  keptInThisBrowser: (beats: Value) => `${beats}, kept in this browser`,
+  saveFailed:
+    'This change could not be saved, because the browser’s storage is full or disabled. Save the playlist as a file.',
+  copyLink: 'Copy the link',
+  saveAsFile: 'Save as a file',
+  confirmDelete: 'Delete permanently',
+  cancelDelete: 'Keep it',
+  askToDelete: 'Delete…',
+  linkLabel: 'Link to this playlist',
 
-  item: (number: Value, beat: Value) => `${number}, ${beat}`,
+  item: (number: Value, step: Value) => `${number}, ${step}`,
   moveUp: (item: Value) => `Move ${item} up`,
   moveDown: (item: Value) => `Move ${item} down`,
-  takeOut: (item: Value) => `Take ${item} out`,
+  remove: (item: Value) => `Remove ${item}`,
   itemRemoved: (step: Value) => `The step “${step}” was removed.`,
   undoRemoval: 'Undo',
   undoRemovalOf: (step: Value) => `Undo the removal of “${step}”`,
   presentFrom: (item: Value) => `Present from ${item}`,
   presentFromHere: 'Present from here',
-  noteAt: (item: Value) => `Note at ${item}`,
-  noteWithoutOne: 'Note; without one, the scenario’s own words',
-  noBeatYet: 'No beat yet. Add some below.',
+  noteLabel: (item: Value) => `Note for ${item}`,
+  notePlaceholder: 'Speaker note. Leave it empty to use the step’s caption.',
+  emptyPlaylist: 'This playlist has no steps yet. Add some below.',
 
-  fileIsTooLarge: (name: Value, size: Value, max: Value) =>
-    `${name}, file: has ${size} bytes, at most ${max} are read`,
-  fileProblem: (name: Value, problem: Value) => `${name}, ${problem}`,
-  nothingWasChanged: (problem: Value) => `${problem}. Nothing was changed.`,
+  fileTooLarge: (name: Value, size: Value, max: Value) =>
+    `${name} has ${size} bytes, and the limit is ${max}. Nothing was changed.`,
+  fileInvalid: (name: Value, problem: Value) =>
+    `${name} cannot be opened. ${problem}. Nothing was changed.`,
   newTitle: (number: Value) => `Playlist ${number}`,
   loading: 'Loading…',
-  thereIsNoPlaylist: (id: Value) =>
-    `There is no playlist “${id}” in this browser: it was deleted here, or made in another browser.`,
-  beatsOfScenarios:
-    'Beats of scenarios in the order in which you tell them, with your notes. Presented, one press leads from each to the next. They stay in this browser; a link or a file passes one on.',
-  cannotBeRead: (name: Value, problem: Value) =>
-    `${name} cannot be read. ${problem}. It stays as it is.`,
+  notFound: (id: Value) =>
+    `This browser has no playlist “${id}”. It was deleted, or it was created in another browser.`,
+  ownHeading: 'My playlists',
+  introduction:
+    'A playlist is a sequence of steps from any scenarios, with your speaker notes. Playlists are stored in this browser. Share one as a link or a file.',
+  unreadable: (name: Value, problem: Value) =>
+    `${name} cannot be read. ${problem}. It has not been changed.`,
   delete: 'Delete',
-  noneYet: 'None yet.',
+  noPlaylists: 'You have no playlists yet.',
   newPlaylist: 'New playlist',
-  openAPlaylistFile: 'Open a playlist file',
+  openFile: 'Open a playlist file',
 
   present: 'Present',
-  cannotBePresented: (problem: Value) => `Cannot be presented. ${problem}.`,
-  linkCannotBeOpened: (problem: Value) =>
-    `The playlist of this link cannot be opened. ${problem}. Nothing was changed; ask for the link again, or for a file.`,
-  thePlaylistsOfThis: 'The playlists of this browser',
-  fromALink: (beats: Value) => `From a link, ${beats}. It is not kept in this browser.`,
-  keepInThisBrowser: 'Keep in this browser',
+  addStepFirst: 'Add a step to start your playlist.',
+  fixStepFirst: (number: Value, problem: Value) =>
+    `Step ${number} cannot be presented: ${problem}.`,
+  linkInvalid: (problem: Value) =>
+    `The playlist in this link cannot be opened. ${problem}. Ask for the link again, or for a file.`,
+  ownPlaylistsLink: 'Go to my playlists',
+  fromLink: 'This playlist came from a link and is not saved in this browser.',
+  saveInBrowser: 'Save in this browser',
 
   problem: (field: Value, reason: Value) => `${field}: ${reason}`,
-  thereIsNoBeat: 'there is no beat yet',
-  beginsWith: (start: Value, mark: Value) => `begins with “${start}”, not with “${mark}”`,
-  isCutOrDamaged: 'is cut or damaged: it cannot be unpacked',
-  holdsOtherLetters: 'holds letters that no link has, or is cut',
-  unpacksToMore: (most: Value) => `unpacks to more than ${most} bytes`,
+  wrongPrefix: (found: Value, expected: Value) => `starts with “${found}” instead of “${expected}”`,
+  cannotDecompress: 'is incomplete or damaged, and cannot be decompressed',
+  invalidCharacters: 'contains invalid characters or is incomplete',
+  decompressedTooLarge: (max: Value) => `decompresses to more than ${max} bytes`,
 });

@@ -2,9 +2,9 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** The tour of the page. */
 export const tour = messages('tour', {
-  tourOf: (value: Value, count: Value, title: Value) => `Tour, ${value} of ${count}: ${title}`,
-  of: (value: Value, count: Value) => `${value} of ${count}`,
-  endTheTour: 'End the tour',
+  cardLabel: (step: Value, count: Value, title: Value) => `Tour, ${step} of ${count}: ${title}`,
+  position: (step: Value, count: Value) => `${step} of ${count}`,
+  end: 'End the tour',
   back: 'Back',
   done: 'Done',
   next: 'Next',
@@ -22,5 +22,5 @@ export const tour = messages('tour', {
     'Drag the playhead to any moment. Space plays and pauses, and ← and → move by one event. Going back changes nothing.',
   libraryTitle: 'More to explore',
   libraryText:
-    'Scenarios lists all lessons, the exercises and your own runs. The sandbox gives you a cluster of your own. The menu at the top right has everything else.',
+    'Learn leads to the course, and the sandbox gives you a cluster of your own. The library has every scenario and your own runs. The menu at the top right has everything else.',
 });

@@ -3,9 +3,9 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of tour.ts. */
 export const tour: Translation<typeof english> = {
-  tourOf: (value, count, title) => `导览，${value} / ${count}：${title}`,
-  of: (value, count) => `${value} / ${count}`,
-  endTheTour: '结束导览',
+  cardLabel: (value, count, title) => `导览，${value} / ${count}：${title}`,
+  position: (value, count) => `${value} / ${count}`,
+  end: '结束导览',
   back: '后退',
   done: '完成',
   next: '下一步',
@@ -20,5 +20,5 @@ export const tour: Translation<typeof english> = {
   timelineText: '把播放头拖到任意时刻。空格播放或暂停，← 和 → 逐个事件移动。后退不会改变任何东西。',
   libraryTitle: '更多内容',
   libraryText:
-    '“场景”列出全部课程、练习和你自己的运行。沙盒给你一个自己的集群。其余功能都在右上角的菜单里。',
+    '“学习”通向课程，沙盒给你一个自己的集群。场景库里有全部场景和你自己的运行。其余功能都在右上角的菜单里。',
 };

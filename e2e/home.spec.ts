@@ -1,0 +1,113 @@
+import { violations, violationsInBothThemes } from './axe';
+import { expect, FULL, SimulatorPage, test } from './simulator-page';
+
+test('a newcomer starts the course, and is offered the same step on the next visit', async ({
+  simulator,
+  page,
+  context,
+}) => {
+  const scenarioChunks: string[] = [];
+  page.on('request', (request) => {
+    if (request.url().includes('-scenarios-')) scenarioChunks.push(request.url());
+  });
+  await simulator.open('');
+  await expect(page).toHaveTitle('See how Kafka replication works · isrscope');
+  await expect(page.getByTestId('course').getByRole('link')).toHaveCount(10);
+  await expect(page.getByTestId('home-cluster').locator('svg.stage')).toBeVisible();
+  expect(scenarioChunks).not.toEqual([]);
+  expect(scenarioChunks.filter((url) => !url.includes('kafka-k0-'))).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
+
+  // Neither the cluster on the home page nor a look at the library counts as a visit.
+  await simulator.library();
+  await page.goBack();
+  await page.reload();
+  await simulator.idle();
+  await expect(page.getByTestId('resume')).toBeHidden();
+
+  await page.getByRole('link', { name: 'Start the course' }).click();
+  await expect(page).toHaveTitle('Leader and followers · isrscope');
+  await simulator.idle();
+  await simulator.press('PageDown');
+  const frame = await simulator.frame();
+  await page.goBack();
+  await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');
+  await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
+  await page.goForward();
+  await expect(simulator.title).toContainText('Leader and followers');
+
+  const later = new SimulatorPage(await context.newPage());
+  await later.open('');
+  await expect(later.page.getByTestId('resume')).toContainText('Step 2 of');
+  await later.resume();
+  expect(await later.frame()).toBe(frame);
+});
+
+test('a search is kept in the URL, and Back returns to its results', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/library?q=KIP+101');
+  const results = page.getByTestId('search-results').getByRole('link');
+  await expect(results.and(page.locator('[data-scenario="cut-to-high-watermark"]'))).toContainText(
+    'Kafka 4.4 with 1 older rule',
+  );
+  await page.getByRole('searchbox').fill('walrus');
+  await expect(page.getByText('No scenario matches “walrus”.')).toBeVisible();
+  await page.getByRole('button', { name: 'FENCED_LEADER_EPOCH' }).click();
+  await simulator.expectHash('#/library?q=FENCED_LEADER_EPOCH');
+  expect(await violations(page)).toEqual([]);
+  await results.first().click();
+  await expect(simulator.title).toContainText('A deposed leader is fenced');
+  await page.goBack();
+  await expect(page.getByRole('searchbox')).toHaveValue('FENCED_LEADER_EPOCH');
+  await expect(results.first()).toBeFocused();
+});
+
+test('a ready-made talk is presented in one click, and its copy can be edited', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('');
+  await page.getByRole('link', { name: /^Ready-made talks/ }).click();
+  await page.getByRole('button', { name: 'Present the 5-minute talk' }).click();
+  await expect(page).toHaveURL(/#\/kafka\/how-a-record-is-committed\/0$/);
+  await simulator.idle();
+  await simulator.press('n');
+  await expect(page.getByText(/^Open with a question/)).toBeVisible();
+
+  await simulator.open('#/playlists/talk-15');
+  await page.reload();
+  await page.getByRole('button', { name: 'Copy and edit' }).click();
+  await page.getByRole('textbox', { name: /^Note for 1,/ }).fill('My own opening');
+  await page.reload();
+  await expect(page.getByLabel('Title')).toHaveValue(/\(copy\)$/);
+  await expect(page.getByRole('textbox', { name: /^Note for 1,/ })).toHaveValue('My own opening');
+});
+
+test('the cluster on the home page plays until it is paused', FULL, async ({ simulator, page }) => {
+  await simulator.enableAnimation();
+  await simulator.open('');
+  const stage = page.getByTestId('home-cluster').locator('svg.stage');
+  const start = await stage.innerHTML();
+  await expect.poll(() => stage.innerHTML()).not.toBe(start);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  const paused = await stage.innerHTML();
+  expect(await violations(page)).toEqual([]);
+  expect(await stage.innerHTML()).toBe(paused);
+  await page.getByRole('button', { name: 'Play' }).click();
+  await expect.poll(() => stage.innerHTML()).not.toBe(paused);
+  await page.getByRole('button', { name: 'Open the sandbox' }).click();
+  await expect(page.getByTestId('sandbox-bar')).toBeVisible();
+});
+
+test('the chapter page leads to the experiment', FULL, async ({ simulator, page }) => {
+  await simulator.open('');
+  await page.getByRole('link', { name: /^Chapter 6/ }).click();
+  await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
+  await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.getByRole('link', { name: /^A write with acks=all is rejected/ }).click();
+  await expect(simulator.sentence).toContainText('NOT_ENOUGH_REPLICAS');
+});

@@ -1,0 +1,150 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
+  import { contentTitle } from '../../ui/routes/content-pages';
+  import { libraryEntries, startHash } from '../library/entries.svelte';
+  import type { LessonProgress } from '../library/progress.svelte';
+  import ScenarioList from '../library/ScenarioList.svelte';
+  import Differences from './Differences.svelte';
+  import { chapter as t } from './messages/chapter';
+
+  /** The companion to chapter 6 of the MiniKafka book. */
+  const { progress }: { progress: LessonProgress } = $props();
+  const { session } = getRunContext();
+  const { dialogs } = getUiContext();
+
+  const EXPERIMENT = { modelId: 'minikafka', id: 'shrink-recover-fence' };
+  const entries = libraryEntries(session, null);
+  const scenarios = $derived((entries.value ?? []).filter(({ group }) => group === 'minikafka'));
+  const steps = $derived([
+    { label: 'shrink', text: t().experimentShrink },
+    { label: 'refuse', text: t().experimentReject },
+    { label: 'recover', text: t().experimentRecover },
+    { label: 'fence', text: t().experimentFence },
+  ]);
+</script>
+
+<article>
+  <h1 tabindex="-1">{contentTitle('chapter')}</h1>
+  <p class="lead">{t().whatItIs}</p>
+  <p>{t().notKafka} <a href="#/">{t().courseLink}</a></p>
+
+  <h2>{t().experimentHeading}</h2>
+  <p>{t().experimentSetup}</p>
+  <ol class="steps">
+    {#each steps as { label, text } (label)}
+      <li><a href="#/{EXPERIMENT.modelId}/{EXPERIMENT.id}/{label}">{text}</a></li>
+    {/each}
+  </ol>
+  <a class="primary" href={startHash(EXPERIMENT)}>{t().runExperiment}</a>
+
+  <h2>{t().exercisesHeading}</h2>
+  <p>{t().exercisesIntro}</p>
+  <ol class="exercises" data-testid="exercises">
+    {#each session.catalogue?.exercises ?? [] as { id, number, title, task, solvedBy } (id)}
+      <li>
+        <button
+          type="button"
+          onclick={() => {
+            dialogs.open({ kind: 'exercise', exerciseId: id });
+          }}
+        >
+          <span class:solved={solvedBy !== null}>
+            {solvedBy === null ? t().exerciseOpen(number) : t().exerciseSolved(number)}
+          </span>
+          <b>{title}</b>
+          <span>{task}</span>
+        </button>
+      </li>
+    {/each}
+  </ol>
+
+  <h2>{t().differencesHeading}</h2>
+  <Differences />
+
+  <h2>{t().scenariosHeading}</h2>
+  <div class="card"><ScenarioList entries={scenarios} {progress} /></div>
+</article>
+
+<style>
+  article {
+    max-width: 920px;
+    margin-inline: auto;
+  }
+  h1 {
+    margin: 0;
+    font-size: 28px;
+    line-height: 1.25;
+    letter-spacing: -0.01em;
+  }
+  h2 {
+    margin: 32px 0 0;
+    font-size: 19px;
+  }
+  p {
+    margin: 8px 0;
+    line-height: 1.5;
+  }
+  .lead {
+    color: var(--ink2);
+    font-size: 17px;
+  }
+  a {
+    color: var(--accent);
+  }
+  .steps {
+    margin: 0 0 14px;
+    padding-left: 24px;
+    overflow-wrap: anywhere;
+  }
+  .steps a {
+    display: block;
+    padding-block: 3px;
+  }
+  .primary {
+    display: inline-block;
+    padding: 11px 22px;
+    border: 1px solid var(--accent);
+    border-radius: 8px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 600;
+    text-decoration: none;
+    forced-color-adjust: none;
+  }
+  .exercises {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(250px, 1fr));
+    gap: 10px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  button {
+    display: grid;
+    align-content: start;
+    gap: 3px;
+    width: 100%;
+    height: 100%;
+    padding: 12px 14px;
+    border-radius: 10px;
+    font-size: 15px;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  button span {
+    color: var(--ink2);
+    font-size: 14px;
+  }
+  button .solved {
+    color: var(--ok);
+    font-weight: 600;
+  }
+  .card {
+    margin-top: 10px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow: clip;
+  }
+</style>

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import type { LibraryEntry } from '../../../worker/protocol-library';
+  import { startHash } from '../library/entries.svelte';
+  import type { LessonProgress } from '../library/progress.svelte';
+  import ProgressMark from '../library/ProgressMark.svelte';
+  import { home as t } from './messages/home';
+
+  const { lessons, progress }: { lessons: readonly LibraryEntry[]; progress: LessonProgress } =
+    $props();
+  const minutes = $derived(lessons.reduce((sum, lesson) => sum + lesson.minutes, 0));
+</script>
+
+<section aria-labelledby="course-heading">
+  <div class="heading">
+    <h2 id="course-heading">{t().courseHeading}</h2>
+    <p>{lessons.length === 0 ? '' : t().courseLength(lessons.length, minutes)}</p>
+    <a href="#/library">{t().allScenarios} <span aria-hidden="true">›</span></a>
+  </div>
+  <ol data-testid="course">
+    {#each lessons as lesson, at (lesson.id)}
+      <li>
+        <a href={startHash(lesson)} title={lesson.summary}>
+          <span>
+            {t().lessonFacts(at + 1, lesson.minutes)}
+            <ProgressMark progress={progress.progressOf(lesson.id)} />
+          </span>
+          <b lang={foreign(lesson.language)}>{lesson.title}</b>
+        </a>
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  .heading {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 12px;
+    margin-bottom: 8px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 20px;
+  }
+  p {
+    flex: 1 0 auto;
+    margin: 0;
+    color: var(--ink2);
+  }
+  .heading a {
+    padding-block: 2px;
+    color: var(--accent);
+    font-weight: 600;
+    text-decoration: none;
+  }
+  ol {
+    display: grid;
+    grid-template-columns: repeat(5, minmax(0, 1fr));
+    gap: 10px;
+    /* Two rows, so that nothing moves when the lessons arrive. */
+    min-height: 140px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li a {
+    display: block;
+    height: 100%;
+    padding: 10px 12px;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+    background: var(--surface);
+    color: var(--ink);
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  li a:hover {
+    border-color: var(--accent);
+  }
+  li span {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-bottom: 2px;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  b {
+    font-size: 14.5px;
+    font-weight: 600;
+  }
+  @media (width < 1024px) {
+    ol {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

@@ -1,0 +1,23 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The home page. */
+export const home = messages('home', {
+  lead: 'Watch followers fetch, the ISR shrink and the high watermark move, in a simulator that is checked against real Kafka clusters.',
+  startCourse: 'Start the course',
+  goToLesson: (number: Value) => `Go on to lesson ${number}`,
+  openSandbox: 'Open the sandbox',
+  resume: 'Continue where you left off',
+  atStep: (step: Value, count: Value, name: Value) => `Step ${step} of ${count}: ${name}`,
+  atFrame: (frame: Value, last: Value) => `Frame ${frame} of ${last}`,
+  clusterCaption: 'Two followers copy each record from the leader.',
+  pause: 'Pause',
+  play: 'Play',
+  courseHeading: 'The course',
+  courseLength: (count: Value, minutes: Value) => `${count} lessons, about ${minutes} minutes`,
+  lessonFacts: (number: Value, minutes: Value) => `Lesson ${number} · ${minutes} min`,
+  allScenarios: 'All scenarios',
+  bookQuestion: 'Reading the MiniKafka book?',
+  bookLink: 'Chapter 6, ISR and fencing: its experiment and exercises',
+  teachingQuestion: 'Teaching Kafka?',
+  talksLink: 'Ready-made talks of 5, 15 and 45 minutes',
+});

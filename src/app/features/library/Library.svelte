@@ -1,0 +1,185 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
+  import { contentTitle } from '../../ui/routes/content-pages';
+  import TalkList from '../playlists/TalkList.svelte';
+  import type { PlaylistPosition } from '../present/window-messages';
+  import { libraryEntries } from './entries.svelte';
+  import LibraryGroups from './LibraryGroups.svelte';
+  import { library as t } from './messages/library';
+  import type { LessonProgress } from './progress.svelte';
+  import RunList from './RunList.svelte';
+  import ScenarioList from './ScenarioList.svelte';
+  import { search, searchIndexOf } from './search';
+
+  interface Props {
+    readonly progress: LessonProgress;
+    readonly onpresent: (from: PlaylistPosition) => void;
+    query: string;
+  }
+  // eslint-disable-next-line prefer-const -- `query` is bound.
+  let { progress, onpresent, query = $bindable() }: Props = $props();
+  const { session, runs } = getRunContext();
+  const { dialogs } = getUiContext();
+  const { catalogue, run } = $derived(session);
+
+  const QUERY_LENGTH_MAX = 200;
+  const entries = libraryEntries(session, null);
+  const index = $derived(searchIndexOf(entries.value ?? []));
+  const wanted = $derived(query.slice(0, QUERY_LENGTH_MAX).trim());
+  const results = $derived(wanted === '' ? null : search(index, wanted));
+  const examples = $derived([
+    t().exampleUnderReplicated,
+    t().exampleDataLoss,
+    'FENCED_LEADER_EPOCH',
+    'min.insync.replicas',
+    'KIP-101',
+  ]);
+  let input = $state<HTMLInputElement>();
+
+  function searchFor(text: string): void {
+    query = text;
+    input?.focus();
+  }
+</script>
+
+<div class="library">
+  <div>
+    <h1 tabindex="-1">{contentTitle('library')}</h1>
+    <div role="search">
+      <input
+        type="search"
+        aria-label={t().searchLabel}
+        placeholder={t().searchPlaceholder}
+        maxlength={QUERY_LENGTH_MAX}
+        bind:value={query}
+        bind:this={input}
+      />
+      <p class="examples">
+        {t().searchExamples}
+        {#each examples as example (example)}
+          <button type="button" onclick={searchFor.bind(null, example)}>{example}</button>
+        {/each}
+      </p>
+    </div>
+    <p class="status" role="status">
+      {#if entries.value === null}
+        {session.failure === null ? t().loading : ''}
+      {:else if results !== null}
+        {results.length === 0 ? t().noResults(wanted) : t().resultCount(results.length)}
+      {/if}
+    </p>
+    {#if entries.value !== null}
+      {#if results === null}
+        <LibraryGroups entries={entries.value} {progress} />
+      {:else if results.length > 0}
+        <div class="card" data-testid="search-results">
+          <ScenarioList
+            entries={results.map(({ entry }) => entry)}
+            excerpts={new Map(results.map(({ entry, excerpt }) => [entry.id, excerpt]))}
+            {progress}
+          />
+        </div>
+      {:else}
+        <p>{t().noResultsAdvice}</p>
+        <ul>
+          {#each ['glossary', 'questions', 'kips', 'fidelity'] as const as page (page)}
+            <li><a href="#/{page}">{contentTitle(page)}</a></li>
+          {/each}
+        </ul>
+        <button type="button" onclick={searchFor.bind(null, '')}>{t().clearSearch}</button>
+      {/if}
+    {/if}
+  </div>
+  {#if catalogue !== null}
+    <div class="side">
+      <div class="card">
+        <RunList
+          runs={catalogue.runs}
+          openId={run?.runId ?? null}
+          onrun={runs.openRun}
+          onimport={runs.importFile}
+          onexport={runs.exportRun}
+          ondelete={(runId: string) => {
+            dialogs.open({ kind: 'confirm-delete', runId });
+          }}
+        />
+      </div>
+      <TalkList {catalogue} {onpresent} />
+      <p class="footnote">{t().progressIsLocal}</p>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .library {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 28px 36px;
+  }
+  h1 {
+    margin: 0 0 12px;
+    font-size: 28px;
+    letter-spacing: -0.01em;
+  }
+  input {
+    width: 100%;
+    padding: 10px 14px;
+    border-radius: 10px;
+    font-size: 16px;
+  }
+  input::placeholder {
+    color: var(--ink2);
+  }
+  .examples {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 4px;
+    margin: 6px 0 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .examples button {
+    padding-inline: 6px;
+    border-color: transparent;
+    background: none;
+    color: var(--accent);
+  }
+  .status {
+    margin: 14px 0 10px;
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  .card {
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow: clip;
+  }
+  li a {
+    display: inline-block;
+    padding-block: 4px;
+    color: var(--accent);
+  }
+  .side {
+    display: grid;
+    grid-template-columns: 100%;
+    align-content: start;
+    gap: 24px;
+    font-size: 14px;
+  }
+  .footnote {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  @media (width >= 1024px) {
+    .library {
+      grid-template-columns: minmax(0, 1fr) 300px;
+    }
+    .side {
+      padding-top: 52px;
+    }
+  }
+</style>

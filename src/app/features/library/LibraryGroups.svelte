@@ -1,0 +1,116 @@
+<script lang="ts" module>
+  import { SvelteMap } from 'svelte/reactivity';
+
+  /** The chapters that the user has opened or closed, by their first scenario. It outlives the page, for Back. */
+  const toggled = new SvelteMap<string, boolean>();
+</script>
+
+<script lang="ts">
+  import type { LibraryEntry, LibraryGroup } from '../../../worker/protocol-library';
+  import { getRunContext } from '../../run/context';
+  import { library as t } from './messages/library';
+  import type { LessonProgress } from './progress.svelte';
+  import ScenarioList from './ScenarioList.svelte';
+
+  /** Every scenario, by group and chapter. Only the course and the chapter of the open run start expanded. */
+  const { entries, progress }: { entries: readonly LibraryEntry[]; progress: LessonProgress } =
+    $props();
+  const { session } = getRunContext();
+  const GROUPS: readonly LibraryGroup[] = ['course', 'kafka', 'minikafka', 'history'];
+  const exercises = $derived(session.catalogue?.exercises ?? []);
+
+  function chaptersOf(group: LibraryGroup) {
+    const members = entries.filter((entry) => entry.group === group);
+    return members
+      .filter((entry, at) => entry.chapter !== members[at - 1]?.chapter)
+      .map(({ id, chapter }) => ({
+        key: id,
+        title: chapter,
+        scenarios: members.filter((entry) => entry.chapter === chapter),
+      }));
+  }
+
+  function countOf(scenarios: readonly LibraryEntry[]): string {
+    const finished = scenarios.filter(({ id }) => progress.progressOf(id) === 'finished').length;
+    return finished === 0
+      ? t().scenarioCount(scenarios.length)
+      : t().finishedCount(finished, scenarios.length);
+  }
+</script>
+
+{#each GROUPS as group (group)}
+  <section aria-labelledby="group-{group}">
+    <h2 id="group-{group}">{t()[`${group}Heading`]}</h2>
+    <p>
+      {t()[`${group}Description`]}
+      {#if group === 'minikafka'}
+        {@const solved = exercises.filter(({ solvedBy }) => solvedBy !== null).length}
+        <a href="#/chapter">{t().chapterLink(solved, exercises.length)}</a>
+      {/if}
+    </p>
+    <div class="card">
+      {#each chaptersOf(group) as { key, title, scenarios } (key)}
+        {#if group === 'course'}
+          <ScenarioList entries={scenarios} {progress} />
+        {:else}
+          <details
+            bind:open={
+              () => toggled.get(key) ?? scenarios.some(({ id }) => id === session.run?.scenarioId),
+              (isOpen: boolean) => {
+                if (isOpen || toggled.has(key)) toggled.set(key, isOpen);
+              }
+            }
+          >
+            <summary>{title} <span>{countOf(scenarios)}</span></summary>
+            <ScenarioList entries={scenarios} {progress} />
+          </details>
+        {/if}
+      {/each}
+    </div>
+  </section>
+{/each}
+
+<style>
+  section + section {
+    margin-top: 28px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 19px;
+  }
+  p {
+    margin: 2px 0 10px;
+    color: var(--ink2);
+  }
+  a {
+    color: var(--accent);
+  }
+  .card {
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--surface);
+    overflow: clip;
+  }
+  details + details {
+    border-top: 1px solid var(--line);
+  }
+  summary {
+    padding: 12px 16px;
+    cursor: pointer;
+    font-weight: 600;
+    outline-offset: -2px;
+  }
+  summary:hover {
+    background: var(--bg);
+  }
+  [open] summary {
+    border-bottom: 1px solid var(--line);
+  }
+  summary span {
+    float: right;
+    padding: 2px 0 0 8px;
+    color: var(--ink2);
+    font-size: 13px;
+    font-weight: 400;
+  }
+</style>

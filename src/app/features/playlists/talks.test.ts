@@ -1,0 +1,43 @@
+import { afterEach, expect, test } from 'vitest';
+import { choose, ENGLISH } from '../../../i18n/messages';
+import { scenarios } from '../../../lessons/catalogue';
+import { openTab } from '../../../worker/testing/worlds';
+import { playlistMinutes } from './duration';
+import { playlistProblem } from './labels';
+import { readPlaylist, writePlaylist } from './playlist-file';
+import { readyMadeTalks } from './talks';
+
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+test.each(['en', 'zh'] as const)(
+  'in %s, every talk can be presented and fits its time slot',
+  async (language) => {
+    const tab = openTab({ scenarios });
+    await tab.ask({ type: 'language', language });
+    const { catalogue } = await tab.ask({ type: 'catalogue' });
+    const talks = readyMadeTalks();
+    expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 45]);
+    for (const { id, minutes, playlist } of talks) {
+      expect(playlistProblem(catalogue, playlist), id).toBeNull();
+      expect(Math.abs(playlistMinutes(catalogue, playlist) - minutes), id).toBeLessThanOrEqual(
+        minutes * 0.1,
+      );
+      // A copy is stored as a file, so a talk must be within the limits of one.
+      expect(readPlaylist(writePlaylist(playlist))).toEqual(playlist);
+    }
+  },
+);
+
+test('no talk goes backwards within a lesson', () => {
+  for (const { playlist } of readyMadeTalks()) {
+    for (const { id, start, steps } of scenarios) {
+      const used = playlist.items
+        .filter(({ scenarioId }) => scenarioId === id)
+        .map(({ beat }) => beat);
+      const labels = [start, ...steps.flatMap(({ beat }) => beat ?? [])].map(({ label }) => label);
+      expect(used).toEqual(labels.filter((label) => used.includes(label)));
+    }
+  }
+});

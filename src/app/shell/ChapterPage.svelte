@@ -1,0 +1,9 @@
+<script lang="ts">
+  import Chapter from '../features/chapter/Chapter.svelte';
+  import type { SitePageProps } from './site-page-props';
+  import SitePage from './SitePage.svelte';
+
+  const { progress }: SitePageProps = $props();
+</script>
+
+<SitePage page="chapter"><Chapter {progress} /></SitePage>
