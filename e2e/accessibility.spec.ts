@@ -6,7 +6,7 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 test.describe('axe', () => {
   test.slow();
 
-  test('finds nothing on the first visit', async ({ simulator }) => {
+  test('finds nothing at an open question', async ({ simulator }) => {
     await simulator.open();
     expect(await violationsInBothThemes(simulator.page)).toEqual([]);
   });
@@ -24,7 +24,7 @@ test.describe('axe', () => {
     }
     await simulator.page.getByTestId('more').click();
     expect(await violationsInBothThemes(simulator.page, { within: 'header' }), 'menu').toEqual([]);
-    await simulator.more('Keys');
+    await simulator.more('Keyboard shortcuts');
     await expect(simulator.page.getByRole('dialog')).toBeVisible();
     expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'keys').toEqual([]);
     await simulator.page.keyboard.press('Escape');
@@ -60,9 +60,10 @@ test.describe('axe', () => {
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
-  await page.keyboard.press('Tab');
+  await simulator.press('Tab', 4);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'Scenarios', level: 1 })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Library', level: 1 })).toBeFocused();
+  await expect(page.locator('a[data-scenario]').first()).toBeVisible();
   // Through the library by Tab, with a visible ring on each stop.
   for (let stop = 0; stop < 60; stop += 1) {
     await page.keyboard.press('Tab');
@@ -72,7 +73,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
       const { outlineStyle, outlineWidth } = getComputedStyle(node);
       return {
         // Firefox also focuses a scrollable list, which contains the same text.
-        text: node.tagName === 'BUTTON' ? node.textContent : '',
+        text: node.tagName === 'A' ? node.textContent : '',
         ring: outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2,
         html: node.outerHTML.slice(0, 100),
       };
@@ -93,7 +94,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
   await simulator.press('n');
   await expect(page.getByTestId('notes')).toBeVisible();
   await simulator.press('?');
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
   await simulator.press('b');

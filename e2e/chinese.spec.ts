@@ -142,10 +142,10 @@ for (const [size, details] of [
 test('a reference page has a language switch', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.page.goto('./#/playlists');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Playlists');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
   await page.getByRole('button', { name: /ZH/ }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/\p{Script=Han}/u);
   await page.getByRole('button', { name: /EN/ }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Playlists');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
 });

@@ -50,7 +50,7 @@ test.describe('on a host that redirects index.html', () => {
     await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
     host.release('release-two');
     await expect(() => second.goto(host.url + LESSON)).toPass();
-    await expect(second.getByTestId('update')).toContainText('A newer version');
+    await expect(second.getByTestId('update')).toContainText('A new version');
   });
 });
 

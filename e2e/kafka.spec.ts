@@ -129,13 +129,16 @@ test.describe('the scenarios of Kafka', () => {
   });
 });
 
-test('the list says which model a chapter is about', async ({ simulator }) => {
+test('the library says which model and version each scenario runs', async ({ simulator }) => {
   await simulator.open('#/kafka/dead-follower/start');
-  const label = (await simulator.library()).getByTestId('model');
-  await expect(label.first()).toHaveText('MiniKafka');
-  const models = await label.allTextContents();
-  expect(models.length).toBeGreaterThan(5);
-  expect(new Set(models.slice(1))).toEqual(new Set(['Apache Kafka']));
+  const labels = (await simulator.library()).getByTestId('model');
+  await expect(labels.first()).toHaveText('Kafka 4.4');
+  await expect((await simulator.libraryRow('captured-set')).getByTestId('model')).toHaveText(
+    'MiniKafka',
+  );
+  const texts = await labels.allTextContents();
+  expect(texts.length).toBeGreaterThan(100);
+  expect(texts.filter((text) => !/^(MiniKafka$|Kafka \d)/.test(text))).toEqual([]);
 });
 
 test('a reload keeps in-flight messages and timers, and the run continues as before', async ({

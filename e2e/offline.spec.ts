@@ -62,14 +62,14 @@ test('an update is offered, waits to be accepted, and then deletes the old cache
   host.release('release-two');
   await page.reload();
   const offer = page.getByTestId('update');
-  await offered(offer).toContainText('A newer version of isrscope is ready');
+  await offered(offer).toContainText('A new version of isrscope is ready');
   // Nothing changes by itself, not even by a reload.
   await page.reload();
   await simulator.idle();
   await expect(page.locator('body')).not.toHaveAttribute('data-release');
   await simulator.press('ArrowRight');
   await simulator.expectHash('#/minikafka/shrink-recover-fence/6');
-  await offer.getByRole('button', { name: 'Use it now' }).click();
+  await offer.getByRole('button', { name: 'Update now' }).click();
   await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
   await simulator.idle();
   expect(await simulator.frame()).toBe(6);
@@ -126,7 +126,7 @@ test('an open page checks for an update when it becomes visible, but not while p
   await simulator.press('Escape');
   await back();
   await expect.poll(isAsked).toBe(true);
-  await offered(page.getByTestId('update')).toContainText('A newer version of isrscope is ready');
+  await offered(page.getByTestId('update')).toContainText('A new version of isrscope is ready');
 });
 
 test('no update is offered during a presentation', async ({ page }) => {
@@ -155,10 +155,12 @@ test('another tab keeps its version, including chunks that it has not loaded yet
   await page.reload();
   await page
     .getByTestId('update')
-    .getByRole('button', { name: 'Use it now' })
+    .getByRole('button', { name: 'Update now' })
     .click({ timeout: 20_000 });
   await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
-  await expect(other.page.getByTestId('update')).toContainText('Another tab uses a newer version');
+  await expect(other.page.getByTestId('update')).toContainText(
+    'Another tab is using a newer version',
+  );
   await other.page.keyboard.press('?');
   await expect(other.page.getByRole('dialog')).toBeVisible();
   await other.page.keyboard.press('Escape');

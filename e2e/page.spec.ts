@@ -158,7 +158,7 @@ test('Back returns from the library to the same frame, also after another scenar
   await simulator.open(`${LESSON}/38`);
   await simulator.press('ArrowRight');
   const library = await simulator.library();
-  await library.getByRole('button', { name: /A dead follower/ }).click();
+  await (await simulator.libraryRow('dead-follower')).click();
   await expect(simulator.title).toContainText('A dead follower');
   await page.goBack();
   await expect(library).toBeVisible();

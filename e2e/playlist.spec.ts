@@ -19,7 +19,7 @@ async function make(simulator: SimulatorPage): Promise<void> {
   await page.getByLabel('Title').blur();
   await add(page, 'shrink-recover-fence', ['append', 'shrink', 'refuse']);
   await add(page, 'slow-follower', ['healthy', 'waits']);
-  await page.getByLabel('Note at 2, shrink').fill('Why may it leave?');
+  await page.getByLabel('Note for 2, shrink').fill('Why may it leave?');
 }
 
 async function add(page: Page, scenarioId: string, labels: readonly string[]): Promise<void> {
@@ -27,7 +27,7 @@ async function add(page: Page, scenarioId: string, labels: readonly string[]): P
   for (const label of labels) {
     await page.getByRole('checkbox', { name: new RegExp(`^${label}\\b`) }).check();
   }
-  await page.getByRole('button', { name: 'Add chosen beats' }).click();
+  await page.getByRole('button', { name: 'Add selected steps' }).click();
 }
 
 /** The playlist's link. The page displays it when the browser denies access to the clipboard. */
@@ -44,15 +44,15 @@ test('removing an item keeps the focus in the list, and can be undone with its n
 }) => {
   const { page } = simulator;
   await make(simulator);
-  await page.getByRole('button', { name: 'Take 2, shrink out' }).dblclick();
+  await page.getByRole('button', { name: 'Remove 2, shrink' }).dblclick();
   expect(await beats(page)).toEqual(['append', 'refuse', 'healthy', 'waits']);
-  await page.getByRole('button', { name: 'Take 4, waits out' }).press('Enter');
+  await page.getByRole('button', { name: 'Remove 4, waits' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Undo the removal of “waits”' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Take 4, waits out' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Remove 4, waits' })).toBeFocused();
   await page.getByRole('button', { name: 'Undo the removal of “shrink”' }).click();
   expect(await beats(page)).toEqual(['append', 'shrink', 'refuse', 'healthy', 'waits']);
-  await expect(page.getByLabel('Note at 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
 });
 
 test('a playlist can be created and reordered, and survives a reload', async ({ simulator }) => {
@@ -61,7 +61,7 @@ test('a playlist can be created and reordered, and survives a reload', async ({ 
   await page.getByRole('button', { name: 'Move 3, refuse up' }).click();
   await expect(page.getByRole('button', { name: 'Move 2, refuse up' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Take 2, append out' }).click();
+  await page.getByRole('button', { name: 'Remove 2, append' }).click();
   const order = ['refuse', 'shrink', 'healthy', 'waits'];
   expect(await beats(page)).toEqual(order);
   await page.reload();
@@ -69,7 +69,7 @@ test('a playlist can be created and reordered, and survives a reload', async ({ 
   await expect(items(page)).toHaveCount(4);
   expect(await beats(page)).toEqual(order);
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
-  await expect(page.getByLabel('Note at 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
   await page.getByRole('link', { name: 'All playlists' }).click();
   await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
 });
@@ -81,15 +81,15 @@ test('it is saved as a file, deleted, and opened from the file', async ({ simula
     page.getByRole('button', { name: 'Save as a file' }).click(),
   );
   await page.getByRole('button', { name: 'Delete…' }).click();
-  await page.getByRole('button', { name: 'Delete for good' }).click();
-  await expect(page.getByText('None yet.')).toBeVisible();
+  await page.getByRole('button', { name: 'Delete permanently' }).click();
+  await expect(page.getByText('You have no playlists yet.')).toBeVisible();
   const file = { name: 'talk.playlist.json', mimeType: 'application/json' };
   await page.getByLabel('Open a playlist file').setInputFiles({
     ...file,
     buffer: Buffer.from(text),
   });
   await expect(items(page)).toHaveCount(5);
-  await expect(page.getByLabel('Note at 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
 });
 
 test('a damaged file is rejected with the field and the reason, and nothing is lost', async ({
@@ -139,12 +139,12 @@ test('a link opens it in another browser; a damaged link says what is wrong', as
   await expect(items(other.page).nth(1)).toContainText('Why may it leave?');
   const kept = () => other.page.evaluate(() => Object.keys(localStorage).join());
   expect(await kept()).not.toContain('playlist');
-  await other.page.getByRole('button', { name: 'Keep in this browser' }).click();
+  await other.page.getByRole('button', { name: 'Save in this browser' }).click();
   await expect(other.page.getByLabel('Title')).toHaveValue('Monday’s talk');
   await other.page.goto('about:blank');
   await other.page.goto(link.slice(0, -10));
-  await expect(other.page.getByRole('alert')).toContainText('link: is cut or damaged');
-  await other.page.getByRole('link', { name: 'The playlists of this browser' }).click();
+  await expect(other.page.getByRole('alert')).toContainText('link: is incomplete or damaged');
+  await other.page.getByRole('link', { name: 'Go to my playlists' }).click();
   await expect(other.page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
   await context.close();
 });
@@ -242,7 +242,9 @@ test('an item that this version does not have is named, and is not presented', a
   });
   await simulator.open('#/playlists/p-old');
   await expect(page.getByRole('button', { name: 'Present', exact: true })).toBeDisabled();
-  await expect(page.getByText('items[1].beat: “gone” is not a beat of')).toBeVisible();
+  await expect(
+    page.getByText('Step 2 cannot be presented: beat: “gone” is not a beat of'),
+  ).toBeVisible();
 });
 
 test('axe finds nothing in the list or in a playlist', async ({ simulator }) => {

@@ -4,7 +4,7 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 const PAGES = [
   ['#/kips', 'What each KIP changed'],
   ['#/questions', 'Questions'],
-  ['#/fidelity', 'Checked against'],
+  ['#/fidelity', 'How accurate is this?'],
 ] as const;
 const URLS = [...PAGES.map(([hash]) => hash), '#/kips/lost-record'];
 
@@ -65,7 +65,7 @@ test.describe('reference pages', () => {
     await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText('Questions');
     await simulator.press('ArrowRight', 3);
     await simulator.press('?');
-    await expect(simulator.page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+    await expect(simulator.page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
     await simulator.page.keyboard.press('Escape');
     await simulator.page.getByRole('link', { name: 'Back to' }).click();
     await simulator.idle();

@@ -45,7 +45,7 @@ test('on a phone the menu has the top bar’s actions, and rows are high enough 
     await expect(item).toBeInViewport({ ratio: 1 });
     expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);
   }
-  const row = (await simulator.library()).getByRole('button', { name: /A dead follower/ });
+  const row = await simulator.libraryRow('dead-follower');
   expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
   await row.click();
   await expect(simulator.title).toContainText('A dead follower');

@@ -145,7 +145,7 @@ test('axe finds nothing in the sandbox', async ({ simulator }) => {
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'run until').toEqual([]);
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
   expect(await violationsInBothThemes(page, { within: 'dialog' }), 'keys').toEqual([]);
 });
 

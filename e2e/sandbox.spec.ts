@@ -127,7 +127,7 @@ test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   await simulator.command('remove from ISR', { Broker: '2' });
   await simulator.press('End');
   await simulator.command('refresh ISR');
-  await expect(await simulator.library()).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3 solved');
 });
 
 test('exercise 2: with min.insync.replicas 1 the second append gets an offset', async ({
@@ -143,7 +143,7 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await simulator.idle();
   await expect(simulator.title).toContainText('min.insync.replicas 1');
-  await expect(await simulator.library()).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3 solved');
   await simulator.leaveLibrary();
   await simulator.tab('Why');
   await expect(simulator.sentence).toContainText('“two” at offset 1');
@@ -158,7 +158,7 @@ test('exercise 3: a produce fails after its append', async ({ simulator }) => {
   await simulator.command('produce', { Records: 'x', acks: 'all' });
   await simulator.press('End');
   await simulator.command('remove from ISR', { Broker: '2' });
-  await expect(await simulator.library()).toContainText('1 of 3');
+  await expect(await simulator.library()).toContainText('1 of 3 solved');
   await simulator.leaveLibrary();
   await simulator.tab('Events');
   await expect(simulator.page.getByTestId('events')).toContainText(
@@ -203,9 +203,9 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
 }) => {
   const { page } = simulator;
   await simulator.open('#/minikafka/captured-set');
-  await expect(await simulator.library()).toContainText(/6\.1.*Exercises.*K1\.1/s);
+  await (await simulator.library()).getByRole('link', { name: /\(0 of 3 solved\)/ }).click();
   await page
-    .getByTestId('scenarios')
+    .getByTestId('exercises')
     .getByRole('button', { name: /not solved yet/ })
     .last()
     .click();
@@ -222,10 +222,10 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
   await page.reload();
   await simulator.idle();
   await expect(task).toContainText('solved');
-  await (await simulator.library()).getByRole('button', { name: /^6\.4 / }).click();
+  await (await simulator.libraryRow('captured-set')).click();
   await simulator.idle();
   await expect(task).toBeHidden();
-  await (await simulator.library()).getByRole('button', { name: /^6\.1 / }).click();
+  await (await simulator.libraryRow('shrink-recover-fence')).click();
   await simulator.idle();
   await task.getByRole('button', { name: 'Done' }).click();
   await expect(task).toBeHidden();

@@ -2,8 +2,8 @@ import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('the first visit opens the first scenario at a frame worth seeing', async ({ simulator }) => {
-  await simulator.open();
+test('a URL without a position opens the scenario at its opening step', async ({ simulator }) => {
+  await simulator.open(EXPERIMENT);
   await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
   await expect(simulator.sentence).toContainText(
     'acks=all needs 2 in-sync replicas, and the ISR has 1',

@@ -25,7 +25,7 @@
   import Stage from '../stage/Stage.svelte';
   import { home as t } from './messages/home';
 
-  const SCENARIO = 'second-fetch';
+  const SCENARIO = 'how-a-record-is-committed';
 
   const session = new SessionWithoutCatalogue((simulator ??= startSimulator(false)));
   const player = new Player(session, { reducedMotion: () => false, asks: () => false });
