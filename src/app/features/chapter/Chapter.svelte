@@ -114,7 +114,7 @@
   }
   .exercises {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(250px, 1fr));
+    grid-template-columns: 100%;
     gap: 10px;
     margin: 0;
     padding: 0;

@@ -20,7 +20,7 @@
   <thead>
     <tr>
       <th scope="col">{t().topicColumn}</th>
-      <th scope="col">MiniKafka</th>
+      <th scope="col">{t().minikafkaColumn}</th>
       <th scope="col">{t().kafkaColumn}</th>
     </tr>
   </thead>
@@ -28,7 +28,7 @@
     {#each TOPICS as topic (topic)}
       <tr>
         <th scope="row">{t()[`${topic}Topic`]}</th>
-        <td data-column="MiniKafka">{t()[`${topic}InMiniKafka`]}</td>
+        <td data-column={t().minikafkaColumn}>{t()[`${topic}InMiniKafka`]}</td>
         <td data-column={t().kafkaColumn}>{t()[`${topic}InKafka`]}</td>
       </tr>
     {/each}

@@ -88,7 +88,7 @@
     font-size: 13px;
   }
   b {
-    font-size: 14.5px;
+    font-size: 14px;
     font-weight: 600;
   }
   @media (width < 1024px) {

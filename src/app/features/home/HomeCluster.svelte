@@ -26,6 +26,8 @@
   import { home as t } from './messages/home';
 
   const SCENARIO = 'how-a-record-is-committed';
+  /** What is shown with reduced motion. */
+  const STILL_STEP = 'tracked';
 
   const session = new SessionWithoutCatalogue((simulator ??= startSimulator(false)));
   const player = new Player(session, { reducedMotion: () => false, asks: () => false });
@@ -35,7 +37,7 @@
   const plays = $derived(session.run !== null && !paused && !prefersReducedMotion.current);
 
   onMount(() => {
-    const at = prefersReducedMotion.current ? null : 0;
+    const at = prefersReducedMotion.current ? STILL_STEP : 0;
     void session.open({ type: 'openScenario', scenarioId: SCENARIO, at });
     return () => {
       player.stop();

@@ -77,7 +77,7 @@
   }
   a {
     display: grid;
-    grid-template-columns: 44px minmax(0, 1fr) 150px;
+    grid-template-columns: 44px minmax(0, 1fr) 176px;
     gap: 2px 12px;
     align-items: baseline;
     padding: 10px 16px;

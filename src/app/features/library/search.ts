@@ -23,6 +23,7 @@ export type SearchIndex = readonly {
 const WEIGHTS = { title: 10, term: 7, summary: 5, chapter: 3, text: 1 };
 /** Of two equally good matches, a lesson comes first, and a scenario about current Kafka before any other. */
 const GROUP_FACTORS = { course: 1.5, kafka: 1, minikafka: 0.7, history: 0.8 };
+const PROPOSAL = /\b(kip|kafka) ?\d{2}/;
 const STOP_WORDS = new Set(
   'a an and are do does for happens how i in is my of on the to what when why with'.split(' '),
 );
@@ -59,6 +60,10 @@ export function search(index: SearchIndex, query: string): readonly SearchResult
   const terms = termsOf(query).map(patternOf);
   if (terms.length === 0) return [];
   const phrase = patternOf(query);
+  // The historical scenarios are the ones that show what a KIP or a bug fix changed.
+  const factors = PROPOSAL.test(wordsOf(query))
+    ? { ...GROUP_FACTORS, history: 1.4 }
+    : GROUP_FACTORS;
   return index
     .flatMap(({ entry, fields }) => {
       const matching = (pattern: RegExp) => fields.filter(({ words }) => pattern.test(words));
@@ -66,7 +71,7 @@ export function search(index: SearchIndex, query: string): readonly SearchResult
       const parts = terms.map(matching);
       if (whole.length === 0 && parts.some((found) => found.length === 0)) return [];
       const termScore = parts.reduce((sum, found) => sum + scoreOf(found), 0) / terms.length;
-      const score = (termScore + 2 * scoreOf(whole)) * GROUP_FACTORS[entry.group];
+      const score = (termScore + 2 * scoreOf(whole)) * factors[entry.group];
       const evidence = whole.length > 0 ? [whole] : parts;
       const hidden = evidence.find((found) => !found.some(({ isShown }) => isShown))?.[0];
       return {

@@ -11,18 +11,18 @@ test('a text comes back from its code, which is short and needs no escape', asyn
   expect([isLinkCode(code), isLinkCode('p-01ab')]).toEqual([true, false]);
 });
 
-test('a code that is cut, damaged or of another kind is refused with the reason', async () => {
+test('a code that is incomplete, damaged or of another kind is rejected with the reason', async () => {
   const code = await linkCode(TEXT);
   const refused = (reason: string): unknown =>
     expect.objectContaining({ field: 'link', reason: expect.stringContaining(reason) as string });
-  await expect(textOfCode(code.slice(0, -12))).rejects.toEqual(refused('cut'));
-  await expect(textOfCode(`${code.slice(0, 6)}!`)).rejects.toEqual(refused('letters'));
-  await expect(textOfCode('y.abc')).rejects.toEqual(refused('begins with “y.”'));
-  await expect(textOfCode('z.AAAA')).rejects.toEqual(refused('cannot be unpacked'));
+  await expect(textOfCode(code.slice(0, -12))).rejects.toEqual(refused('incomplete'));
+  await expect(textOfCode(`${code.slice(0, 6)}!`)).rejects.toEqual(refused('invalid characters'));
+  await expect(textOfCode('y.abc')).rejects.toEqual(refused('starts with “y.”'));
+  await expect(textOfCode('z.AAAA')).rejects.toEqual(refused('cannot be decompressed'));
 });
 
-test('a code that unpacks to too much is read no further', async () => {
+test('a code that decompresses to too much is read no further', async () => {
   const bomb = await linkCode('0'.repeat(20 * 1024 * 1024));
   expect(bomb.length).toBeLessThan(40_000);
-  await expect(textOfCode(bomb)).rejects.toThrow('unpacks to more than');
+  await expect(textOfCode(bomb)).rejects.toThrow('decompresses to more than');
 });

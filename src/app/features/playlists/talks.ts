@@ -85,6 +85,7 @@ const OUTLINES: readonly Outline[] = [
         append: 'replicasAppend',
         copied: 'replicasCopied',
         rejected: 'replicasRejected',
+        retried: 'replicasRetried',
         behind: 'replicasBehind',
       },
       'how-a-record-is-committed': {
@@ -93,6 +94,7 @@ const OUTLINES: readonly Outline[] = [
         stored: 'commitStored',
         tracked: 'commitTracked',
         invisible: 'commitInvisible',
+        'all stored': 'commitAllStored',
         committed: 'commitCommitted',
         read: 'commitRead',
       },
@@ -122,6 +124,7 @@ const OUTLINES: readonly Outline[] = [
         'caught up': 'rejoinCaughtUp',
         proposed: 'rejoinProposed',
         rejoined: 'rejoinRejoined',
+        'three copies': 'rejoinThreeCopies',
       },
       'leader-failover': {
         start: 'failoverStart',
@@ -130,6 +133,7 @@ const OUTLINES: readonly Outline[] = [
         elected: 'failoverElected',
         write: 'failoverWrite',
         returns: 'failoverReturns',
+        preferred: 'failoverPreferred',
       },
       'deposed-leader-is-fenced': {
         start: 'fencingStart',
@@ -145,6 +149,7 @@ const OUTLINES: readonly Outline[] = [
         isolated: 'truncationIsolated',
         elected: 'truncationElected',
         diverged: 'truncationDiverged',
+        'steps down': 'truncationStepsDown',
         truncated: 'truncationTruncated',
         lost: 'truncationLost',
       },
@@ -157,10 +162,12 @@ const OUTLINES: readonly Outline[] = [
         truncated: 'uncleanTruncated',
       },
       'retries-and-idempotence': {
-        committed: 'retriesCommitted',
+        start: 'retriesStart',
         timeout: 'retriesTimeout',
+        committed: 'retriesCommitted',
         duplicate: 'retriesDuplicate',
         idempotent: 'retriesIdempotent',
+        again: 'retriesAgain',
         recognized: 'retriesRecognized',
         read: 'retriesRead',
       },

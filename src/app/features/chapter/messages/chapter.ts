@@ -5,7 +5,7 @@ export const chapter = messages('chapter', {
   whatItIs:
     'MiniKafka is a small Python implementation of Kafka’s core ideas, written to be read alongside its book. Chapter 6 is about the in-sync replica set (ISR), acks=all and leader epochs. Here you can step through the same rules and change what happens.',
   notKafka:
-    'MiniKafka simplifies Kafka, and its leader election does the opposite of Kafka’s. The differences are listed below.',
+    'MiniKafka does not always behave like Kafka. Above all, its new leader truncates its own log, and Kafka’s does not.',
   courseLink: 'To learn Kafka itself, take the course.',
 
   experimentHeading: 'The experiment',
@@ -28,7 +28,8 @@ export const chapter = messages('chapter', {
   differencesIntro:
     'Both have a leader, an ISR, a high watermark and leader epochs, and in both a failed write may still be in the log. Do not carry the following rules over to a real cluster.',
   topicColumn: 'Topic',
-  kafkaColumn: 'Kafka 4',
+  minikafkaColumn: 'In MiniKafka',
+  kafkaColumn: 'In Kafka 4',
   electionTopic: 'Leader election',
   electionInMiniKafka:
     'You promote a broker by hand. The new leader truncates its log to the high watermark, and becomes the only member of the ISR.',

@@ -5,7 +5,7 @@ export const chapter: Translation<typeof english> = {
   whatItIs:
     'MiniKafka 用少量 Python 代码实现了 Kafka 的核心思想，供读者对照配套的书阅读。第 6 章讲同步副本集合（ISR）、acks=all 和 leader epoch。在这里，你可以逐步观察同样的规则，并改变事情的走向。',
   notKafka:
-    'MiniKafka 简化了 Kafka，而且它的 leader 选举与 Kafka 的做法正好相反。两者的区别列在下文。',
+    'MiniKafka 的行为并不总是与 Kafka 相同。最重要的是：它的新 leader 会截断自己的日志，而 Kafka 的不会。',
   courseLink: '要学习 Kafka 本身，请从课程开始。',
 
   experimentHeading: '实验',
@@ -27,11 +27,12 @@ export const chapter: Translation<typeof english> = {
   differencesIntro:
     '两者都有 leader、ISR、高水位和 leader epoch；在两者中，失败的写入都可能仍留在日志里。但请不要把下面这些规则套用到真实集群上。',
   topicColumn: '方面',
-  kafkaColumn: 'Kafka 4',
+  minikafkaColumn: '在 MiniKafka 中',
+  kafkaColumn: '在 Kafka 4 中',
   electionTopic: 'Leader 选举',
   electionInMiniKafka:
     '由你手动提升一个 broker。新 leader 把日志截断到高水位，并成为 ISR 中唯一的成员。',
-  electionInKafka: '由控制器选出 leader。新 leader 保留全部日志，存活的成员仍留在 ISR 中。',
+  electionInKafka: '由 controller 选出 leader。新 leader 保留全部日志，存活的成员仍留在 ISR 中。',
   truncationTopic: '日志分歧',
   truncationInMiniKafka:
     'follower 只在日志比 leader 长时才截断。长度相同而记录不同的日志不会被发现。',
@@ -47,11 +48,11 @@ export const chapter: Translation<typeof english> = {
   leavingTopic: '离开 ISR',
   leavingInMiniKafka: '上次拉取太久、落后的记录太多，或者低于高水位，follower 都会离开 ISR。',
   leavingInKafka:
-    'follower 超过 replica.lag.time.max.ms 没有追上，或者它的 broker 被控制器隔离，就会离开 ISR。没有按记录条数的限制。',
+    'follower 超过 replica.lag.time.max.ms 没有追上，或者它的 broker 被 controller 隔离，就会离开 ISR。没有按记录条数的限制。',
   rejoiningTopic: '重新加入 ISR',
   rejoiningInMiniKafka: '适用同样的三个条件，变更立即生效。',
   rejoiningInKafka:
-    'follower 必须到达高水位和当前 leader epoch 的起点，之后还需要控制器接受这次变更。',
+    'follower 必须到达高水位和当前 leader epoch 的起点，之后还需要 controller 接受这次变更。',
   fencingTopic: '隔离',
   fencingInMiniKafka: '写入可以携带 leader epoch，旧的 epoch 会被 FENCED_LEADER_EPOCH 拒绝。',
   fencingInKafka:

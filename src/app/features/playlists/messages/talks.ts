@@ -18,7 +18,9 @@ export const talks = messages('talks', {
   replicasCopied:
     'Stress the direction: followers pull. That choice comes back again and again, because a fetch is the only way the leader learns how a follower is doing.',
   replicasRejected:
-    'People often expect the follower to forward the write. Tell them that this error is routine in client logs after a leader change, and that the client retries by itself.',
+    'People often expect the follower to forward the write. Tell them that this error is normal in client logs after a leader change, and that the client retries by itself.',
+  replicasRetried:
+    'This is why a client needs only a few bootstrap addresses. It asks any broker for the metadata, and then talks directly to the leader of each partition.',
   replicasBehind:
     'Leave the audience with a question: two brokers have this record and one does not. Is it safe? May a consumer see it? The next part answers both.',
   commitStart:
@@ -31,6 +33,8 @@ export const talks = messages('talks', {
     'Show the two pins and the flag. Ask everyone to keep an eye on them: the flag never passes the slowest pin of an ISR member.',
   commitInvisible:
     'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
+  commitAllStored:
+    'Ask whether the records are committed now that all three brokers have them. They are not. The leader can act only on what it has been told.',
   commitCommitted:
     'This is the moment that acks=all waits for. From here on, every in-sync replica has the records, and consumers are allowed to read them.',
   commitRead:
@@ -48,7 +52,7 @@ export const talks = messages('talks', {
   acksAccepted:
     'Ask who has a producer with acks=1 somewhere. No topic setting forces that producer to wait for a second copy.',
   acksRead:
-    'In production, this looks like healthy producers and stuck consumers. If you see that, check UnderMinIsrPartitionCount before you debug the consumer.',
+    'In production, this looks like healthy producers and stuck consumers. Check UnderMinIsrPartitionCount before you debug the consumer.',
   shrinkStart:
     'Introduce the controller card. Then set up the question for this part: when a follower is stuck, who notices, who decides, and how does everyone else find out?',
   shrinkWaiting:
@@ -77,6 +81,8 @@ export const talks = messages('talks', {
     'The target is the high watermark, because that is what has been promised to clients. The leader starts waiting for broker 3 now, before the controller responds.',
   rejoinRejoined:
     'Sum up both directions in one sentence: the leader proposes, the controller decides, and the metadata log tells everyone.',
+  rejoinThreeCopies:
+    'Raising replica.lag.time.max.ms hides flapping, but a stuck follower then blocks writes for longer. Look for the cause before you change the limit.',
   failoverStart:
     'So far, only followers have failed. Now it is the leader’s turn. Think of the epoch as a version number for leadership: the higher number always wins.',
   failoverCrash:
@@ -89,6 +95,8 @@ export const talks = messages('talks', {
     'To the application, this was a pause and a few retries. Check that your producers’ delivery.timeout.ms is comfortably longer than a failover.',
   failoverReturns:
     'The old leader gets no special treatment. It takes the same path back into the ISR as any other follower.',
+  failoverPreferred:
+    'Without this step, leaders would pile up on the brokers that restarted least recently. The same broker leads again, but the epoch is new, and that matters next.',
   fencingStart:
     'A crash is the easy case. The hard case is a leader that is replaced while it keeps running. Every election raises the leader epoch, and that number is the defence.',
   fencingPartition:
@@ -111,6 +119,8 @@ export const talks = messages('talks', {
     'Nothing is misconfigured on the brokers, and this election is clean. Kafka protects committed records, and these two were never committed.',
   truncationDiverged:
     'Read down the column for offset 1. The offset is the same, but the records and the colours differ. Only an offset and an epoch together identify a record.',
+  truncationStepsDown:
+    'Broker 1 does not guess what to remove. It tells the new leader where its log ends and in which epoch, and lets the leader compare.',
   truncationTruncated:
     'Before Kafka 0.11, followers truncated to their own high watermark, which could lose committed records. KIP-101 replaced that with this epoch comparison.',
   truncationLost:
@@ -127,14 +137,18 @@ export const talks = messages('talks', {
     'The damage reaches beyond Kafka. Any system that stored this offset now refers to a different record.',
   uncleanTruncated:
     'Many people expect the record to come back with the broker. If you need to rescue it, copy the log directory before you restart that broker.',
-  retriesCommitted:
-    'We have told producers to retry several times today. The last part is about what a retry costs. This producer has idempotence turned off.',
+  retriesStart:
+    'We have told producers to retry several times today. The last part is about what a retry costs, and why you should leave idempotence turned on.',
   retriesTimeout:
-    'We can see that the write succeeded, but the producer cannot. A timeout means that the outcome is unknown, not that the write failed.',
+    'Point at the error on the producer, and then at the record in the log. A timeout means that the outcome is unknown, not that the write failed.',
+  retriesCommitted:
+    'We can see that the write succeeded, but the producer cannot. If it gives up, it may lose a record. If it retries, it may write one twice.',
   retriesDuplicate:
     'This is at-least-once delivery. Ask what a second copy of a record would do in the audience’s own systems.',
   retriesIdempotent:
     'The sequence number lives in the log, not only in the leader’s memory. That is why a new leader can recognize a retry after a failover.',
+  retriesAgain:
+    'The failure is exactly the same as before. Idempotence does not prevent timeouts, and the producer knows no more than it did. It only makes the retry safe.',
   retriesRecognized:
     'The producer gets an ordinary success and never learns that this was a duplicate. The application needs no code for it.',
   retriesRead:
