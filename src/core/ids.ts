@@ -26,3 +26,8 @@ export type NodeId = BrokerId | 'controller';
 
 /** Either end of a link: a process of the cluster, or whoever talks to it from outside. */
 export type EndPoint = NodeId | 'client';
+
+/** Whether a request came from a simulated client. Its id is negative; a hand-made request's id is its step. */
+export function isClientRequest(request: number): boolean {
+  return request < 0;
+}

@@ -38,3 +38,11 @@ export const CLUSTER_TIME_MAX_MS = 86_400_000;
 export const CLUSTER_INTERVAL_MIN_MS = 10;
 /** Characters of a timer's name. */
 export const TIMER_NAME_MAX = 40;
+/** Producers and consumers of one run, together. */
+export const CLIENTS_MAX = 24;
+/** The newest records of a producer or consumer that the view holds. */
+export const CLIENT_RECORDS_SHOWN = 8;
+/** Characters of a client setting's name or value. */
+export const SETTING_LENGTH_MAX = 80;
+/** Shortest interval at which a producer sends by itself. */
+export const SEND_INTERVAL_MIN_MS = 50;

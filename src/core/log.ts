@@ -21,6 +21,8 @@ export interface Batch {
   readonly producer: ProducerStamp | null;
   /** Stored size, what a fetch budget is counted in. */
   readonly sizeInBytes: number;
+  /** The id of the record, if a simulated producer sent it. Kafka stores no such thing; the scoreboard needs it. */
+  readonly record?: number;
 }
 
 /** A replica's log from offset 0: batches in offset order without gaps. `endOffset` is the LEO. */

@@ -1,10 +1,10 @@
 import type { SimulationEvent } from './event';
-import type { Offset, StepNumber } from './ids';
+import { isClientRequest, type Offset, type StepNumber } from './ids';
 import { batchAt, holdsBatch, type Log } from './log';
 import { append, at, emptyVector, last, replaceAt, search, type Vector } from './vector';
 import { brokerOf, type ClusterView, type TrackedProduce } from './view';
 
-/** Every produce request, in the order of sending. */
+/** Every hand-made produce request, in the order of sending. The scoreboard covers those of simulated producers. */
 export interface ProduceRequests {
   readonly promises: Vector<TrackedProduce>;
   /** How many have each status. */
@@ -98,6 +98,7 @@ type Change = Partial<Omit<TrackedProduce, 'request' | 'values'>>;
 
 /** Updates a tracked request, or starts to track it. */
 function record(ledger: ProduceRequests, sent: TrackedProduce, change: Change): ProduceRequests {
+  if (isClientRequest(sent.request)) return ledger;
   return at(ledger.promises, indexOfRequest(ledger, sent.request))?.request === sent.request
     ? settled(ledger, sent.request, change)
     : opened(ledger, { ...sent, ...change });

@@ -1,3 +1,4 @@
+import type { ClientsView } from './clients-view';
 import type { ControllerView, Registration } from './controller-view';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
 import type { MessageSummary } from './message-summary';
@@ -29,6 +30,8 @@ export interface ClusterView<L = Log> {
   readonly controller: ControllerView | null;
   /** Links that are not simply open. */
   readonly links: readonly LinkView[];
+  /** Absent until the run has a producer or a consumer. */
+  readonly clients?: ClientsView;
 }
 
 /** What a broker's process has counted since it started; a pause keeps the counts. */
@@ -195,6 +198,10 @@ export interface MessageView {
   readonly records: readonly CarriedRecord[];
   /** The leader epoch in the request, or in the request that it answers; null or absent if that has none. */
   readonly requestLeaderEpoch?: LeaderEpoch | null;
+  /** The name of the producer or consumer at the `client` end; absent for a hand-made request. */
+  readonly client?: string;
+  /** Set on what a client repeats while nothing happens: metadata, fetches and empty responses. */
+  readonly background?: boolean;
 }
 
 /** A record on its way; a producer's has neither offset nor epoch yet. */

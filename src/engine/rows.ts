@@ -3,6 +3,7 @@ import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../c
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
 import type { Mark } from './mark';
+import { addScore, noScoreChanges, scoreChangesUpTo, type ScoreChanges } from './score-frames';
 
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
@@ -33,6 +34,7 @@ export interface Rows {
   readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
   readonly logEndOffsets: Offset[][];
+  readonly scoreChanges: ScoreChanges;
 }
 
 /** No frames yet, of a run that starts with `view`. */
@@ -56,12 +58,14 @@ export function emptyRows(view: ClusterView): Rows {
     stoppedMasks: [],
     isrChanges: [],
     logEndOffsets: brokers.map(() => []),
+    scoreChanges: noScoreChanges(),
   };
 }
 
 /** Adds the numbers of the next frame, all but its mark, which the model reads from them. */
 export function addRow(rows: Rows, event: SimulationEvent, view: ClusterView): void {
-  const { partition } = view;
+  const { partition, clients } = view;
+  if (clients !== undefined) addScore(rows.scoreChanges, rows.kinds.length, clients.scoreboard);
   rows.kinds.push(event.type);
   rows.subjects.push(subjectOf(event));
   rows.changes.push(changeOf(event));
@@ -134,5 +138,6 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     stoppedMasks: rows.stoppedMasks.slice(0, frames),
     isrChanges: rows.isrChanges.filter((frame) => frame < frames),
     logEndOffsets: rows.logEndOffsets.map((ends) => ends.slice(0, frames)),
+    scoreChanges: scoreChangesUpTo(rows.scoreChanges, frames),
   };
 }

@@ -1,5 +1,5 @@
 import type { ProduceRequests } from '../core/produce-requests';
-import type { Offset, StepNumber } from '../core/ids';
+import { isClientRequest, type Offset, type StepNumber } from '../core/ids';
 import { batchIndexAbove, sameBatchAt, type Batch, type Log, type LogRecord } from '../core/log';
 import { at, search } from '../core/vector';
 import {
@@ -97,6 +97,7 @@ export function produceWindow(ledger: ProduceRequests, view: ClusterView): Produ
   };
   const shown = new Set<number>();
   for (const { request } of waiters.slice(-PENDING_SHOWN)) {
+    if (isClientRequest(request)) continue;
     shown.add(search(promises, (promise) => promise.request >= request));
   }
   for (let index = promises.size - 1; index >= 0; index -= 1) {

@@ -52,7 +52,8 @@ export function foregroundOf(
   return shown;
 }
 
-function isRoutine({ kind, saying }: MessageView): boolean {
+function isRoutine({ kind, saying, background }: MessageView): boolean {
+  if (background === true) return true;
   const hasNews = saying.says === 'diverging' || (saying.says === 'reply' && saying.count > 0);
   return ROUTINE.test(kind) && !hasNews;
 }

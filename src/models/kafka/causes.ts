@@ -1,6 +1,8 @@
+import { clientEventCause } from './clients/causes';
+import { isClientEvent } from './clients/marks';
 import type { IsrChangeProposed, PartitionChanged } from './controller-events';
 import type { EventOf } from '../../core/event';
-import type { BrokerId, FrameIndex, StepNumber } from '../../core/ids';
+import { isClientRequest, type BrokerId, type FrameIndex, type StepNumber } from '../../core/ids';
 import type { Rows } from '../../engine/rows';
 import {
   lastAbout,
@@ -19,6 +21,7 @@ import { previousInStep, type Effect } from '../../engine/timeline-model';
 export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
   const { event, index } = effect;
   const before = index - 1;
+  if (isClientEvent(event)) return clientEventCause(rows, event, before);
   switch (event.type) {
     case 'RecordsAppended':
       return sendingOf(rows, effect, event.request);
@@ -107,6 +110,7 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
 
 /** The frame that sent a request. */
 function sendingOf(rows: Rows, effect: Effect, request: StepNumber): FrameIndex | null {
+  if (isClientRequest(request)) return null;
   const sent = effect.stepStarts?.[request];
   return sent !== undefined && sent < effect.index && rows.kinds[sent] === 'ProduceSent'
     ? sent

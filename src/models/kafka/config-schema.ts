@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { BROKERS_MAX, CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS } from '../../core/limits';
 import { list, signed, whole } from '../../input/schemas';
 import { commonConfigEntries } from '../common/config';
+import { initialClients } from './client-schemas';
 
 /** How long something takes. */
 const time = whole(0, CLUSTER_TIME_MAX_MS);
@@ -74,6 +75,7 @@ const settings = v.strictObject({
 export const configSchema = v.strictObject({
   ...commonConfigEntries,
   kafka: v.exactOptional(settings),
+  clients: v.exactOptional(initialClients),
 });
 
 export type KafkaBehaviour = Readonly<v.InferOutput<typeof behaviour>>;

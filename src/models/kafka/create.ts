@@ -4,6 +4,8 @@ import { emptyLog } from '../../core/log';
 import type { StepContext } from '../../core/model';
 import { because } from '../../core/why';
 import { passTime } from './rules/clock';
+import { checkInitialClients, configureConsumer, configureProducer } from './clients/configure';
+import { runClients } from './clients/run';
 import { checkConfig } from './config';
 import { settingsOf } from './defaults';
 import { createPartition, publish } from './rules/controller';
@@ -26,6 +28,7 @@ const EMPTY_DISK: Disk = {
 /** A cluster whose brokers are registered and unfenced; the topic does not exist yet. */
 export function create(config: KafkaConfig): KafkaState {
   checkConfig(config);
+  if (config.clients !== undefined) checkInitialClients(config.clients);
   const settings = settingsOf(config);
   const ids = config.brokers.toSorted((one, other) => one - other);
   const nowMs = config.startMs;
@@ -131,7 +134,14 @@ export function open(turn: StepContext<KafkaState>): void {
   const settling = new Sim(quiet);
   createPartition(settling);
   publish(settling);
+  const { producers = [], consumers = [] } = turn.state.config.clients ?? {};
+  // The clients connect while the cluster settles, but nothing is sent before the first frame.
+  for (const producer of producers) configureProducer(settling, { ...producer, intervalMs: 0 });
+  for (const consumer of consumers) configureConsumer(settling, consumer);
+  runClients(settling);
   passTime(settling, settling.nowMs + SETTLE_MS);
+  for (const producer of producers) configureProducer(settling, producer);
+  runClients(settling);
   turn.write({ ...settling.state, open: true });
   const sim = new Sim(turn);
   const partition = sim.state.controller.image.partition;

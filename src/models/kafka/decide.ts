@@ -1,6 +1,8 @@
 import { dispatch, type Command, type CommandHandlers } from '../../core/command';
 import { because } from '../../core/why';
 import { nodeNamed } from '../../i18n/words';
+import { APPLICATION_HANDLERS } from './clients/commands';
+import { runClients } from './clients/run';
 import type { KafkaCommand } from './commands';
 import { kafkaRejections as t } from './messages/kafka-rejections';
 import { RULES } from './rule-catalogue';
@@ -17,6 +19,8 @@ import type { Sim } from './sim';
 
 /** What each command does. A request becomes a message; everything else happens at once. */
 const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
+  ...APPLICATION_HANDLERS,
+
   produce: sendProduce,
   read(sim, { broker, offset, max, leaderEpoch = null, lastFetchedEpoch = null }) {
     sendToBroker(sim, broker, {
@@ -119,4 +123,6 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
 
 export function decide(sim: Sim, command: Command): void {
   if (!dispatch(HANDLERS, sim, command)) notApplicable(sim, command.type, t().byItself);
+  // The clock runs the clients itself, and may have stopped before their turn.
+  if (command.type !== 'advanceClock' && command.type !== 'runUntil') runClients(sim);
 }

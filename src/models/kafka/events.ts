@@ -1,4 +1,5 @@
 import type { LinkState } from '../../core/view';
+import type { ClientEvent } from './clients/events';
 import type { RunCondition } from './commands/time';
 import type { ControllerEvent } from './controller-events';
 import type {
@@ -30,6 +31,7 @@ export type KafkaEvent =
   | ConnectionChanged
   | MessageChanged
   | ClientAnswered
+  | ClientEvent
   | RunEnded
   | Routine;
 

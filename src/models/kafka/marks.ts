@@ -2,6 +2,7 @@ import type { FrameIndex } from '../../core/ids';
 import { isrMark, leaderMark, markByType, SHARED_MARKS } from '../../engine/event-marks';
 import type { Mark } from '../../engine/mark';
 import type { Rows } from '../../engine/rows';
+import { CLIENT_MARKS } from './clients/marks';
 import type { BrokerRegistrationChanged } from './controller-events';
 import type { KafkaEvent, NodeChanged } from './events';
 
@@ -10,6 +11,7 @@ type MarkedByChange = 'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationCh
 
 const MARKS: Readonly<Record<Exclude<KafkaEvent['type'], MarkedByChange>, Mark>> = {
   ...SHARED_MARKS,
+  ...CLIENT_MARKS,
   ProduceSent: 'sent',
   FetchAnswered: 'fetch',
   FollowerProgressed: 'progressed',

@@ -8,7 +8,7 @@ export function recordsOf(content: Content): readonly CarriedRecord[] {
     const shown = content.values.slice(0, MESSAGE_RECORDS_SHOWN);
     return shown.map((value) => ({ value, offset: null, leaderEpoch: null }));
   }
-  if (content.kind === 'ClientReply') return content.records;
+  if (content.kind === 'ClientReply') return content.records.slice(0, MESSAGE_RECORDS_SHOWN);
   const records: CarriedRecord[] = [];
   if (content.kind !== 'FetchReply') return records;
   for (const { baseOffset, leaderEpoch, values } of content.reply.batches) {

@@ -52,6 +52,10 @@ export function summaryOf(content: Content): MessageSummary {
     }
     case 'ClientReply':
       return errorOr(content.answer.error, { says: 'answer' });
+    case 'ClientMetadata':
+      return { says: 'ask', api: 'Metadata' };
+    case 'ClientMetadataReply':
+      return { says: 'answer' };
     case 'AlterConfig': {
       const { name, value } = content.command;
       return { says: 'setting', name, value };

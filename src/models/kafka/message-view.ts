@@ -2,14 +2,23 @@ import type { LeaderEpoch } from '../../core/ids';
 import type { MessageView } from '../../core/view';
 import { recordsOf } from './message-records';
 import { summaryOf } from './message-summary';
-import type { Content, Message } from './protocol';
+import { clientNameOf, type Content, type Message } from './protocol';
 
 /** A message as it can be drawn. */
 export function messageView({ id, from, to, sentMs, dueMs, content }: Message): MessageView {
   const saying = summaryOf(content);
   const records = recordsOf(content);
   const requestLeaderEpoch = requestLeaderEpochOf(content);
-  return { id, kind: content.kind, from, to, sentMs, dueMs, saying, records, requestLeaderEpoch };
+  const { kind } = content;
+  const view = { id, kind, from, to, sentMs, dueMs, saying, records, requestLeaderEpoch };
+  const client = clientNameOf(content);
+  return client === undefined ? view : { ...view, client, background: isBackground(content) };
+}
+
+function isBackground(content: Content): boolean {
+  if (content.kind === 'ClientRequest') return content.api === 'Fetch';
+  if (content.kind !== 'ClientReply') return content.kind.startsWith('ClientMetadata');
+  return content.answer.api === 'Fetch' && content.records.length === 0;
 }
 
 function requestLeaderEpochOf(content: Content): LeaderEpoch | null {

@@ -45,14 +45,9 @@ export type Content =
   | RegistrationResponseContent
   | { readonly kind: 'Metadata'; readonly image: MetadataImage }
   | ClientRequestContent
-  | {
-      readonly kind: 'ClientReply';
-      readonly answer: ClientAnswered;
-      readonly why: Why;
-      /** Only shown: the leader epoch in the request, and the first records with their offsets and epochs. */
-      readonly requestLeaderEpoch: LeaderEpoch | null;
-      readonly records: readonly LogRecord[];
-    }
+  | ClientResponseContent
+  | ClientMetadataContent
+  | ClientMetadataResponseContent
   | { readonly kind: 'AlterConfig'; readonly command: CommandOf<'alterConfig'> }
   | {
       readonly kind: 'ElectLeaders';
@@ -95,6 +90,10 @@ export interface ProduceContent {
   readonly values: readonly RecordValue[];
   readonly producer: ProducerStamp | null;
   readonly timeoutMs: Ms;
+  /** Only from a simulated producer: its name, its connection and the id of the record. */
+  readonly client?: string;
+  readonly connection?: number;
+  readonly record?: number;
 }
 
 /** The broker's answer to a producer (FF-15). */
@@ -114,8 +113,16 @@ export interface ProduceResponseContent {
   /** Only with OUT_OF_ORDER_SEQUENCE_NUMBER. */
   readonly sequence: { readonly expected: number; readonly actual: number } | null;
   /** Only with NOT_LEADER_OR_FOLLOWER: who leads, as this broker knows. */
-  readonly currentLeader: { readonly leader: BrokerId | null; readonly epoch: LeaderEpoch } | null;
+  readonly currentLeader: CurrentLeader | null;
   readonly why: Why;
+  /** The simulated producer that it is for. */
+  readonly client?: string | undefined;
+}
+
+/** The leader that an error response names (KIP-951). */
+export interface CurrentLeader {
+  readonly leader: BrokerId | null;
+  readonly epoch: LeaderEpoch;
 }
 
 /** A leader's proposal (AP-1). A member's epoch is -1 when it has not fetched in this leadership. */
@@ -191,4 +198,45 @@ export interface ClientRequestContent {
   /** The leader epoch the client knows; null: none in the request. */
   readonly currentLeaderEpoch: LeaderEpoch | null;
   readonly lastFetchedEpoch: LeaderEpoch | null;
+  /** ListOffsets asks for the log start offset instead of the latest one. */
+  readonly earliest?: boolean;
+  /** Only from a simulated consumer: its name, and how long its fetch may wait for records. */
+  readonly client?: string;
+  readonly maxWaitMs?: Ms;
+}
+
+/** The response to a {@link ClientRequestContent}. */
+export interface ClientResponseContent {
+  readonly kind: 'ClientReply';
+  readonly answer: ClientAnswered;
+  readonly why: Why;
+  /** The leader epoch in the request. Kafka does not send it back; the client remembers it. */
+  readonly requestLeaderEpoch: LeaderEpoch | null;
+  /** All records for a simulated consumer, and otherwise only those that are shown. */
+  readonly records: readonly LogRecord[];
+  /** Only for a simulated consumer. */
+  readonly client?: string;
+  readonly request?: number;
+  readonly currentLeader?: CurrentLeader | null;
+}
+
+/** A client's Metadata request (PC-4). */
+export interface ClientMetadataContent {
+  readonly kind: 'ClientMetadata';
+  readonly request: number;
+  readonly client: string;
+}
+
+export interface ClientMetadataResponseContent {
+  readonly kind: 'ClientMetadataReply';
+  readonly request: number;
+  readonly client: string;
+  readonly broker: BrokerId;
+  /** Null if the broker does not know the topic. */
+  readonly partition: Pick<Registration, 'leader' | 'leaderEpoch'> | null;
+}
+
+/** The name of the simulated client that sent a message or will receive it. */
+export function clientNameOf(content: Content): string | undefined {
+  return 'client' in content ? content.client : undefined;
 }

@@ -1,4 +1,5 @@
 import type { RuleReference } from '../common/rule-reference.ts';
+import { clientRuleTopics } from './clients/rule-reference.ts';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/rules.md are
@@ -986,5 +987,6 @@ export const kafkaRules = {
         sources: ['BrokerMetadataPublisher.onMetadataUpdate', 'KIP-631'],
       },
     },
+    ...clientRuleTopics,
   },
 } as const satisfies RuleReference;

@@ -3,6 +3,7 @@ import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/i
 import type { Batch, Log, RecordValue } from '../../core/log';
 import type { ControllerMeters, MetadataRecord } from '../../core/controller-view';
 import type { BrokerMeters, LinkView } from '../../core/view';
+import type { ClientsState } from './clients/state';
 import type { MetadataImage } from './metadata-image';
 import type { FetchRequest, Message } from './protocol';
 
@@ -22,6 +23,8 @@ export interface KafkaState {
   /** In the order of sending. */
   readonly messages: readonly Message[];
   readonly links: readonly LinkView[];
+  /** Absent until the first producer or consumer is created. */
+  readonly clients?: ClientsState;
 }
 
 /** The controller: what it registered, and what only it remembers of the brokers' sessions. */
@@ -164,6 +167,8 @@ export interface Waiter {
   readonly duplicate: boolean;
   /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
   readonly original?: Batch | undefined;
+  /** The simulated producer that sent it. */
+  readonly client?: string | undefined;
 }
 
 /** A follower's fetch in the purgatory (DF). */

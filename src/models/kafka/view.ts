@@ -12,6 +12,7 @@ import type {
   TimerView,
   WaiterView,
 } from '../../core/view';
+import { clientsView } from './clients/view';
 import type { MetadataImage } from './metadata-image';
 import { messageView } from './message-view';
 import {
@@ -256,7 +257,7 @@ export function view(state: KafkaState): ClusterView {
   const remotes = leader?.leading?.remotes;
   const counts = { maximal: state.settings.behaviour.maximalIsr };
   const waiting = state.brokers.filter(({ leading }) => (leading?.waiters.length ?? 0) > 0);
-  return {
+  const cluster: ClusterView = {
     modelId: 'kafka',
     capabilities: CAPABILITIES,
     nowMs: state.nowMs,
@@ -279,4 +280,6 @@ export function view(state: KafkaState): ClusterView {
     controller: controllerView(state.controller, state.settings.brokerSessionTimeoutMs),
     links: state.links,
   };
+  const { clients, nowMs } = state;
+  return clients === undefined ? cluster : { ...cluster, clients: clientsView(clients, nowMs) };
 }

@@ -63,5 +63,6 @@ export const batchList: Schema<Batch[]> = v.array(
       }),
     ),
     sizeInBytes: count,
+    record: v.exactOptional(count),
   }),
 );

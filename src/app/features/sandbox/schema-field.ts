@@ -31,6 +31,9 @@ const KINDS = new Map<unknown, SchemaField['kind']>([
   ['string', 'text'],
   ['array', 'list'],
   ['picklist', 'choice'],
+  // A form parses these two itself.
+  ['record', 'text'],
+  ['boolean', 'text'],
 ]);
 
 /** Looks up a field by its dotted path. Throws if there is none, or if no input suits it. */

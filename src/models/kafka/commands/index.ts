@@ -1,5 +1,7 @@
 import type { CommandsOf } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { clientCommands } from '../messages/client-commands';
+import { APPLICATION_COMMANDS } from './applications';
 import { ADMIN_COMMANDS } from './admin';
 import { CLIENT_COMMANDS } from './clients';
 import { DISK_COMMANDS } from './disks';
@@ -15,6 +17,7 @@ export const COMMAND_GROUPS = [
   { title: () => t().networkGroup, commands: NETWORK_COMMANDS },
   { title: () => t().adminGroup, commands: ADMIN_COMMANDS },
   { title: () => t().disksGroup, commands: DISK_COMMANDS },
+  { title: () => clientCommands().group, commands: APPLICATION_COMMANDS },
 ] as const;
 
 export type KafkaCommand = CommandsOf<(typeof COMMAND_GROUPS)[number]['commands'][number]>;

@@ -6,6 +6,7 @@ import { because, type Why } from '../../../core/why';
 import { linkOf } from '../rules/links';
 import { summaryOf } from '../message-summary';
 import type { Content, FetchResponse, FetchRequest, Message } from '../protocol';
+import { CLIENT_RULES } from '../clients/rule-catalogue';
 import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { fact, registrationFacts, timeFact, word } from './facts';
@@ -57,6 +58,9 @@ function whyOf(content: Content): Why {
       return because(RULES.publish);
     case 'Heartbeat':
       return because(RULES.heartbeat);
+    case 'ClientMetadata':
+    case 'ClientMetadataReply':
+      return because(CLIENT_RULES.metadataSource);
     default:
       return because(RULES.network);
   }
@@ -107,7 +111,7 @@ function carried(content: Content): readonly Fact[] {
         fact('producer epoch', producer?.producerEpoch ?? null),
         fact('sequence', producer?.sequence ?? null),
         fact('leader epoch', word('not in the request')),
-        fact('command', request),
+        ...(content.client === undefined ? [fact('command', request)] : []),
       ];
     }
     case 'ProduceReply':
@@ -188,6 +192,13 @@ function carried(content: Content): readonly Fact[] {
         ),
         fact('high watermark', content.answer.highWatermark),
       ]);
+    case 'ClientMetadata':
+      return [];
+    case 'ClientMetadataReply':
+      return [
+        fact('leader', content.partition?.leader ?? null),
+        fact('leader epoch', content.partition?.leaderEpoch ?? null),
+      ];
     case 'AlterConfig':
       return [fact(content.command.name, content.command.value)];
     case 'ElectLeaders':

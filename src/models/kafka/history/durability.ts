@@ -56,9 +56,21 @@ function longer(prefix: Prefix, broker: BrokerView): Prefix {
   return { log: broker.log, end: broker.highWatermark };
 }
 
+/** The offsets that an event acknowledges with acks=all, to a hand-made request or to a producer. */
+export function acknowledgedByAll(
+  event: SimulationEvent,
+): { baseOffset: Offset; nextOffset: Offset } | null {
+  if (event.type === 'RecordAcknowledged' && event.acks === 'all') {
+    return { baseOffset: event.offset, nextOffset: event.offset + 1 };
+  }
+  if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return null;
+  return { baseOffset: event.baseOffset ?? event.nextOffset, nextOffset: event.nextOffset };
+}
+
 function observeAcknowledged(known: Prefix, event: SimulationEvent, exposed: Prefix): Prefix {
-  if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return known;
-  const end = Math.min(event.nextOffset, exposed.end);
+  const range = acknowledgedByAll(event);
+  if (range === null) return known;
+  const end = Math.min(range.nextOffset, exposed.end);
   return end <= known.end ? known : { log: exposed.log, end };
 }
 

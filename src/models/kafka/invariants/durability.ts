@@ -1,5 +1,5 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
-import { firstMissing, type Prefix } from '../history/durability';
+import { acknowledgedByAll, firstMissing, type Prefix } from '../history/durability';
 import type { SimulationEvent } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';
 import type { KafkaInvariant, KafkaSituation } from '../history';
@@ -63,15 +63,15 @@ export const ackedAllDurable: KafkaInvariant = {
   source: 'Kafka design documentation, Replication',
   check(before, event, after) {
     const { exposed, acknowledged } = after.history.durability;
-    if (event.type === 'ProduceAcknowledged') {
-      if (event.acks !== 'all') return null;
-      if (event.nextOffset > exposed.end) {
-        return t().brokenAckedAbove(event.nextOffset, exposed.end);
+    const range = acknowledgedByAll(event);
+    if (range !== null) {
+      if (range.nextOffset > exposed.end) {
+        return t().brokenAckedAbove(range.nextOffset, exposed.end);
       }
       const { leader } = after.view.partition;
       const log = brokerOf(after.view, leader)?.log;
       if (leader === null || log === undefined || !isRunning(after.view, leader)) return null;
-      const offset = firstMissing(log, acknowledged, event.baseOffset ?? event.nextOffset);
+      const offset = firstMissing(log, acknowledged, range.baseOffset);
       if (offset === null) return null;
       return t().brokenAckedMissing(offset, leader);
     }

@@ -34,6 +34,8 @@ import {
   progressedSentence,
   storedSentence,
 } from './replication';
+import { isClientEvent } from '../clients/marks';
+import { clientEventSentence } from './clients';
 import { runEndedSentence } from './run-ended';
 import { braces, capitalized, nodeNamed, paragraph, roundedDuration } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
@@ -44,6 +46,7 @@ export function sentenceOf(
   before: ClusterView,
   after: ClusterView,
 ): string {
+  if (isClientEvent(event)) return clientEventSentence(event);
   switch (event.type) {
     case 'NodeChanged':
       return nodeSentence(event);

@@ -4,6 +4,7 @@
 
 import type { EndPoint, Ms, NodeId } from '../../../core/ids';
 import { because } from '../../../core/why';
+import { runClients } from '../clients/run';
 import { deliver } from './deliver';
 import { linkOf, rejectConnection } from './links';
 import type { Message } from '../protocol';
@@ -12,8 +13,9 @@ import type { Sim } from '../sim';
 import { brokerState, isAlive, type KafkaState } from '../state';
 import { fire, visitTimers, type TimerName } from './timers';
 
-/** What happens next: a message arrives, or a timer fires. */
+/** What happens next: a message arrives, a timer fires, or a client's deadline is reached. */
 type Next =
+  | { readonly kind: 'clients'; readonly dueMs: Ms }
   | { readonly kind: 'message'; readonly dueMs: Ms; readonly message: Message }
   | { readonly kind: 'timer'; readonly dueMs: Ms; readonly node: NodeId; readonly name: TimerName };
 
@@ -49,6 +51,8 @@ function nextOf(state: KafkaState, untilMs: Ms): Next | null {
     found[0] = { node, name };
     dueMs = due;
   });
+  const wakeMs = state.clients?.wakeMs ?? dueMs;
+  if (wakeMs < dueMs) return { kind: 'clients', dueMs: wakeMs };
   const [timer] = found;
   if (timer !== undefined) return { kind: 'timer', dueMs, ...timer };
   return message === null ? null : { kind: 'message', dueMs, message };
@@ -60,7 +64,8 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
   if (next === null) return false;
   if (next.dueMs > sim.nowMs) sim.update({ nowMs: next.dueMs });
   if (next.kind === 'timer') fire(sim, next);
-  else arrive(sim, next.message);
+  else if (next.kind === 'message') arrive(sim, next.message);
+  runClients(sim);
   return true;
 }
 

@@ -14,7 +14,7 @@ import { MESSAGE_RECORDS_SHOWN } from '../../../core/limits';
 import { recordsBetween } from '../../../core/log';
 import { because, compare, type Why } from '../../../core/why';
 import { endOffsetFor } from './epoch-cache';
-import type { ClientRequestContent } from '../protocol';
+import type { ClientRequestContent, ClientResponseContent } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import type { Sim } from '../sim';
@@ -34,17 +34,25 @@ const NOTHING: Answer = {
 
 /** A broker serves a consumer or a tool. The response depends on the broker's own state, which can be stale. */
 export function serveClient(sim: Sim, brokerId: BrokerId, content: ClientRequestContent): void {
+  sim.send(brokerId, 'client', clientResponse(sim.broker(brokerId), content));
+}
+
+/** The response that a request would get now. */
+export function clientResponse(
+  broker: BrokerState,
+  content: ClientRequestContent,
+): ClientResponseContent {
   const { request, api } = content;
-  const { answer, why } = answerOf(sim.broker(brokerId), content);
+  const { answer, why } = answerOf(broker, content);
   const from = content.offset;
   const to = from + Math.min(answer.values.length, MESSAGE_RECORDS_SHOWN);
-  sim.send(brokerId, 'client', {
+  return {
     kind: 'ClientReply',
-    answer: { type: 'ClientAnswered', request, api, broker: brokerId, ...answer },
+    answer: { type: 'ClientAnswered', request, api, broker: broker.brokerId, ...answer },
     why,
     requestLeaderEpoch: content.currentLeaderEpoch,
-    records: to > from ? recordsBetween(sim.broker(brokerId).disk.log, { from, to }) : [],
-  });
+    records: to > from ? recordsBetween(broker.disk.log, { from, to }) : [],
+  };
 }
 
 function answerOf(
@@ -62,7 +70,9 @@ function answerOf(
   if (refusal !== null) return refused(refusal.error, refusal.why);
   if (content.api === 'Fetch') return fetch(broker, content);
   if (leading === null) return refused('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
-  return content.api === 'ListOffsets' ? latest(broker) : epochEnd(broker, content);
+  if (content.api === 'OffsetForLeaderEpoch') return epochEnd(broker, content);
+  if (content.earliest !== true) return latest(broker);
+  return { answer: { ...NOTHING, offset: 0 }, why: because(RULES.consumer) };
 }
 
 function refused(error: NonNullable<Answer['error']>, why: Why): { answer: Answer; why: Why } {
@@ -96,10 +106,10 @@ function fetch(broker: BrokerState, content: ClientRequestContent): { answer: An
   if (!inLog.holds || offset < 0) {
     return refused('OFFSET_OUT_OF_RANGE', because(RULES.fetchRange, inLog));
   }
-  const records = recordsBetween(disk.log, { from: offset, to: highWatermark });
-  const values = records.map(({ value }) => value);
+  const to = max > 0 ? Math.min(highWatermark, offset + max) : highWatermark;
+  const values = recordsBetween(disk.log, { from: offset, to }).map(({ value }) => value);
   return {
-    answer: { ...NOTHING, highWatermark, values: max > 0 ? values.slice(0, max) : values },
+    answer: { ...NOTHING, highWatermark, values },
     why: because(RULES.consumer, inLog, compare('fetch offset', offset, '<', 'HW', highWatermark)),
   };
 }

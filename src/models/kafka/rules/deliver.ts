@@ -11,7 +11,8 @@ import {
 } from './follower-fetch';
 import { serveHeartbeat } from './heartbeat';
 import { handleHeartbeatResponse } from './lifecycle';
-import type { Message } from '../protocol';
+import { deliverClientMessage } from '../clients/run';
+import { clientNameOf, type Message } from '../protocol';
 import { applyMetadata } from './metadata';
 import { serveAlterConfig, serveElectLeaders } from './operator';
 import { receiveProduceResponse, serveProduce } from './produce';
@@ -22,7 +23,9 @@ import type { Sim } from '../sim';
 /** Passes a message to its receiver's handler. */
 export function deliver(sim: Sim, message: Message): void {
   const { to, content } = message;
-  if (to === 'client') deliverToClient(sim, content);
+  const client = clientNameOf(content);
+  if (client !== undefined) deliverClientMessage(sim, client, message);
+  else if (to === 'client') deliverToClient(sim, content);
   else if (to === 'controller') deliverToController(sim, content);
   else deliverToBroker(sim, to, message);
 }

@@ -10,7 +10,7 @@
 // - RS-1 Restart with lost records (KIP-966)
 
 import type { CommandOf } from '../../../core/command';
-import type { BrokerId, NodeId, Offset } from '../../../core/ids';
+import { isClientRequest, type BrokerId, type NodeId, type Offset } from '../../../core/ids';
 import { emptyLog } from '../../../core/log';
 import type { ControllerMeters } from '../../../core/controller-view';
 import type { BrokerMeters } from '../../../core/view';
@@ -86,7 +86,7 @@ export function messageLost(sim: Sim, { content, from }: Message): void {
       sim.updateBroker(content.broker, { heartbeatSentMs: null });
       return;
     case 'Produce':
-      sim.emit({ type: 'ProduceAbandoned', request: content.request }, because(RULES.network));
+      abandon(sim, [content]);
       return;
     default:
   }
@@ -139,6 +139,8 @@ export function crash(sim: Sim, node: NodeId, keep: Offset | null): void {
 
 function abandon(sim: Sim, waiters: readonly { request: number }[]): void {
   for (const { request } of waiters) {
+    // A simulated producer notices the broken connection by itself (PC-8).
+    if (isClientRequest(request)) continue;
     sim.emit({ type: 'ProduceAbandoned', request }, because(RULES.network));
   }
 }

@@ -125,6 +125,7 @@ function refuse(
     duplicate: false,
     sequence,
     currentLeader: moved ? { leader, epoch: leaderEpoch } : null,
+    client: content.client,
     why,
   });
 }
@@ -157,12 +158,13 @@ function rejected(
 /** PR-3 and PR-4: appends the batch, checks the high watermark, wakes waiting requests and responds. */
 function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Acks, why: Why): void {
   const { disk, replica } = sim.broker(brokerId);
-  const { values, producer, request } = content;
+  const { values, producer, request, record } = content;
   const { leaderEpoch } = replica;
   const baseOffset = disk.log.endOffset;
   const nextOffset = baseOffset + values.length;
   const sizeInBytes = sizeOf(values);
-  const batch: Batch = { baseOffset, nextOffset, leaderEpoch, values, producer, sizeInBytes };
+  const stored: Batch = { baseOffset, nextOffset, leaderEpoch, values, producer, sizeInBytes };
+  const batch = record === undefined ? stored : { ...stored, record };
   sim.updateDisk(brokerId, {
     log: appendBatch(disk.log, batch),
     epochs: assignEpoch(disk.epochs, { epoch: leaderEpoch, startOffset: baseOffset }),
@@ -196,6 +198,8 @@ function answer(
   const { request, values, acksWord } = content;
   const { baseOffset, nextOffset, duplicate, original, why } = stored;
   if (acks === '0') {
+    // A simulated producer has reported its success already.
+    if (content.client !== undefined) return;
     sim.emit(
       {
         type: 'ProduceAcknowledged',
@@ -225,6 +229,7 @@ function answer(
       original,
       sequence: null,
       currentLeader: null,
+      client: content.client,
       why,
     });
     return;
@@ -235,7 +240,7 @@ function answer(
 function wait(
   sim: Sim,
   brokerId: BrokerId,
-  { request, values, timeoutMs }: ProduceContent,
+  { request, values, timeoutMs, client }: ProduceContent,
   stored: Stored,
 ): void {
   const { leading, replica } = sim.broker(brokerId);
@@ -244,7 +249,7 @@ function wait(
   const deadlineMs = sim.nowMs + timeoutMs;
   const requiredOffset = nextOffset;
   const waiter = { request, values, baseOffset, requiredOffset, deadlineMs, duplicate, original };
-  sim.updateLeading(brokerId, { waiters: [...leading.waiters, waiter] });
+  sim.updateLeading(brokerId, { waiters: [...leading.waiters, { ...waiter, client }] });
   const reached = compare('HW', replica.highWatermark, '>=', 'end of the batch', nextOffset);
   if (!reached.holds) {
     sim.emit(

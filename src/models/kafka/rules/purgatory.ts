@@ -55,6 +55,7 @@ function reply(
     nextOffset: waiter.requiredOffset,
     duplicate: waiter.duplicate,
     original: waiter.original,
+    client: waiter.client,
     sequence: null,
     currentLeader: moved ? { leader, epoch: leaderEpoch } : null,
     why,

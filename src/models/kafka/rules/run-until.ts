@@ -6,6 +6,7 @@ import type { RunValues } from '../events';
 import type { Ms } from '../../../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
 import { because } from '../../../core/why';
+import { outcomeDeadlines } from '../clients/run';
 import { happenNext } from './clock';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
@@ -110,6 +111,7 @@ function lookAheadMs(state: KafkaState): Ms {
   const dues = [
     ...timers.map(({ dueMs }) => dueMs),
     ...messages.map(({ dueMs }) => dueMs ?? nowMs),
+    ...outcomeDeadlines(state),
   ];
   const leaderless =
     controller.image.partition?.leader === null && controller.uncleanLeaderElection;

@@ -1,0 +1,86 @@
+import type { BrokerId, LeaderEpoch, Ms, Offset } from './ids';
+import type { LogRecord, RecordValue } from './log';
+import type { Scoreboard } from './scoreboard';
+
+/** The producers and consumers of a run, in the order of their creation, and what their applications have seen. */
+export interface ClientsView {
+  readonly producers: readonly ProducerClientView[];
+  readonly consumers: readonly ConsumerClientView[];
+  readonly scoreboard: Scoreboard;
+}
+
+/** Client settings under Kafka's names, such as `{ acks: '1', 'request.timeout.ms': 3000 }`. */
+export type ClientConfig = Readonly<Record<string, string | number | boolean>>;
+
+interface ClientView {
+  readonly name: string;
+  /** The settings that the application gave. */
+  readonly config: ClientConfig;
+  /** Every simulated setting with the value in effect, defaults included. */
+  readonly settings: ClientConfig;
+  /** The leader that the client last heard of, which can be out of date. Null if it knows none. */
+  readonly leader: BrokerId | null;
+  /** Null before the first metadata response. */
+  readonly leaderEpoch: LeaderEpoch | null;
+}
+
+export interface ProducerClientView extends ClientView {
+  /** The application sends a record this often; 0 if it only sends on command. */
+  readonly intervalMs: Ms;
+  /** The newest records, oldest first; at most `CLIENT_RECORDS_SHOWN`. */
+  readonly records: readonly ProducedRecordView[];
+  /** The oldest record without an outcome, which the others wait for. It can be older than all of `records`. */
+  readonly oldestPending: ProducedRecordView | null;
+  /** How many records have no outcome yet. */
+  readonly pending: number;
+  /** The newest record that failed, however long ago. */
+  readonly lastFailure: ProducedRecordView | null;
+}
+
+/**
+ * - `blocked`: send() has not returned, because the buffer is full or the topic is unknown.
+ * - `queued`: in the buffer, and never sent.
+ * - `sending`: the first attempt is in flight.
+ * - `retrying`: an attempt failed, and the next one is waiting or in flight.
+ * - `lost`: acknowledged, but missing from the newest leader's log. The application does not know.
+ */
+export type ProducedRecordState =
+  'blocked' | 'queued' | 'sending' | 'retrying' | 'acknowledged' | 'failed' | 'lost';
+
+/** One call of send(). */
+export interface ProducedRecordView {
+  /** Counts the records of all producers of the run, from 0. */
+  readonly id: number;
+  readonly value: RecordValue;
+  readonly state: ProducedRecordState;
+  /** How many attempts failed and were retried. */
+  readonly retries: number;
+  /** The offset in the callback: -1 with acks=0, and null without an acknowledgement. */
+  readonly offset: Offset | null;
+  /** The Java exception in the callback, such as `TimeoutException`. */
+  readonly exception: string | null;
+  /** The error of the last failed attempt, such as `NOT_ENOUGH_REPLICAS`. A retry or a timeout hides it. */
+  readonly brokerError: string | null;
+}
+
+/**
+ * - `idle`: the application is not polling.
+ * - `resetting`: it has no position and asks the leader for one.
+ * - `validating`: it checks its position against a new leader's log.
+ * - `failed`: poll() threw `exception`, and the application has stopped polling.
+ */
+export type ConsumerClientState = 'idle' | 'resetting' | 'validating' | 'fetching' | 'failed';
+
+export interface ConsumerClientView extends ClientView {
+  /** Whether the application polls continuously, instead of on command. */
+  readonly polling: boolean;
+  readonly state: ConsumerClientState;
+  /** The next offset to read; null without a position. */
+  readonly position: Offset | null;
+  /** The newest records that poll() returned, oldest first; at most `CLIENT_RECORDS_SHOWN`. */
+  readonly records: readonly LogRecord[];
+  /** How many records poll() has returned in total. */
+  readonly read: number;
+  /** The Java exception that poll() threw, such as `LogTruncationException`. */
+  readonly exception: string | null;
+}

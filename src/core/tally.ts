@@ -1,0 +1,177 @@
+import type { LeaderEpoch, Ms } from './ids';
+import {
+  batchesAbove,
+  emptyLog,
+  firstDifference,
+  holdsBatch,
+  type Log,
+  type RecordValue,
+} from './log';
+import { OUTAGE_AFTER_MS, type Scoreboard } from './scoreboard';
+import { append, at, emptyVector, last, replaceAt, take, type Vector } from './vector';
+
+/** The bookkeeping behind a {@link Scoreboard}. A model keeps it in its state and reports sends, outcomes and the leader's log. */
+export interface Tally {
+  /** By record id. */
+  readonly records: Vector<TalliedRecord>;
+  /** The newest leader's log, as far as it has been counted. */
+  readonly log: Log;
+  readonly leaderEpoch: LeaderEpoch;
+  /** The highest record id in `log`, by producer number. */
+  readonly newest: Readonly<Record<number, number>>;
+  /** For each producer's batch in `log`, the value of `newest` before it. This lets a truncation be undone. */
+  readonly newestBefore: Vector<number>;
+  readonly counts: Omit<Scoreboard, 'outageSinceMs'>;
+  readonly pending: number;
+  /** When the current wait for an acknowledgement began. It is not in `counts` yet. */
+  readonly waitingSinceMs: Ms | null;
+}
+
+export interface TalliedRecord {
+  readonly producer: number;
+  readonly value: RecordValue;
+  /** Whether the record is lost if the log has no copy. */
+  readonly expected: boolean;
+  readonly copies: number;
+  /** Copies that are stored after a later record of the same producer. */
+  readonly lateCopies: number;
+}
+
+export const EMPTY_TALLY: Tally = {
+  records: emptyVector(),
+  log: emptyLog(),
+  leaderEpoch: -1,
+  newest: {},
+  newestBefore: emptyVector(),
+  counts: {
+    acknowledged: 0,
+    failed: 0,
+    lost: 0,
+    duplicated: 0,
+    reordered: 0,
+    withoutWritesMs: 0,
+    outages: 0,
+  },
+  pending: 0,
+  waitingSinceMs: null,
+};
+
+export function scoreboardOf({ counts, waitingSinceMs }: Tally, nowMs: Ms): Scoreboard {
+  const waitedMs = nowMs - (waitingSinceMs ?? nowMs);
+  if (waitedMs <= OUTAGE_AFTER_MS) return { ...counts, outageSinceMs: null };
+  return {
+    ...counts,
+    withoutWritesMs: counts.withoutWritesMs + waitedMs,
+    outages: counts.outages + 1,
+    outageSinceMs: waitingSinceMs,
+  };
+}
+
+export function talliedRecord(tally: Tally, id: number): TalliedRecord {
+  const record = at(tally.records, id);
+  if (record === undefined) throw new RangeError(`there is no record ${id}`);
+  return record;
+}
+
+export function isLost({ expected, copies }: TalliedRecord): boolean {
+  return expected && copies === 0;
+}
+
+/** Counts a call of send(). The record's id is `tally.records.size` before the call. */
+export function countSend(tally: Tally, producer: number, value: RecordValue, nowMs: Ms): Tally {
+  const record = { producer, value, expected: false, copies: 0, lateCopies: 0 };
+  return {
+    ...tally,
+    records: append(tally.records, record),
+    pending: tally.pending + 1,
+    waitingSinceMs: tally.waitingSinceMs ?? nowMs,
+  };
+}
+
+/** Counts a successful callback. Call {@link expectInLog} as soon as the record should have reached the leader. */
+export function countAcknowledgement(tally: Tally, nowMs: Ms): Tally {
+  const { counts } = endWait(tally, nowMs);
+  const pending = tally.pending - 1;
+  return {
+    ...tally,
+    counts: { ...counts, acknowledged: counts.acknowledged + 1 },
+    pending,
+    waitingSinceMs: pending > 0 ? nowMs : null,
+  };
+}
+
+export function countFailure(tally: Tally): Tally {
+  const { counts, pending } = tally;
+  return { ...tally, counts: { ...counts, failed: counts.failed + 1 }, pending: pending - 1 };
+}
+
+/** Ends the current wait, because the applications have nothing more to write. */
+export function endWait(tally: Tally, nowMs: Ms): Tally {
+  const { withoutWritesMs, outages } = scoreboardOf(tally, nowMs);
+  return { ...tally, counts: { ...tally.counts, withoutWritesMs, outages }, waitingSinceMs: null };
+}
+
+export function expectInLog(tally: Tally, id: number): Tally {
+  return withRecord(tally, id, { ...talliedRecord(tally, id), expected: true });
+}
+
+/**
+ * Counts the newest leader's log, and returns the ids of the records whose copies changed. Within a leader epoch, this
+ * looks only at the new batches.
+ */
+export function countLog(
+  before: Tally,
+  log: Log,
+  leaderEpoch: LeaderEpoch,
+): { tally: Tally; changed: readonly number[] } {
+  const newestBatch = last(before.log.batches);
+  const hasOnlyGrown =
+    leaderEpoch === before.leaderEpoch &&
+    (newestBatch === undefined || holdsBatch(log, newestBatch));
+  const common = Math.min(before.log.endOffset, log.endOffset);
+  const from = hasOnlyGrown ? common : (firstDifference(before.log, log) ?? common);
+  const idsIn = (of: Log): number[] => batchesAbove(of, from).flatMap(({ record }) => record ?? []);
+  const removed = idsIn(before.log);
+  const added = idsIn(log);
+  const tally = added.reduce(addCopy, removed.reduceRight(removeLastCopy, before));
+  return { tally: { ...tally, log, leaderEpoch }, changed: [...new Set([...removed, ...added])] };
+}
+
+function addCopy(tally: Tally, id: number): Tally {
+  const record = talliedRecord(tally, id);
+  const newest = tally.newest[record.producer] ?? -1;
+  const lateCopies = record.lateCopies + Number(id < newest);
+  return {
+    ...withRecord(tally, id, { ...record, copies: record.copies + 1, lateCopies }),
+    newest: { ...tally.newest, [record.producer]: Math.max(newest, id) },
+    newestBefore: append(tally.newestBefore, newest),
+  };
+}
+
+function removeLastCopy(tally: Tally, id: number): Tally {
+  const record = talliedRecord(tally, id);
+  const newest = last(tally.newestBefore) ?? -1;
+  const lateCopies = record.lateCopies - Number(id < newest);
+  return {
+    ...withRecord(tally, id, { ...record, copies: record.copies - 1, lateCopies }),
+    newest: { ...tally.newest, [record.producer]: newest },
+    newestBefore: take(tally.newestBefore, tally.newestBefore.size - 1),
+  };
+}
+
+function withRecord(tally: Tally, id: number, record: TalliedRecord): Tally {
+  const old = talliedRecord(tally, id);
+  const change = (applies: (one: TalliedRecord) => boolean): number =>
+    Number(applies(record)) - Number(applies(old));
+  const { counts } = tally;
+  return {
+    ...tally,
+    records: replaceAt(tally.records, id, record),
+    counts: {
+      ...counts,
+      lost: counts.lost + change(isLost),
+      duplicated: counts.duplicated + change(({ copies }) => copies > 1),
+      reordered: counts.reordered + change(({ lateCopies }) => lateCopies > 0),
+    },
+  };
+}

@@ -1,0 +1,42 @@
+import * as v from 'valibot';
+import {
+  CLIENTS_MAX,
+  CLUSTER_TIME_MAX_MS,
+  PRODUCER_NAME_MAX,
+  SETTING_LENGTH_MAX,
+} from '../../core/limits';
+import { list, signed, text, whole } from '../../input/schemas';
+
+export const clientName = text(PRODUCER_NAME_MAX, 1);
+
+/** Settings under Kafka's names. Whether Kafka accepts them is decided in commands/client-settings.ts. */
+const clientConfig = v.record(
+  text(SETTING_LENGTH_MAX),
+  v.union([text(SETTING_LENGTH_MAX), signed, v.boolean()]),
+);
+
+export const producerEntries = {
+  client: clientName,
+  /** Replaces all earlier settings. */
+  config: v.exactOptional(clientConfig),
+  /** The application sends a record this often, but at most every `SEND_INTERVAL_MIN_MS`. 0 turns that off. */
+  intervalMs: v.exactOptional(whole(0, CLUSTER_TIME_MAX_MS)),
+};
+
+export const consumerEntries = {
+  client: clientName,
+  /** Replaces all earlier settings. */
+  config: v.exactOptional(clientConfig),
+  /** Whether the application polls continuously. */
+  polling: v.exactOptional(v.boolean()),
+};
+
+/** The clients that a run starts with. */
+export const initialClients = v.strictObject({
+  producers: list(v.strictObject(producerEntries), CLIENTS_MAX),
+  consumers: list(v.strictObject(consumerEntries), CLIENTS_MAX),
+});
+
+export type InitialClients = Readonly<v.InferOutput<typeof initialClients>>;
+export type ProducerSetup = InitialClients['producers'][number];
+export type ConsumerSetup = InitialClients['consumers'][number];

@@ -1,0 +1,55 @@
+import type { BrokerId } from '../../../../core/ids';
+import { recordsBetween } from '../../../../core/log';
+import type { ClientRequestContent, ClientResponseContent } from '../../protocol';
+import { clientResponse } from '../../rules/consumer';
+import type { Sim } from '../../sim';
+import { isAlive } from '../../state';
+import type { Alarm } from '../alarm';
+import { clientsOf, updateClients } from '../store';
+
+/** CC-3: a broker serves a consumer. A fetch without records waits for up to fetch.max.wait.ms. */
+export function receiveConsumerRequest(
+  sim: Sim,
+  broker: BrokerId,
+  content: ClientRequestContent,
+): void {
+  const response = clientResponse(sim.broker(broker), content);
+  if (hasNews(response)) {
+    respond(sim, content, response);
+    return;
+  }
+  const parked = { broker, content, deadlineMs: sim.nowMs + (content.maxWaitMs ?? 0) };
+  updateClients(sim, { parkedFetches: [...clientsOf(sim).parkedFetches, parked] });
+}
+
+/** Completes the parked fetches that have records, an error or no time left. */
+export function completeParkedFetches(sim: Sim, alarm: Alarm): void {
+  for (const parked of clientsOf(sim).parkedFetches) {
+    const { content, deadlineMs } = parked;
+    const broker = sim.broker(parked.broker);
+    if (broker.process === 'paused') continue;
+    const response = isAlive(broker) ? clientResponse(broker, content) : null;
+    if (response !== null && !hasNews(response) && !alarm.isDue(deadlineMs)) continue;
+    const parkedFetches = clientsOf(sim).parkedFetches.filter((other) => other !== parked);
+    updateClients(sim, { parkedFetches });
+    if (response !== null) respond(sim, content, response);
+  }
+}
+
+function hasNews({ answer }: ClientResponseContent): boolean {
+  return answer.api !== 'Fetch' || answer.error !== null || answer.values.length > 0;
+}
+
+/** Adds what a Java consumer reads from a response: all records with their epochs, and the current leader (CC-4). */
+function respond(sim: Sim, content: ClientRequestContent, response: ClientResponseContent): void {
+  const { broker, values, api } = response.answer;
+  const { disk, image } = sim.broker(broker);
+  const { request, client = '', offset } = content;
+  const records = recordsBetween(disk.log, { from: offset, to: offset + values.length });
+  const { partition } = image;
+  const currentLeader =
+    partition === null || api !== 'Fetch'
+      ? null
+      : { leader: partition.leader, epoch: partition.leaderEpoch };
+  sim.send(broker, 'client', { ...response, request, client, records, currentLeader });
+}

@@ -1,0 +1,45 @@
+import type { BrokerId } from '../../../../core/ids';
+import type { ProduceContent } from '../../protocol';
+import { serveProduce } from '../../rules/produce';
+import type { Sim } from '../../sim';
+import { isAlive } from '../../state';
+import { updateConnection } from '../network/connections';
+import type { BusySocket } from '../state';
+import { clientsOf, updateClients } from '../store';
+
+/** PC-7: a broker reads a connection's next request only after it has responded to the previous one. */
+export function receiveProduce(sim: Sim, broker: BrokerId, content: ProduceContent): void {
+  const { client = '', connection = 0, request } = content;
+  const { busySockets } = clientsOf(sim);
+  const busy = busySockets.find((socket) => socket.connection === connection);
+  if (busy !== undefined && content.acks !== '0') {
+    const unread = [...busy.unread, content];
+    updateClients(sim, {
+      busySockets: busySockets.with(busySockets.indexOf(busy), { ...busy, unread }),
+    });
+    return;
+  }
+  const { log } = sim.broker(broker).disk;
+  serveProduce(sim, broker, content);
+  if (content.acks === '0' && sim.broker(broker).disk.log === log) {
+    // PR-5: without a response, closing the connection is the only way to report an error.
+    updateConnection(sim, client, connection, { closedByBroker: true });
+  }
+  const socket = { broker, connection, request, unread: [] };
+  if (isWaiting(sim, socket)) updateClients(sim, { busySockets: [...busySockets, socket] });
+}
+
+function isWaiting(sim: Sim, { broker, request }: BusySocket): boolean {
+  return sim.broker(broker).leading?.waiters.some((waiter) => waiter.request === request) === true;
+}
+
+/** Lets the brokers read on from the connections whose request has left the purgatory. */
+export function readFreedSockets(sim: Sim): void {
+  for (const socket of clientsOf(sim).busySockets) {
+    if (isWaiting(sim, socket)) continue;
+    const busySockets = clientsOf(sim).busySockets.filter((other) => other !== socket);
+    updateClients(sim, { busySockets });
+    if (!isAlive(sim.broker(socket.broker))) continue;
+    for (const content of socket.unread) receiveProduce(sim, socket.broker, content);
+  }
+}

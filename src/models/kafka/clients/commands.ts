@@ -1,0 +1,56 @@
+import type { CommandHandlers } from '../../../core/command';
+import { CLIENTS_MAX } from '../../../core/limits';
+import { because } from '../../../core/why';
+import type { CommandsOf } from '../../common/command-definition';
+import { POLL_QUIET_MS, type APPLICATION_COMMANDS } from '../commands/applications';
+import { clientCommands as t } from '../messages/client-commands';
+import { notApplicable } from '../rules/command-guards';
+import type { Sim } from '../sim';
+import { configureConsumer, configureProducer } from './configure';
+import { seek } from './consumer/position';
+import { callSend, reportQueued } from './producer/accumulator';
+import { nextValue } from './producer/workload';
+import { CLIENT_RULES } from './rule-catalogue';
+import type { Client } from './state';
+import { findClient, updateConsumer } from './store';
+
+type ApplicationCommand = CommandsOf<(typeof APPLICATION_COMMANDS)[number]>;
+
+export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
+  configureProducer(sim, command) {
+    if (mayConfigure(sim, command, 'producer')) configureProducer(sim, command);
+  },
+  configureConsumer(sim, command) {
+    if (mayConfigure(sim, command, 'consumer')) configureConsumer(sim, command);
+  },
+  send(sim, command) {
+    if (!exists(sim, command, 'producer')) return;
+    const { client, value = nextValue(sim) } = command;
+    reportQueued(sim, client, callSend(sim, client, value), CLIENT_RULES.send);
+  },
+  poll(sim, command) {
+    if (!exists(sim, command, 'consumer')) return;
+    const { client, quietMs = POLL_QUIET_MS } = command;
+    updateConsumer(sim, client, { poll: { quietMs, endMs: sim.nowMs + quietMs }, exception: null });
+    sim.emit({ type: 'PollStarted', client }, because(CLIENT_RULES.position));
+  },
+  seek(sim, command) {
+    if (exists(sim, command, 'consumer')) seek(sim, command.client, command.offset);
+  },
+};
+
+function exists(sim: Sim, { type, client }: ApplicationCommand, role: Client['role']): boolean {
+  if (findClient(sim, client)?.role === role) return true;
+  notApplicable(sim, type, role === 'producer' ? t().noProducer(client) : t().noConsumer(client));
+  return false;
+}
+
+function mayConfigure(sim: Sim, command: ApplicationCommand, role: Client['role']): boolean {
+  const { type, client } = command;
+  const existing = findClient(sim, client);
+  const hasRoom = (sim.state.clients?.all.length ?? 0) < CLIENTS_MAX;
+  if (existing === undefined ? hasRoom : existing.role === role) return true;
+  const reason = existing === undefined ? t().tooManyClients(CLIENTS_MAX) : t().nameTaken(client);
+  notApplicable(sim, type, reason);
+  return false;
+}

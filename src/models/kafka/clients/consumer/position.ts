@@ -1,0 +1,56 @@
+import type { ConsumerClientState } from '../../../../core/clients-view';
+import type { Offset } from '../../../../core/ids';
+import { because, type Why } from '../../../../core/why';
+import type { Sim } from '../../sim';
+import type { ClientEventOf } from '../events';
+import { CLIENT_RULES } from '../rule-catalogue';
+import type { Consumer, Position } from '../state';
+import { consumerOf, updateConsumer } from '../store';
+
+/** CC-1: a consumer acts only while its application polls. An exception stops the application. */
+export function isPolling({ polling, poll, exception }: Consumer): boolean {
+  return exception === null && (polling || poll !== null);
+}
+
+/** CC-1, CC-5 and CC-7: what the consumer has to do next. A position without an epoch is never validated. */
+export function phaseOf({
+  position,
+  metadata,
+}: Consumer): Exclude<ConsumerClientState, 'idle' | 'failed'> {
+  if (position === null) return 'resetting';
+  const isValid =
+    position.recordEpoch === null || position.validatedEpoch === metadata?.leaderEpoch;
+  return isValid ? 'fetching' : 'validating';
+}
+
+export function positionWithoutEpoch(offset: Offset): Position {
+  return { offset, recordEpoch: null, validatedEpoch: null };
+}
+
+export function movePosition(
+  sim: Sim,
+  name: string,
+  position: Position | null,
+  { reason, why }: { reason: ClientEventOf<'PositionChanged'>['reason']; why: Why },
+): void {
+  const from = consumerOf(sim, name).position?.offset ?? null;
+  updateConsumer(sim, name, { position, request: null, response: null, backoff: null });
+  const to = position?.offset ?? null;
+  sim.emit({ type: 'PositionChanged', client: name, reason, from, to }, why);
+}
+
+export function seek(sim: Sim, name: string, offset: Offset): void {
+  updateConsumer(sim, name, { exception: null });
+  const why = because(CLIENT_RULES.seek);
+  movePosition(sim, name, positionWithoutEpoch(offset), { reason: 'seek', why });
+}
+
+export function throwFromPoll(
+  sim: Sim,
+  name: string,
+  { why, ...thrown }: Pick<ClientEventOf<'PollFailed'>, 'exception' | 'divergence'> & { why: Why },
+): void {
+  const fetchOffset = consumerOf(sim, name).position?.offset ?? null;
+  updateConsumer(sim, name, { exception: thrown.exception, poll: null });
+  sim.emit({ type: 'PollFailed', client: name, fetchOffset, ...thrown }, why);
+}

@@ -1,0 +1,71 @@
+import { CLIENT_RECORDS_SHOWN } from '../../../../core/limits';
+import { because } from '../../../../core/why';
+import type { ClientResponseContent } from '../../protocol';
+import type { Sim } from '../../sim';
+import { backoffMs } from '../network/backoff';
+import { handleStaleLeader } from '../network/metadata';
+import { CLIENT_RULES } from '../rule-catalogue';
+import { consumerOf, updateConsumer } from '../store';
+import { isPolling, movePosition, phaseOf, positionWithoutEpoch, throwFromPoll } from './position';
+import { handleEpochEnd } from './validation';
+
+/** Handles the response that the consumer waits for, or keeps it for the next poll. */
+export function handleConsumerResponse(
+  sim: Sim,
+  name: string,
+  response: ClientResponseContent,
+): void {
+  const consumer = consumerOf(sim, name);
+  if (consumer.request !== response.request) return;
+  if (!isPolling(consumer)) {
+    updateConsumer(sim, name, { response });
+    return;
+  }
+  updateConsumer(sim, name, { request: null, response: null });
+  const { api, error, offset } = response.answer;
+  if (api === 'Fetch' && phaseOf(consumer) !== 'fetching') return;
+  if (error === 'OFFSET_OUT_OF_RANGE') handleOutOfRange(sim, name, response);
+  else if (error !== null) handleError(sim, name, response);
+  else if (api === 'Fetch') returnRecords(sim, name, response);
+  else if (api === 'OffsetForLeaderEpoch') handleEpochEnd(sim, name, response);
+  else {
+    const reason = consumer.settings['auto.offset.reset'] === 'earliest' ? 'earliest' : 'latest';
+    const why = because(CLIENT_RULES.reset, ...response.why.compared);
+    movePosition(sim, name, positionWithoutEpoch(offset ?? 0), { reason, why });
+  }
+}
+
+/** CC-3: poll() returns the records, and the position moves past them. */
+function returnRecords(sim: Sim, name: string, response: ClientResponseContent): void {
+  const { records, requestLeaderEpoch: validatedEpoch, answer, why } = response;
+  const newest = records.at(-1);
+  if (newest === undefined) return;
+  const { records: earlier, read, poll } = consumerOf(sim, name);
+  updateConsumer(sim, name, {
+    position: { offset: newest.offset + 1, recordEpoch: newest.leaderEpoch, validatedEpoch },
+    records: [...earlier, ...records].slice(-CLIENT_RECORDS_SHOWN),
+    read: read + records.length,
+    poll: poll && { ...poll, endMs: sim.nowMs + poll.quietMs },
+  });
+  sim.emit(
+    { type: 'RecordsPolled', client: name, broker: answer.broker, records },
+    because(CLIENT_RULES.read, ...why.compared),
+  );
+}
+
+/** CC-4: the consumer tries again, and the application sees only empty polls. */
+function handleError(sim: Sim, name: string, response: ClientResponseContent): void {
+  const { answer, requestLeaderEpoch, currentLeader = null } = response;
+  const untilMs = sim.nowMs + backoffMs(consumerOf(sim, name), 'retry', 1);
+  updateConsumer(sim, name, { backoff: { untilMs, leaderEpoch: requestLeaderEpoch ?? -1 } });
+  if (answer.api === 'Fetch' && answer.error === 'UNKNOWN_LEADER_EPOCH') return;
+  handleStaleLeader(sim, name, { broker: answer.broker, currentLeader });
+}
+
+/** CC-8: auto.offset.reset decides, even if that skips records which still exist. */
+function handleOutOfRange(sim: Sim, name: string, response: ClientResponseContent): void {
+  const why = because(CLIENT_RULES.outOfRange, ...response.why.compared);
+  if (consumerOf(sim, name).settings['auto.offset.reset'] === 'none') {
+    throwFromPoll(sim, name, { exception: 'OffsetOutOfRangeException', divergence: null, why });
+  } else movePosition(sim, name, null, { reason: 'outOfRange', why });
+}

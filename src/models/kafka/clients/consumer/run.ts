@@ -1,0 +1,72 @@
+import { CLUSTER_INTERVAL_MIN_MS } from '../../../../core/limits';
+import { because } from '../../../../core/why';
+import type { ClientRequestContent } from '../../protocol';
+import type { Sim } from '../../sim';
+import type { Alarm } from '../alarm';
+import {
+  closeFailedConnections,
+  connect,
+  nextRequestId,
+  sendRequest,
+} from '../network/connections';
+import { refreshMetadata } from '../network/metadata';
+import { CLIENT_RULES } from '../rule-catalogue';
+import type { Consumer } from '../state';
+import { consumerOf, updateConsumer } from '../store';
+import { isPolling, phaseOf, throwFromPoll } from './position';
+import { handleConsumerResponse } from './responses';
+
+const API_OF_PHASE = {
+  resetting: 'ListOffsets',
+  validating: 'OffsetForLeaderEpoch',
+  fetching: 'Fetch',
+} as const;
+
+/** One iteration of poll(). */
+export function runConsumer(sim: Sim, name: string, alarm: Alarm): void {
+  const consumer = consumerOf(sim, name);
+  const { poll, response, position, settings, request } = consumer;
+  if (!isPolling(consumer)) return;
+  if (poll !== null && alarm.isDue(poll.endMs)) updateConsumer(sim, name, { poll: null });
+  else if (response !== null) handleConsumerResponse(sim, name, response);
+  else if (position === null && settings['auto.offset.reset'] === 'none') {
+    const why = because(CLIENT_RULES.reset);
+    throwFromPoll(sim, name, { exception: 'NoOffsetForPartitionException', divergence: null, why });
+  } else {
+    const lost = closeFailedConnections(sim, name, alarm);
+    if (lost.some((one) => one.request === request)) updateConsumer(sim, name, { request: null });
+    refreshMetadata(sim, name, alarm);
+    sendNextRequest(sim, name, alarm);
+  }
+}
+
+function sendNextRequest(sim: Sim, name: string, alarm: Alarm): void {
+  const consumer = consumerOf(sim, name);
+  const { metadata, backoff } = consumer;
+  const leader = metadata?.leader ?? null;
+  if (consumer.request !== null || leader === null) return;
+  const backsOff = backoff !== null && backoff.leaderEpoch === metadata?.leaderEpoch;
+  if (backsOff && !alarm.isDue(backoff.untilMs)) return;
+  const connection = connect(sim, name, leader, alarm);
+  if (connection === null) return;
+  const content = { ...requestOf(consumer, nextRequestId(sim)), client: name };
+  updateConsumer(sim, name, { request: content.request, requestMs: sim.nowMs });
+  sendRequest(sim, connection, content.api, content);
+}
+
+/** CC-3: unlike a follower's fetch, a consumer's carries no last fetched epoch. */
+function requestOf(consumer: Consumer, request: number): ClientRequestContent {
+  const { position, settings, metadata } = consumer;
+  return {
+    kind: 'ClientRequest',
+    request,
+    api: API_OF_PHASE[phaseOf(consumer)],
+    offset: position?.offset ?? 0,
+    max: settings['max.poll.records'],
+    epoch: position?.recordEpoch ?? -1,
+    currentLeaderEpoch: metadata?.leaderEpoch ?? null,
+    lastFetchedEpoch: null,
+    earliest: settings['auto.offset.reset'] === 'earliest',
+    maxWaitMs: Math.max(CLUSTER_INTERVAL_MIN_MS, settings['fetch.max.wait.ms']),
+  };
+}

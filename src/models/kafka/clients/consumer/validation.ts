@@ -1,0 +1,34 @@
+import { because, compareKnown, knownOrNull } from '../../../../core/why';
+import type { ClientResponseContent } from '../../protocol';
+import type { Sim } from '../../sim';
+import { CLIENT_RULES } from '../rule-catalogue';
+import { consumerOf, updateConsumer } from '../store';
+import { movePosition, throwFromPoll } from './position';
+
+/** CC-5 and CC-6: compares the position with the end of the last record's epoch in the new leader's log. */
+export function handleEpochEnd(sim: Sim, name: string, response: ClientResponseContent): void {
+  const { position, settings, requestMs } = consumerOf(sim, name);
+  const { answer, requestLeaderEpoch: validatedEpoch } = response;
+  if (position === null || validatedEpoch === null) return;
+  const end = knownOrNull(answer.endOffset ?? -1);
+  const intact = compareKnown('end of its last epoch', end, '>=', 'position', position.offset);
+  if (intact.holds) {
+    const why = because(CLIENT_RULES.validation, intact);
+    movePosition(sim, name, { ...position, validatedEpoch }, { reason: 'validated', why });
+    return;
+  }
+  const why = because(CLIENT_RULES.truncation, intact);
+  const divergence = end === null ? null : { offset: end, leaderEpoch: answer.leaderEpoch ?? -1 };
+  if (settings['auto.offset.reset'] === 'none') {
+    const untilMs = requestMs + settings['request.timeout.ms'];
+    updateConsumer(sim, name, { backoff: { untilMs, leaderEpoch: validatedEpoch } });
+    throwFromPoll(sim, name, { exception: 'LogTruncationException', divergence, why });
+    return;
+  }
+  const rewound = divergence && {
+    offset: divergence.offset,
+    recordEpoch: divergence.leaderEpoch,
+    validatedEpoch,
+  };
+  movePosition(sim, name, rewound, { reason: 'truncated', why });
+}

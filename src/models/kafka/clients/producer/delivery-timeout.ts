@@ -1,0 +1,37 @@
+import { because, compare } from '../../../../core/why';
+import type { Sim } from '../../sim';
+import type { Alarm } from '../alarm';
+import { CLIENT_RULES } from '../rule-catalogue';
+import type { Producer } from '../state';
+import { producerOf, recordOf } from '../store';
+import { dequeue, firstQueued } from './accumulator';
+import { failRecord } from './callback';
+import { updateSequencing } from './sequencing';
+
+/** The index of the oldest record in the buffer, or null. */
+export function oldestBuffered(producer: Producer): number | null {
+  const { batches } = producer;
+  if (batches.length === 0) return firstQueued(producer);
+  return Math.min(...batches.map(({ index }) => index));
+}
+
+/** PC-12: fails the batches that are delivery.timeout.ms old, whether they are queued or in flight. */
+export function expireBatches(sim: Sim, name: string, alarm: Alarm): void {
+  for (;;) {
+    const producer = producerOf(sim, name);
+    const index = oldestBuffered(producer);
+    if (index === null) return;
+    const { createdMs, retries, state } = recordOf(producer, index);
+    const limitMs = producer.settings['delivery.timeout.ms'];
+    if (!alarm.isDue(createdMs + limitMs)) return;
+    if (state === 'queued') dequeue(sim, name);
+    if (retries > 0) updateSequencing(sim, name, { unresolved: true });
+    const ageMs = sim.nowMs - createdMs;
+    const late = compare('age of the batch', ageMs, '>=', 'delivery.timeout.ms', limitMs);
+    failRecord(sim, name, index, {
+      reason: 'deliveryTimeout',
+      exception: 'TimeoutException',
+      why: because(CLIENT_RULES.deliveryTimeout, late),
+    });
+  }
+}

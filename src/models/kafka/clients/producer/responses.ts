@@ -1,0 +1,96 @@
+import type { BrokerId } from '../../../../core/ids';
+import { because, compare, type Why } from '../../../../core/why';
+import type { ProduceResponseContent } from '../../protocol';
+import type { Sim } from '../../sim';
+import type { AttemptError } from '../events';
+import { backoffMs } from '../network/backoff';
+import { handleStaleLeader } from '../network/metadata';
+import { CLIENT_RULES } from '../rule-catalogue';
+import { expectRecord } from '../score';
+import type { SentBatch } from '../state';
+import { producerOf, recordOf, updateProducer, updateRecord } from '../store';
+import { acknowledgeRecord, failRecord } from './callback';
+import { bumpEpoch, hasEarlierBatch, updateSequencing } from './sequencing';
+
+/** PC-10: the retriable errors, with the exception that the callback gets when the producer gives up. */
+const RETRIABLE: Readonly<Partial<Record<AttemptError, string>>> = {
+  NOT_ENOUGH_REPLICAS: 'NotEnoughReplicasException',
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'NotEnoughReplicasAfterAppendException',
+  NOT_LEADER_OR_FOLLOWER: 'NotLeaderOrFollowerException',
+  UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
+  REQUEST_TIMED_OUT: 'TimeoutException',
+  NETWORK_EXCEPTION: 'NetworkException',
+  OUT_OF_ORDER_SEQUENCE_NUMBER: 'OutOfOrderSequenceException',
+};
+
+interface FailedAttempt {
+  readonly request: number;
+  readonly broker: BrokerId;
+  readonly error: AttemptError;
+  /** Why the broker rejected the request, or why no response came. */
+  readonly why: Why;
+}
+
+export function handleProduceResponse(
+  sim: Sim,
+  name: string,
+  response: ProduceResponseContent,
+): void {
+  const { request, broker, error, baseOffset, duplicate, why } = response;
+  if (error !== null) {
+    handleFailedAttempt(sim, name, { request, broker, error, why });
+    const isStale = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'UNKNOWN_TOPIC_OR_PARTITION';
+    if (isStale) handleStaleLeader(sim, name, response);
+    return;
+  }
+  const producer = producerOf(sim, name);
+  // PC-12: the response to an expired batch does not reach the callback.
+  const batch = producer.batches.find((candidate) => candidate.request === request);
+  if (batch === undefined) return;
+  const known = producer.sequencing?.lastAcknowledged ?? -1;
+  updateSequencing(sim, name, { lastAcknowledged: Math.max(known, batch.sequence ?? -1) });
+  acknowledgeRecord(sim, name, batch.index, { broker, offset: baseOffset ?? -1, duplicate, why });
+  expectRecord(sim, recordOf(producer, batch.index).id);
+}
+
+/** PC-10: retries a batch if the error is retriable and neither `retries` nor the delivery timeout is used up. */
+export function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): void {
+  const producer = producerOf(sim, name);
+  const batch = producer.batches.find(({ request }) => request === attempt.request);
+  if (batch === undefined) return;
+  const { error, broker } = attempt;
+  const { settings } = producer;
+  const { id: record, value, retries, createdMs } = recordOf(producer, batch.index);
+  const ageMs = sim.nowMs - createdMs;
+  const limits = [
+    compare('retries used', retries, '<', 'retries', settings.retries),
+    compare('age of the batch', ageMs, '<', 'delivery.timeout.ms', settings['delivery.timeout.ms']),
+  ];
+  const why = because(CLIENT_RULES.retry, ...attempt.why.compared, ...limits);
+  const exception = RETRIABLE[error];
+  updateRecord(sim, name, batch.index, { brokerError: error });
+  if (exception !== undefined && limits.every(({ holds }) => holds)) {
+    const waitMs = backoffMs(producer, 'retry', retries + 1);
+    requeue(sim, name, { ...batch, request: null, retryMs: sim.nowMs + waitMs });
+    updateRecord(sim, name, batch.index, { state: 'retrying', retries: retries + 1 });
+    const retried = { client: name, record, value, broker, brokerError: error, backoffMs: waitMs };
+    sim.emit({ type: 'RecordRetried', ...retried }, why);
+  } else {
+    // The producer's own acks value is always valid, which leaves one error that is not retriable.
+    const thrown = exception ?? 'InvalidProducerEpochException';
+    failRecord(sim, name, batch.index, { reason: 'error', exception: thrown, why });
+  }
+  // PC-16: the gap is permanent if no earlier batch can still fill it.
+  const isGap = error === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && !hasEarlierBatch(producer, batch);
+  if ((isGap || error === 'INVALID_PRODUCER_EPOCH') && !batch.renumbered) {
+    bumpEpoch(sim, name, because(CLIENT_RULES.sequenceGap, ...attempt.why.compared));
+  }
+}
+
+/** PC-13 and PC-14: a failed batch returns to the front of the queue, or with idempotence to its place in the sequence. */
+function requeue(sim: Sim, name: string, batch: SentBatch): void {
+  const { batches, sequencing } = producerOf(sim, name);
+  const queue = [batch, ...batches.filter(({ index }) => index !== batch.index)];
+  if (sequencing !== null) queue.sort((one, other) => one.index - other.index);
+  updateProducer(sim, name, { batches: queue });
+}

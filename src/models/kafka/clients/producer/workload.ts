@@ -1,0 +1,40 @@
+import type { Ms } from '../../../../core/ids';
+import { SEND_INTERVAL_MIN_MS } from '../../../../core/limits';
+import type { Sim } from '../../sim';
+import type { Alarm } from '../alarm';
+import { isReachable } from '../network/connections';
+import { CLIENT_RULES } from '../rule-catalogue';
+import { clientsOf, producerOf, updateClients, updateProducer } from '../store';
+import { callSend, pendingCount, reportQueued } from './accumulator';
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+/** The longest wait for the first record at a new rate, so that a change shows soon. */
+const FIRST_SEND_MS = 500;
+
+/** The next of a, b, … z, a2, b2 and so on. All producers share the series, so each value is unique. */
+export function nextValue(sim: Sim): string {
+  const { generatedValues } = clientsOf(sim);
+  updateClients(sim, { generatedValues: generatedValues + 1 });
+  const round = Math.floor(generatedValues / LETTERS.length) + 1;
+  return `${LETTERS.charAt(generatedValues % LETTERS.length)}${round === 1 ? '' : round}`;
+}
+
+export function setSendInterval(sim: Sim, name: string, wantedMs: Ms): void {
+  const intervalMs = wantedMs === 0 ? 0 : Math.max(SEND_INTERVAL_MIN_MS, wantedMs);
+  if (intervalMs === producerOf(sim, name).intervalMs) return;
+  const nextSendMs = intervalMs === 0 ? null : sim.nowMs + Math.min(intervalMs, FIRST_SEND_MS);
+  updateProducer(sim, name, { intervalMs, nextSendMs });
+}
+
+/** The application sends its next record when that is due, unless its previous send() still blocks. */
+export function runWorkload(sim: Sim, name: string, alarm: Alarm): void {
+  const producer = producerOf(sim, name);
+  const { nextSendMs, intervalMs, records, firstBlocked, metadata } = producer;
+  if (nextSendMs === null || firstBlocked < records.size || !alarm.isDue(nextSendMs)) return;
+  updateProducer(sim, name, { nextSendMs: sim.nowMs + intervalMs });
+  const index = callSend(sim, name, nextValue(sim));
+  const leader = metadata?.leader ?? null;
+  if (leader === null || !isReachable(sim, leader)) {
+    reportQueued(sim, name, index, CLIENT_RULES.waiting);
+  } else if (pendingCount(producer) > 0) reportQueued(sim, name, index, CLIENT_RULES.send);
+}

@@ -1,0 +1,66 @@
+import type { Ms } from '../../../core/ids';
+import type { Message } from '../protocol';
+import type { Sim } from '../sim';
+import type { KafkaState } from '../state';
+import { Alarm } from './alarm';
+import { completeParkedFetches, receiveConsumerRequest } from './broker/consumer-requests';
+import { serveMetadata } from './broker/metadata-requests';
+import { readFreedSockets, receiveProduce } from './broker/produce-socket';
+import { handleConsumerResponse } from './consumer/responses';
+import { runConsumer } from './consumer/run';
+import { acceptResponse } from './network/connections';
+import { handleMetadataResponse } from './network/metadata';
+import { oldestBuffered } from './producer/delivery-timeout';
+import { handleProduceResponse } from './producer/responses';
+import { runProducer } from './producer/run';
+import { keepScore } from './score';
+import { clientsOf, recordOf, updateClients } from './store';
+
+/**
+ * Lets the clients do everything that they can do now, and notes when they next need the clock. It runs after every
+ * message, timer and command, but not where `advanceClock` merely stops, so a run does not depend on its tick size.
+ */
+export function runClients(sim: Sim): void {
+  if (sim.state.clients === undefined) return;
+  for (;;) {
+    const before = sim.state;
+    const alarm = new Alarm(sim.nowMs);
+    readFreedSockets(sim);
+    completeParkedFetches(sim, alarm);
+    keepScore(sim);
+    for (const { role, name } of clientsOf(sim).all) {
+      (role === 'producer' ? runProducer : runConsumer)(sim, name, alarm);
+    }
+    if (sim.state !== before) continue;
+    if (alarm.wakeMs !== clientsOf(sim).wakeMs) updateClients(sim, { wakeMs: alarm.wakeMs });
+    return;
+  }
+}
+
+/** Delivers a request of the client `name`, or a response to it. */
+export function deliverClientMessage(sim: Sim, name: string, { to, content }: Message): void {
+  if (typeof to === 'number') {
+    if (content.kind === 'Produce') receiveProduce(sim, to, content);
+    else if (content.kind === 'ClientRequest') receiveConsumerRequest(sim, to, content);
+    else if (content.kind === 'ClientMetadata') serveMetadata(sim, to, content);
+    return;
+  }
+  const request = 'request' in content ? content.request : undefined;
+  if (typeof request !== 'number' || !acceptResponse(sim, name, request)) return;
+  if (content.kind === 'ProduceReply') handleProduceResponse(sim, name, content);
+  else if (content.kind === 'ClientReply') handleConsumerResponse(sim, name, content);
+  else if (content.kind === 'ClientMetadataReply') handleMetadataResponse(sim, content);
+}
+
+/** The times by which the producers' oldest records will have an outcome. */
+export function outcomeDeadlines({ clients }: KafkaState): readonly Ms[] {
+  return (clients?.all ?? []).flatMap((client) => {
+    if (client.role !== 'producer') return [];
+    const { settings, records, firstBlocked, nextSendMs } = client;
+    const buffered = oldestBuffered(client);
+    const index = buffered ?? firstBlocked;
+    if (index === records.size) return nextSendMs ?? [];
+    const limitMs = settings[buffered === null ? 'max.block.ms' : 'delivery.timeout.ms'];
+    return recordOf(client, index).createdMs + limitMs;
+  });
+}

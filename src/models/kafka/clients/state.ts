@@ -1,0 +1,169 @@
+import type { ClientConfig, ProducedRecordView } from '../../../core/clients-view';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
+import type { LogRecord } from '../../../core/log';
+import type { Tally } from '../../../core/tally';
+import type { Vector } from '../../../core/vector';
+import type { ConsumerSettings, ProducerSettings } from '../commands/client-settings';
+import type { ClientRequestContent, ClientResponseContent, ProduceContent } from '../protocol';
+
+/** The producers and consumers of a run, and what the brokers hold for them. */
+export interface ClientsState {
+  /** In the order of creation. None is ever removed. */
+  readonly all: readonly Client[];
+  /** When a client next has something to do, unless a message arrives earlier. */
+  readonly wakeMs: Ms | null;
+  readonly tally: Tally;
+  /** How many values of the series a, b, c have been used. */
+  readonly generatedValues: number;
+  readonly nextProducerId: number;
+  /** acks=0 records whose request is still in flight. */
+  readonly unconfirmed: readonly UnconfirmedRecord[];
+  readonly busySockets: readonly BusySocket[];
+  readonly parkedFetches: readonly ParkedConsumerFetch[];
+}
+
+interface UnconfirmedRecord {
+  readonly record: number;
+  readonly request: number;
+  readonly connection: number;
+}
+
+/** A connection whose broker has not responded to `request` yet, with the requests that it has not read (PC-7). */
+export interface BusySocket {
+  readonly broker: BrokerId;
+  readonly connection: number;
+  readonly request: number;
+  readonly unread: readonly ProduceContent[];
+}
+
+export interface ParkedConsumerFetch {
+  readonly broker: BrokerId;
+  readonly content: ClientRequestContent;
+  readonly deadlineMs: Ms;
+}
+
+export type Client = Producer | Consumer;
+
+/** What producers and consumers have in common: metadata and connections. */
+export interface NetworkClient {
+  readonly name: string;
+  readonly config: ClientConfig;
+  /** Null until a broker has described the topic. */
+  readonly metadata: KnownLeader | null;
+  readonly refresh: MetadataRefresh;
+  readonly connections: readonly Connection[];
+  readonly reconnects: Readonly<Record<BrokerId, Reconnect>>;
+}
+
+export interface KnownLeader {
+  readonly leader: BrokerId | null;
+  readonly leaderEpoch: LeaderEpoch;
+}
+
+interface MetadataRefresh {
+  readonly needed: boolean;
+  readonly notBeforeMs: Ms;
+  readonly lastMs: Ms;
+  /** How many requests in a row have brought nothing new. */
+  readonly attempts: number;
+}
+
+export interface Connection {
+  readonly id: number;
+  readonly broker: BrokerId;
+  /** The broker's process that accepted the connection. */
+  readonly incarnation: number;
+  readonly closedByBroker: boolean;
+  /** The requests without a response, oldest first. */
+  readonly requests: readonly OpenRequest[];
+}
+
+export interface OpenRequest {
+  readonly id: number;
+  readonly api: 'Metadata' | 'Produce' | ClientRequestContent['api'];
+  readonly sentMs: Ms;
+}
+
+interface Reconnect {
+  readonly failures: number;
+  readonly notBeforeMs: Ms;
+}
+
+export interface Producer extends NetworkClient {
+  readonly role: 'producer';
+  readonly settings: ProducerSettings;
+  /** New settings, which take effect when `batches` is empty. */
+  readonly nextSettings: ProducerSettings | null;
+  readonly intervalMs: Ms;
+  readonly nextSendMs: Ms | null;
+  /** Every call of send(). The queue is the range from `firstUnsent` to `firstBlocked`, so it is never copied. */
+  readonly records: Vector<ProducerRecord>;
+  readonly firstUnsent: number;
+  readonly firstBlocked: number;
+  /** How many records are in the buffer: queued, in flight or waiting for a retry. */
+  readonly buffered: number;
+  /** The batches that were sent and have no outcome. Those that wait for a retry are in queue order. */
+  readonly batches: readonly SentBatch[];
+  /** Null without idempotence. */
+  readonly sequencing: Sequencing | null;
+  /** An index into `records`. */
+  readonly lastFailure: number | null;
+}
+
+export interface ProducerRecord extends ProducedRecordView {
+  /** When send() was called while it blocks, and afterwards when the batch was created. */
+  readonly createdMs: Ms;
+}
+
+/** A batch holds one record. */
+export interface SentBatch {
+  /** An index into the producer's `records`. */
+  readonly index: number;
+  readonly sequence: number | null;
+  /** The attempt in flight; null while the batch waits for `retryMs`. */
+  readonly request: number | null;
+  readonly retryMs: Ms;
+  /** The leader epoch that the producer knew at the last attempt. */
+  readonly leaderEpoch: LeaderEpoch;
+  /** Whether the batch got a new sequence number after its last attempt. */
+  readonly renumbered: boolean;
+}
+
+export interface Sequencing {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly nextSequence: number;
+  /** -1 if nothing was acknowledged in this epoch. */
+  readonly lastAcknowledged: number;
+  /** A retried batch expired, so the producer does not know which sequence the leader expects (PC-15). */
+  readonly unresolved: boolean;
+}
+
+export interface Consumer extends NetworkClient {
+  readonly role: 'consumer';
+  readonly settings: ConsumerSettings;
+  readonly polling: boolean;
+  /** A `poll` command in progress. New records postpone its end. */
+  readonly poll: { readonly quietMs: Ms; readonly endMs: Ms } | null;
+  readonly position: Position | null;
+  /** The request whose response the consumer waits for. A seek makes it obsolete. */
+  readonly request: number | null;
+  /** That response, if it arrived while the application was not polling. */
+  readonly response: ClientResponseContent | null;
+  /** No request is sent before `untilMs`, unless the consumer learns of another leader epoch. */
+  readonly backoff: { readonly untilMs: Ms; readonly leaderEpoch: LeaderEpoch } | null;
+  /** When the last request was sent. */
+  readonly requestMs: Ms;
+  readonly records: readonly LogRecord[];
+  readonly read: number;
+  readonly exception: string | null;
+}
+
+/** CC-1. */
+export interface Position {
+  readonly offset: Offset;
+  /** The leader epoch of the last record read; null after a seek or a reset. */
+  readonly recordEpoch: LeaderEpoch | null;
+  /** The leader epoch in which the position is known to be valid. */
+  readonly validatedEpoch: LeaderEpoch | null;
+}

@@ -1,0 +1,77 @@
+import { at, replaceAt } from '../../../core/vector';
+import type { Sim } from '../sim';
+import type {
+  Client,
+  ClientsState,
+  Consumer,
+  NetworkClient,
+  Producer,
+  ProducerRecord,
+} from './state';
+
+/* Reads and replaces the clients' state. A lookup that fails is a bug, and throws. */
+
+export function clientsOf({ state }: Sim): ClientsState {
+  if (state.clients === undefined) throw new Error('the run has no clients');
+  return state.clients;
+}
+
+export function updateClients(sim: Sim, change: Partial<ClientsState>): void {
+  sim.update({ clients: { ...clientsOf(sim), ...change } });
+}
+
+export function findClient({ state }: Sim, name: string): Client | undefined {
+  return state.clients?.all.find((client) => client.name === name);
+}
+
+export function clientOf(sim: Sim, name: string): Client {
+  const client = findClient(sim, name);
+  if (client === undefined) throw new Error(`there is no client ${name}`);
+  return client;
+}
+
+export function producerOf(sim: Sim, name: string): Producer {
+  const client = clientOf(sim, name);
+  if (client.role !== 'producer') throw new Error(`${name} is not a producer`);
+  return client;
+}
+
+export function consumerOf(sim: Sim, name: string): Consumer {
+  const client = clientOf(sim, name);
+  if (client.role !== 'consumer') throw new Error(`${name} is not a consumer`);
+  return client;
+}
+
+function replace(sim: Sim, client: Client): void {
+  const all = clientsOf(sim).all.map((other) => (other.name === client.name ? client : other));
+  updateClients(sim, { all });
+}
+
+export function updateClient(sim: Sim, name: string, change: Partial<NetworkClient>): void {
+  replace(sim, { ...clientOf(sim, name), ...change });
+}
+
+export function updateProducer(sim: Sim, name: string, change: Partial<Producer>): void {
+  replace(sim, { ...producerOf(sim, name), ...change });
+}
+
+export function updateConsumer(sim: Sim, name: string, change: Partial<Consumer>): void {
+  replace(sim, { ...consumerOf(sim, name), ...change });
+}
+
+export function recordOf({ name, records }: Producer, index: number): ProducerRecord {
+  const record = at(records, index);
+  if (record === undefined) throw new Error(`${name} has no record ${index}`);
+  return record;
+}
+
+export function updateRecord(
+  sim: Sim,
+  name: string,
+  index: number,
+  change: Partial<ProducerRecord>,
+): void {
+  const producer = producerOf(sim, name);
+  const record = { ...recordOf(producer, index), ...change };
+  updateProducer(sim, name, { records: replaceAt(producer.records, index, record) });
+}

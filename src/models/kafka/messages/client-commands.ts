@@ -1,0 +1,43 @@
+import { messages, type Value } from '../../../i18n/messages';
+
+const details = (parts: readonly string[]): string =>
+  parts.length === 0 ? '' : `: ${parts.join(', ')}`;
+
+/** The commands for producers and consumers, and their forms. */
+export const clientCommands = messages('client-commands', {
+  group: 'Producers and consumers',
+  configureProducerName: 'Configure a producer',
+  configureProducer: (client: Value, parts: readonly string[]) =>
+    `Configure producer “${client}”${details(parts)}.`,
+  configureConsumerName: 'Configure a consumer',
+  configureConsumer: (client: Value, parts: readonly string[]) =>
+    `Configure consumer “${client}”${details(parts)}.`,
+  sendName: 'Send a record',
+  send: (client: Value, value: Value) => `Send ${value} with producer “${client}”.`,
+  sendNext: (client: Value) => `Send the next record with producer “${client}”.`,
+  pollName: 'Poll',
+  poll: (client: Value, time: Value) =>
+    `Poll consumer “${client}” until no record has arrived for ${time}.`,
+  seekName: 'Seek',
+  seek: (client: Value, offset: Value) => `Move consumer “${client}” to offset ${offset}.`,
+  sendsEvery: (time: Value) => `one record every ${time}`,
+  sendsOnCommand: 'no automatic sending',
+  pollsContinuously: 'continuous polling',
+  pollsOnCommand: 'polling on command',
+  producerLabel: 'Producer name',
+  consumerLabel: 'Consumer name',
+  settingsLabel: 'Settings',
+  producerSettingsHint: 'For example: acks=1, retries=0',
+  consumerSettingsHint: 'For example: auto.offset.reset=earliest',
+  settingsMalformed: 'Write each setting as name=value, and separate settings with commas.',
+  intervalLabel: 'Send a record every (ms)',
+  intervalHint: '0 turns automatic sending off.',
+  valueLabel: 'Value',
+  pollingLabel: 'Polling',
+  quietLabel: 'Stop after this long without records (ms)',
+  offsetLabel: 'Offset',
+  noProducer: (client: Value) => `there is no producer “${client}”, so configure it first`,
+  noConsumer: (client: Value) => `there is no consumer “${client}”, so configure it first`,
+  nameTaken: (client: Value) => `another client is named “${client}”, so choose another name`,
+  tooManyClients: (most: Value) => `a run can have at most ${most} clients`,
+});

@@ -1,0 +1,75 @@
+import { messages, type Value } from '../../../i18n/messages';
+
+/** What producers and consumers do. */
+export const clientEvents = messages('client-events', {
+  producerConfigured: (client: Value, parts: readonly string[]) =>
+    `Producer “${client}” now runs with ${parts.join(', ')}.`,
+  consumerConfigured: (client: Value, parts: readonly string[]) =>
+    `Consumer “${client}” now runs with ${parts.join(', ')}.`,
+  defaultSettings: 'the default settings',
+  idempotenceOff: 'These settings silently turn idempotence off.',
+  configRejected: (client: Value, exception: Value) =>
+    `Kafka rejects the settings of “${client}” with a ${exception}.`,
+  newLeader: (client: Value, source: Value, leader: Value) =>
+    `Client “${client}” learns from broker ${source} that broker ${leader} is the leader.`,
+  noLeader: (client: Value, source: Value) =>
+    `Client “${client}” learns from broker ${source} that the partition has no leader.`,
+  sendBlocks: (value: Value) =>
+    `send() blocks on ${value} until the producer has metadata and room in its buffer.`,
+  queued: (value: Value) => `The producer queues ${value}.`,
+  queuedBehind: (value: Value, ahead: number) =>
+    `The producer queues ${value} behind ${ahead} unfinished ${ahead === 1 ? 'record' : 'records'}.`,
+  sent: (value: Value, broker: Value, acks: Value) =>
+    `The producer sends ${value} to broker ${broker} with acks=${acks}.`,
+  resent: (value: Value, broker: Value, retry: Value) =>
+    `The producer resends ${value} to broker ${broker} (retry ${retry}).`,
+  retried: (value: Value, error: Value, time: Value) =>
+    `Sending ${value} fails with ${error}. The producer backs off for ${time} and retries, without telling the application.`,
+  written: (value: Value, broker: Value) =>
+    `The producer sends ${value} to broker ${broker} and reports success at once. With acks=0, it waits for no response.`,
+  acknowledged: (value: Value, offset: Value) =>
+    `Record ${value} is acknowledged at offset ${offset}.`,
+  deduplicated: (value: Value, offset: Value) =>
+    `Record ${value} is acknowledged at its original offset ${offset}. The leader recognized the retry and wrote no second copy.`,
+  failed: (value: Value, exception: Value) =>
+    `The producer gives up on ${value}. The application gets ${exception}.`,
+  expired: (value: Value) =>
+    `Record ${value} reaches delivery.timeout.ms. The application gets a TimeoutException.`,
+  expiredHiding: (value: Value, error: Value) =>
+    `Record ${value} reaches delivery.timeout.ms. The application gets a TimeoutException, which does not mention ${error}.`,
+  blockedTooLong: (value: Value, exception: Value) =>
+    `send() has blocked on ${value} for max.block.ms. The application gets a ${exception}.`,
+  epochBumped: (epoch: Value) =>
+    `The producer starts producer epoch ${epoch} and numbers its batches from 0 again.`,
+  lostOne: (value: Value) =>
+    `Record ${value} was acknowledged but is lost. The leader’s log does not have it, and the application is not told.`,
+  lostSeveral: (count: Value, first: Value) =>
+    `${count} acknowledged records are lost, starting with ${first}. The leader’s log does not have them, and the application is not told.`,
+  duplicated: (value: Value, copies: Value) =>
+    `The leader’s log now has ${copies} copies of ${value}, which the application sent once.`,
+  reordered: (value: Value) => `Record ${value} is stored after a record that was sent later.`,
+  duplicatedAndReordered: (value: Value, copies: Value) =>
+    `The leader’s log now has ${copies} copies of ${value}. The newest copy is stored after a record that was sent later.`,
+  pollStarted: (client: Value) => `Consumer “${client}” starts polling.`,
+  read: (client: Value, values: Value, broker: Value) =>
+    `Consumer “${client}” reads ${values} from broker ${broker}.`,
+  readMany: (client: Value, count: Value, broker: Value) =>
+    `Consumer “${client}” reads ${count} records from broker ${broker}.`,
+  seek: (client: Value, offset: Value) => `Consumer “${client}” seeks to offset ${offset}.`,
+  earliest: (client: Value, offset: Value) =>
+    `Consumer “${client}” resets its position to the log start offset, ${offset}.`,
+  latest: (client: Value, offset: Value) =>
+    `Consumer “${client}” resets its position to the high watermark, ${offset}.`,
+  validated: (client: Value, offset: Value) =>
+    `Consumer “${client}” finds no truncation in the leader’s log and continues at offset ${offset}.`,
+  rewound: (client: Value, from: Value, to: Value) =>
+    `Consumer “${client}” detects log truncation and moves back from offset ${from} to ${to}. The application gets no exception.`,
+  positionGone: (client: Value, offset: Value) =>
+    `Consumer “${client}” cannot continue at offset ${offset}, so auto.offset.reset applies.`,
+  threwNoOffsetForPartitionException: (client: Value) =>
+    `Consumer “${client}” throws NoOffsetForPartitionException. It has no position, and auto.offset.reset is none.`,
+  threwOffsetOutOfRangeException: (client: Value, offset: Value) =>
+    `Consumer “${client}” throws OffsetOutOfRangeException. Offset ${offset} is outside the leader’s log.`,
+  threwLogTruncationException: (client: Value, offset: Value) =>
+    `Consumer “${client}” throws LogTruncationException. Records that it read before offset ${offset} are no longer in the leader’s log.`,
+});
