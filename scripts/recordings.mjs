@@ -1,4 +1,4 @@
-// Converts between a folder of plain *.jsonl recordings and a compressed archive.
+// Converts between a folder of plain *.jsonl or *.json recordings and a compressed archive.
 import { importTypeScript } from './typescript.mjs';
 
 const [action, from, to] = process.argv.slice(2);

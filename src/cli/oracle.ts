@@ -1,26 +1,35 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseClientRecording } from '../models/kafka/oracle/clients/recording';
+import { replayClientRun } from '../models/kafka/oracle/clients/replay';
 import { parseRecording } from '../models/kafka/oracle/recording';
 import { replayRun } from '../models/kafka/oracle/replay';
 import { replayTrace } from '../models/minikafka/oracle/replay';
-import { listRecordings, recordingsFolder, type RecordingFile } from './recordings';
+import {
+  listRecordings,
+  recordingsFolder,
+  type RecordingFile,
+  type RecordingSuffix,
+} from './recordings';
 
 const USAGE = [
   'usage: npm run oracle -- MODEL [DIR]',
-  '  MODEL  minikafka or kafka',
-  '  DIR    holds recorded *.jsonl runs, also in sub-folders or *.json.br archives',
+  '  MODEL  minikafka, kafka or kafka-clients',
+  '  DIR    holds recorded *.jsonl runs (*.json for kafka-clients), also in sub-folders or *.json.br archives',
   '         (default: the recordings in this repository)',
 ].join('\n');
 
 /** How to replay a model's recordings. `replay` returns the lines that describe the first difference, or null. */
 interface Oracle {
   readonly plural: string;
+  readonly suffix: RecordingSuffix;
   replay(text: string): readonly string[] | null;
 }
 
 const ORACLES: Readonly<Record<string, Oracle>> = {
-  minikafka: { plural: 'traces', replay: replayMiniKafka },
-  kafka: { plural: 'runs', replay: replayKafka },
+  minikafka: { plural: 'traces', suffix: '.jsonl', replay: replayMiniKafka },
+  kafka: { plural: 'runs', suffix: '.jsonl', replay: replayKafka },
+  'kafka-clients': { plural: 'runs', suffix: '.json', replay: replayKafkaClients },
 };
 
 /**
@@ -39,9 +48,9 @@ export function main(argv: readonly string[], print: (line: string) => void = co
     print(`DIR: ${folder} is not a folder`);
     return 2;
   }
-  const files = listRecordings(folder);
+  const files = listRecordings(folder, oracle.suffix);
   if (files.length === 0) {
-    print(`DIR: ${folder} holds no *.jsonl ${oracle.plural.slice(0, -1)}`);
+    print(`DIR: ${folder} holds no *${oracle.suffix} ${oracle.plural.slice(0, -1)}`);
     return 2;
   }
   return replayFiles(oracle, folder, files, print);
@@ -88,6 +97,11 @@ function replayKafka(text: string): readonly string[] | null {
   const { t, frame, cause } = difference;
   const by = frame === null ? [] : [`frame     ${frame} of ours: ${cause}`];
   return [`time      ${t} ms`, ...valueLines(difference), ...by];
+}
+
+function replayKafkaClients(text: string): readonly string[] | null {
+  const difference = replayClientRun(parseClientRecording(text));
+  return difference === null ? null : valueLines(difference);
 }
 
 function valueLines({

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 export interface RecordingFile {
   /** The path below the folder that was read, with forward slashes: `named/follower-crash.jsonl`. */
   readonly name: string;
-  /** The JSON Lines text. Throws when the file or its archive cannot be read. */
+  /** The file's text. Throws when the file or its archive cannot be read. */
   readonly read: () => string;
 }
 
@@ -16,14 +16,26 @@ const ARCHIVE_SUFFIX = '.json.br';
 /** An archive is a Brotli-compressed JSON object that maps the path of each recording to its text. */
 const Archive = v.record(v.string(), v.string());
 
-/** The recordings in a folder and its subfolders, plain or archived, sorted by name. */
-export function listRecordings(folder: string): readonly RecordingFile[] {
+/** Recordings of brokers are JSON Lines, and those of clients are JSON. */
+export type RecordingSuffix = '.jsonl' | '.json';
+
+/** The recordings of one format in a folder and its subfolders, plain or archived, sorted by name. */
+export function listRecordings(
+  folder: string,
+  suffix: RecordingSuffix = '.jsonl',
+): readonly RecordingFile[] {
+  return listFiles(folder).filter(
+    ({ name }) => name.endsWith(suffix) || name.endsWith(ARCHIVE_SUFFIX),
+  );
+}
+
+function listFiles(folder: string): readonly RecordingFile[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll(sep, '/'))
     .flatMap((name) => {
       const path = join(folder, name);
       if (name.endsWith(ARCHIVE_SUFFIX)) return listArchive(path, name);
-      return name.endsWith('.jsonl') ? [{ name, read: () => readFileSync(path, 'utf8') }] : [];
+      return /\.jsonl?$/.test(name) ? [{ name, read: () => readFileSync(path, 'utf8') }] : [];
     })
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
@@ -50,7 +62,7 @@ function listArchive(path: string, name: string): readonly RecordingFile[] {
 
 /** Writes all recordings below `folder` to one archive and returns their number. */
 export function packRecordings(folder: string, archive: string): number {
-  const entries = listRecordings(folder).map(({ name, read }) => [name, read()]);
+  const entries = listFiles(folder).map(({ name, read }) => [name, read()]);
   // The largest window lets Brotli find what the runs have in common.
   const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
   writeFileSync(
@@ -74,6 +86,8 @@ export function unpackRecordings(archive: string, folder: string): number {
 
 /** The folder of a model's own recordings, relative to the repository root, where npm scripts and tests run. */
 export function recordingsFolder(modelId: string): string {
+  if (modelId === 'kafka-clients')
+    return join('src', 'models', 'kafka', 'oracle', 'clients', 'recordings');
   return join('src', 'models', modelId, 'oracle', 'recordings');
 }
 

@@ -77,7 +77,7 @@ function epoch<Name extends string>(
   return value === undefined || value < 0 ? {} : ({ [name]: value } as Record<Name, number>);
 }
 
-function configCommand({ name, value }: CommandLine): Command {
+export function configCommand({ name, value }: Pick<CommandLine, 'name' | 'value'>): Command {
   if (name === 'min.insync.replicas') return { type: 'alterConfig', name, value: Number(value) };
   if (name === 'unclean.leader.election.enable') {
     return { type: 'alterConfig', name, value: String(value) === 'true' ? 1 : 0 };

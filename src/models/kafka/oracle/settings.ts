@@ -5,7 +5,7 @@ import type { Recording, RunHead } from './recording';
 import { zooKeeperSessionMs } from './zookeeper';
 
 /** Kafka resets some timestamps to 0 and relies on that being long ago, so the clock must start much later. */
-const START_MS = 1_000_000_000;
+export const START_MS = 1_000_000_000;
 
 /** Whether a run was recorded on a cluster of the ZooKeeper era. */
 export function usesZooKeeper(head: RunHead): boolean {

@@ -1,0 +1,85 @@
+import type { Registration } from '../../../../core/controller-view';
+import type { SimulationEvent } from '../../../../core/event';
+import { batchAt, recordsBetween } from '../../../../core/log';
+import type { BrokerState, KafkaState } from '../../state';
+import type { TimedEvent } from '../driver';
+
+/* The model's state and events, in the format of the recordings. */
+
+export function eventsOf<Type extends SimulationEvent['type']>(
+  events: readonly TimedEvent[],
+  type: Type,
+): readonly Extract<SimulationEvent, { type: Type }>[] {
+  return events
+    .map(({ event }) => event)
+    .filter((event): event is Extract<SimulationEvent, { type: Type }> => event.type === type);
+}
+
+export function registrationOf({ controller }: KafkaState): Registration {
+  const { partition } = controller.image;
+  if (partition === null) throw new Error('the topic does not exist');
+  return partition;
+}
+
+export function partitionState(registration: Registration): Readonly<Record<string, unknown>> {
+  const { leader, leaderEpoch, partitionEpoch, isr, elr, lastKnownLeader, recovering, replicas } =
+    registration;
+  return {
+    leader: leader ?? -1,
+    leaderEpoch,
+    partitionEpoch,
+    isr,
+    elr,
+    lastKnownElr: lastKnownLeader === null ? [] : [lastKnownLeader],
+    recovering,
+    replicas,
+    adding: [],
+    removing: [],
+  };
+}
+
+/** The outcome of each record that has one, by value. */
+export function callbacksOf(events: readonly TimedEvent[]): Readonly<Record<string, object>> {
+  return Object.fromEntries(
+    events.flatMap(({ event }): [string, object][] => {
+      if (event.type === 'RecordAcknowledged') {
+        return [[String(event.value), { offset: event.offset }]];
+      }
+      if (event.type !== 'RecordFailed') return [];
+      return [[String(event.value), { exception: event.exception }]];
+    }),
+  );
+}
+
+function nodeState({ brokerId, process, disk, replica }: BrokerState, state: KafkaState): object {
+  const status = process === 'running' ? 'up' : process === 'paused' ? 'paused' : 'down';
+  if (!registrationOf(state).replicas.includes(brokerId)) return { state: status, hasLog: false };
+  const { log, epochs } = disk;
+  return {
+    state: status,
+    hasLog: true,
+    ...(status === 'up' ? { logStart: 0, hw: replica.highWatermark } : {}),
+    leo: log.endOffset,
+    epochCache: epochs.map(({ epoch, startOffset }) => [epoch, startOffset]),
+    records: recordsBetween(log, { from: 0, to: log.endOffset }).map(
+      ({ offset, leaderEpoch, value }) => {
+        const stamp = batchAt(log, offset)?.producer;
+        return [offset, leaderEpoch, value, stamp?.producerEpoch ?? -1, stamp?.sequence ?? -1];
+      },
+    ),
+  };
+}
+
+/** The result of a `check` step. */
+export function checkResult(state: KafkaState, events: readonly TimedEvent[]): object {
+  const callbacks = callbacksOf(events);
+  return {
+    partitionEpoch: registrationOf(state).partitionEpoch,
+    pending: eventsOf(events, 'RecordQueued')
+      .map(({ value }) => String(value))
+      .filter((value) => !Object.hasOwn(callbacks, value)),
+    nodes: Object.fromEntries(
+      state.brokers.map((broker) => [broker.brokerId, nodeState(broker, state)]),
+    ),
+  };
+}

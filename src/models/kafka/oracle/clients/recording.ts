@@ -1,0 +1,98 @@
+import * as v from 'valibot';
+
+const numbers = v.array(v.number());
+
+/** Fields that are only compared are not listed, so that any difference in them is reported as one. */
+const Step = v.looseObject({
+  t: v.number(),
+  do: v.string(),
+  client: v.optional(v.string()),
+  config: v.optional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
+  value: v.optional(v.union([v.string(), v.number(), v.boolean()])),
+  offset: v.optional(v.number()),
+  quietMs: v.optional(v.number()),
+  ms: v.optional(v.number()),
+  node: v.optional(v.number()),
+  type: v.optional(v.picklist(['preferred', 'unclean'])),
+  name: v.optional(v.string()),
+  result: v.optional(v.unknown()),
+});
+
+const Tolerance = v.variant('what', [
+  v.object({
+    what: v.literal('copies'),
+    value: v.string(),
+    min: v.number(),
+    max: v.nullable(v.number()),
+    affects: v.optional(v.array(v.string()), []),
+  }),
+  v.object({
+    what: v.literal('retries'),
+    client: v.string(),
+    min: v.number(),
+    max: v.nullable(v.number()),
+  }),
+  v.object({ what: v.literal('numbering'), value: v.string(), oneOf: v.array(numbers) }),
+]);
+
+const Recording = v.object({
+  kafka: v.string(),
+  cluster: v.object({
+    brokers: numbers,
+    eligibleLeaderReplicas: v.boolean(),
+    sessionTimeoutMs: v.number(),
+    heartbeatIntervalMs: v.number(),
+    replicaLagTimeMaxMs: v.number(),
+    replicaFetchWaitMaxMs: v.number(),
+    highWatermarkCheckpointIntervalMs: v.number(),
+  }),
+  topic: v.object({
+    replicas: numbers,
+    minInsyncReplicas: v.number(),
+    uncleanLeaderElection: v.boolean(),
+  }),
+  steps: v.array(Step),
+  callbacks: v.record(v.string(), v.unknown()),
+  retries: v.array(v.object({ client: v.string(), error: v.string() })),
+  partitionStates: v.array(v.unknown()),
+  final: v.looseObject({ t: v.number() }),
+  timingDependent: v.optional(v.array(Tolerance), []),
+});
+
+export type Step = v.InferOutput<typeof Step>;
+export type Tolerance = v.InferOutput<typeof Tolerance>;
+export type ClientRecording = v.InferOutput<typeof Recording>;
+
+/** Throws an Error that names the first field that is missing or malformed. */
+export function parseClientRecording(text: string): ClientRecording {
+  const result = v.safeParse(Recording, JSON.parse(text), { abortEarly: true });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  throw new Error(`${v.getDotPath(issue) ?? 'the recording'}: ${issue.message}`);
+}
+
+/** What a recording and a replay are compared by. */
+export interface Outcome {
+  readonly steps: readonly { readonly result?: unknown }[];
+  readonly callbacks: Readonly<Record<string, unknown>>;
+  /** The errors that each producer retried, in order. */
+  readonly retries: Readonly<Record<string, readonly string[]>>;
+  readonly partitionStates: readonly unknown[];
+  readonly final: unknown;
+}
+
+export function retriesByClient(retries: ClientRecording['retries']): Outcome['retries'] {
+  const clients = new Set(retries.map(({ client }) => client));
+  return Object.fromEntries(
+    [...clients].map((name) => [
+      name,
+      retries.filter(({ client }) => client === name).map(({ error }) => error),
+    ]),
+  );
+}
+
+export function recordedOutcome(recording: ClientRecording): Outcome {
+  const { steps, callbacks, retries, partitionStates, final } = recording;
+  const results = steps.map(({ result }) => ({ result }));
+  return { steps: results, callbacks, retries: retriesByClient(retries), partitionStates, final };
+}
