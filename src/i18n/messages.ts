@@ -1,4 +1,5 @@
 import type { LessonTexts } from './lesson-texts';
+import { isolate } from './user-text';
 
 /** The languages there are; English is the one in which every text is written first. */
 export type Language = 'en' | 'zh';
@@ -58,16 +59,27 @@ export function messages<English extends Area>(
   area: string,
   english: English,
 ): () => Kinds<English> {
-  let known = ENGLISH;
-  let given: Kinds<English> = english as Kinds<English>;
+  let known: Chosen | null = null;
+  let given = english as Kinds<English>;
   return () => {
     const now = read();
     if (now !== known) {
       known = now;
-      given = { ...english, ...now.tables?.[area] } as Kinds<English>;
+      given = withIsolatedValues({ ...english, ...now.tables?.[area] }) as Kinds<English>;
     }
     return given;
   };
+}
+
+/** Makes every message isolate its string values, since any of them may be a user's text. */
+function withIsolatedValues(area: Area): Area {
+  const entries = Object.entries(area).map(([name, message]): [string, Message] => {
+    if (typeof message === 'string') return [name, message];
+    const format = (...values: unknown[]): string =>
+      message(...(values.map((one) => (typeof one === 'string' ? isolate(one) : one)) as never[]));
+    return [name, Object.defineProperty(format, 'length', { value: message.length })];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** A number within a name: another language has one entry for all of them, with `#` in its place. */

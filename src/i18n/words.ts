@@ -1,4 +1,5 @@
 import { words as t } from './messages/words';
+import { isolate, oneLine } from './user-text';
 import { number } from './format';
 import type { BrokerId, EndPoint, Offset } from '../core/ids';
 import type { RecordValue } from '../core/log';
@@ -12,8 +13,14 @@ const VALUES_SHOWN = 4;
 function quote(value: RecordValue, shown: number): string {
   if (value === null) return 'null';
   const characters = Array.from(value);
-  if (characters.length <= shown) return `“${value}”`;
-  return `“${characters.slice(0, shown - 1).join('')}…”`;
+  return inQuotes(
+    characters.length <= shown ? value : `${characters.slice(0, shown - 1).join('')}…`,
+  );
+}
+
+/** A user's text in quotes, on one line and without an effect on the direction of the sentence around it. */
+export function inQuotes(text: string): string {
+  return `“${isolate(oneLine(text))}”`;
 }
 
 /** Record values as a sentence shows them: “a”, “b”; null as null; long ones shortened, many counted. */

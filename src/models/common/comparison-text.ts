@@ -1,3 +1,4 @@
+import { inQuotes } from '../../i18n/words';
 import { words } from '../../i18n/messages/words';
 import type { BrokerId } from '../../core/ids';
 import type { RecordValue } from '../../core/log';
@@ -16,7 +17,7 @@ export function brokersEach(brokers: readonly BrokerId[]): string {
 
 /** One value in full: “a”; null as null. */
 export function recordValue(value: RecordValue): string {
-  return value === null ? 'null' : `“${value}”`;
+  return value === null ? 'null' : inQuotes(value);
 }
 
 const NOT = { '<': '≥', '<=': '>', '=': '≠', '!=': '=', '>=': '<', '>': '≤' } as const;

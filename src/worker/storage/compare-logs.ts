@@ -1,3 +1,4 @@
+import { inQuotes } from '../../i18n/words';
 import type { BrokerId, Offset } from '../../core/ids';
 import type { Batch, Log } from '../../core/log';
 import { slice, type Vector } from '../../core/vector';
@@ -127,7 +128,7 @@ function recordDifference(
 function recordText(batch: Batch | undefined, offset: Offset): string {
   const value = batch?.values[offset - batch.baseOffset];
   if (batch === undefined || value === undefined) return t().noRecord;
-  return `${value === null ? 'null' : `“${value}”`} (epoch ${batch.leaderEpoch})`;
+  return `${value === null ? 'null' : inQuotes(value)} (epoch ${batch.leaderEpoch})`;
 }
 
 const METADATA_FIELDS = [

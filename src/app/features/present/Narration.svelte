@@ -75,6 +75,9 @@
   .headline {
     font-weight: 600;
   }
+  .quiet {
+    white-space: pre-line;
+  }
   .quiet .headline {
     font-weight: 400;
   }

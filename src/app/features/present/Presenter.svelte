@@ -129,7 +129,7 @@
           {#snippet head()}{t().notes}{/snippet}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
           <p
-            class="body"
+            class="body notes"
             role="group"
             aria-label={t().stepNotesName}
             tabindex="0"
@@ -246,6 +246,9 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 12px;
     min-height: 0;
+  }
+  .notes {
+    white-space: pre-line;
   }
   .said.listed {
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);

@@ -1,4 +1,4 @@
-import { brokersNamed } from '../../../../i18n/words';
+import { brokersNamed, inQuotes } from '../../../../i18n/words';
 import type { BrokerId, StepNumber } from '../../../../core/ids';
 import type { TrackedProduce } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
@@ -32,7 +32,7 @@ export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[
     const known = error === null ? null : clientError(error);
     return {
       request: produce.request,
-      title: `${produce.values.map((value) => (value === null ? 'null' : `“${value}”`)).join(', ')}, acks=${produce.acks}`,
+      title: `${produce.values.map((value) => (value === null ? 'null' : inQuotes(value))).join(', ')}, acks=${produce.acks}`,
       isError: error !== null,
       code: known?.code ?? null,
       message: known?.message ?? null,

@@ -1,5 +1,6 @@
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Ms } from '../../../../core/ids';
+import { isolate, oneLine } from '../../../../i18n/user-text';
 import { milliseconds } from '../../../../i18n/words';
 import type { QuestionInfo } from '../../../../worker/protocol';
 import { chaptersOf } from './captions';
@@ -15,7 +16,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
   const frames = script.frames.slice(0, lastFrameOf(shots) + 1);
   const chapters = chaptersOf(shots);
   const lines = [
-    `# ${scenario.number} ${scenario.title}`,
+    `# ${scenario.number} ${asMarkdown(isolate(scenario.title))}`,
     '',
     t().transcriptSummary(modelTitle, scenario.summary),
   ];
@@ -36,7 +37,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
     next = Math.max(next, to + 1);
     lines.push('');
     for (const { index, nowMs, sentence } of rows) {
-      lines.push(`- ${t().frame(index, milliseconds(nowMs), sentence)}`);
+      lines.push(`- ${t().frame(index, milliseconds(nowMs), asMarkdown(sentence))}`);
       const answered = questions.find(({ answeredAt }) => answeredAt === index);
       if (answered !== undefined && answers.has(index)) lines.push('', answerOf(answered));
       if (index === to) narrate(text);
@@ -57,6 +58,11 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
     tell(frames.length - 1, null);
   }
   return `${lines.join('\n').replace(/\n{3,}/g, '\n\n')}\n`;
+}
+
+/** A text that may quote a user's values, as one line of Markdown without any markup. */
+function asMarkdown(text: string): string {
+  return oneLine(text).replace(/[\\`*~[\]]|<(?=\S)|&(?=#?\w+;)|\b_|_\b/g, '\\$&');
 }
 
 function questionOf({ ask, choices }: QuestionInfo): readonly string[] {
