@@ -18,7 +18,7 @@ const MODEL_FRONT = [
   '^src/models/(common/|rule-references[.]ts$|[^/]+/(commands|messages|narration)/)',
 ];
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
-const PAGE = [...BASE, src('engine', 'lessons'), ...MODEL_FRONT, ...SVELTE];
+const PAGE = [...BASE, src('engine', 'lessons', 'files'), ...MODEL_FRONT, ...SVELTE];
 
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
 // may: what it may import; types: what it may import with `import type` only; node: Node's modules too.
@@ -42,17 +42,23 @@ const TABLE = [
   },
   { name: 'model-table', path: '^src/models/[^/]+$', may: [src('core', 'engine', 'models')] },
   { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
+  { name: 'files', path: src('files'), may: [...BASE, src('models'), npm('jsonc-parser')] },
   {
     name: 'worker',
     path: src('worker'),
     may: [
       ...BASE,
-      src('engine', 'lessons', 'models/common'),
-      '^src/models/(index|load)[.]ts$',
+      src('engine', 'lessons', 'files', 'models/common'),
+      '^src/models/(index|load|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
   },
-  { name: 'cli', path: src('cli'), may: [...BASE, src('engine', 'models')], node: true },
+  {
+    name: 'cli',
+    path: src('cli'),
+    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'worker')],
+    node: true,
+  },
   { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'worker')] },
   { name: 'offline', path: src('offline'), may: [] },
   { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
@@ -123,7 +129,7 @@ module.exports = {
       from: {
         path: any([
           ...MODEL_FRONT,
-          src('lessons'),
+          src('lessons', 'files'),
           '^src/models/[^/]+/(definition|commands|config-|defaults|metrics)',
         ]),
         pathNot: TEST,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { InputError } from '../core/model';
+import { inQuotes } from '../i18n/words';
 import { checks as t } from './messages/checks';
 
 /** A schema whose checks need no waiting. */
@@ -74,7 +75,7 @@ function expectedOf(expected: string | null): string {
 }
 
 function shown(input: unknown): string {
-  if (typeof input === 'string') return `“${input.slice(0, 40)}”`;
+  if (typeof input === 'string') return inQuotes(input.slice(0, 40));
   if (typeof input === 'number' || typeof input === 'boolean') return String(input);
   if (input === null) return 'null';
   return Array.isArray(input) ? t().Array : t().valueOfType(typeof input);

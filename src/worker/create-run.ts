@@ -10,7 +10,6 @@ import { checkFrame } from './queries';
 import { notFound } from './rejection';
 import type { Run } from './run';
 import type { Scenarios } from './scenarios';
-import { readRunFile } from './run-file';
 
 /** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
 export interface NewRunOptions {
@@ -70,22 +69,8 @@ async function copiedRun(
   return { ...result, playhead: result.track.lastFrameOf(step) };
 }
 
-/**
- * The run in a file. Rejects with an InputError that names the field, or with a Rejection if it is no run
- * file.
- */
-export async function importedRun(
-  scenarios: Scenarios,
-  text: string,
-  named: (run: NewRun) => Run,
-): Promise<CreatedRun> {
-  const { title, modelId, scenarioId, config, commands } = readRunFile(text);
-  const known = (await scenarios.find(scenarioId))?.id ?? null;
-  const run = named({ title, scenarioId: known, modelId, config, forkedFrom: null });
-  return await replayNew(scenarios, run, commands);
-}
-
-async function replayNew(
+/** Replays a new run. Rejects with an InputError that names the field. */
+export async function replayNew(
   scenarios: Scenarios,
   run: Run,
   commands: readonly Command[],
@@ -98,7 +83,7 @@ async function replayNew(
 }
 
 /** Replays the user's input. If the model rejects the configuration, the error names the field under `config`. */
-async function replayInput(source: Parameters<typeof replay>[0]): Promise<TrackHandle> {
+export async function replayInput(source: Parameters<typeof replay>[0]): Promise<TrackHandle> {
   try {
     return await replay(source);
   } catch (error) {

@@ -96,7 +96,10 @@ export const handlers = {
 
   createRun: opening(({ loader }, options: NewRunOptions) => loader.createRun(options)),
 
-  importRun: opening(({ loader }, { text }: { text: string }) => loader.importRun(text)),
+  /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
+  importRun: opening(({ loader }, { text, name }: { text: string; name?: string | null }) =>
+    loader.importRun({ text, name: name ?? null }),
+  ),
 
   /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch. */
   perform: opening(({ loader, runs }, { runId, command, after }: OfRun & CommandAt) =>

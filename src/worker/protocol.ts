@@ -114,4 +114,6 @@ export interface Failure {
   readonly field: string | null;
   readonly reason: string;
   readonly advice: string;
+  /** For a file: the whole message with its line and column, shown in place of `field` and `reason`. */
+  readonly sentence?: string;
 }

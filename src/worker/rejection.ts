@@ -8,7 +8,7 @@ type Messages = ReturnType<typeof rejections>;
 export class Rejection extends Error {
   constructor(
     readonly of: Pick<Failure, 'kind' | 'field'>,
-    readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice'>,
+    readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
     this.name = 'Rejection';

@@ -6,14 +6,9 @@ import { endsFrom } from '../engine/runs-clock';
 import type { TrackHandle } from '../engine/track-handle';
 import { scenarioCommandCount } from './lesson';
 import type { RunRepository } from './storage/run-repository';
+import type { Source } from '../files/read-file';
 import { checkCommand } from './check-input';
-import {
-  createdRun,
-  importedRun,
-  type CreatedRun,
-  type NewRun,
-  type NewRunOptions,
-} from './create-run';
+import { createdRun, type CreatedRun, type NewRun, type NewRunOptions } from './create-run';
 import { undoneCount, type OpenRun, type ActiveRun } from './open-run';
 import type { StorageTrouble } from './protocol';
 import { checkGrowth } from './growth-limits';
@@ -105,8 +100,15 @@ export class RunLoader {
   }
 
   /** Imports a run file as a user's run. */
-  async importRun(text: string): Promise<ActiveRun> {
-    return await this.add(await importedRun(this.scenarios, text, (run) => this.named(run)));
+  async importRun(source: Source): Promise<ActiveRun> {
+    // The reader is a chunk of its own, since a lesson does not need it.
+    const { importedRun } = await import('./import-run').catch(() => {
+      throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
+        reason: t.fileReaderNotLoaded,
+        advice: t.checkConnection,
+      }));
+    });
+    return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
   }
 
   /** Starts a branch at the first possible point after frame `after`, optionally with a command. */

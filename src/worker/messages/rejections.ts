@@ -7,6 +7,7 @@ export const rejections = messages('rejections', {
   noOpenRun: 'no run is open yet',
   openOneFirst: 'Open a scenario or a run first.',
   scenarioNotLoaded: 'the scenario could not be loaded',
+  fileReaderNotLoaded: 'the part of isrscope that reads files could not be loaded',
   checkConnection: 'Check your connection and try again.',
   noSuch: (what: Value, id: Value) =>
     what === 'scenario'
@@ -46,11 +47,6 @@ export const rejections = messages('rejections', {
   notAFrame: (value: Value, last: Value) => `${value} is not a frame between 0 and ${last}`,
   notWhole: (value: Value) => `${value} is not a whole number`,
   notANumber: (value: Value) => `${value} is not a number`,
-  anotherVersion: (format: Value, known: Value) =>
-    `the format is “${format}”, but this version reads “${known}”`,
-  openWithANewer: 'Open the file with the version of isrscope that saved it, or a newer one.',
-  notAText: 'is not text',
-  largerThan: (bytes: Value) => `is larger than ${bytes} bytes`,
   openNow: 'this run is open, so open another run before deleting it',
   ofAScenario: 'a built-in scenario cannot be deleted',
   notAnInstant: (at: Value, last: Value) => `${at} is not a position between 0 and ${last}`,

@@ -8,6 +8,7 @@ export const rejections: Translation<typeof english> = {
   noOpenRun: '还没有打开任何运行',
   openOneFirst: '请先打开一个场景或一次运行。',
   scenarioNotLoaded: '无法加载该场景',
+  fileReaderNotLoaded: '无法加载 isrscope 中读取文件的部分',
   checkConnection: '请检查网络，然后再打开一次。',
   noSuch: (what, id) =>
     what === 'scenario' ? `这个浏览器里没有场景“${id}”` : `这个浏览器里没有运行“${id}”`,
@@ -43,10 +44,6 @@ export const rejections: Translation<typeof english> = {
   notAFrame: (value, last) => `${value} 不是 0 到 ${last} 之间的帧`,
   notWhole: (value) => `${value} 不是整数`,
   notANumber: (value) => `${value} 不是数字`,
-  anotherVersion: (format, known) => `“${format}”是与“${known}”不同的版本`,
-  openWithANewer: '请用写出它的那个 isrscope 打开这个文件，或用更新的版本。',
-  notAText: '不是文本',
-  largerThan: (bytes) => `大于 ${bytes} 字节`,
   openNow: '这次运行正打开着；请先打开另一个，再删除它',
   ofAScenario: '场景的运行不能删除',
   notAnInstant: (at, last) => `${at} 不是 0 到 ${last} 之间的时刻`,

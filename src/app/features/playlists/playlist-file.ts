@@ -1,36 +1,20 @@
 import * as v from 'valibot';
-import {
-  PLAYLIST_BYTES_MAX,
-  PLAYLIST_ITEMS_MAX,
-  PLAYLIST_NOTE_MAX,
-  TITLE_LENGTH_MAX,
-} from '../../../core/limits';
+import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '../../../core/limits';
 import { InputError } from '../../../core/model';
+import { playlistItems } from '../../../files/playlist-schema';
 import { checks as t } from '../../../input/messages/checks';
+import { text } from '../../../input/schemas';
 import { validate, parseJson } from '../../../input/validate';
 import type { Playlist, PlaylistItem } from './playlist';
 
 /** Names the kind and the version of a playlist's text: of a file, a link and what the browser keeps. */
 const FORMAT = 'isrscope-playlist/1';
 const KIND = /^isrscope-playlist\//;
-const NAME_MAX = 120;
-
-const name = v.pipe(v.string(), v.minLength(1), v.maxLength(NAME_MAX));
 
 const playlistFile = v.strictObject({
   format: v.literal(FORMAT),
-  title: v.pipe(v.string(), v.minLength(1), v.maxLength(TITLE_LENGTH_MAX)),
-  items: v.pipe(
-    v.array(
-      v.strictObject({
-        modelId: name,
-        scenarioId: name,
-        beat: name,
-        note: v.exactOptional(v.pipe(v.string(), v.maxLength(PLAYLIST_NOTE_MAX))),
-      }),
-    ),
-    v.maxLength(PLAYLIST_ITEMS_MAX),
-  ),
+  title: text(TITLE_LENGTH_MAX, 1),
+  items: playlistItems,
 });
 
 /** A playlist as a text: JSON, one item a line, fields in one order, so that two of them can be compared by line. */
@@ -44,7 +28,7 @@ export function writePlaylist({ title, items }: Playlist): string {
   return `{\n${head}  "items": [${lines.join(',')}${end}]\n}\n`;
 }
 
-/** Reads the text of a playlist. Throws InputError naming the field (`items[3].beat`) and the reason. */
+/** Reads a playlist that this page wrote, from localStorage or a link. Throws InputError naming the field (`items[3].beat`) and the reason. */
 export function readPlaylist(text: string): Playlist {
   if (text.length > PLAYLIST_BYTES_MAX) {
     throw new InputError('file', t().largerThan(PLAYLIST_BYTES_MAX));
@@ -56,7 +40,7 @@ export function readPlaylist(text: string): Playlist {
     throw new InputError('format', t().newerPlaylist(format.slice(0, 40), FORMAT));
   }
   const { title, items } = validate(playlistFile, value, '');
-  return { title, items: items.map((item) => ({ note: '', ...item })) };
+  return { title, items };
 }
 
 /** A scenario that items may name, with the labels of its beats. */

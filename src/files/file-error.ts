@@ -1,0 +1,48 @@
+import { InputError } from '../core/model';
+import { oneLine } from '../i18n/user-text';
+import { checks } from '../input/messages/checks';
+import { files as t } from './messages/files';
+
+/** A position in a text. Both numbers count from 1. */
+export interface Position {
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Why a file cannot be opened. The field is `file` if the problem is not in a single field. */
+export class FileError extends InputError {
+  constructor(
+    field: string,
+    reason: string,
+    readonly position: Position | null = null,
+  ) {
+    super(field, reason);
+  }
+
+  /** The whole message for a person: the file, the position, the field and the cause. */
+  sentence(fileName: string): string {
+    const cause = this.describeCause();
+    return this.position === null
+      ? t().cannotOpen(fileName, cause)
+      : t().cannotOpenAt(fileName, this.position.line, this.position.column, cause);
+  }
+
+  private describeCause(): string {
+    const field = oneLine(this.field.slice(0, 80));
+    const reason = oneLine(this.reason).replace(/[.。]$/, '');
+    if (['', 'file', 'link'].includes(field)) return reason;
+    return reason === checks().missing ? t().fieldMissing(field) : t().causeInField(field, reason);
+  }
+}
+
+/** A file in a format version that this release does not know. */
+export class FormatVersionError extends FileError {}
+
+export function positionAt(text: string, offset: number): Position {
+  const position = { line: 1, column: offset + 1 };
+  for (const { index, 0: lineBreak } of text.slice(0, offset).matchAll(/\r\n?|\n/g)) {
+    position.line += 1;
+    position.column = offset - index - lineBreak.length + 1;
+  }
+  return position;
+}

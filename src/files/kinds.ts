@@ -1,0 +1,40 @@
+import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX } from '../core/limits';
+import type { Fields } from './json';
+import { readPlaylistFields } from './playlist-format';
+import { readRun } from './run-format';
+
+interface KindDefinition {
+  /** The versions that can be read. A file's `format` is `isrscope-KIND/VERSION`. */
+  readonly versions: readonly number[];
+  /** The field that identifies a file of this kind that has no `format`. */
+  readonly identifiedBy: string;
+  readonly bytesMax: number;
+  /** The route of a link that carries such a file, as in `#/playlists/z.CODE`. */
+  readonly linkRoute?: string;
+  /** Reads the fields other than `format`. Throws InputError. */
+  read(fields: Fields, fileName: string | null, version: number): unknown;
+}
+
+/**
+ * Every kind of file that isrscope opens. After you add a row, the compiler asks for its row in the page's
+ * `open-input.ts` and in the command line's `sources.ts`.
+ */
+export const KINDS = {
+  run: { versions: [1], identifiedBy: 'commands', bytesMax: RUN_FILE_BYTES_MAX, read: readRun },
+  playlist: {
+    versions: [1],
+    identifiedBy: 'items',
+    bytesMax: PLAYLIST_BYTES_MAX,
+    linkRoute: 'playlists',
+    read: readPlaylistFields,
+  },
+} satisfies Readonly<Record<string, KindDefinition>>;
+
+export type Kind = keyof typeof KINDS;
+
+/** What a file of a kind holds. */
+export type Content<Of extends Kind> = ReturnType<(typeof KINDS)[Of]['read']>;
+
+export const KIND_LIST = Object.entries(KINDS).map(
+  ([kind, definition]: [string, KindDefinition]) => ({ kind: kind as Kind, ...definition }),
+);

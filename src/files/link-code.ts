@@ -1,0 +1,63 @@
+import { PLAYLIST_BYTES_MAX } from '../core/limits';
+import { InputError } from '../core/model';
+import { links as t } from './messages/links';
+
+/** The prefix of a text that was compressed with raw deflate and encoded as base64url. */
+const MARK = 'z.';
+
+/** Whether a URL segment is an encoded text rather than the id of something stored in this browser. */
+export function isLinkCode(id: string): boolean {
+  return id.includes('.');
+}
+
+/** A text as a URL segment: compressed, in characters that need no escaping. */
+export async function linkCode(text: string): Promise<string> {
+  const packed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+  let binary = '';
+  for (const byte of bytes) binary += String.fromCharCode(byte);
+  const code = btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+  return `${MARK}${code}`;
+}
+
+/** The text of a code. Throws InputError (field `link`) for one that is incomplete, damaged or too large. */
+export async function textOfCode(code: string): Promise<string> {
+  if (!code.startsWith(MARK)) {
+    throw new InputError('link', t().unknownPrefix(code.slice(0, 2), MARK));
+  }
+  const bytes = bytesOf(code.slice(MARK.length));
+  const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
+  try {
+    return await readAtMost(unpacked, PLAYLIST_BYTES_MAX);
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    throw new InputError('link', t().damaged);
+  }
+}
+
+function bytesOf(code: string): Uint8Array<ArrayBuffer> {
+  try {
+    const binary = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
+    return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+  } catch {
+    throw new InputError('link', t().invalidCharacters);
+  }
+}
+
+/** A small code may unpack to more than a browser can hold: it is read no further than `most` bytes. */
+async function readAtMost(stream: ReadableStream<Uint8Array>, most: number): Promise<string> {
+  const reader = stream.getReader();
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  let text = '';
+  let read = 0;
+  for (;;) {
+    const { done, value } = await reader.read();
+    if (done) return text + decoder.decode();
+    read += value.byteLength;
+    if (read > most) {
+      await reader.cancel();
+      throw new InputError('link', t().tooLarge(most));
+    }
+    text += decoder.decode(value, { stream: true });
+  }
+}

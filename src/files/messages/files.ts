@@ -1,0 +1,54 @@
+import { messages, type Value } from '../../i18n/messages';
+
+/** Why a file cannot be opened. Each cause completes `cannotOpen` or `cannotOpenAt`. */
+export const files = messages('files', {
+  cannotOpen: (name: Value, cause: Value) => `Cannot open ${name}: ${cause}.`,
+  cannotOpenAt: (name: Value, line: Value, column: Value, cause: Value) =>
+    `Cannot open ${name} (line ${line}, column ${column}): ${cause}.`,
+  causeInField: (field: Value, cause: Value) => `at “${field}”, ${cause}`,
+  fieldMissing: (field: Value) => `the field “${field}” is missing`,
+  pastedText: 'the pasted text',
+  nothingChanged: 'Nothing was changed.',
+  untitledRun: 'Untitled run',
+  untitledPlaylist: 'Untitled playlist',
+
+  empty: 'it is empty',
+  unreadable: 'it is a folder, or it can no longer be read',
+  tooLarge: (mebibytes: Value) => `it is larger than the limit of ${mebibytes} MiB`,
+  notText: 'it is not a text file. If it is an archive, unpack it first',
+  unsupportedEncoding: (encoding: Value) => `it is encoded as ${encoding}. Save it as UTF-8`,
+  invalidInEncoding: (encoding: Value) =>
+    `these bytes are not valid ${encoding}. Save the file again as UTF-8`,
+  unknownEncoding: 'this text is not in UTF-8, UTF-16 or Windows-1252. Save the file as UTF-8',
+  unknownKind:
+    'it is not an isrscope file. A run is a JSON object with “commands”, and a playlist is one with “items”',
+  otherKind: (given: Value, expected: Value) => `the format is “${given}”, not “${expected}”`,
+  newerFormat: (format: Value, known: Value) =>
+    `“${format}” needs a newer version of isrscope. This version reads ${known}`,
+
+  endsEarly: 'the text ends too early. Check for a missing closing bracket',
+  wrongQuotes: 'keys and strings need straight double quotes (")',
+  unquotedText: (text: Value) =>
+    `“${text}” is not valid JSON. Put keys and strings in double quotes`,
+  invalidNumber: (text: Value) => `“${text}” is not a valid number`,
+  keyExpected: (found: Value) => `a key in double quotes is expected instead of “${found}”`,
+  valueExpected: (found: Value) => `a value is expected instead of “${found}”`,
+  colonExpected: (found: Value) => `a colon is missing before “${found}”`,
+  commaExpected: (found: Value) => `a comma or a closing bracket is missing before “${found}”`,
+  textAfterEnd: (found: Value) => `“${found}” follows the last closing bracket`,
+  unclosedComment: 'this comment has no closing */',
+  unclosedString: 'this string has no closing quote on its line',
+  invalidEscape: 'this string has an invalid escape sequence. Write a backslash as \\\\',
+  controlCharacter: 'this string contains a control character. Write a tab as \\t',
+  unexpected: (found: Value) => `“${found}” is not expected here`,
+  nestedTooDeeply: (levels: Value) => `brackets are nested more than ${levels} levels deep`,
+  duplicateKey: (key: Value, earlier: Value, line: Value) =>
+    `the key “${key}” repeats “${earlier}” from line ${line}. Remove one of them`,
+
+  unknownField: (known: Value) => `there is no such field. The fields here are ${known}`,
+  misspelledField: (likely: Value) => `there is no such field. You may mean “${likely}”`,
+  unknownChoice: (given: Value, known: Value) => `“${given}” is not one of ${known}`,
+  misspelledChoice: (given: Value, likely: Value) =>
+    `“${given}” is unknown. You may mean “${likely}”`,
+  unquotedRecordValue: 'a record value must be a string in double quotes, or null',
+});

@@ -1,0 +1,50 @@
+import type { Translation } from '../../i18n/messages';
+import type { files as english } from './files';
+
+/** Chinese of files.ts. */
+export const files: Translation<typeof english> = {
+  cannotOpen: (name, cause) => `无法打开 ${name}：${cause}。`,
+  cannotOpenAt: (name, line, column, cause) =>
+    `无法打开 ${name}（第 ${line} 行第 ${column} 列）：${cause}。`,
+  causeInField: (field, cause) => `在“${field}”处，${cause}`,
+  fieldMissing: (field) => `缺少字段“${field}”`,
+  pastedText: '粘贴的文本',
+  nothingChanged: '没有做任何更改。',
+  untitledRun: '未命名的运行',
+  untitledPlaylist: '未命名的播放列表',
+
+  empty: '内容为空',
+  unreadable: '这是一个文件夹，或者已无法读取',
+  tooLarge: (mebibytes) => `大小超过了 ${mebibytes} MiB 的上限`,
+  notText: '这不是文本文件。如果是压缩包，请先解压',
+  unsupportedEncoding: (encoding) => `文件的编码是 ${encoding}。请另存为 UTF-8`,
+  invalidInEncoding: (encoding) => `这些字节不是有效的 ${encoding}。请重新保存为 UTF-8`,
+  unknownEncoding: '这段文本的编码不是 UTF-8、UTF-16 或 Windows-1252。请将文件另存为 UTF-8',
+  unknownKind: '这不是 isrscope 文件。运行是含有“commands”的 JSON 对象，播放列表则含有“items”',
+  otherKind: (given, expected) => `格式是“${given}”，而不是“${expected}”`,
+  newerFormat: (format, known) => `“${format}”需要更新版本的 isrscope。当前版本可读取 ${known}`,
+
+  endsEarly: '文本提前结束。请检查是否缺少右括号',
+  wrongQuotes: '键和字符串必须使用半角双引号（"）',
+  unquotedText: (text) => `“${text}”不是有效的 JSON。请给键和字符串加上双引号`,
+  invalidNumber: (text) => `“${text}”不是有效的数字`,
+  keyExpected: (found) => `此处应为带双引号的键，而不是“${found}”`,
+  valueExpected: (found) => `此处应为一个值，而不是“${found}”`,
+  colonExpected: (found) => `“${found}”之前缺少冒号`,
+  commaExpected: (found) => `“${found}”之前缺少逗号或右括号`,
+  textAfterEnd: (found) => `最后一个右括号之后还有“${found}”`,
+  unclosedComment: '这条注释缺少结尾的 */',
+  unclosedString: '这个字符串在本行内缺少结尾的引号',
+  invalidEscape: '这个字符串含有无效的转义序列。反斜杠应写作 \\\\',
+  controlCharacter: '这个字符串含有控制字符。制表符应写作 \\t',
+  unexpected: (found) => `此处不应出现“${found}”`,
+  nestedTooDeeply: (levels) => `括号嵌套超过了 ${levels} 层`,
+  duplicateKey: (key, earlier, line) =>
+    `键“${key}”与第 ${line} 行的“${earlier}”重复。请删除其中一个`,
+
+  unknownField: (known) => `没有这个字段。此处可用的字段有 ${known}`,
+  misspelledField: (likely) => `没有这个字段。你要写的可能是“${likely}”`,
+  unknownChoice: (given, known) => `“${given}”不是以下值之一：${known}`,
+  misspelledChoice: (given, likely) => `无法识别“${given}”。你要写的可能是“${likely}”`,
+  unquotedRecordValue: '记录的值必须是带双引号的字符串或 null',
+};

@@ -1,0 +1,42 @@
+/** A name without what people spell differently, so that `min.insync.replicas` equals `minInsyncReplicas`. */
+export function foldName(name: string): string {
+  return name.toLowerCase().replace(/[\s_.-]/g, '');
+}
+
+/** The name that `given` spells, ignoring letter case and separators. */
+export function matchingName<Name extends string>(
+  given: string,
+  names: readonly Name[],
+): Name | undefined {
+  if (names.includes(given as Name)) return given as Name;
+  const folded = foldName(given);
+  return names.find((name) => foldName(name) === folded);
+}
+
+/** The name that `given` most likely misspells or shortens. It is for suggestions, and is never applied silently. */
+export function likelyName(given: string, names: readonly string[]): string | undefined {
+  const folded = foldName(given.slice(0, 60));
+  const [nearest] = names
+    .map((name) => ({ name, edits: editDistance(folded, foldName(name)) }))
+    .filter(
+      ({ name, edits }) =>
+        edits <= Math.min(2, folded.length / 2) ||
+        (folded.length >= 4 && foldName(name).startsWith(folded)),
+    )
+    .sort((one, other) => one.edits - other.edits);
+  return nearest?.name;
+}
+
+/** The Levenshtein distance. */
+function editDistance(from: string, to: string): number {
+  let previous = Array.from({ length: to.length + 1 }, (_, column) => column);
+  for (let row = 1; row <= from.length; row += 1) {
+    const current = [row];
+    for (let column = 1; column <= to.length; column += 1) {
+      const replace = (previous[column - 1] ?? 0) + (from[row - 1] === to[column - 1] ? 0 : 1);
+      current.push(Math.min(replace, (previous[column] ?? 0) + 1, (current[column - 1] ?? 0) + 1));
+    }
+    previous = current;
+  }
+  return previous[to.length] ?? 0;
+}

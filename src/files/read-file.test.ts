@@ -1,0 +1,208 @@
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '../lessons/catalogue';
+import { MODELS } from '../models';
+import { kafkaDefinition } from '../models/kafka/definition';
+import { GENERATIONS } from '../models/kafka/versions';
+import { scenarioRun } from '../worker/run';
+import { writeRunFile } from '../worker/run-file';
+import { FileError } from './file-error';
+import { linkCode } from './link-code';
+import { identify, looksLikeOurs, readAs } from './read-file';
+import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from './testing/samples';
+
+async function read(input: string | Uint8Array, name: string | null = 'mine.isrscope.json') {
+  const source = await identify(input, name);
+  return readAs(source.kind, source);
+}
+
+async function messageFor(input: string | Uint8Array) {
+  const error: unknown = await read(input).catch((thrown: unknown) => thrown);
+  expect(error).toBeInstanceOf(FileError);
+  return (error as FileError).sentence('F');
+}
+
+function changed(from: string, to: string) {
+  expect(EXPORTED_RUN).toContain(from);
+  return EXPORTED_RUN.replace(from, to);
+}
+
+const runOf = (fields: object) => readAs('run', { text: JSON.stringify(fields), name: null });
+const CLEAN = { ...(JSON.parse(EXPORTED_RUN) as object), format: undefined };
+const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+
+describe('a run opens like the clean file', () => {
+  test.each([
+    ['UTF-8', Buffer.from(EXPORTED_RUN)],
+    ['UTF-8 with a BOM', Buffer.from(`\ufeff${EXPORTED_RUN}`)],
+    ['UTF-16LE with a BOM', utf16(`\ufeff${EXPORTED_RUN}`)],
+    ['UTF-16BE with a BOM', utf16(`\ufeff${EXPORTED_RUN}`).swap16()],
+    ['UTF-16LE', utf16(EXPORTED_RUN)],
+    ['UTF-16BE', utf16(EXPORTED_RUN).swap16()],
+    ['Windows-1252', Buffer.from(EXPORTED_RUN.replace('€', '\x80'), 'latin1')],
+  ])('in %s', async (_encoding, bytes) => {
+    expect(await read(bytes)).toEqual(CLEAN);
+  });
+
+  test.each([
+    ['{\n', '// mine\n{ /* a run */\n'],
+    ['true}\n  ]', 'true,},\n  ],'],
+    ['"title"', '\u00a0 "Title"'],
+    ['"format": "isrscope-run/1",', '"$schema": "run.json",'],
+    ['"format": "isrscope-run/1"', '"FORMAT": "ISRScope-Run/1"'],
+    ['"scenarioId": null,', ''],
+    ['"modelId": "minikafka",', ''],
+    ['"minikafka"', '"MiniKafka"'],
+    ['"type":"fetchFollowers"', '"TYPE":"fetch_followers","only":null'],
+    ['"acks":"1"', '"acks":1'],
+    ['"broker":2,"persist":true', '"broker":"2","persist":"True"'],
+    ['"minInsyncReplicas":2', '"min.insync.replicas":" 2"'],
+    [',"startMs":0', ''],
+  ])('with %j written as %j', async (from, to) => {
+    expect(await read(changed(from, to))).toEqual(CLEAN);
+  });
+
+  test('in a Markdown code fence, with Windows line ends', async () => {
+    expect(await read(`\`\`\`json\n${EXPORTED_RUN}\`\`\`\n`.replaceAll('\n', '\r\n'))).toEqual(
+      CLEAN,
+    );
+  });
+});
+
+describe('defaults', () => {
+  test('complete a run that was typed by hand', async () => {
+    expect(await read(TYPED_RUN)).toMatchObject({
+      title: 'mine',
+      modelId: 'kafka',
+      config: { brokers: [1, 2, 3], kafka: { behaviour: GENERATIONS['3.6'] } },
+      commands: [
+        { acks: 'all' },
+        { ms: 1000 },
+        { type: 'crash', node: 1 },
+        { until: { kind: 'leaderChange' }, limitMs: 60_000 },
+      ],
+    });
+  });
+
+  test.each(MODELS)('of $id are those of a new run', ({ id, defaultConfig }) => {
+    expect(runOf({ modelId: id, commands: [] }).config).toEqual(defaultConfig);
+  });
+
+  test('follow the brokers, and a switch overrides the version', () => {
+    const kafka = { version: 0.1, behaviour: { epochInReply: 'true' } };
+    expect(runOf({ config: { brokers: [7], kafka }, commands: [] }).config).toMatchObject({
+      minInsyncReplicas: 1,
+      kafka: {
+        replicas: [7],
+        metadataMs: [5],
+        behaviour: { ...GENERATIONS['0.10'], epochInReply: true },
+      },
+    });
+  });
+
+  test('add no optional field to a complete configuration', () => {
+    const config = { ...kafkaDefinition.defaultConfig, kafka: undefined };
+    expect(runOf({ config, commands: [] }).config).toEqual(config);
+  });
+
+  test('accept the usual spellings of acks and of a switch', () => {
+    const commands = [
+      { type: 'produce', acks: 'ALL', values: 'a' },
+      { type: 'produce', acks: -1, values: [] },
+      { type: 'alterConfig', name: 'unclean.leader.election.enable', value: true },
+    ];
+    expect(runOf({ commands }).commands).toMatchObject([
+      { acks: 'all', values: ['a'] },
+      { acks: '-1' },
+      { value: 1 },
+    ]);
+  });
+
+  test.each(['', '   ', '\u200b\u202e\u3164'])('replace the invisible title %j', async (title) => {
+    expect(await read(changed('Café €5', title))).toMatchObject({ title: 'mine' });
+    expect(await read(changed('Café €5', title), null)).toMatchObject({ title: 'Untitled run' });
+  });
+});
+
+test('the export of every scenario is read back unchanged', () => {
+  for (const scenario of scenarios) {
+    const { run, commands } = scenarioRun(scenario);
+    const file = readAs('run', { text: writeRunFile({ run, commands }), name: null });
+    expect([file.config, file.commands], scenario.id).toEqual([run.config, commands]);
+  }
+});
+
+test('a playlist is recognised in a file, without its format, and in a link', async () => {
+  const link = `https://tools.example/isrscope/?lang=en#/playlists/${await linkCode(PLAYLIST)}`;
+  const typed = PLAYLIST.replace(/"format.*/, '').replace('"kafka"', '"Kafka"');
+  for (const input of [utf16(`\ufeff${PLAYLIST}`), typed, link]) {
+    expect(await read(input)).toEqual({ ...(JSON.parse(PLAYLIST) as object), format: undefined });
+  }
+  expect([link, typed, TYPED_RUN, 'some commands', '{"a":1}'].map(looksLikeOurs)).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+  ]);
+});
+
+describe('an error gives the position and the cause', () => {
+  test.each([
+    [
+      '"fetchFollowers"},',
+      '"fetchFollowers"}',
+      '(line 10, column 5): a comma or a closing bracket is missing',
+    ],
+    ['"title"', "'title'", '(line 3, column 3): keys and strings need straight double quotes'],
+    ['"title"', 'title', '(line 3, column 3): “title” is not valid JSON'],
+    ['  ]\n}', '', 'the text ends too early'],
+    [
+      '"scenarioId": null',
+      '"title": "B"',
+      '(line 5, column 3): the key “title” repeats “title” from line 3',
+    ],
+    ['"scenarioId": null', '"Title": "B"', 'the key “Title” repeats “title” from line 3'],
+    [
+      '"broker":2',
+      '"brokr":2',
+      '(line 10, column 23): at “commands[2].brokr”, there is no such field. You may mean “broker”',
+    ],
+    [
+      '"promote"',
+      '"promot"',
+      '(line 10, column 6): at “commands[2].type”, “promot” is unknown. You may mean “promote”',
+    ],
+    ['"broker":2,', '', '(line 10, column 5): the field “commands[2].broker” is missing'],
+    [
+      '"007"',
+      '1.10',
+      '(line 8, column 48): at “commands[0].values[1]”, a record value must be a string',
+    ],
+    ['10000', '"10.000"', 'at “config.replicaLagTimeMaxMs”, “10.000” is not a number'],
+    [
+      '"startMs"',
+      '"__proto__":{},"startMs"',
+      'there is no such field. The fields here are brokers',
+    ],
+    ['run/1', 'run/2', '“isrscope-run/2” needs a newer version of isrscope'],
+    ['null', '['.repeat(100_000), 'nested more than 32 levels'],
+  ])('case %#: %j', async (from, to, message) => {
+    expect(await messageFor(changed(from, to))).toContain(message);
+  });
+
+  test.each([
+    ['it is empty', ' \n'],
+    ['it is not an isrscope file', '{"name":"isrscope"}'],
+    ['it is not a text file', Uint8Array.of(0x1f, 0x8b, 8, 0)],
+    ['encoded as UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
+    [
+      '(line 2, column 2): this text is not in UTF-8',
+      Buffer.from('{\n"\xb8\xb1\xb1\xbe"}', 'latin1'),
+    ],
+    ['this text is not in UTF-8', Buffer.from('{"\xc3\xa9 \xe9"}', 'latin1')],
+    ['“3.9” is not one of 0.10, 0.11', TYPED_RUN.replace('3.6', '3.9')],
+    ['the link is incomplete', '#/playlists/z.AAAA'],
+  ])('%s', async (message, input) => {
+    expect(await messageFor(input)).toContain(message);
+  });
+});

@@ -1,0 +1,147 @@
+import { InputError } from '../core/model';
+import { number } from '../i18n/format';
+import { decodeText } from './decode';
+import { FileError, FormatVersionError } from './file-error';
+import {
+  isObject,
+  leadingFormat,
+  parseJsonWithComments,
+  positionOfField,
+  type Fields,
+} from './json';
+import { KIND_LIST, type Content, type Kind } from './kinds';
+import { textOfCode } from './link-code';
+import { files as t } from './messages/files';
+import { foldName } from './names';
+import { fieldOf, withoutField } from './normalize';
+
+/**
+ * The one reader behind the file pickers, drag and drop, paste and the command line. `identify` finds out what an input
+ * is, and `readAs` reads it. They are two steps so that the page can leave a long run to the worker.
+ */
+
+/** The text of one of our files. */
+export interface Source {
+  readonly text: string;
+  /** The file's name, which is the default title; null for pasted text. */
+  readonly name: string | null;
+}
+
+export interface IdentifiedSource extends Source {
+  readonly kind: Kind;
+}
+
+const BYTES_MAX = Math.max(...KIND_LIST.map(({ bytesMax }) => bytesMax));
+
+/** Throws FileError for a size that no kind of file may have. Call it before loading a file into memory. */
+export function checkSize(bytes: number, bytesMax = BYTES_MAX): void {
+  if (bytes > bytesMax) throw new FileError('file', t().tooLarge(number(bytesMax / 2 ** 20)));
+}
+
+/** Decodes the bytes of a file, a text or a link, and detects its kind. Rejects with a FileError. */
+export async function identify(
+  input: Uint8Array | string,
+  name: string | null,
+): Promise<IdentifiedSource> {
+  checkSize(input.length);
+  const decoded = typeof input === 'string' ? input : decodeText(input);
+  const code = linkCodeIn(decoded);
+  const text = withoutWrapping(code === null ? decoded : await textOfLink(code));
+  const format = leadingFormat(text);
+  const { kind } = located(text, () => formatOf(format === null ? fieldsOf(text) : { format }));
+  return { kind, text, name };
+}
+
+/** Reads a text that should be of this kind. Throws FileError. */
+export function readAs<Of extends Kind>(kind: Of, { text, name }: Source): Content<Of> {
+  checkSize(text.length);
+  return located(text, () => {
+    const fields = fieldsOf(text);
+    const { definition, version } = formatOf(fields);
+    if (definition.kind !== kind) {
+      throw new InputError(
+        'format',
+        t().otherKind(`isrscope-${definition.kind}`, `isrscope-${kind}`),
+      );
+    }
+    checkSize(text.length, definition.bytesMax);
+    // Editors use `$schema` for completion.
+    const own = withoutField(withoutField(fields, 'format'), '$schema');
+    return definition.read(own, name, version) as Content<Of>;
+  });
+}
+
+/** Adds the position in the file to an error about one of its fields, such as an error of the replay. */
+export function locate(error: InputError, text: string): FileError {
+  if (error instanceof FileError) return error;
+  return new FileError(error.field, error.reason, positionOfField(text, error.field));
+}
+
+/** Whether a pasted text is meant for isrscope, so that other pastes can be ignored without an error. */
+export function looksLikeOurs(text: string): boolean {
+  const names = ['isrscope-', ...KIND_LIST.map(({ identifiedBy }) => identifiedBy)];
+  const lowerCase = text.toLowerCase();
+  const isJson = text.includes('{') && names.some((name) => lowerCase.includes(name));
+  return isJson || linkCodeIn(text) !== null;
+}
+
+function located<Result>(text: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof InputError ? locate(error, text) : error;
+  }
+}
+
+/** The code of a link that carries a file; null for any other text. */
+function linkCodeIn(text: string): string | null {
+  const [, route, code] = /^[^\s#{]*#\/(\w+)\/(\w\.[^\s/?]*)\S*$/.exec(text.trim()) ?? [];
+  return code !== undefined && KIND_LIST.some(({ linkRoute }) => linkRoute === route) ? code : null;
+}
+
+async function textOfLink(code: string): Promise<string> {
+  try {
+    return await textOfCode(code);
+  } catch (error) {
+    throw error instanceof InputError ? new FileError(error.field, error.reason) : error;
+  }
+}
+
+/** Removes byte order marks and a Markdown code fence. Lines keep their numbers. */
+function withoutWrapping(text: string): string {
+  const bare = text.replace(/^\ufeff+/, '').trimEnd();
+  const isFenced = bare.trimStart().startsWith('```') && bare.endsWith('```');
+  return isFenced ? bare.slice(0, -3).replace(/```\w*/, '') : bare;
+}
+
+function fieldsOf(text: string): Fields {
+  if (text.trim() === '') throw new FileError('file', t().empty);
+  const value = text.includes('{') ? parseJsonWithComments(text) : null;
+  if (!isObject(value)) throw new FileError('file', t().unknownKind);
+  return value;
+}
+
+/** The kind and version that `format` names, or else that the other fields imply. */
+function formatOf(fields: Fields) {
+  const format = fieldOf(fields, 'format') ?? '';
+  if (format === '') {
+    const definition = KIND_LIST.find(
+      ({ identifiedBy }) => fieldOf(fields, identifiedBy) !== undefined,
+    );
+    if (definition === undefined) throw new FileError('file', t().unknownKind);
+    return { kind: definition.kind, definition, version: definition.versions.at(-1) ?? 1 };
+  }
+  const shown = (typeof format === 'string' ? format : JSON.stringify(format)).slice(0, 40);
+  const [, name = '', version = '1'] = /^([^/]*)(?:\/(.*))?$/.exec(shown.trim()) ?? [];
+  const definition = KIND_LIST.find(({ kind }) => foldName(name) === `isrscope${kind}`);
+  if (definition?.versions.includes(Number(version))) {
+    return { kind: definition.kind, definition, version: Number(version) };
+  }
+  const known = KIND_LIST.flatMap(({ kind, versions }) =>
+    versions.map((each) => `isrscope-${kind}/${each}`),
+  ).join(', ');
+  if (definition !== undefined) {
+    throw new FormatVersionError('format', t().newerFormat(shown, known));
+  }
+  throw new InputError('format', t().unknownChoice(shown, known));
+}

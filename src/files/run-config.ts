@@ -1,0 +1,63 @@
+import * as v from 'valibot';
+import { BROKERS_MAX } from '../core/limits';
+import type { ClusterConfig } from '../core/model';
+import { validate } from '../input/validate';
+import { commonConfigEntries } from '../models/common/config';
+import type { ModelDefinition } from '../models/common/model-definition';
+import { kafkaDefaults, settingsOf } from '../models/kafka/defaults';
+import { kafkaDefinition } from '../models/kafka/definition';
+import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
+import { isObject, type Fields } from './json';
+import { choose, fieldOf, normalize, withDefaults, withoutField } from './normalize';
+
+/** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
+export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfig {
+  const schema = model.configSchema;
+  if (!isObject(typed)) return validate(schema, typed, 'config');
+  const isKafka = model.id === kafkaDefinition.id;
+  const { config, version } = isKafka ? splitVersion(typed) : { config: typed, version: null };
+  const given = normalize(schema, config, 'config') as Fields;
+  // The validation reports malformed brokers.
+  const brokers = v.is(commonConfigEntries.brokers, given['brokers'])
+    ? given['brokers']
+    : model.defaultConfig.brokers;
+  const defaults = {
+    ...model.defaultConfig,
+    minInsyncReplicas: Math.min(model.defaultConfig.minInsyncReplicas, brokers.length),
+    ...(isKafka ? { kafka: kafkaSettings(brokers.slice(0, BROKERS_MAX), version) } : {}),
+  };
+  return validate(schema, withDefaults(schema, given, defaults), 'config');
+}
+
+function kafkaSettings(brokers: readonly number[], version: GenerationName | null) {
+  const settings = settingsOf(kafkaDefinition.defaultConfig);
+  return {
+    ...settings,
+    replicas: brokers,
+    metadataMs: kafkaDefaults(brokers).metadataMs,
+    behaviour: version === null ? settings.behaviour : GENERATIONS[version],
+  };
+}
+
+/** Takes `kafka.version` out of a configuration. It selects the defaults of the behaviour switches, and is not stored. */
+function splitVersion(typed: Fields): { config: Fields; version: GenerationName | null } {
+  const kafka = fieldOf(typed, 'kafka');
+  const isShorthand = typeof kafka === 'string' || typeof kafka === 'number';
+  const version = isShorthand ? kafka : fieldOf(kafka, 'version');
+  if (version === undefined) return { config: typed, version: null };
+  const settings = isObject(kafka) ? withoutField(kafka, 'version') : {};
+  const path = isShorthand ? 'config.kafka' : 'config.kafka.version';
+  return {
+    config: { ...withoutField(typed, 'kafka'), kafka: settings },
+    version: versionNamed(version, path),
+  };
+}
+
+function versionNamed(typed: unknown, path: string): GenerationName {
+  // Without quotes, 0.10 arrives as 0.1 and 4.0 as 4.
+  const name =
+    typeof typed === 'number'
+      ? (GENERATION_NAMES.find((candidate) => Number(candidate) === typed) ?? typed)
+      : typed;
+  return validate(v.picklist(GENERATION_NAMES), choose(GENERATION_NAMES, name, path), path);
+}

@@ -1,0 +1,86 @@
+import * as v from 'valibot';
+import type { Command } from '../core/command';
+import { TITLE_LENGTH_MAX } from '../core/limits';
+import type { ClusterConfig } from '../core/model';
+import { text } from '../input/schemas';
+import { validate } from '../input/validate';
+import { modelOf, MODELS } from '../models';
+import { commandList } from '../models/command-schema';
+import { typeOf } from '../models/common/command-definition';
+import { RUN_LIMIT_MS } from '../models/kafka/commands/time';
+import { isObject, type Fields } from './json';
+import { files as t } from './messages/files';
+import { booleanOf, normalize } from './normalize';
+import { readConfig } from './run-config';
+import { titleOf } from './title';
+
+/** What a run file holds: a run is its configuration and its commands. */
+export interface RunFile {
+  readonly title: string;
+  readonly modelId: string;
+  readonly scenarioId: string | null;
+  readonly config: ClusterConfig;
+  readonly commands: readonly Command[];
+}
+
+const NAME_MAX = 120;
+
+const headEntries = {
+  title: v.exactOptional(text(TITLE_LENGTH_MAX)),
+  modelId: v.exactOptional(v.picklist(MODELS.map(({ id }) => id))),
+  scenarioId: v.exactOptional(v.nullable(text(NAME_MAX))),
+  // Its schema depends on the model.
+  config: v.exactOptional(v.unknown()),
+};
+
+const runFile = v.strictObject({ ...headEntries, commands: commandList });
+
+/** For each command that has any: its defaults, and the spellings that its schema does not reveal. */
+const COMPLETIONS = new Map<unknown, (command: Fields) => Fields>([
+  ['produce', ({ acks = 'all', ...rest }) => ({ ...rest, acks: acksOf(acks) })],
+  ['read', (command) => ({ offset: 0, max: 0, ...command })],
+  ['runUntil', (command) => ({ limitMs: RUN_LIMIT_MS, ...command })],
+  ['alterConfig', withBooleanAsNumber],
+]);
+
+/** Reads the fields of a run file other than `format`. Throws InputError. */
+export function readRun(fields: Fields, fileName: string | null): RunFile {
+  const typed = normalize(runFile, fields, '') as Fields;
+  const listed = typed['commands'];
+  const completed = Array.isArray(listed) ? { ...typed, commands: listed.map(complete) } : typed;
+  const { title, scenarioId, config, commands, ...head } = validate(runFile, completed, '');
+  const modelId = head.modelId ?? modelFor(commands);
+  return {
+    title: titleOf(title, fileName) ?? t().untitledRun,
+    modelId,
+    scenarioId: scenarioId === '' ? null : (scenarioId ?? null),
+    config: readConfig(modelOf(modelId), config ?? {}),
+    commands,
+  };
+}
+
+function complete(command: unknown): unknown {
+  return isObject(command) ? (COMPLETIONS.get(command['type'])?.(command) ?? command) : command;
+}
+
+/** Any other string stays, since rejecting it with INVALID_REQUIRED_ACKS is part of the run. */
+function acksOf(typed: unknown): unknown {
+  const word = typeof typed === 'string' ? typed.trim().toLowerCase() : '';
+  return ['all', '-1', '0', '1'].includes(word) ? word : typed;
+}
+
+function withBooleanAsNumber(command: Fields): Fields {
+  const isSwitch = typeof command['name'] === 'string' && command['name'].endsWith('.enable');
+  const value = isSwitch ? booleanOf(command['value']) : null;
+  return value === null ? command : { ...command, value: Number(value) };
+}
+
+/** The model of a file that names none: Kafka, unless only another model has all of its commands. */
+function modelFor(commands: readonly Command[]): string {
+  const types = [...new Set(commands.map(({ type }) => type))];
+  const fitting = MODELS.filter(({ commandGroups }) => {
+    const own = commandGroups.flatMap((group) => group.commands.map(typeOf));
+    return types.every((type) => own.includes(type));
+  }).map(({ id }) => id);
+  return fitting.includes('kafka') ? 'kafka' : (fitting[0] ?? 'kafka');
+}
