@@ -28,6 +28,7 @@ const EFFECT = {
 export default defineConfig(
   globalIgnores([
     'dist/',
+    'lib/',
     'films/',
     'coverage/',
     'reports/',

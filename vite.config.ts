@@ -2,6 +2,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { documents } from './vite/documents.ts';
+import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
 import { ruleNames } from './vite/rule-names.ts';
@@ -60,13 +61,14 @@ export default defineConfig({
     ruleNames(),
     contentSecurityPolicy(),
     portableNames(),
+    licences(),
     offline(),
   ],
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
-    plugins: () => [portableNames()],
+    plugins: () => [portableNames(), collectLicences()],
     rolldownOptions: {
       output: {
         codeSplitting: { groups: [...oneChunkPerEntry.groups, scenariosByChapter] },

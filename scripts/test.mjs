@@ -1,5 +1,6 @@
 // Runs everything that CI runs. The last line sums the unit and browser tests.
-// With --full, the browser tests include those tagged @full, and run in Firefox too.
+// With --full, the browser tests include those tagged @full, and run in Firefox too, and the package is
+// installed from a tarball and from a git URL.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -19,6 +20,7 @@ const failures = [];
 const durations = [];
 
 await Promise.all([runQueue(), runQueue()]);
+if (failures.length === 0 && process.argv.includes('--full')) await runScript('test:package');
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
 
 console.log(`\n${durations.join(', ')}`);

@@ -1,0 +1,69 @@
+// Builds lib/, which is all that the npm package contains: the page, and the command line with its libraries bundled.
+import { chmodSync, copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'vite';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+export async function buildPackage() {
+  const lib = join(root, 'lib');
+  rmSync(lib, { recursive: true, force: true });
+  await buildPage(join(lib, 'page'));
+  await buildCommandLine({ isrscope: 'scripts/package/bin.mjs' }, join(lib, 'cli'));
+  chmodSync(join(lib, 'cli/isrscope.js'), 0o755);
+  // The recorder loads this file into the browser. Its licence notice is at its top.
+  copyFileSync(
+    join(root, 'node_modules/mediabunny/dist/bundles/mediabunny.min.mjs'),
+    join(lib, 'cli/mediabunny.min.mjs'),
+  );
+}
+
+export async function buildPage(outDir) {
+  await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
+}
+
+/** Bundles entries, given by output name, for Node. The result needs no package but Playwright, and that only to record. */
+export async function buildCommandLine(entries, outDir) {
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    plugins: [bundleTypeScriptImports()],
+    ssr: { noExternal: true, external: ['playwright', 'vite'] },
+    build: {
+      ssr: true,
+      outDir,
+      emptyOutDir: true,
+      target: 'node20',
+      copyPublicDir: false,
+      license: { fileName: 'LICENSES.md' },
+      rolldownOptions: {
+        input: Object.fromEntries(
+          Object.entries(entries).map(([name, file]) => [name, resolve(root, file)]),
+        ),
+        output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+      },
+    },
+  });
+  // The cache in a checkout is below node_modules, where the project's own module type does not apply.
+  writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }\n');
+}
+
+/** The recorder compiles the project's TypeScript as it runs. In the package, those modules are bundled instead. */
+function bundleTypeScriptImports() {
+  return {
+    name: 'bundle-typescript-imports',
+    enforce: 'pre',
+    resolveId: (id) =>
+      id.endsWith('../typescript.mjs') ? resolve(root, 'scripts/package/typescript.mjs') : null,
+    transform: {
+      filter: { id: /scripts[\\/]record[\\/]/ },
+      handler: (code) =>
+        code.replace(
+          /importTypeScript\(\s*'([^']+)',?\s*\)/g,
+          (_call, file) => `import(${JSON.stringify(resolve(root, file))})`,
+        ),
+    },
+  };
+}

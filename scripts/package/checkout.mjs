@@ -1,0 +1,78 @@
+// Runs the command line from the sources. Its bundle and the page are built when needed, and cached.
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const cache = join(root, 'node_modules/.cache/isrscope/cli');
+/** What the builds read. */
+const SOURCES = [
+  'src',
+  'public',
+  'docs',
+  'vite',
+  'scripts/package',
+  'index.html',
+  'vite.config.ts',
+  'package-lock.json',
+];
+/** An older build may still be in use by a running server, so it is deleted only after this long. */
+const KEEP_MS = 24 * 60 * 60 * 1_000;
+
+export async function runInCheckout(args) {
+  if (!existsSync(join(root, 'node_modules/vite'))) {
+    console.error(`isrscope: The packages are not installed. Run npm ci in ${root} first.`);
+    process.exitCode = 1;
+    return;
+  }
+  const bundle = await cached('node', async (outDir) => {
+    const { buildCommandLine } = await import('./build.mjs');
+    await buildCommandLine({ main: 'src/cli/main.ts' }, outDir);
+  });
+  const { main } = await import(pathToFileURL(join(bundle, 'main.js')).href);
+  await main(args, {
+    version: JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version,
+    pageFolder: () =>
+      cached('page', async (outDir) => {
+        console.error('Building the page ...');
+        await (await import('./build.mjs')).buildPage(outDir);
+      }),
+    loadRecorder: async () => (await import('../record/recorder.mjs')).recorderOf({ root }),
+  });
+}
+
+/** The folder of a build of the current sources. It appears complete or not at all, since processes run in parallel. */
+async function cached(name, build) {
+  const folder = join(cache, `${name}-${fingerprint()}`);
+  if (existsSync(folder)) return folder;
+  const partial = `${folder}-${process.pid}`;
+  const cwd = process.cwd();
+  try {
+    // The Svelte plugin and our own plugins resolve paths against the working directory.
+    process.chdir(root);
+    await build(partial);
+    renameSync(partial, folder);
+  } catch (error) {
+    if (!existsSync(folder)) throw error;
+  } finally {
+    process.chdir(cwd);
+    rmSync(partial, { recursive: true, force: true });
+  }
+  for (const old of readdirSync(cache).map((entry) => join(cache, entry))) {
+    const builtMs = statSync(old, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
+    if (Date.now() - builtMs > KEEP_MS) rmSync(old, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+function fingerprint() {
+  const hash = createHash('sha256');
+  const add = (path) => {
+    const stats = statSync(path);
+    if (stats.isDirectory()) for (const name of readdirSync(path)) add(join(path, name));
+    else hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
+  };
+  for (const source of SOURCES) add(join(root, source));
+  return hash.digest('hex').slice(0, 12);
+}

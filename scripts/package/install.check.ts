@@ -1,0 +1,158 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const scratch = mkdtempSync(join(tmpdir(), 'isrscope-package-'));
+/** npm and npx are .cmd files on Windows, which need a shell. */
+const shell = process.platform === 'win32';
+/** A user's shell has none of the variables that npm and Vitest set for this script, but keeps the registry settings. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) =>
+      !/^(npm_(command|lifecycle|package|config_local_prefix)|INIT_CWD|NODE_ENV|VITEST|TEST$)/.test(
+        name,
+      ),
+  ),
+);
+const RUN =
+  '{ "commands": [{ "type": "produce", "values": ["a"] }, { "type": "advanceClock", "ms": 50 }] }';
+
+const npm = (args: string[], cwd: string) =>
+  execFileSync('npm', args, { cwd, env, shell, encoding: 'utf8' });
+const git = (args: string[], cwd: string) => execFileSync('git', args, { cwd, encoding: 'utf8' });
+
+function tarball() {
+  const name = npm(['pack', '--silent', '--pack-destination', scratch], root)
+    .trim()
+    .split('\n')
+    .at(-1);
+  return join(scratch, name ?? '');
+}
+
+/** A repository with the files of the working tree, so that uncommitted changes are tested too. */
+function gitUrl() {
+  const repository = join(scratch, 'repository');
+  const files = git(['ls-files', '-z', '--cached', '--others', '--exclude-standard'], root).split(
+    '\0',
+  );
+  for (const file of files.filter((name) => name !== '' && existsSync(join(root, name)))) {
+    cpSync(join(root, file), join(repository, file));
+  }
+  git(['init', '--quiet'], repository);
+  git(['add', '--all'], repository);
+  git(
+    [
+      '-c',
+      'user.name=test',
+      '-c',
+      'user.email=test@example.invalid',
+      'commit',
+      '--quiet',
+      '--no-gpg-sign',
+      '-m',
+      'Test',
+    ],
+    repository,
+  );
+  return `git+${pathToFileURL(repository).href}`;
+}
+
+afterAll(() => {
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+describe.each([
+  ['a tarball', tarball],
+  ['a git URL', gitUrl],
+])('installed from %s', (_source, pack) => {
+  const folder = join(scratch, pack.name);
+  const installed = join(folder, 'node_modules/isrscope');
+  const isrscope = (...args: string[]) =>
+    spawnSync('npx', ['--no', '--', 'isrscope', ...args], {
+      cwd: folder,
+      env,
+      shell,
+      encoding: 'utf8',
+    });
+
+  beforeAll(() => {
+    mkdirSync(folder);
+    npm(
+      ['install', '--no-audit', '--no-fund', '--prefer-offline', '--prefix', '.', pack()],
+      folder,
+    );
+    writeFileSync(join(folder, 'mine.json'), RUN);
+  });
+
+  test('has only what it needs at run time, with the licences of what is bundled', () => {
+    const packages = readdirSync(join(folder, 'node_modules')).filter(
+      (name) => !name.startsWith('.'),
+    );
+    expect(packages).toEqual(['isrscope']);
+    expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.md', 'lib', 'package.json']);
+    expect(readFileSync(join(installed, 'lib/cli/LICENSES.md'), 'utf8')).toMatch(
+      /jsonc-parser[^]*valibot/,
+    );
+    expect(readFileSync(join(installed, 'lib/page/licences/libraries.txt'), 'utf8')).toMatch(
+      /d3-[^]*gifenc[^]*idb-keyval[^]*mediabunny[^]*svelte/,
+    );
+  });
+
+  test('runs a scenario and a file', () => {
+    expect(isrscope('run', 'slow-follower')).toMatchObject({ status: 0, stderr: '' });
+    const { status, stdout } = isrscope('run', 'mine.json', '--json');
+    expect(status).toBe(0);
+    expect(stdout.trim().split('\n').at(-1)).toBe(
+      '{"leader":1,"leaderEpoch":0,"isr":[1,2,3],"highWatermark":1}',
+    );
+  });
+
+  test('serves the page', async () => {
+    // Without npx, whose child would outlive the test.
+    const server = spawn(process.execPath, [
+      join(installed, 'lib/cli/isrscope.js'),
+      'serve',
+      '--port',
+      '0',
+    ]);
+    try {
+      const [url = ''] = /http:\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
+      const page = await (await fetch(url)).text();
+      const [, script = ''] = /type="module"[^>]* src="([^"]+)"/.exec(page) ?? [];
+      const response = await fetch(new URL(script, url));
+      expect(response.headers.get('content-type')).toContain('text/javascript');
+    } finally {
+      server.kill();
+    }
+  });
+
+  test('says what to install for recording, and then records a file', () => {
+    const args = ['record', 'mine.json', '--seconds', '1', '--size', '320x180', '--fps', '2'];
+    const without = isrscope(...args);
+    expect(without.status).toBe(1);
+    expect(without.stderr).toContain('npm install playwright');
+    symlinkSync(
+      join(root, 'node_modules/playwright'),
+      join(folder, 'node_modules/playwright'),
+      'junction',
+    );
+    const recorded = isrscope(...args);
+    expect(recorded.status, recorded.stderr).toBe(0);
+    expect(readFileSync(join(folder, 'films/mine.run.webm')).length).toBeGreaterThan(1_000);
+  });
+});

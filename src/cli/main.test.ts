@@ -1,0 +1,152 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterAll, describe, expect, test } from 'vitest';
+import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '../files/testing/samples';
+import { scenarios } from '../lessons/catalogue';
+import { scenario } from '../models/minikafka/scenarios/01-shrink-recover-fence';
+import { runCli } from './main';
+import { printRun } from './run';
+import { serveFolder } from './static-server';
+import type { Context } from './subcommand';
+
+const folder = mkdtempSync(join(tmpdir(), 'isrscope-cli-'));
+const page = join(folder, 'page');
+mkdirSync(page);
+writeFileSync(join(page, 'index.html'), '<title>page</title>');
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+function file(name: string, text: string) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+function terminal(stdin = '') {
+  const output = { stdout: '', stderr: '' };
+  const context: Context = {
+    installation: {
+      version: '1.2.3',
+      pageFolder: () => Promise.resolve(page),
+      loadRecorder: () =>
+        Promise.resolve({
+          OPTIONS_HELP: '  --fps N',
+          async record(args, resolveNames) {
+            output.stdout = JSON.stringify(await resolveNames(args));
+            return 0;
+          },
+        }),
+    },
+    print(line) {
+      output.stdout += `${line}\n`;
+      return Promise.resolve();
+    },
+    warn: (line) => (output.stderr += `${line}\n`),
+    stdin: Readable.from([Buffer.from(stdin)]),
+  };
+  return { output, context };
+}
+
+async function cli(args: string[], stdin = '') {
+  const { output, context } = terminal(stdin);
+  const code = await runCli(args, context);
+  return { code, ...output, lines: output.stdout.trimEnd().split('\n') };
+}
+
+test('prints its version, and help for every subcommand', async () => {
+  expect(await cli(['--version'])).toMatchObject({ code: 0, stdout: '1.2.3\n' });
+  for (const name of ['serve', 'run', 'record']) {
+    expect((await cli(['--help'])).stdout).toContain(`\n  ${name} `);
+    expect((await cli([name, '--help'])).stdout).toMatch(
+      new RegExp(`^Usage: isrscope ${name} [^]* --`),
+    );
+  }
+});
+
+test.each([
+  [[], 'Usage: isrscope COMMAND'],
+  [['serv'], 'You may mean “serve”'],
+  [['run'], 'Name one file or scenario'],
+  [['run', 'slow-follower', '--jsn'], "Unknown option '--jsn'.\nUsage: isrscope run"],
+  [['run', 'slow-folower'], 'You may mean “slow-follower”'],
+  [['run', folder], 'is a folder'],
+  [['run', file('bad.json', '{\n"commands": [}')], 'bad.json (line 2, column 14)'],
+  [
+    ['run', file('twice.json', '{"commands": [],\n"config": {"brokers": [1, 1]}}')],
+    '(line 2, column 12)',
+  ],
+  [['serve', '--port', '70000'], 'must be a number from 0 to 65535'],
+])('rejects wrong input on stderr, case %#', async (args, message) => {
+  const result = await cli(args);
+  expect(result).toMatchObject({ code: 2, stdout: '' });
+  expect(result.stderr).toContain(message);
+});
+
+describe('run', () => {
+  test('prints JSON lines, of which the last is the end state', async () => {
+    const { code, lines } = await cli(['run', file('typed.json', TYPED_RUN), '--json']);
+    expect(code).toBe(0);
+    expect(lines.at(-1)).toMatch(
+      /^\{"leader":2,"leaderEpoch":1,"isr":\[2,3\],"highWatermark":\d\}$/,
+    );
+    const frames = lines.slice(0, -1).map((line) => (JSON.parse(line) as { frame: number }).frame);
+    expect(frames).toEqual(frames.map((_, index) => index));
+  });
+
+  test('reads the standard input, and prints -1 for no leader', async () => {
+    const commands = [
+      { type: 'crash', node: 1 },
+      { type: 'advanceClock', ms: 20_000 },
+    ];
+    const text = JSON.stringify({ config: { brokers: [1] }, commands });
+    expect((await cli(['run', '-', '--json'], text)).lines.at(-1)).toContain('{"leader":-1,');
+  });
+
+  test('replays the scenarios of a playlist', async () => {
+    const { stdout } = await cli(['run', 'kafka/slow-follower']);
+    expect(stdout).toMatch(/\nEnd state: leader 1, leader epoch 0, ISR \{1, 2, 3\}/);
+    expect(await cli(['run', file('talk.json', PLAYLIST)])).toMatchObject({ code: 0, stdout });
+  });
+
+  test('finds that every built-in scenario meets its expectations', async () => {
+    for (const { id } of scenarios)
+      expect(await cli(['run', id]), id).toMatchObject({ code: 0, stderr: '' });
+  });
+
+  test('reports an expectation that fails', async () => {
+    const { output, context } = terminal();
+    const checks = [{ after: scenario.start.label, expect: { leader: 3 } }];
+    expect(await printRun({ scenario: { ...scenario, checks } }, true, context)).toBe(false);
+    expect(output.stderr).toContain('leader is 1 instead of 3');
+  });
+});
+
+test('record passes scenarios and files to the recorder, each file under a name of its own', async () => {
+  const run = file('My run.isrscope.json', EXPORTED_RUN);
+  const { stdout } = await cli(['record', file('list.json', PLAYLIST), run, run]);
+  expect(JSON.parse(stdout)).toMatchObject([
+    'slow-follower',
+    { id: 'my-run.run' },
+    { id: 'my-run.2.run' },
+  ]);
+});
+
+test('serve gives out the page and nothing beside it, and reports a busy port', async () => {
+  symlinkSync(folder, join(page, 'link'), 'junction');
+  file('page-beside.txt', 'outside');
+  const server = await serveFolder(page, 0);
+  try {
+    expect(server.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/$/);
+    expect(await (await fetch(`${server.url}?lang=zh`)).text()).toBe('<title>page</title>');
+    for (const path of ['..%2fpage-beside.txt', 'link/page-beside.txt', '%00', '%', 'missing.js']) {
+      expect((await fetch(server.url + path)).status, path).toBe(404);
+    }
+    const busy = await cli(['serve', '--port', new URL(server.url).port]);
+    expect(busy).toMatchObject({ code: 1, stdout: '' });
+    expect(busy.stderr).toContain('is already in use');
+  } finally {
+    await server.close();
+  }
+});

@@ -1,0 +1,109 @@
+import { once } from 'node:events';
+import { likelyName } from '../files/names';
+import {
+  CliError,
+  codeOf,
+  EXIT,
+  UsageError,
+  type Context,
+  type Installation,
+  type Subcommand,
+} from './subcommand';
+
+interface Row {
+  readonly usage: string;
+  readonly summary: string;
+  load(): Promise<{ readonly subcommand: Subcommand }>;
+}
+
+/** Every subcommand of `isrscope`. To add one, add a row and its file. */
+const SUBCOMMANDS: Readonly<Record<string, Row>> = {
+  serve: {
+    usage: '[--port N]',
+    summary: 'Serve the page on 127.0.0.1',
+    load: () => import('./serve'),
+  },
+  run: {
+    usage: 'FILE|SCENARIO [--json]',
+    summary: 'Replay a run without a browser and print its events',
+    load: () => import('./run'),
+  },
+  record: {
+    usage: '[FILE|SCENARIO...] [options]',
+    summary: 'Record videos',
+    load: () => import('./record'),
+  },
+};
+
+/** Runs `isrscope` with the streams of this process. */
+export async function main(args: readonly string[], installation: Installation): Promise<void> {
+  process.stdout.on('error', (error: Error) => {
+    // A reader such as `head` has all it wants.
+    if (codeOf(error) === 'EPIPE') process.exit();
+    console.error(`isrscope: Cannot write the output: ${error.message}`);
+    process.exit(EXIT.failed);
+  });
+  process.exitCode = await runCli(args, {
+    installation,
+    async print(line) {
+      if (!process.stdout.write(`${line}\n`)) await once(process.stdout, 'drain');
+    },
+    warn: console.error,
+    get stdin() {
+      return process.stdin;
+    },
+  });
+}
+
+/** Runs one command line and resolves with its exit code. */
+export async function runCli(args: readonly string[], context: Context): Promise<number> {
+  const [name, ...rest] = args[0] === 'help' ? [...args.slice(1), '--help'] : args;
+  if (name === undefined) {
+    context.warn(overview());
+    return EXIT.badInput;
+  }
+  if (isHelp(name) || name === '--version' || name === '-v') {
+    await context.print(isHelp(name) ? overview() : context.installation.version);
+    return EXIT.ok;
+  }
+  const row = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+  if (row === undefined) {
+    const likely = likelyName(name, Object.keys(SUBCOMMANDS));
+    const advice = likely === undefined ? 'See isrscope --help.' : `You may mean “${likely}”.`;
+    context.warn(`isrscope: There is no command “${name}”. ${advice}`);
+    return EXIT.badInput;
+  }
+  const usage = `Usage: isrscope ${name} ${row.usage}`;
+  try {
+    const { subcommand } = await row.load();
+    if (!rest.some(isHelp)) return await subcommand.run(rest, context);
+    await context.print(`${usage}\n\n${await subcommand.help(context)}`);
+    return EXIT.ok;
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    context.warn(`isrscope: ${error.message}`);
+    if (error instanceof UsageError) context.warn(usage);
+    return error.exitCode;
+  }
+}
+
+function isHelp(arg: string): boolean {
+  return arg === '--help' || arg === '-h';
+}
+
+function overview(): string {
+  const rows = Object.entries(SUBCOMMANDS).map(([name, { usage, summary }]) => ({
+    call: `${name} ${usage}`,
+    summary,
+  }));
+  const width = Math.max(...rows.map(({ call }) => call.length));
+  return [
+    'Usage: isrscope COMMAND [options]',
+    '',
+    'A visual simulator of Kafka replication.',
+    '',
+    ...rows.map(({ call, summary }) => `  ${call.padEnd(width)}  ${summary}`),
+    '',
+    'isrscope COMMAND --help describes a command, and isrscope --version prints the version.',
+  ].join('\n');
+}

@@ -1,0 +1,40 @@
+import { fileNameOf } from '../i18n/file-name';
+import { playablesOf } from './sources';
+import type { Context, RunToRecord, Subcommand } from './subcommand';
+
+export const subcommand: Subcommand = {
+  async help({ installation }) {
+    const { OPTIONS_HELP } = await installation.loadRecorder();
+    return `Records a video of each scenario or run file, and of each scenario in a playlist. Without a name, it records all
+scenarios. It needs Playwright, and Chrome, Edge or Chromium.
+
+${OPTIONS_HELP}`;
+  },
+
+  async run(args, context) {
+    const recorder = await context.installation.loadRecorder();
+    return await recorder.record(args, (names) => resolveNames(names, context));
+  },
+};
+
+/** A scenario becomes its id. A run's video is named after its file. */
+async function resolveNames(names: readonly string[], context: Context) {
+  const resolved: (string | RunToRecord)[] = [];
+  const taken = new Set<string>();
+  for (const name of names) {
+    for (const playable of await playablesOf(name, context)) {
+      if ('scenario' in playable) {
+        resolved.push(playable.scenario.id);
+        continue;
+      }
+      const { source, run } = playable;
+      const title = source.name?.replace(/(\.isrscope)?\.\w+$/, '') ?? run.title;
+      // The suffix keeps the video from replacing that of a scenario with the same name.
+      let id = fileNameOf(title, 'run');
+      for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.run`);
+      taken.add(id);
+      resolved.push({ id, name: source.name, text: source.text });
+    }
+  }
+  return resolved;
+}

@@ -1,0 +1,127 @@
+import type { ClusterView } from '../core/view';
+import type { Frame } from '../engine/track';
+import type { TrackHandle } from '../engine/track-handle';
+import { oneLine } from '../i18n/user-text';
+import { braces, milliseconds } from '../i18n/words';
+import { failedChecks, stepOfLabel } from '../lessons/check';
+import type { Scenario } from '../lessons/scenario';
+import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { replayInput } from '../worker/create-run';
+import { scenarioRun } from '../worker/run';
+import { fileError, playablesOf, type Playable } from './sources';
+import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
+
+/** Frames that are in memory at once. */
+const FRAMES_PER_BATCH = 200;
+/** Kafka's value for a partition without a leader. */
+const NO_LEADER = -1;
+
+export const subcommand: Subcommand = {
+  help: () => `Replays a run without a browser, and prints its events and the end state.
+
+  FILE       A run file, or - for the standard input. A playlist file or link replays each of its scenarios
+  SCENARIO   The id of a built-in scenario, such as slow-follower
+  --json     Print one JSON object per line. The last one is the end state:
+             {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none
+  --list     Print the ids and titles of the built-in scenarios
+
+Exits with 1 if an expectation of the scenario fails, and with 2 if the input cannot be read.`,
+
+  async run(args, context) {
+    const { values, positionals } = parseOptions(args, {
+      json: { type: 'boolean', default: false },
+      list: { type: 'boolean', default: false },
+    });
+    const [name] = positionals;
+    if (values.list && name === undefined) return await listScenarios(values.json, context);
+    if (name === undefined || positionals.length > 1 || values.list) {
+      throw new UsageError('Name one file or scenario, or use --list alone.');
+    }
+    let exitCode: number = EXIT.ok;
+    for (const playable of await playablesOf(name, context)) {
+      if (!(await printRun(playable, values.json, context))) exitCode = EXIT.failed;
+    }
+    return exitCode;
+  },
+};
+
+async function listScenarios(isJson: boolean, context: Context): Promise<number> {
+  const width = Math.max(...[...scenarioLoaders.keys()].map((id) => id.length));
+  for (const load of scenarioLoaders.values()) {
+    const { id, modelId, title } = await load();
+    await context.print(
+      isJson ? JSON.stringify({ id, modelId, title }) : `${id.padEnd(width)}  ${title}`,
+    );
+  }
+  return EXIT.ok;
+}
+
+/** Prints the events and the end state. Resolves with whether the scenario's expectations hold, if there are any. */
+export async function printRun(
+  playable: Playable,
+  isJson: boolean,
+  context: Context,
+): Promise<boolean> {
+  const track = await replay(playable);
+  for (let from = 0; from < track.frameCount; from += FRAMES_PER_BATCH) {
+    const frames = track.frames({ from, to: from + FRAMES_PER_BATCH });
+    await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
+  }
+  await context.print(endLine(track.end.view, isJson));
+  const failures = 'scenario' in playable ? failedExpectations(playable.scenario, track) : [];
+  for (const failure of failures) context.warn(`isrscope: ${failure}`);
+  return failures.length === 0;
+}
+
+async function replay(playable: Playable): Promise<TrackHandle> {
+  if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario));
+  const { commands, ...head } = playable.run;
+  try {
+    const run = { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 } as const;
+    return await replayInput({ run, commands });
+  } catch (error) {
+    throw fileError(error, { text: playable.source.text, label: playable.label });
+  }
+}
+
+function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
+  const { index, step, event, before, after } = frame;
+  const sentence = track.sentenceOf(event, before.view, after.view);
+  const timeMs = after.view.nowMs;
+  if (isJson) {
+    return JSON.stringify({ frame: index, step, timeMs, type: event.type, sentence, event });
+  }
+  // A control character from a file must not reach the terminal.
+  return `${String(index).padStart(5)} ${milliseconds(timeMs).padStart(12)}  ${oneLine(sentence)}`;
+}
+
+function endLine({ partition }: ClusterView, isJson: boolean): string {
+  const { leader, leaderEpoch, isr, highWatermark } = partition;
+  if (isJson)
+    return JSON.stringify({ leader: leader ?? NO_LEADER, leaderEpoch, isr, highWatermark });
+  const who = leader === null ? 'no leader' : `leader ${leader}`;
+  return `End state: ${who}, leader epoch ${leaderEpoch}, ISR ${braces(isr)}, high watermark ${highWatermark}`;
+}
+
+/** The scenario's checks that fail, and the invariants that are violated differently than it declares. */
+function failedExpectations(scenario: Scenario, track: TrackHandle): readonly string[] {
+  const frames = track.frames({ from: 0, to: track.frameCount });
+  const checks = failedChecks(scenario, frames).map(
+    ({ after, field, expected, got }) =>
+      `After the step “${after}” of ${scenario.id}, ${field} is ${got} instead of ${expected}.`,
+  );
+  const stepOf = stepOfLabel(scenario);
+  const invariants = track.invariants.flatMap(({ id }) => {
+    const expected = scenario.breaks.find(({ invariant }) => invariant === id);
+    const violation = track.breaks.find(({ invariant }) => invariant === id);
+    const step = violation === undefined ? null : track.stepOf(violation.frame);
+    if (expected === undefined) {
+      return step === null ? [] : [`${scenario.id} unexpectedly violates the invariant ${id}.`];
+    }
+    if (step === stepOf(expected.at)) return [];
+    return [
+      `${scenario.id} should first violate the invariant ${id} at the step “${expected.at}”.`,
+    ];
+  });
+  return [...checks, ...invariants];
+}

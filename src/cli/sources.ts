@@ -1,0 +1,107 @@
+import { createReadStream, existsSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { InputError } from '../core/model';
+import type { Kind } from '../files/kinds';
+import { likelyName, matchingName } from '../files/names';
+import {
+  checkSize,
+  identify,
+  locate,
+  looksLikeOurs,
+  readAs,
+  type Source,
+} from '../files/read-file';
+import type { RunFile } from '../files/run-format';
+import type { Scenario } from '../lessons/scenario';
+import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { MODELS } from '../models';
+import { CliError, codeOf, type Context } from './subcommand';
+
+/** Something that can be replayed or recorded. `label` names its file in messages. */
+export type Playable =
+  | { readonly scenario: Scenario }
+  | { readonly run: RunFile; readonly source: Source; readonly label: string };
+
+/** What each kind of file stands for. */
+const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonly Playable[]>> = {
+  run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
+  async playlist(source) {
+    const ids = readAs('playlist', source).items.map(({ scenarioId }) => scenarioId);
+    if (ids.length === 0) throw new InputError('items', 'the playlist has no items');
+    const playables = [];
+    for (const id of new Set(ids)) {
+      const scenario = await scenarioLoaders.get(id)?.();
+      if (scenario === undefined) {
+        throw new InputError(
+          `items[${ids.indexOf(id)}].scenarioId`,
+          `there is no scenario “${id}”`,
+        );
+      }
+      playables.push({ scenario });
+    }
+    return playables;
+  },
+};
+
+/** What an argument names: a file, `-` for stdin, a scenario or a link. Throws CliError. */
+export async function playablesOf(arg: string, context: Context): Promise<readonly Playable[]> {
+  const isFile = existsSync(arg) && !statSync(arg).isDirectory();
+  const scenario = isFile ? undefined : await scenarioNamed(arg);
+  if (scenario !== undefined) return [{ scenario }];
+  const isLink = !isFile && looksLikeOurs(arg);
+  if (!isFile && !isLink && arg !== '-') throw notFound(arg);
+  const label = isFile ? arg : isLink ? 'the link' : 'the standard input';
+  let text = '';
+  try {
+    const input = isLink
+      ? arg
+      : await bytesOf(isFile ? createReadStream(arg) : context.stdin, label);
+    const source = await identify(input, isFile ? basename(arg) : null);
+    ({ text } = source);
+    return await PLAYABLES[source.kind](source, label);
+  } catch (error) {
+    throw fileError(error, { text, label });
+  }
+}
+
+/** Turns an InputError about a file into a CliError with its line and column. Other errors stay as they are. */
+export function fileError(
+  error: unknown,
+  { text, label }: { text: string; label: string },
+): unknown {
+  return error instanceof InputError ? new CliError(locate(error, text).sentence(label)) : error;
+}
+
+/** Accepts `slow-follower`, and `kafka/slow-follower` as in a URL. */
+async function scenarioNamed(arg: string): Promise<Scenario | undefined> {
+  const model = MODELS.find(({ id }) => arg.startsWith(`${id}/`));
+  const name = model === undefined ? arg : arg.slice(model.id.length + 1);
+  return await scenarioLoaders.get(matchingName(name, [...scenarioLoaders.keys()]) ?? '')?.();
+}
+
+function notFound(arg: string): CliError {
+  if (existsSync(arg)) return new CliError(`“${arg}” is a folder. Name a file or a scenario.`);
+  const likely = likelyName(arg, [...scenarioLoaders.keys()]);
+  const advice =
+    likely === undefined
+      ? 'isrscope run --list prints the scenarios.'
+      : `You may mean “${likely}”.`;
+  return new CliError(`There is no file and no scenario “${arg}”. ${advice}`);
+}
+
+/** Stops at the size limit, since a pipe may never end. */
+async function bytesOf(stream: AsyncIterable<Uint8Array>, label: string): Promise<Uint8Array> {
+  const chunks = [];
+  let length = 0;
+  try {
+    for await (const chunk of stream) {
+      length += chunk.length;
+      checkSize(length);
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    if (codeOf(error) === undefined) throw error;
+    throw new CliError(`Cannot read ${label}: ${(error as Error).message}`);
+  }
+  return Buffer.concat(chunks);
+}

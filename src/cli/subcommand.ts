@@ -1,0 +1,79 @@
+import { parseArgs, type ParseArgsConfig } from 'node:util';
+
+/** What differs between a checkout and an installed package. */
+export interface Installation {
+  readonly version: string;
+  /** The folder with the built page. A checkout builds it first if it is out of date. */
+  pageFolder(): Promise<string>;
+  /** Loads the video recorder, which is in scripts/record. */
+  loadRecorder(): Promise<Recorder>;
+}
+
+/** The video recorder. */
+export interface Recorder {
+  /** The description of its options. */
+  readonly OPTIONS_HELP: string;
+  /** Resolves with the exit code. `resolveNames` turns its positional arguments into what is recorded. */
+  record(
+    args: readonly string[],
+    resolveNames: (names: readonly string[]) => Promise<readonly (string | RunToRecord)[]>,
+  ): Promise<number>;
+}
+
+/** A run file for the recorder. `id` is the stem of the video's file name. */
+export interface RunToRecord {
+  readonly id: string;
+  readonly name: string | null;
+  readonly text: string;
+}
+
+/** What a subcommand may use of the outside world. Tests pass their own. */
+export interface Context {
+  readonly installation: Installation;
+  /** Writes a line to stdout, and resolves when it can take more. */
+  print(line: string): Promise<void>;
+  /** Writes a line to stderr. */
+  warn(line: string): void;
+  readonly stdin: AsyncIterable<Uint8Array>;
+}
+
+export interface Subcommand {
+  /** The text of `--help`, after its usage line. */
+  help(context: Context): string | Promise<string>;
+  /** Resolves with the exit code. Throws CliError for what the user can fix. */
+  run(args: readonly string[], context: Context): Promise<number>;
+}
+
+export const EXIT = { ok: 0, failed: 1, badInput: 2 } as const;
+
+/** An error that is printed as its message alone. */
+export class CliError extends Error {
+  constructor(
+    message: string,
+    readonly exitCode: number = EXIT.badInput,
+  ) {
+    super(message);
+  }
+}
+
+/** Wrong arguments. The message is followed by the usage line. */
+export class UsageError extends CliError {}
+
+/** Parses a subcommand's arguments. Throws UsageError. */
+export function parseOptions<const Options extends NonNullable<ParseArgsConfig['options']>>(
+  args: readonly string[],
+  options: Options,
+) {
+  try {
+    return parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (error) {
+    // Node's further sentences are about positional arguments that begin with a dash.
+    const [message = ''] = (error as Error).message.split(/\.\s/);
+    throw new UsageError(`${message}.`);
+  }
+}
+
+/** The `code` of an error from Node, such as ENOENT. */
+export function codeOf(error: unknown): unknown {
+  return error instanceof Error && 'code' in error ? error.code : undefined;
+}
