@@ -1,18 +1,13 @@
-import { existsSync } from 'node:fs';
 import { defineConfig, devices } from '@playwright/test';
+import { INSECURE_HOST } from './e2e/insecure-host';
 import { SLOW_MS } from './e2e/slow';
-
-/** The browser that `variable` names, else the first of `paths` that exists, else undefined: Playwright's own. */
-function findBrowser(variable: string, ...paths: string[]): string | undefined {
-  return process.env[variable] ?? paths.find((path) => existsSync(path));
-}
+import { findChromium, findFirefox } from './scripts/browsers.mjs';
 
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
 // The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.
-const headlessShell = process.env['HEADED'] ? [] : ['/usr/lib/chromium/chromium-headless-shell'];
-const chromiumPath = findBrowser('CHROMIUM_PATH', ...headlessShell, '/usr/bin/chromium');
-const firefoxPath = findBrowser('FIREFOX_PATH', '/usr/bin/firefox-esr');
+const chromiumPath = findChromium({ headlessShell: !process.env['HEADED'] });
+const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
 const viewport = { width: 1280, height: 720 };
@@ -46,8 +41,13 @@ export default defineConfig({
         reducedMotion: 'reduce',
         launchOptions: {
           ...(chromiumPath ? { executablePath: chromiumPath } : {}),
-          // With slight hinting, the headless shell measures text as the full browser does.
-          args: ['--disable-gpu', '--disable-quic', '--font-render-hinting=slight'],
+          args: [
+            '--disable-gpu',
+            '--disable-quic',
+            // With slight hinting, the headless shell measures text as the full browser does.
+            '--font-render-hinting=slight',
+            `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`,
+          ],
         },
       },
     },
@@ -61,8 +61,11 @@ export default defineConfig({
         ...(firefoxPath ? { channel: 'moz-firefox' } : {}),
         launchOptions: {
           ...(firefoxPath ? { executablePath: firefoxPath } : {}),
-          // As in headless Chromium, a scroll bar takes nothing from the width.
-          firefoxUserPrefs: { 'ui.useOverlayScrollbars': 1 },
+          firefoxUserPrefs: {
+            // As in headless Chromium, a scroll bar takes nothing from the width.
+            'ui.useOverlayScrollbars': 1,
+            'network.dns.localDomains': INSECURE_HOST,
+          },
         },
       },
     },

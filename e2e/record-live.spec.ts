@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expectSuccess, record } from './recorder';
+import { expectSuccess, NO_SIGINT, record } from './recorder';
 import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
@@ -149,6 +149,7 @@ test(
       /record: broken, step 2 \(click .*no such thing.*\), video frame \d+: .*Timeout/,
     );
     expect(readdirSync(folder)).toEqual(['broken.ts']);
+    test.skip(process.platform === 'win32', NO_SIGINT);
     const stopped = await record(folder, args, /broken: frame \d+/);
     expect(stopped.text).toContain('stopped');
     expect(stopped.code).toBe(130);
@@ -170,14 +171,15 @@ test(
     const ask = `new Worker(URL.createObjectURL(new Blob(['']))).postMessage({ id: 1 })`;
     const wait = `await tour.page.evaluate(() => { ${ask}; document.title = 'asked'; }); console.log('asked'); await tour.pause(1);`;
     const args = scriptOf('mute.mjs', actScript(wait));
-    const stopped = await record(folder, args, /asked/);
-    expect(stopped).toMatchObject({ code: 130 });
     const failed = await record(folder, args);
     expect(failed.code).toBe(1);
     expect(failed.text).toMatch(
       /mute, step 1 \(pause 1 s\), video frame \d+: the page is not at rest after 30 s: a worker owes an answer/,
     );
     expect(readdirSync(folder)).toEqual(['mute.mjs']);
+    test.skip(process.platform === 'win32', NO_SIGINT);
+    const stopped = await record(folder, args, /asked/);
+    expect(stopped).toMatchObject({ code: 130 });
   },
 );
 

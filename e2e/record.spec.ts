@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
 import { violations } from './axe';
-import { expectSuccess, record as recordTo, type RecorderResult } from './recorder';
+import { expectSuccess, NO_SIGINT, record as recordTo, type RecorderResult } from './recorder';
 import { expect, FULL, test } from './simulator-page';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
@@ -149,6 +149,7 @@ test('MP4 and GIF files are valid, and the GIF stores each distinct frame once',
 });
 
 test('a stopped recording leaves no file behind', FULL, async () => {
+  test.skip(process.platform === 'win32', NO_SIGINT);
   const long = ['slow-follower', '--size', '320x180', '--fps', '60'];
   const stopped = await record(long, /frame \d+ of \d+, \d+ %/);
   expect(stopped.text).toContain('stopped');

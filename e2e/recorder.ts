@@ -1,6 +1,9 @@
 import { spawn } from 'node:child_process';
 import { expect } from '@playwright/test';
 
+/** The reason to skip a test that stops the recorder. */
+export const NO_SIGINT = 'on Windows, Node kills a child process instead of sending it Ctrl+C';
+
 /** What a run of the recorder wrote and how it ended. */
 export interface RecorderResult {
   readonly code: number | null;

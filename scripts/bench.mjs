@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { preview } from 'vite';
+import { requireChromium } from './browsers.mjs';
 import { buildAll } from './bench/build.mjs';
 import { Figures } from './bench/figures.mjs';
 import { installTools } from './bench/in-page.mjs';
@@ -98,9 +99,8 @@ async function serve(name, outDir) {
 
 /** Uses a profile on disk, because a temporary context would keep IndexedDB in memory. */
 async function launch() {
-  const installed = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
   const launched = await chromium.launchPersistentContext(join(workDir, 'profile'), {
-    ...(existsSync(installed) ? { executablePath: installed } : {}),
+    executablePath: requireChromium(),
     viewport: { width: 1280, height: 720 },
     locale: 'en-US',
   });

@@ -49,6 +49,7 @@ export function firstFrames(dist) {
       const styles = files.filter((file) => file.endsWith('.css') && names.has(withoutHash(file)));
       const paths = [
         join(dist, 'index.html'),
+        join(dist, 'check-browser.js'),
         ...[...new Set([...needed, ...styles])].map((file) => join(assets, file)),
       ];
       return { name: withoutHash(chapter), paths, kb: gzipKb(paths) };

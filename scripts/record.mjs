@@ -25,8 +25,9 @@ async function main(args) {
     console.log(USAGE);
     return 0;
   }
-  const site = await openSite(root, options.built);
+  let site;
   try {
+    site = await openSite(root, options.built);
     if (options.live.length > 0) {
       await recordLive(site, options, stop.signal);
       return 0;
@@ -50,6 +51,6 @@ async function main(args) {
     console.error(`\nrecord: ${error.message}`);
     return 1;
   } finally {
-    await site.close();
+    await site?.close();
   }
 }

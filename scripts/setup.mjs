@@ -1,26 +1,44 @@
-// Makes a fresh checkout ready: packages, with --browser a Chromium for the browser tests, with --firefox Firefox too.
-// Uses only what Node brings along, since it runs before anything is installed.
+// Prepares a fresh checkout: checks Node and installs the packages. --browser adds a Chromium for the browser tests,
+// and --firefox adds Firefox. --if-missing keeps packages that the user installed, if they match the lock file.
+// Uses only Node's own modules, since it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { findChromium, findFirefox, NO_CHROMIUM } from './browsers.mjs';
+import { describeRange, satisfies } from './node-range.mjs';
 
-const NODE_NEEDED = [20, 19];
 const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
 const root = fileURLToPath(new URL('..', import.meta.url));
+const flags = process.argv.slice(2);
 
-checkNode();
-installPackages();
-if (process.argv.includes('--browser')) installBrowser();
-if (process.argv.includes('--firefox')) installFirefox();
+try {
+  checkNode();
+  if (!(flags.includes('--if-missing') && hasLockedPackages())) installPackages();
+  if (flags.includes('--browser')) {
+    installHeadlessShell();
+    installChromium();
+  }
+  if (flags.includes('--firefox')) installFirefox();
+} catch (error) {
+  fail(error.message);
+}
 
 function checkNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > NODE_NEEDED[0] || (major === NODE_NEEDED[0] && minor >= NODE_NEEDED[1])) return;
+  const { engines } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
+  if (satisfies(process.versions.node, engines.node)) return;
   fail(
-    `Node ${process.versions.node} is too old: isrscope needs Node ${NODE_NEEDED.join('.')} or newer.`,
-    'Install it from https://nodejs.org, or run `nvm install 22`, and try again.',
+    `Node ${process.versions.node} is not supported. isrscope needs Node ${describeRange(engines.node)}.`,
+    'Install one from https://nodejs.org, or run `nvm install 24`, and try again.',
+  );
+}
+
+function hasLockedPackages() {
+  const read = (file) =>
+    existsSync(root + file) ? JSON.parse(readFileSync(root + file, 'utf8')) : {};
+  return Object.entries(read('package-lock.json').packages).every(
+    ([path, { version, optional }]) =>
+      path === '' || optional || read(`${path}/package.json`).version === version,
   );
 }
 
@@ -39,41 +57,29 @@ function installPackages() {
   writeFileSync(stampFile, stamp);
 }
 
-function installBrowser() {
-  const wanted = process.env.CHROMIUM_PATH;
-  if (wanted !== undefined) {
-    if (existsSync(wanted)) return;
-    fail(`CHROMIUM_PATH is ${wanted}, but there is no such file.`, 'Correct it or unset it.');
-  }
-  // The tests also run without the headless shell, but take longer. The recorder uses the full browser.
-  if (canUseApt() && (browserPath() === undefined || !existsSync(HEADLESS_SHELL))) {
-    aptInstall('chromium', 'chromium-headless-shell', 'fonts-dejavu-core');
-    if (browserPath() === undefined) {
-      say('apt-get could not install chromium (its errors are above); trying Playwright.');
-    }
-  }
-  if (browserPath() === undefined) {
+/** Optional: the tests also run in the full browser, but take longer. */
+function installHeadlessShell() {
+  if (process.env.CHROMIUM_PATH || existsSync(HEADLESS_SHELL) || !canUseApt()) return;
+  aptInstall('chromium', 'chromium-headless-shell', 'fonts-dejavu-core');
+}
+
+function installChromium() {
+  if (findChromium() === undefined && canUseApt()) aptInstall('chromium', 'fonts-dejavu-core');
+  if (findChromium() === undefined) {
     say("downloading Playwright's Chromium ...");
     run('npx', ['playwright', 'install', 'chromium']);
   }
-  if (browserPath() === undefined) {
+  if (findChromium() === undefined) {
     fail(
-      'there is no Chromium for the end-to-end tests, and none could be installed.',
-      'Install Chrome or Chromium and set its path: CHROMIUM_PATH=/path/to/chrome npm test',
-      'Without a browser, these still run: npm run lint, npm run check, npm run unit, npm run build',
+      NO_CHROMIUM,
+      'These work without a browser: npm start, npm run lint, npm run check, npm run unit, npm run build',
     );
   }
 }
 
 /** Optional: scripts/test.mjs says so when there is no Firefox. */
 function installFirefox() {
-  if (process.env.FIREFOX_PATH !== undefined || existsSync('/usr/bin/firefox-esr')) return;
-  if (canUseApt()) aptInstall('firefox-esr');
-}
-
-function browserPath() {
-  const own = () => createRequire(import.meta.url)('playwright').chromium.executablePath();
-  return ['/usr/bin/chromium', own()].find((path) => existsSync(path));
+  if (findFirefox() === undefined && canUseApt()) aptInstall('firefox-esr');
 }
 
 /** As root on Debian. Not on Ubuntu: its chromium package is a snap, which does not work in a container. */

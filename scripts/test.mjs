@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { findFirefox } from './browsers.mjs';
 
-const FIREFOX = '/usr/bin/firefox-esr';
 /** The npm scripts that precede the browser tests. Two run at a time, and the longest start first. */
 const QUEUE = [['lint'], ['check'], ['unit'], ['build', 'size']];
 const REPORTS = { unit: 'reports/unit.json', e2e: 'reports/e2e.json' };
@@ -61,7 +61,7 @@ async function runScript(name, { args = [], live = false } = {}) {
 async function browserArguments() {
   const args = ['--retries=1', '--project=chromium'];
   if (!process.argv.includes('--full')) return [...args, '--grep-invert=@full'];
-  const hasFirefox = process.env.FIREFOX_PATH !== undefined || (await canDrive(FIREFOX));
+  const hasFirefox = Boolean(process.env.FIREFOX_PATH) || (await canDrive(findFirefox()));
   return hasFirefox ? [...args, '--project=firefox'] : args;
 }
 
@@ -103,9 +103,9 @@ function read(file) {
 
 /** Whether Playwright can open a page in the Firefox at this path. Prints the reason if not. */
 async function canDrive(executablePath) {
-  if (!existsSync(executablePath)) {
+  if (executablePath === undefined) {
     console.log(
-      `Skipping Firefox: ${executablePath} does not exist. Set FIREFOX_PATH to use another one.`,
+      'Skipping Firefox: firefox-esr is not installed. Set FIREFOX_PATH to use another one.',
     );
     return false;
   }

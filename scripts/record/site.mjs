@@ -1,8 +1,8 @@
 // The built page on a port of its own, and the browser that films it.
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { chromium } from 'playwright';
 import { build, preview } from 'vite';
+import { requireChromium } from '../browsers.mjs';
 
 const BROWSER = {
   // Without the first, some frames differ by a few pixels from run to run; the others make letters the same anywhere.
@@ -23,6 +23,8 @@ const BROWSER = {
  * built already. Answers `url`, `browser`, `root` and `close`.
  */
 export async function openSite(root, folder = undefined) {
+  // Before the build, so that a missing browser is reported at once.
+  const executablePath = requireChromium();
   const outDir = resolve(root, folder ?? 'node_modules/.cache/isrscope/record');
   if (folder === undefined) {
     await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
@@ -33,7 +35,10 @@ export async function openSite(root, folder = undefined) {
     build: { outDir },
     preview: { host: '127.0.0.1', port: 0 },
   });
-  const browser = await openBrowser();
+  const browser = await openBrowser(executablePath).catch(async (error) => {
+    await server.close();
+    throw error;
+  });
   return {
     root,
     url: server.resolvedUrls.local[0],
@@ -45,11 +50,14 @@ export async function openSite(root, folder = undefined) {
   };
 }
 
-/** Chromium: the system's where it is, else Playwright's own. */
-async function openBrowser() {
-  const installed = process.env.CHROMIUM_PATH ?? '/usr/bin/chromium';
-  return await chromium.launch({
-    ...(existsSync(installed) ? { executablePath: installed } : {}),
-    ...BROWSER,
-  });
+async function openBrowser(executablePath) {
+  try {
+    return await chromium.launch({ executablePath, ...BROWSER });
+  } catch (error) {
+    const [reason] = error.message.split('\n');
+    throw new Error(
+      `${executablePath} did not start (${reason}). Set CHROMIUM_PATH to a working Chromium, Chrome or Edge.`,
+      { cause: error },
+    );
+  }
 }
