@@ -142,6 +142,8 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
   await expect(dialog.getByTestId('export-plan')).toContainText(/about \d/);
   await choose(dialog, '720', 8, 9);
+  await expect(dialog.getByRole('radio', { name: 'MP4' })).toBeChecked();
+  await dialog.getByRole('radio', { name: 'WebM' }).check();
   await dialog.getByLabel('Speed').selectOption('4');
   const planned = (await dialog.getByTestId('export-plan').textContent()) ?? '';
   await dialog.getByRole('button', { name: 'Export' }).click();

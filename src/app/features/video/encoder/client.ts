@@ -22,9 +22,14 @@ export class Encoder {
   private readonly waiting: Waiting[] = [];
   private failure: Error | null = null;
 
-  constructor(private readonly options: VideoOptions) {
+  /** `onEncoded` receives the number of frames that were encoded since its last call. */
+  constructor(
+    private readonly options: VideoOptions,
+    onEncoded: (frames: number) => void,
+  ) {
     this.worker.onmessage = ({ data }: MessageEvent<FromEncoder>) => {
       if (data.type === 'failed') this.fail(data.reason);
+      else if (data.type === 'encoded') onEncoded(data.frames);
       else this.waiting.shift()?.resolve(data);
     };
     this.worker.onerror = (event) => {
@@ -37,7 +42,7 @@ export class Encoder {
     await this.ask({ type: 'begin', options: this.options });
   }
 
-  /** Hands over a picture that stands for so many frames; answers once it is encoded. */
+  /** Hands over a picture that stands for so many frames; resolves once the encoder has accepted it. */
   async add(picture: ImageBitmap, count: number): Promise<void> {
     await this.ask({ type: 'add', picture, count }, [picture]);
   }

@@ -38,8 +38,21 @@ async function answer(request: ToEncoder): Promise<void> {
 }
 
 async function begin(options: VideoOptions): Promise<Writer> {
-  if (options.format === 'gif') return (await import('./gif')).beginGif(options);
-  return await (await import('./movie')).beginMovie(options);
+  if (options.format !== 'gif') {
+    return await (
+      await import('./movie')
+    ).beginMovie(options, () => {
+      reply({ type: 'encoded', frames: 1 });
+    });
+  }
+  const gif = (await import('./gif')).beginGif(options);
+  return {
+    ...gif,
+    add: async (picture, frames) => {
+      await gif.add(picture, frames);
+      reply({ type: 'encoded', frames });
+    },
+  };
 }
 
 function reply(message: FromEncoder, transfer: Transferable[] = []): void {

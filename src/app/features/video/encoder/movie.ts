@@ -20,8 +20,11 @@ const CODECS: Readonly<Record<'webm' | 'mp4', readonly VideoCodec[]>> = {
   mp4: ['avc'],
 };
 
-/** Begins a video. Throws when the browser has no encoder for it. */
-export async function beginMovie(options: VideoOptions): Promise<Writer> {
+/**
+ * Begins a video. Throws when the browser has no encoder for it. `onEncoded` is called as each frame leaves the encoder,
+ * which in Firefox can be long after `add` has resolved.
+ */
+export async function beginMovie(options: VideoOptions, onEncoded: () => void): Promise<Writer> {
   const { width, height, fps } = options;
   const quality = new Quality({ bitrate: options.bitrate, bitrateMode: 'variable' });
   const format = options.format === 'mp4' ? 'mp4' : 'webm';
@@ -34,7 +37,12 @@ export async function beginMovie(options: VideoOptions): Promise<Writer> {
     format: format === 'mp4' ? new Mp4OutputFormat() : new WebMOutputFormat(),
     target,
   });
-  const source = new VideoSampleSource({ codec, quality, keyFrameInterval: KEY_FRAME_INTERVAL });
+  const source = new VideoSampleSource({
+    codec,
+    quality,
+    keyFrameInterval: KEY_FRAME_INTERVAL,
+    onEncodedPacket: onEncoded,
+  });
   output.addVideoTrack(source, { frameRate: fps });
   await output.start();
   let index = 0;

@@ -24,6 +24,8 @@ export type ToEncoder =
 export type FromEncoder =
   | { readonly type: 'begun' }
   | { readonly type: 'added' }
+  /** Not a response: the encoder has finished `frames` more frames. */
+  | { readonly type: 'encoded'; readonly frames: number }
   | { readonly type: 'finished'; readonly bytes: ArrayBuffer }
   | { readonly type: 'failed'; readonly reason: string };
 

@@ -3,7 +3,13 @@
   import { onMount } from 'svelte';
   import type { RunInfo } from '../../../../worker/protocol';
   import type { VideoScript } from '../layout/script';
-  import { choicesOf, saveChoices, savedChoices, type ExportChoices } from './export-choices';
+  import {
+    choicesOf,
+    saveChoices,
+    savedChoices,
+    withSupportedFormat,
+    type ExportChoices,
+  } from './export-choices';
   import Dialog from '../../../ui/Dialog.svelte';
   import { scriptOfRun } from '../script-of-run';
   import ExportForm from './ExportForm.svelte';
@@ -27,6 +33,7 @@
   }> {
     const [script, support] = await Promise.all([scriptOfRun(session), supportOf()]);
     if (script === null) throw new Error('No run is open.');
+    choices = withSupportedFormat(choices, support);
     return { script, support };
   }
 

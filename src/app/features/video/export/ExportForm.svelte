@@ -34,8 +34,8 @@
     $props();
 
   const FORMATS: readonly (readonly [VideoFormat, string, string])[] = $derived([
-    ['webm', 'WebM', t().webmHint],
     ['mp4', 'MP4', t().mp4Hint],
+    ['webm', 'WebM', t().webmHint],
     ['gif', 'GIF', t().gifHint],
   ]);
   const last = $derived(script.frames.length - 1);

@@ -1,4 +1,5 @@
 import type { VideoFormat } from '../encoder/protocol';
+import type { Support } from './support';
 import { writeSaved, readSaved } from '../../../ui/local-storage';
 
 /** What a person chooses for a video of a run. Which frames is chosen anew each time. */
@@ -23,7 +24,8 @@ export const OFFERS: Readonly<
 };
 
 export const PACES = [0.5, 1, 1.5, 2, 4] as const;
-const FORMATS = ['webm', 'mp4', 'gif'] as const;
+/** The fastest video format comes first: Firefox encodes H.264 six times as fast as VP9. */
+const FORMATS = ['mp4', 'webm', 'gif'] as const;
 const THEMES = ['light', 'dark'] as const;
 const KEY = 'isrscope.export';
 
@@ -52,6 +54,13 @@ export function choicesOf(text: string | null, theme: 'light' | 'dark'): ExportC
     },
     oneOf(FORMATS, format),
   );
+}
+
+/** The choices with the first video format that this browser can encode, if it cannot encode the chosen one. */
+export function withSupportedFormat(choices: ExportChoices, support: Support): ExportChoices {
+  if (support[choices.format] === null) return choices;
+  const format = FORMATS.find((one) => one !== 'gif' && support[one] === null);
+  return format === undefined ? choices : withFormat(choices, format);
 }
 
 function fieldsOf(text: string | null): Readonly<Record<string, unknown>> {

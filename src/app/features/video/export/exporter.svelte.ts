@@ -98,8 +98,7 @@ export class Exporter {
       this.session,
       stageColumns({ ...stageArea(layoutSize(size)), brokers }),
     );
-    this.phase = { kind: 'working', done: 0, total: totalOf(pictures), secondsLeft: null };
-    const encoder = new Encoder(options);
+    const encoder = new Encoder(options, this.trackProgress(totalOf(pictures), signal));
     const drawing = new FrameRenderer({ run, scenario: script.scenario, ...size, theme });
     signal.addEventListener('abort', encoder.end, { once: true });
     try {
@@ -112,6 +111,19 @@ export class Exporter {
     }
   }
 
+  /** Shows progress from zero, and returns the function that counts encoded frames. */
+  private trackProgress(total: number, signal: AbortSignal): (frames: number) => void {
+    const started = performance.now();
+    let done = 0;
+    this.phase = { kind: 'working', done, total, secondsLeft: null };
+    return (frames) => {
+      if (signal.aborted) return;
+      done += frames;
+      const passed = (performance.now() - started) / 1_000;
+      this.phase = { kind: 'working', done, total, secondsLeft: (passed / done) * (total - done) };
+    };
+  }
+
   private async encode(parts: {
     readonly pictures: readonly VideoStill[];
     readonly drawing: FrameRenderer;
@@ -120,10 +132,7 @@ export class Exporter {
     readonly signal: AbortSignal;
   }): Promise<void> {
     const { pictures, drawing, moments, encoder, signal } = parts;
-    const total = totalOf(pictures);
-    const started = performance.now();
     const underWay: Promise<void>[] = [];
-    let done = 0;
     for (const { shown, count } of pictures) {
       const moment = await moments.at(shown.position);
       const picture = await drawing.picture(moment, shown);
@@ -133,9 +142,6 @@ export class Exporter {
       added.catch(() => undefined);
       underWay.push(added);
       if (underWay.length > AHEAD) await underWay.shift();
-      done += count;
-      const passed = (performance.now() - started) / 1_000;
-      this.phase = { kind: 'working', done, total, secondsLeft: (passed / done) * (total - done) };
     }
     await Promise.all(underWay);
     signal.throwIfAborted();

@@ -108,12 +108,13 @@ export class FrameRenderer {
 
   /** The text that every frame's image begins with, which includes the page's styles. */
   private async begin(): Promise<string> {
-    const { width, height, theme } = this.options;
-    const box = layoutSize(this.options);
+    const { theme } = this.options;
+    // No viewBox: Safari does not apply its scale to positioned elements in a foreignObject. The canvas scales instead.
+    const { width, height } = layoutSize(this.options);
     const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
     return `data:image/svg+xml,${encodeURIComponent(
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ` +
-        `viewBox="0 0 ${box.width} ${box.height}" data-theme="${theme}">` +
+        `data-theme="${theme}">` +
         `<style>${style}</style><foreignObject width="100%" height="100%">`,
     )}`;
   }

@@ -9,7 +9,7 @@ export const video = messages('video', {
   runUnreadable: (reason: Value) =>
     `The run could not be read (${reason}). Close this dialog and try again.`,
   webmHint: 'small, and plays in every browser',
-  mp4Hint: 'for slides and video editors',
+  mp4Hint: 'fastest, for slides and video editors',
   gifHint: 'a short loop for a slide or web page',
   format: 'Format',
   frames: 'Frames',

@@ -8,7 +8,7 @@ export const video: Translation<typeof english> = {
   exportFailed: (reason) => `${reason}什么都没有保存。换一种格式或更小的尺寸也许可行。`,
   runUnreadable: (reason) => `无法读取这次运行（${reason}）。请关闭对话框后重试。`,
   webmHint: '小巧；所有浏览器都能播放',
-  mp4Hint: '适合幻灯片和剪辑软件',
+  mp4Hint: '最快，适合幻灯片和剪辑软件',
   gifHint: '放进幻灯片或网页的短循环',
   format: '格式',
   frames: '帧',
