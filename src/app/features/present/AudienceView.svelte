@@ -76,7 +76,7 @@
 
   function performKeyAction(action: PresentAction): void {
     if (action.do === 'window') openWindow();
-    else if (action.do === 'full') void toggleFullscreen();
+    else if (action.do === 'full') toggleFullscreen();
     else if (!presentation.act(action)) onescape();
   }
 </script>

@@ -79,7 +79,7 @@
   }
 
   function act(action: PresentAction): void {
-    if (action.do === 'full') void toggleFullscreen();
+    if (action.do === 'full') toggleFullscreen();
     else presentation.act(action);
   }
 

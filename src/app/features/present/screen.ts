@@ -30,24 +30,36 @@ export function keepAwake(): () => void {
   };
 }
 
+/** Settles when the browser has finished the last change to or from full screen. */
+let lastChange: Promise<void> = Promise.resolve();
+
 /** Requests full screen and returns a function that exits it. If the browser declines, the window is unchanged. */
 export function enterFullscreen(): () => void {
-  if (document.fullscreenElement !== null) return () => undefined;
-  void toggleFullscreen();
+  let wasOn = false;
+  changeFullscreen((isOn) => {
+    wasOn = isOn;
+    return true;
+  });
   return () => {
-    if (document.fullscreenElement === document.documentElement) void toggleFullscreen();
+    changeFullscreen((isOn) => isOn && wasOn);
   };
 }
 
-/** Enters or leaves the full screen; answers whether the browser did. */
-export async function toggleFullscreen(): Promise<boolean> {
-  try {
-    if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
-    else await document.exitFullscreen();
-    return true;
-  } catch {
-    return false;
-  }
+export function toggleFullscreen(): void {
+  changeFullscreen((isOn) => !isOn);
+}
+
+/** Changes wait for each other: during a transition, `fullscreenElement` is out of date and Firefox drops requests. */
+function changeFullscreen(wanted: (isOn: boolean) => boolean): void {
+  lastChange = lastChange
+    .then(async () => {
+      const isOn = document.fullscreenElement !== null;
+      if (wanted(isOn) === isOn) return;
+      await (isOn ? document.exitFullscreen() : document.documentElement.requestFullscreen());
+    })
+    .catch(() => {
+      // The browser declined, or has no full screen.
+    });
 }
 
 /** Opens the presenter view for a session at a route (including `#`); false if the browser blocked it. */
