@@ -1,9 +1,10 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, SimulatorPage, test } from './simulator-page';
+import { INSECURE_HOST } from './insecure-host';
+import { branchWith, expect, FULL, SimulatorPage, test } from './simulator-page';
 import { staticHost, type StaticHost } from './static-host';
 
 test.use({ serviceWorkers: 'allow' });
-test.skip(({ browserName }) => browserName !== 'chromium', 'only Chromium can be taken offline');
 
 const LESSON = '#/kafka/slow-follower/5';
 
@@ -21,55 +22,155 @@ async function firstVisit(page: Page): Promise<SimulatorPage> {
   return simulator;
 }
 
-test.describe('on a host that redirects index.html', () => {
-  test.beforeEach(async () => {
-    host = await staticHost('/', { redirectsIndex: true });
-  });
-
-  test('later visits open, also offline', async ({ page, context }) => {
-    const simulator = await firstVisit(page);
-    await context.setOffline(true);
-    await page.reload();
-    await simulator.idle();
-    expect(await simulator.frame()).toBe(5);
-  });
-
-  test('an update lets a locked-out visitor in, even while an old tab is open', async ({
-    page,
-    context,
-  }) => {
-    await firstVisit(page);
-    // Release 0.1.0 left the cache like this. A POST bypasses the service worker, and so is redirected.
-    await page.evaluate(async () => {
-      const [name = ''] = await caches.keys();
-      await (
-        await caches.open(name)
-      ).put('index.html', await fetch('index.html', { method: 'POST' }));
-    });
-    const second = await context.newPage();
-    await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
-    host.release('release-two');
-    await expect(() => second.goto(host.url + LESSON)).toPass();
-    await expect(second.getByTestId('update')).toContainText('A new version');
-  });
-});
-
-test('on a host that drops names starting with _ or a dot, the glossary opens offline', async ({
-  page,
-  context,
-}) => {
-  host = await staticHost('/project/', { drops: /\/[_.]/ });
-  await firstVisit(page);
-  await context.setOffline(true);
-  await page.goto(`${host.url}?again#/glossary`);
-  await expect(page.getByRole('main')).toContainText('high watermark');
-});
-
-test('a missing optional file does not prevent offline use', async ({ page, context }) => {
-  host = await staticHost('/project/', { drops: /licences\/inter/ });
-  const simulator = await firstVisit(page);
-  await context.setOffline(true);
-  await page.reload();
+async function expectToOpenOffline(simulator: SimulatorPage): Promise<void> {
+  host.disconnect();
+  await simulator.page.reload();
   await simulator.idle();
   expect(await simulator.frame()).toBe(5);
+}
+
+test('behind redirects and altered HTML, the page updates and opens offline', async ({ page }) => {
+  host = await staticHost('/some/path/', { redirectsIndex: true, altersHtml: true });
+  const simulator = await firstVisit(page);
+  host.release('release-two');
+  await page.reload();
+  await page.getByTestId('update').getByRole('button').click();
+  await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
+  await simulator.idle();
+  await expectToOpenOffline(simulator);
 });
+
+test.describe('a visitor whom release 0.1.0 locked out', FULL, () => {
+  test.skip(
+    ({ browserName }) => browserName === 'firefox',
+    'that release does not lock Firefox out',
+  );
+
+  test.beforeEach(async ({ page }) => {
+    host = await staticHost('/', { redirectsIndex: true });
+    host.put('sw.js', readFileSync('e2e/released-worker.js', 'utf8'));
+    await firstVisit(page);
+  });
+
+  for (const hasOldTab of [true, false]) {
+    test(`gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`, async ({
+      page,
+      context,
+    }) => {
+      const second = await context.newPage();
+      if (!hasOldTab) await page.close();
+      await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
+      host.release('release-two');
+      await expect(() => second.goto(host.url + LESSON)).toPass();
+      if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
+      await expect(second.getByTestId('stage')).toBeVisible();
+    });
+  }
+});
+
+test(
+  'on a host that drops names starting with _ or a dot, the glossary opens offline',
+  FULL,
+  async ({ page }) => {
+    host = await staticHost('/project/', { drops: /\/[_.]/ });
+    await firstVisit(page);
+    host.disconnect();
+    await page.goto(`${host.url}?again#/glossary`);
+    await expect(page.getByRole('main')).toContainText('high watermark');
+  },
+);
+
+test('a missing optional file does not prevent offline use', FULL, async ({ page }) => {
+  host = await staticHost('/project/', { drops: /licences\/inter/ });
+  await expectToOpenOffline(await firstVisit(page));
+});
+
+test(
+  'another application on the same port opens, and stored runs survive it',
+  FULL,
+  async ({ page }) => {
+    host = await staticHost('/');
+    const simulator = await firstVisit(page);
+    await branchWith(simulator, 'mine');
+    host.put('index.html', '<link rel="icon" href="data:,"><h1>Another project</h1>');
+    await page.goto(host.url);
+    await expect(page.getByRole('heading')).toHaveText('Another project');
+    expect(
+      await page.evaluate(() =>
+        navigator.serviceWorker.getRegistrations().then((all) => all.length),
+      ),
+    ).toBe(0);
+    expect(await page.evaluate(() => caches.keys())).toEqual([]);
+    host.release('release-two');
+    await page.reload();
+    await expect(await simulator.library()).toContainText(/Branch 1 of/);
+  },
+);
+
+test.describe('on plain HTTP', () => {
+  const insecure = (page: Page) =>
+    new SimulatorPage(page, host.url.replace('127.0.0.1', INSECURE_HOST));
+
+  test.beforeEach(async () => {
+    host = await staticHost('/');
+  });
+
+  test('a playlist can be created, and survives a reload', FULL, async ({ page }) => {
+    await insecure(page).open('#/playlists');
+    expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    await page.getByRole('button', { name: 'New playlist' }).click();
+    await expect(page.getByLabel('Title')).toBeVisible();
+    await page.reload();
+    await expect(page.getByLabel('Title')).toBeVisible();
+  });
+
+  test('a second tab’s command becomes a stored branch', async ({ page, context }) => {
+    const first = insecure(page);
+    await branchWith(first, 'a');
+    expect(await page.evaluate(() => 'locks' in navigator)).toBe(false);
+    const second = insecure(await context.newPage());
+    await second.open(new URL(page.url()).hash);
+    await second.press('End');
+    await page.bringToFront();
+    await first.press('End');
+    await first.command('produce', { Records: 'first', acks: '1' });
+    await second.page.bringToFront();
+    await second.command('produce', { Records: 'second', acks: '1' });
+    await expect(second.title).toContainText('Branch 2 of');
+    await second.page.reload();
+    await second.idle();
+    await second.press('End');
+    await expect(second.stage.locator('[aria-label^="Record second at"]').first()).toBeVisible();
+    await expect(second.page.getByTestId('storage')).toBeHidden();
+  });
+});
+
+test('a browser that is too old is told so', FULL, async ({ page }) => {
+  host = await staticHost('/project/');
+  await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
+  await page.goto(host.url + LESSON);
+  await expect(page.locator('#app')).toHaveText(
+    /^This browser is too old for isrscope\. Use Chrome[^…]*version\.$/,
+  );
+});
+
+test(
+  'persistent storage is requested for the user’s first run, not for a lesson',
+  FULL,
+  async ({ page }) => {
+    host = await staticHost('/');
+    await page.addInitScript(() => {
+      if (!isSecureContext) return;
+      navigator.storage.persist = () => {
+        document.body.dataset['persistRequests'] =
+          `${document.body.dataset['persistRequests'] ?? ''}x`;
+        return Promise.resolve(false);
+      };
+    });
+    const simulator = await firstVisit(page);
+    await expect(page.locator('body')).not.toHaveAttribute('data-persist-requests');
+    await branchWith(simulator, 'a');
+    await simulator.command('produce', { Records: 'b', acks: '1' });
+    await expect(page.locator('body')).toHaveAttribute('data-persist-requests', 'x');
+  },
+);

@@ -44,7 +44,7 @@ test('after the first visit, every feature works offline under any path', async 
   expect(await simulator.frame()).toBe(5);
   // Another model, its stage, and dialogs: nothing of them was fetched before.
   await simulator.open('#/kafka/slow-follower/20');
-  await expect(simulator.title).toContainText('A follower falls behind');
+  await expect(simulator.title).toContainText('A lagging follower');
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.goto(`${host.url}index.html?x=1#/kafka/leader-crash/3`);

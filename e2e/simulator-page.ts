@@ -1,4 +1,5 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { INSECURE_HOST } from './insecure-host';
 import { SLOW_MS } from './slow';
 
 /** Details for a test that only `npm run test:full` runs: a repetition of another test, or a long video test. */
@@ -200,7 +201,7 @@ function watch(page: Page, problems: string[]): void {
     const url = new URL(request.url());
     if (['data:', 'blob:', 'about:'].includes(url.protocol)) return;
     origin ??= url.origin;
-    if (url.origin !== origin || url.hostname !== '127.0.0.1')
+    if (url.origin !== origin || !['127.0.0.1', INSECURE_HOST].includes(url.hostname))
       problems.push(`request: ${url.href}`);
   });
 }

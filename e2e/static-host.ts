@@ -1,19 +1,22 @@
-import { createHash } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { preview } from 'vite';
+import { INSECURE_HOST } from './insecure-host';
 
 /** A static host below a path of its own, whose files can be replaced as a new release replaces them. */
 export interface StaticHost {
   /** URL of the page's folder, with a trailing slash. */
   readonly url: string;
-  /** Puts a newer version in place: its page carries `title`, all else is as it was. */
+  /** Puts a newer version in place: its body carries `title` as `data-release`. */
   release(title: string): void;
   /** Puts the newer version's service worker in place, and not yet its page: the middle of a deployment. */
   releaseHalf(title: string): void;
-  /** Adds another page at `file`, relative to the folder, and returns its URL. */
+  /** Adds or replaces `file`, relative to the folder, and returns its URL. */
   put(file: string, html: string): string;
+  /** From now on every connection fails. Unlike Playwright's offline mode, this works in every browser. */
+  disconnect(): void;
   close(): Promise<void>;
 }
 
@@ -23,52 +26,60 @@ interface Quirks {
   readonly redirectsIndex?: boolean;
   /** Answers 404 for matching paths, as GitHub Pages does for names that start with `_`. */
   readonly drops?: RegExp;
+  /** Minifies the page and injects a snippet that differs with every response, as a CDN does. */
+  readonly altersHtml?: boolean;
 }
 
 /** Serves a copy of `dist` below `path`, for example `/some/deep/path/`. */
 export async function staticHost(path: string, quirks: Quirks = {}): Promise<StaticHost> {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-host-'));
   cpSync('dist', folder, { recursive: true });
+  const [page, worker] = [join(folder, 'index.html'), join(folder, 'sw.js')];
+  let isConnected = true;
   const server = await preview({
     configFile: false,
     base: path,
     logLevel: 'error',
     build: { outDir: folder },
-    preview: { host: '127.0.0.1', port: 0 },
+    preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] },
     plugins: [
       {
         name: 'quirks',
         configurePreviewServer({ middlewares }) {
           middlewares.use(({ url = '' }, response, next) => {
-            if (quirks.drops?.test(url)) response.writeHead(404).end();
+            if (!isConnected) response.destroy();
+            else if (quirks.drops?.test(url)) response.writeHead(404).end();
             else if (quirks.redirectsIndex && url === `${path}index.html`) {
               response.writeHead(303, { location: path }).end();
+            } else if (quirks.altersHtml && [path, `${path}index.html`].includes(url)) {
+              response
+                .writeHead(200, { 'content-type': 'text/html' })
+                .end(altered(readFileSync(page, 'utf8')));
             } else next();
           });
         },
       },
     ],
   });
-  const [page, worker] = [join(folder, 'index.html'), join(folder, 'sw.js')];
-  const pageOf = (title: string): string =>
-    readFileSync('dist/index.html', 'utf8')
-      .replace(/<title>.*<\/title>/, `<title>${title}</title>`)
-      .replace('<body>', `<body data-release="${title}">`);
-  const workerOf = (program: string, title: string): string => {
-    const hash = createHash('sha256').update(pageOf(title)).digest('base64');
-    return `${program}\n// ${title}`
-      .replace(/(["`])[0-9a-f]{12}\1/, `$1${title}$1`)
-      .replace(/(index\.html["`],["`]sha256-)[^"`]*/, `$1${hash}`);
-  };
+  const [, version = ''] =
+    /isrscope-version" content="(\w+)"/.exec(readFileSync(page, 'utf8')) ?? [];
+  const released = (file: string, title: string): string =>
+    readFileSync(join('dist', file), 'utf8').replaceAll(version, title);
   const [url = ''] = server.resolvedUrls?.local ?? [];
   return {
     url,
     release: (title) => {
-      writeFileSync(page, pageOf(title));
-      edit(worker, (program) => workerOf(program, title));
+      writeFileSync(
+        page,
+        released('index.html', title).replace('<body>', `<body data-release="${title}">`),
+      );
+      writeFileSync(worker, released('sw.js', title));
     },
     releaseHalf: (title) => {
-      edit(worker, (program) => workerOf(program, title));
+      writeFileSync(worker, released('sw.js', title));
+    },
+    disconnect: () => {
+      isConnected = false;
     },
     put: (file, html) => {
       const place = join(folder, file);
@@ -83,6 +94,9 @@ export async function staticHost(path: string, quirks: Quirks = {}): Promise<Sta
   };
 }
 
-function edit(file: string, change: (text: string) => string): void {
-  writeFileSync(file, change(readFileSync(file, 'utf8')));
+function altered(html: string): string {
+  return html
+    .replace(/>\s+</g, '><')
+    .replace(/="([\w-]+)"(?=[\s>])/g, '=$1')
+    .replace('</body>', `<div hidden data-request="${randomUUID()}"></div></body>`);
 }

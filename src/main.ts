@@ -7,7 +7,9 @@ import { common as t } from './app/ui/messages/common';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no element with the id "app"');
-if (new URLSearchParams(location.search).get('embed') === '1') {
+if (target.hasAttribute('data-unsupported')) {
+  // public/check-browser.js has told the user that this browser is too old.
+} else if (new URLSearchParams(location.search).get('embed') === '1') {
   void import('./app/shell/embed/start').then(
     ({ start }) => start(target),
     () => {

@@ -4,6 +4,8 @@ import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 
 const SERVICE_WORKER = 'sw.js';
+/** Files that a user may add to `public/`, which hosts read but do not serve. */
+const HOST_SETTINGS = ['_headers', '_redirects'];
 
 /** Builds the service worker to `sw.js` and, when all else is written, tells it the files of this version. */
 export function offline(): Plugin {
@@ -23,7 +25,9 @@ export function offline(): Plugin {
     },
     closeBundle() {
       const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isFile() && entry.name !== SERVICE_WORKER)
+        .filter(
+          (entry) => entry.isFile() && ![SERVICE_WORKER, ...HOST_SETTINGS].includes(entry.name),
+        )
         .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
         .sort();
       const page = readFileSync(join(folder, 'index.html'), 'utf8');
@@ -41,6 +45,9 @@ export function offline(): Plugin {
         .replaceAll('__FILES__', () => JSON.stringify(hashed))
         .replaceAll('__VERSION__', () => JSON.stringify(version));
       writeFileSync(path, filled);
+      // The service worker recognizes the page by this element, because a host may alter the rest of the HTML.
+      const meta = `<meta name="isrscope-version" content="${version}" />`;
+      writeFileSync(join(folder, 'index.html'), page.replace('</head>', `  ${meta}\n  </head>`));
     },
   };
 }

@@ -11,11 +11,19 @@ interface WorkerEvent {
   readonly respondWith: (answer: Promise<unknown>) => void;
 }
 
-const BUILD = { 'index.html': 'the page', 'glossary.js': 'the glossary' };
+const BUILD = {
+  'index.html': '<meta name="isrscope-version" content="new">',
+  'glossary.js': 'the glossary',
+};
 const integrity = (text: string) => `sha256-${createHash('sha256').update(text).digest('base64')}`;
 
 /** Runs the service worker of version `new` where an older one has left its cache and so many tabs are open. */
-async function worker(tabs: number, served: Record<string, string | Error> = BUILD) {
+async function worker(
+  tabs: number,
+  served: Record<string, string | number | Error> = BUILD,
+  scope = SCOPE,
+) {
+  const unregister = vi.fn(() => Promise.resolve(true));
   const handlers = new Map<string, (event: WorkerEvent) => void>();
   const names = new Set([OLD, NEW, 'another program']);
   const requests: [string, RequestCache | undefined][] = [];
@@ -27,8 +35,9 @@ async function worker(tabs: number, served: Record<string, string | Error> = BUI
   };
   vi.stubGlobal('fetch', (url: string, options: RequestInit) => {
     requests.push([url, options.cache]);
-    const body = served[url.slice(SCOPE.length)];
+    const body = served[url.slice(scope.length) || 'index.html'];
     if (body instanceof Error) return Promise.reject(body);
+    if (typeof body === 'number') return Promise.resolve(new Response('error', { status: body }));
     return Promise.resolve(new Response(body, { status: body === undefined ? 404 : 200 }));
   });
   vi.stubGlobal('__FILES__', [
@@ -38,11 +47,12 @@ async function worker(tabs: number, served: Record<string, string | Error> = BUI
   vi.stubGlobal('__VERSION__', 'new');
   vi.stubGlobal('caches', {
     open: () => Promise.resolve(cache),
+    match: cache.match,
     keys: () => Promise.resolve([...names]),
     delete: (name: string) => Promise.resolve(names.delete(name)),
   });
   vi.stubGlobal('self', {
-    registration: { scope: SCOPE },
+    registration: { scope, unregister },
     clients: {
       claim: () => Promise.resolve(),
       matchAll: () => Promise.resolve(Array.from({ length: tabs }, () => ({}))),
@@ -55,6 +65,7 @@ async function worker(tabs: number, served: Record<string, string | Error> = BUI
   await import('./service-worker');
   return {
     names,
+    unregister,
     requests,
     cached,
     dispatch: async (type: string, request?: WorkerEvent['request']): Promise<void> => {
@@ -93,6 +104,13 @@ describe('a version', () => {
     expect([...cached]).toEqual(['index.html']);
     served['glossary.js'] = BUILD['glossary.js'];
     await dispatch('fetch', navigation);
+    expect([...cached]).toEqual(['index.html', 'glossary.js']);
+  });
+
+  it('installs a page that the host has altered', async () => {
+    const page = '<meta content=new name=isrscope-version><script src=/analytics.js></script>';
+    const { cached, dispatch } = await worker(0, { ...BUILD, 'index.html': page });
+    await dispatch('install');
     expect([...cached]).toEqual(['index.html', 'glossary.js']);
   });
 
@@ -135,5 +153,31 @@ describe('an older version’s files', () => {
     const { names, dispatch } = await worker(0);
     await dispatch('fetch', navigation);
     expect([...names]).toEqual([NEW, 'another program']);
+  });
+});
+
+describe('the worker', () => {
+  const LOCAL = 'http://127.0.0.1:4173/';
+
+  it('deletes its own caches, and no others, when another application has its URL', async () => {
+    const { names, cached, dispatch } = await worker(0, { 'index.html': 'another application' });
+    await dispatch('fetch', navigation);
+    expect([...names]).toEqual(['another program']);
+    expect([...cached]).toEqual([]);
+  });
+
+  it.each([
+    ['unregisters', SCOPE, 'another application'],
+    ['unregisters', LOCAL, 'a folder listing that mentions isrscope'],
+    ['unregisters', LOCAL, 404],
+    ['stays', SCOPE, 404],
+    ['stays', SCOPE, 503],
+    ['stays', LOCAL, 502],
+    ['stays', LOCAL, new TypeError('offline')],
+    ['stays', LOCAL, '<meta name="isrscope-version" content="newer">'],
+  ])('%s when %s responds with %s', async (outcome, scope, page) => {
+    const { unregister, dispatch } = await worker(0, { ...BUILD, 'index.html': page }, scope);
+    await dispatch('fetch', { ...navigation, url: scope });
+    expect(unregister).toHaveBeenCalledTimes(outcome === 'stays' ? 0 : 1);
   });
 });

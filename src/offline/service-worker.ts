@@ -20,6 +20,13 @@ const PREFIX = `isrscope ${self.registration.scope} `;
 const CACHE = PREFIX + __VERSION__;
 const PAGE = new URL('index.html', self.registration.scope).href;
 const FILES = __FILES__;
+const MATCH = { ignoreSearch: true, ignoreVary: true };
+/** The name of the meta element in which the page states its version (vite/offline.ts). */
+const VERSION_META = 'isrscope-version';
+/** On the user's own machine, projects take turns on the same port. */
+const IS_LOCAL = /^(localhost|127\.0\.0\.1|\[::1\])$|\.localhost$/.test(new URL(PAGE).hostname);
+/** How long a visit waits to learn which application a local server has, in ms. */
+const LOCAL_WAIT_MS = 2_000;
 
 self.addEventListener('install', (event) => {
   event.waitUntil(repairRedirectedPages().then(cacheMissingFiles));
@@ -37,17 +44,40 @@ self.addEventListener('message', ({ data }) => {
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(self.registration.scope)) return;
-  if (request.mode === 'navigate') {
-    if (!isPage(request.url)) return;
-    event.respondWith(respond(PAGE, request));
-    // The tab that is about to open is not counted yet: whatever is open may run an older version.
-    event.waitUntil(deleteOldCaches(0));
-    // An optional file that the host lacked during a deployment may be there now. Offline, this fails harmlessly.
-    event.waitUntil(cacheMissingFiles().catch(() => undefined));
+  if (request.mode !== 'navigate') {
+    event.respondWith(respond(request));
     return;
   }
-  event.respondWith(respond(request, request));
+  const replaced = unregisterIfReplaced(isPage(request.url) ? request.url : PAGE);
+  event.waitUntil(replaced);
+  if (!isPage(request.url)) return;
+  event.respondWith(respondWithPage(request, replaced));
+  // The tab that is about to open is not counted yet: whatever is open may run an older version.
+  event.waitUntil(deleteOldCaches(0));
+  // An optional file that the host lacked during a deployment may be there now. Offline, this fails harmlessly.
+  event.waitUntil(
+    replaced.then((is) => (is ? undefined : cacheMissingFiles())).catch(() => undefined),
+  );
 });
+
+/** Unregisters this worker and deletes its caches if another application now has our URL. Stored runs are kept. */
+async function unregisterIfReplaced(url: string): Promise<boolean> {
+  if (!(await isReplaced(url))) return false;
+  await self.registration.unregister();
+  await Promise.all((await cacheNames()).map((name) => caches.delete(name)));
+  return true;
+}
+
+/** An outage is not another application, and neither is a public host's 404 in the middle of a deployment. */
+async function isReplaced(url: string): Promise<boolean> {
+  try {
+    const response = await fetch(url, { cache: 'no-store' });
+    const isApplication = response.ok || (IS_LOCAL && response.status < 500);
+    return isApplication && !(await response.text()).includes(VERSION_META);
+  } catch {
+    return false;
+  }
+}
 
 /**
  * Downloads the files that this version's cache lacks, and stores them only if every required one arrived. Rejects
@@ -70,14 +100,24 @@ async function cacheMissingFiles(): Promise<void> {
 
 /**
  * Fetches a file past the HTTP cache. Null when the host sends anything else: an error page, or another version in the
- * middle of a deployment. The hash is compared here because `fetch` reports a mismatch as a network failure.
+ * middle of a deployment.
  */
 async function download(path: string, integrity: string): Promise<Response | null> {
-  const response = await fetch(urlOf(path), { cache: 'reload' });
+  const url = urlOf(path);
+  const response = await fetch(url, { cache: 'reload' });
   const body = await response.arrayBuffer();
-  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
-  const matches = `sha256-${btoa(String.fromCharCode(...digest))}` === integrity;
+  // Hosts minify HTML and inject into it, so the page is recognized by the version that it states.
+  const matches =
+    url === PAGE
+      ? new TextDecoder().decode(body).includes(__VERSION__)
+      : (await integrityOf(body)) === integrity;
   return matches ? withoutRedirect(response, body) : null;
+}
+
+/** Computed here because `fetch` reports a wrong hash as a network failure. */
+async function integrityOf(body: ArrayBuffer): Promise<string> {
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
+  return `sha256-${btoa(String.fromCharCode(...digest))}`;
 }
 
 /** Browsers reject a redirected response to a navigation, and some hosts redirect `/index.html` to `/`. */
@@ -107,14 +147,21 @@ function isPage(url: string): boolean {
   return [self.registration.scope, PAGE].includes(origin + pathname);
 }
 
+/** The cached page, unless a local server turns out to have another application. Other hosts are not waited for. */
+async function respondWithPage(request: Request, replaced: Promise<boolean>): Promise<Response> {
+  if (IS_LOCAL) {
+    await Promise.race([replaced, new Promise((resolve) => setTimeout(resolve, LOCAL_WAIT_MS))]);
+  }
+  return (await caches.match(PAGE, { ...MATCH, cacheName: CACHE })) ?? (await fetch(request));
+}
+
 /** From this version's cache, else from that of a version that an open tab still runs, else from the network. */
-async function respond(wanted: string | Request, request: Request): Promise<Response> {
-  const options = { ignoreSearch: true, ignoreVary: true };
-  const cache = await caches.open(CACHE);
-  const cached =
-    (await cache.match(wanted, options)) ??
-    (request.mode === 'navigate' ? undefined : await caches.match(wanted, options));
-  return cached ?? (await fetch(request));
+async function respond(request: Request): Promise<Response> {
+  for (const cacheName of [CACHE, ...(await oldCacheNames())]) {
+    const cached = await caches.match(request, { ...MATCH, cacheName });
+    if (cached !== undefined) return cached;
+  }
+  return await fetch(request);
 }
 
 /** Deletes older versions, unless more than `maxTabs` tabs are open: one of them may still need a chunk. */
@@ -125,5 +172,9 @@ async function deleteOldCaches(maxTabs: number): Promise<void> {
 }
 
 async function oldCacheNames(): Promise<readonly string[]> {
-  return (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+  return (await cacheNames()).filter((name) => name !== CACHE);
+}
+
+async function cacheNames(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(PREFIX));
 }

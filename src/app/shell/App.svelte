@@ -17,6 +17,7 @@
   import MainLayout from './MainLayout.svelte';
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
+  import { requestPersistentStorage } from '../ui/persistent-storage';
   import { Updates } from './updates.svelte';
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -47,6 +48,9 @@
     if (updatesStarted || (showsMainLayout && !tools.settled && session.failure === null)) return;
     updatesStarted = true;
     void started.finally(() => updates.start());
+  });
+  $effect(() => {
+    if (session.run?.isOwn === true && !presentation.active) requestPersistentStorage();
   });
   $effect(() => {
     document.documentElement.dataset['theme'] = theme.current;

@@ -2,6 +2,7 @@ import type { Playlist } from './playlist';
 import { readPlaylist, writePlaylist } from './playlist-file';
 import { InputError } from '../../../core/model';
 import { removeSaved, writeSaved, readSaved, savedNames } from '../../ui/local-storage';
+import { requestPersistentStorage } from '../../ui/persistent-storage';
 import { randomId } from '../../ui/random-id';
 import { textOfCode } from './link-code';
 
@@ -42,6 +43,7 @@ class Shelf {
   add(playlist: Playlist): string {
     const id = `p-${randomId()}`;
     this.put(id, playlist);
+    requestPersistentStorage();
     return id;
   }
 
