@@ -36,7 +36,8 @@ export type Selection =
   | { readonly kind: 'controller' }
   /** The connection between two ends, in both directions. */
   | { readonly kind: 'link'; readonly from: EndPoint; readonly to: EndPoint }
-  | { readonly kind: 'client'; readonly role: 'producer' | 'consumer' }
+  /** Without `name`: the first client in this role. */
+  | { readonly kind: 'client'; readonly role: 'producer' | 'consumer'; readonly name?: string }
   /** A record of the metadata log, by its number. */
   | { readonly kind: 'metadata'; readonly offset: number }
   /** A follower's fetch that waits at a broker. */

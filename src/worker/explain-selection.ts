@@ -23,10 +23,10 @@ export function explainSelection(
   selection: Selection,
 ): Answer | null {
   if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
-  if (selection.kind === 'client') {
+  const explanation = track.explain(index, selection);
+  if (explanation === null && selection.kind === 'client') {
     return (selection.role === 'producer' ? producerAnswer : consumerAnswer)(track, index);
   }
-  const explanation = track.explain(index, selection);
   if (explanation === null && selection.kind === 'message') {
     return explainEndedMessage(track, index, selection.message);
   }

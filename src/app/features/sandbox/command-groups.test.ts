@@ -15,6 +15,7 @@ test('Kafka’s commands are grouped, each once', () => {
     'Network',
     'Settings and elections',
     'Disks',
+    'Producers and consumers',
   ]);
   expect(groups.flatMap(({ types }) => types)).toEqual(offeredTypes('kafka'));
 });

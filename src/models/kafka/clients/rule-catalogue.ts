@@ -21,6 +21,7 @@ export const CLIENT_RULES = {
   position: 'CC-1',
   reset: 'CC-2',
   read: 'CC-3',
+  fetchError: 'CC-4',
   validation: 'CC-5',
   truncation: 'CC-6',
   seek: 'CC-7',

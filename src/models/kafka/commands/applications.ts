@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { ClientConfig } from '../../../core/clients-view';
 import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS } from '../../../core/limits';
-import { milliseconds, quoted } from '../../../i18n/words';
+import { milliseconds, quoted, series } from '../../../i18n/words';
 import { recordValue, whole } from '../../../input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
 import { clientName, consumerEntries, producerEntries } from '../client-schemas';
@@ -23,10 +23,13 @@ export const APPLICATION_COMMANDS = [
     schema: v.strictObject({ type: v.literal('configureProducer'), ...producerEntries }),
     name: () => t().configureProducerName,
     describe: ({ client, config, intervalMs }) =>
-      t().configureProducer(client, [
-        ...settingsText(config),
-        ...(intervalMs === undefined ? [] : [rateText(intervalMs)]),
-      ]),
+      t().configureProducer(
+        client,
+        changesText([
+          ...settingsText(config),
+          ...(intervalMs === undefined ? [] : [rateText(intervalMs)]),
+        ]),
+      ),
     form: () => ({
       client: { label: t().producerLabel, start: 'producer' },
       config: { label: t().settingsLabel, hint: t().producerSettingsHint, parse: parseSettings },
@@ -56,10 +59,13 @@ export const APPLICATION_COMMANDS = [
     schema: v.strictObject({ type: v.literal('configureConsumer'), ...consumerEntries }),
     name: () => t().configureConsumerName,
     describe: ({ client, config, polling }) =>
-      t().configureConsumer(client, [
-        ...settingsText(config),
-        ...(polling === undefined ? [] : [polling ? t().pollsContinuously : t().pollsOnCommand]),
-      ]),
+      t().configureConsumer(
+        client,
+        changesText([
+          ...settingsText(config),
+          ...(polling === undefined ? [] : [polling ? t().pollsContinuously : t().pollsOnCommand]),
+        ]),
+      ),
     form: () => ({
       client: { label: t().consumerLabel, start: 'consumer' },
       config: { label: t().settingsLabel, hint: t().consumerSettingsHint, parse: parseSettings },
@@ -109,6 +115,10 @@ export function settingsText(config: ClientConfig | undefined): readonly string[
 
 export function rateText(intervalMs: number): string {
   return intervalMs === 0 ? t().sendsOnCommand : t().sendsEvery(milliseconds(intervalMs));
+}
+
+function changesText(changes: readonly string[]): string {
+  return changes.length === 0 ? t().noChanges : series(changes);
 }
 
 function parseSettings(text: string): object | string {

@@ -3,6 +3,7 @@ import type { Explanation, Selection } from '../../../core/model';
 import type { Registration } from '../../../core/controller-view';
 import { explainBroker } from './broker';
 import { brokerFacts } from './broker-facts';
+import { explainClient } from './clients';
 import { explainController, explainMetadata } from './controller';
 import { explainHighWatermark } from './high-watermark';
 import { explainIsr } from './isr';
@@ -19,8 +20,9 @@ export function explain(state: KafkaState, selection: Selection): Explanation | 
   if (partition === null) return null;
   switch (selection.kind) {
     case 'frame':
-    case 'client': // The worker answers for clients, from the run's history.
       return null;
+    case 'client':
+      return explainClient(state, selection);
     case 'link':
       return explainLink(state, selection);
     case 'broker':

@@ -1,17 +1,15 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-const details = (parts: readonly string[]): string =>
-  parts.length === 0 ? '' : `: ${parts.join(', ')}`;
-
 /** The commands for producers and consumers, and their forms. */
 export const clientCommands = messages('client-commands', {
   group: 'Producers and consumers',
   configureProducerName: 'Configure a producer',
-  configureProducer: (client: Value, parts: readonly string[]) =>
-    `Configure producer “${client}”${details(parts)}.`,
+  configureProducer: (client: Value, changes: Value) =>
+    `Configure producer “${client}”: ${changes}.`,
   configureConsumerName: 'Configure a consumer',
-  configureConsumer: (client: Value, parts: readonly string[]) =>
-    `Configure consumer “${client}”${details(parts)}.`,
+  configureConsumer: (client: Value, changes: Value) =>
+    `Configure consumer “${client}”: ${changes}.`,
+  noChanges: 'no settings given',
   sendName: 'Send a record',
   send: (client: Value, value: Value) => `Send ${value} with producer “${client}”.`,
   sendNext: (client: Value) => `Send the next record with producer “${client}”.`,

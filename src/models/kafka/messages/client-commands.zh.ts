@@ -1,16 +1,14 @@
 import type { Translation } from '../../../i18n/messages';
 import type { clientCommands as english } from './client-commands';
 
-const details = (parts: readonly string[]): string =>
-  parts.length === 0 ? '' : `：${parts.join('，')}`;
-
 /** Chinese of client-commands.ts. */
 export const clientCommands: Translation<typeof english> = {
   group: '生产者与消费者',
   configureProducerName: '配置生产者',
-  configureProducer: (client, parts) => `配置生产者“${client}”${details(parts)}。`,
+  configureProducer: (client, changes) => `配置生产者“${client}”：${changes}。`,
   configureConsumerName: '配置消费者',
-  configureConsumer: (client, parts) => `配置消费者“${client}”${details(parts)}。`,
+  configureConsumer: (client, changes) => `配置消费者“${client}”：${changes}。`,
+  noChanges: '不指定配置',
   sendName: '发送一条记录',
   send: (client, value) => `用生产者“${client}”发送 ${value}。`,
   sendNext: (client) => `用生产者“${client}”发送下一条记录。`,

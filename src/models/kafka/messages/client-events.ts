@@ -2,10 +2,10 @@ import { messages, type Value } from '../../../i18n/messages';
 
 /** What producers and consumers do. */
 export const clientEvents = messages('client-events', {
-  producerConfigured: (client: Value, parts: readonly string[]) =>
-    `Producer “${client}” now runs with ${parts.join(', ')}.`,
-  consumerConfigured: (client: Value, parts: readonly string[]) =>
-    `Consumer “${client}” now runs with ${parts.join(', ')}.`,
+  producerConfigured: (client: Value, settings: Value) =>
+    `Producer “${client}” now runs with ${settings}.`,
+  consumerConfigured: (client: Value, settings: Value) =>
+    `Consumer “${client}” now runs with ${settings}.`,
   defaultSettings: 'the default settings',
   idempotenceOff: 'These settings silently turn idempotence off.',
   configRejected: (client: Value, exception: Value) =>

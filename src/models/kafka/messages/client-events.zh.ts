@@ -3,8 +3,8 @@ import type { clientEvents as english } from './client-events';
 
 /** Chinese of client-events.ts. */
 export const clientEvents: Translation<typeof english> = {
-  producerConfigured: (client, parts) => `生产者“${client}”现在的配置：${parts.join('，')}。`,
-  consumerConfigured: (client, parts) => `消费者“${client}”现在的配置：${parts.join('，')}。`,
+  producerConfigured: (client, settings) => `生产者“${client}”现在的配置：${settings}。`,
+  consumerConfigured: (client, settings) => `消费者“${client}”现在的配置：${settings}。`,
   defaultSettings: '默认配置',
   idempotenceOff: '这些配置会悄悄关闭幂等性。',
   configRejected: (client, exception) => `Kafka 以 ${exception} 拒绝了“${client}”的配置。`,

@@ -1,4 +1,4 @@
-import { milliseconds, paragraph, quoted } from '../../../i18n/words';
+import { milliseconds, paragraph, quoted, series } from '../../../i18n/words';
 import type { ClientEvent, ClientEventOf } from '../clients/events';
 import { rateText, settingsText } from '../commands/applications';
 import { exceptionOf, problemText } from '../commands/client-settings';
@@ -72,14 +72,14 @@ export function clientEventSentence(event: ClientEvent): string {
 function configuredSentence(event: ClientEventOf<'ClientConfigured'>): string {
   const { client, role, config, intervalMs, idempotent } = event;
   const given = settingsText(config);
-  const parts = [
+  const settings = series([
     ...(given.length === 0 ? [t().defaultSettings] : given),
     ...(intervalMs === null || intervalMs === 0 ? [] : [rateText(intervalMs)]),
-  ];
-  if (role === 'consumer') return t().consumerConfigured(client, parts);
+  ]);
+  if (role === 'consumer') return t().consumerConfigured(client, settings);
   const isOffSilently = idempotent === false && !('enable.idempotence' in config);
   return paragraph([
-    t().producerConfigured(client, parts),
+    t().producerConfigured(client, settings),
     ...(isOffSilently ? [t().idempotenceOff] : []),
   ]);
 }

@@ -16,6 +16,10 @@ export function clockStepFrom(frame: FrameData, beat: StepInfo | null): FrameInd
 
 /** Events in which a rule decides something, the weightiest first. */
 const DECIDING: readonly EventType[] = [
+  'RecordsLost',
+  'RecordFailed',
+  'PollFailed',
+  'RecordMisplaced',
   'PartitionChanged',
   'LogTruncated',
   'IsrChangeProposed',

@@ -1,0 +1,103 @@
+import type { Explanation, Fact, Selection } from '../../../core/model';
+import { at } from '../../../core/vector';
+import { because, compare } from '../../../core/why';
+import { quoted } from '../../../i18n/words';
+import { isPolling, phaseOf } from '../clients/consumer/position';
+import { oldestBuffered } from '../clients/producer/delivery-timeout';
+import { CLIENT_RULES } from '../clients/rule-catalogue';
+import type { Client, Consumer, Producer } from '../clients/state';
+import { clientWhy as t } from '../messages/client-why';
+import { brokerState, type KafkaState } from '../state';
+import { fact } from './facts';
+
+type Finding = Pick<Explanation, 'sentence' | 'why'>;
+
+/** The settings that are listed even at their defaults. */
+const MAIN_SETTINGS = ['acks', 'enable.idempotence', 'auto.offset.reset'];
+
+/** What a producer or consumer is waiting for. Null if the run has no such client. */
+export function explainClient(
+  state: KafkaState,
+  { role, name }: Extract<Selection, { kind: 'client' }>,
+): Explanation | null {
+  const client = state.clients?.all.find(
+    (one) => one.role === role && (name === undefined || one.name === name),
+  );
+  if (client === undefined) return null;
+  const finding =
+    client.role === 'producer' ? producerFinding(state, client) : consumerFinding(state, client);
+  const known = client.metadata?.leader ?? null;
+  const isStale = known !== null && known !== state.controller.image.partition?.leader;
+  return { ...finding, notes: isStale ? [t().staleLeader(known)] : [], facts: factsOf(client) };
+}
+
+function factsOf({ metadata, settings, config }: Client): readonly Fact[] {
+  return [
+    fact('leader', metadata?.leader ?? null),
+    fact('leader epoch', metadata?.leaderEpoch ?? null),
+    ...Object.entries(settings)
+      .filter(([name]) => name in config || MAIN_SETTINGS.includes(name))
+      .map(([name, value]) => ({ name, value: String(value) })),
+  ];
+}
+
+/** The leader that the client knows and has a connection to, or null. */
+function connectedLeader({ metadata, connections }: Client): number | null {
+  return connections.find(({ broker }) => broker === metadata?.leader)?.broker ?? null;
+}
+
+/** The oldest record without an outcome holds up all others. */
+function producerFinding({ nowMs }: KafkaState, producer: Producer): Finding {
+  const { records, batches, settings, firstBlocked } = producer;
+  const index = oldestBuffered(producer) ?? firstBlocked;
+  const record = at(records, index);
+  if (record === undefined) {
+    return { sentence: t().nothingPending, why: because(CLIENT_RULES.success) };
+  }
+  const value = quoted([record.value]);
+  const ageMs = nowMs - record.createdMs;
+  if (record.state === 'blocked') {
+    const inTime = compare('time waited', ageMs, '<', 'max.block.ms', settings['max.block.ms']);
+    return { sentence: t().blocked(value), why: because(CLIENT_RULES.send, inTime) };
+  }
+  const limitMs = settings['delivery.timeout.ms'];
+  const inTime = compare('age of the batch', ageMs, '<', 'delivery.timeout.ms', limitMs);
+  const request = batches.find((batch) => batch.index === index)?.request;
+  const carrier = producer.connections.find(({ requests }) =>
+    requests.some(({ id }) => id === request),
+  );
+  if (carrier !== undefined) {
+    const sentence = t().awaitsResponse(value, carrier.broker);
+    return { sentence, why: because(CLIENT_RULES.inFlight, inTime) };
+  }
+  if (connectedLeader(producer) === null) {
+    return { sentence: t().awaitsLeader(value), why: because(CLIENT_RULES.waiting, inTime) };
+  }
+  return record.brokerError === null
+    ? { sentence: t().queued(value), why: because(CLIENT_RULES.send, inTime) }
+    : {
+        sentence: t().backsOff(value, record.brokerError),
+        why: because(CLIENT_RULES.backoff, inTime),
+      };
+}
+
+function consumerFinding(state: KafkaState, consumer: Consumer): Finding {
+  const { exception, position } = consumer;
+  if (!isPolling(consumer)) {
+    const sentence = exception === null ? t().notPolling : t().stopped(exception);
+    return { sentence, why: because(CLIENT_RULES.position) };
+  }
+  const leader = connectedLeader(consumer);
+  if (leader === null) return { sentence: t().findsLeader, why: because(CLIENT_RULES.fetchError) };
+  if (position === null) return { sentence: t().resets(leader), why: because(CLIENT_RULES.reset) };
+  if (phaseOf(consumer) === 'validating') {
+    const sentence = t().validates(leader, position.offset);
+    return { sentence, why: because(CLIENT_RULES.validation) };
+  }
+  const { highWatermark } = brokerState(state, leader).replica;
+  const readable = compare('position', position.offset, '<', 'HW', highWatermark);
+  return {
+    sentence: (readable.holds ? t().fetches : t().awaitsRecords)(leader, position.offset),
+    why: because(CLIENT_RULES.read, readable),
+  };
+}
