@@ -25,7 +25,7 @@ const fault = fc
       { type: 'reconnect', node },
       { type: 'electLeader', election: 'unclean' },
     ];
-    return [faults[kind]!, clock(ms)];
+    return [...faults.slice(kind, kind + 1), clock(ms)];
   });
 
 const repair = BROKERS.flatMap((node): Command[] => [
@@ -53,9 +53,9 @@ it('keeps a scoreboard that a recount of the leader’s log confirms, whatever f
     ]);
     expect(unexcused).toEqual([]);
 
-    const producer = state.clients!.all[0]!;
-    const records = producer.role === 'producer' ? slice(producer.records) : [];
-    const { log } = brokerState(state, state.controller.image.partition!.leader!).disk;
+    const producer = state.clients?.all[0];
+    const records = producer?.role === 'producer' ? slice(producer.records) : [];
+    const { log } = brokerState(state, situation.view.partition.leader ?? -1).disk;
     const stored = recordsBetween(log, { from: 0, to: log.endOffset }).map(({ value }) =>
       records.findIndex((record) => record.value === value),
     );
@@ -69,9 +69,9 @@ it('keeps a scoreboard that a recount of the leader’s log confirms, whatever f
       duplicated: distinct((id, at) => stored.indexOf(id) < at),
       reordered: distinct((id, at) => stored.slice(0, at).some((earlier) => earlier > id)),
     };
-    const { scoreboard, consumers } = situation.view.clients!;
+    const { scoreboard, consumers } = situation.view.clients ?? {};
     expect(scoreboard).toMatchObject(recount);
-    expect(consumers[0]).toMatchObject({
+    expect(consumers?.[0]).toMatchObject({
       state: 'fetching',
       position: situation.view.partition.highWatermark,
     });

@@ -69,10 +69,10 @@ describe('a run that starts with a workload', () => {
 
   it('loses nothing under the same faults with acks=all, and violates no invariant', () => {
     const track = liveRun({}, zombieLeader(atOnce));
-    const { scoreboard, consumers } = track.end.view.clients!;
+    const { scoreboard, consumers } = track.end.view.clients ?? {};
     expect(scoreboard).toMatchObject({ acknowledged: 20, lost: 0, duplicated: 0, reordered: 0 });
-    expect(scoreboard.withoutWritesMs).toBeGreaterThan(7_000);
-    expect(consumers[0]).toMatchObject({ leader: 2, read: 20 });
+    expect(scoreboard?.withoutWritesMs).toBeGreaterThan(7_000);
+    expect(consumers?.[0]).toMatchObject({ leader: 2, read: 20 });
     expect(track.breaks).toEqual([]);
   });
 

@@ -154,24 +154,28 @@ describe('the claims that can only be broken by a bug', () => {
   it('find a high watermark outside its log, and one that fell', () => {
     expect(finding('highWatermarkInsideLog', withLeader({ highWatermark: 9 }))).toContain('9');
     expect(finding('termHighWatermarkNeverFalls', withLeader({ highWatermark: 0 }))).toContain(
-      'fell from 2 to 0',
+      'decreased from 2 to 0',
     );
   });
 
   it('find epochs that fall', () => {
     const lower = { leader: 1, leaderEpoch: -1 };
     expect(finding('epochsNeverFall', withLeader({ believes: lower }))).toContain('broker 1');
-    expect(finding('epochsNeverFall', withLeader({}, {}, { leaderEpoch: -1 }))).toContain('fell');
+    expect(finding('epochsNeverFall', withLeader({}, {}, { leaderEpoch: -1 }))).toContain(
+      'decreased',
+    );
     expect(finding('epochsNeverFall', withLeader({}, {}, { partitionEpoch: -1 }))).toContain(
-      'fell',
+      'decreased',
     );
   });
 
   it('find an epoch cache that names another epoch, or none', () => {
     const other = withLeader({}, { epochs: [{ epoch: 3, startOffset: 0 }] });
-    expect(finding('epochCacheFits', other, appended)).toContain('its cache says 3');
+    expect(finding('epochCacheFits', other, appended)).toContain('its leader epoch cache says 3');
     const none = withLeader({}, { epochs: [] });
-    expect(finding('epochCacheFits', none, appended)).toContain('its cache says nothing');
+    expect(finding('epochCacheFits', none, appended)).toContain(
+      'its leader epoch cache says nothing',
+    );
     const falls = withLeader({}, { epochs: [1, 0].map((epoch) => ({ epoch, startOffset: 0 })) });
     expect(finding('epochCacheFits', falls, appended)).toContain('does not rise');
   });
@@ -182,13 +186,17 @@ describe('the claims that can only be broken by a bug', () => {
       ...{ type: 'BecameLeader', broker: 2, leaderEpoch, partitionEpoch },
       ...{ epochStartOffset: 0, isr: [2], why: because('BL-2') },
     };
-    expect(finding('oneLeaderPerEpoch', before, second)).toContain('Brokers 1 and 2 both lead');
+    expect(finding('oneLeaderPerEpoch', before, second)).toContain(
+      'Brokers 1 and 2 both act as leader',
+    );
   });
 
   it('find a sequence that stands twice', () => {
     if (appended.type !== 'RecordsAppended') throw new Error('nothing was appended');
     const again = play(run.config, [...run.commands, produce('1', 'x'), wait(10)]).situation;
     const copy = { ...appended, batch: { ...appended.batch, baseOffset: 2, nextOffset: 3 } };
-    expect(finding('idempotence', again, copy)).toContain('sequence 0 after epoch 0, where 1 was');
+    expect(finding('idempotence', again, copy)).toContain(
+      'sequence 0, but sequence 1 of epoch 0 was expected',
+    );
   });
 });

@@ -11,14 +11,14 @@ const consumer = (reset: string, more = {}): Command => ({
 });
 const seek = (offset: number): Command => ({ type: 'seek', client: 'c', offset });
 const withRecords = () => new Run().then(produce('all', 'a', 'b', 'c'), clock(100));
-const viewOf = (run: Run) => kafka.view(run.state).clients!.consumers[0]!;
+const viewOf = (run: Run) => kafka.view(run.state).clients?.consumers[0];
 const why = (run: Run) => kafka.explain(run.state, { kind: 'client', role: 'consumer' });
 
 describe('a consumer', () => {
   it('without a position or a reset policy throws once, and goes on after a seek', () => {
     const run = withRecords().then(consumer('none'), clock(2_000));
     expect(run.told('PollFailed')).toMatchObject([{ exception: 'NoOffsetForPartitionException' }]);
-    expect(viewOf(run).state).toBe('failed');
+    expect(viewOf(run)?.state).toBe('failed');
     expect(viewOf(run.then(seek(1), clock(100)))).toMatchObject({ read: 2, exception: null });
   });
 
@@ -37,7 +37,7 @@ describe('a consumer', () => {
     expect(viewOf(run)).toMatchObject({ state: 'fetching', position: 4, read: 0 });
     expect(why(run)?.why).toMatchObject({ rule: 'CC-3', compared: [{ holds: false }] });
     run.then({ type: 'resume', node: 3 }, clock(50));
-    expect(viewOf(run).records).toEqual([{ offset: 4, leaderEpoch: 0, value: 'e' }]);
+    expect(viewOf(run)?.records).toEqual([{ offset: 4, leaderEpoch: 0, value: 'e' }]);
   });
 
   it('returns at most max.poll.records at a time', () => {

@@ -13,7 +13,7 @@ const configure = (config: ClientConfig): Command => ({
 });
 const withProducer = (config: ClientConfig = {}, minIsr = 1) =>
   new Run({ minIsr }).then(configure(config), clock(50));
-const clientsOf = (run: Run) => kafka.view(run.state).clients!;
+const clientsOf = (run: Run) => kafka.view(run.state).clients;
 const why = (run: Run) => kafka.explain(run.state, { kind: 'client', role: 'producer' });
 const belowMinIsr: readonly Command[] = [{ type: 'shutdown', broker: 3 }, clock(3_000)];
 const restart: readonly Command[] = [{ type: 'start', node: 3 }, clock(8_000)];
@@ -28,7 +28,7 @@ describe('settings', () => {
   ])('%j are rejected, and the producer keeps its own', (config, reason) => {
     const run = withProducer({ acks: 1 }).then(configure(config));
     expect(run.told('ClientConfigRejected')).toMatchObject([{ problem: { reason } }]);
-    expect(clientsOf(run).producers[0]?.settings['acks']).toBe('1');
+    expect(clientsOf(run)?.producers[0]?.settings['acks']).toBe('1');
   });
 
   it('change only after the batches in flight have finished', () => {
@@ -88,9 +88,9 @@ describe('metadata', () => {
     const run = new Run().then({ type: 'shutdown', broker: 1 }, clock(6_000));
     run.then({ type: 'start', node: 1 }, clock(8_000), configure({ 'metadata.max.age.ms': 5_000 }));
     run.then(clock(50), { type: 'electLeader', election: 'preferred' }, clock(4_000));
-    expect(clientsOf(run).producers[0]?.leader).toBe(2);
+    expect(clientsOf(run)?.producers[0]?.leader).toBe(2);
     expect(why(run)?.notes).toHaveLength(1);
-    expect(clientsOf(run.then(clock(1_100))).producers[0]?.leader).toBe(1);
+    expect(clientsOf(run.then(clock(1_100)))?.producers[0]?.leader).toBe(1);
   });
 
   it('leaves a paused leader after request.timeout.ms', () => {
@@ -108,11 +108,11 @@ describe('retries', () => {
     expect(run.told('RecordRetried').map(({ backoffMs }) => backoffMs)).toEqual([
       100, 200, 400, 800, 1_000, 1_000,
     ]);
-    expect(clientsOf(run).producers[0]?.lastFailure).toMatchObject({
+    expect(clientsOf(run)?.producers[0]?.lastFailure).toMatchObject({
       exception: 'TimeoutException',
       brokerError: 'NOT_ENOUGH_REPLICAS',
     });
-    expect(clientsOf(run.then(clock(5_000))).scoreboard).toMatchObject({
+    expect(clientsOf(run.then(clock(5_000)))?.scoreboard).toMatchObject({
       failed: 1,
       withoutWritesMs: 3_000,
       outageSinceMs: null,
@@ -131,7 +131,7 @@ describe('retries', () => {
     const run = withProducer(config).then({ type: 'pause', node: 3 }, send('a', 'b'), clock(100));
     run.then({ type: 'crash', node: 1 }, { type: 'resume', node: 3 }, clock(13_000));
     expect(run.log(2)).toBe(log);
-    expect(clientsOf(run).scoreboard).toMatchObject({ acknowledged: 2, lost: 0, ...score });
+    expect(clientsOf(run)?.scoreboard).toMatchObject({ acknowledged: 2, lost: 0, ...score });
   });
 
   it('repair the gap that a failed batch leaves with a new producer epoch', () => {
@@ -147,7 +147,7 @@ describe('retries', () => {
     const run = withProducer(config).then({ type: 'pause', node: 3 }, send('a'), clock(3_100));
     run.then({ type: 'resume', node: 3 }, clock(1_000));
     expect(run.broker(1).replica.highWatermark).toBe(1);
-    expect(clientsOf(run).scoreboard).toMatchObject({ acknowledged: 0, failed: 1 });
+    expect(clientsOf(run)?.scoreboard).toMatchObject({ acknowledged: 0, failed: 1 });
   });
 
   it('are waited for by runUntil settled', () => {
@@ -162,9 +162,9 @@ describe('acks=0', () => {
   it('loses a record only when its request is no longer in flight', () => {
     const run = withProducer({ acks: 0 }).then(send('a'), clock(100));
     run.then({ type: 'pause', node: 1 }, send('b'), clock(100));
-    expect(clientsOf(run).scoreboard).toMatchObject({ acknowledged: 2, lost: 0 });
+    expect(clientsOf(run)?.scoreboard).toMatchObject({ acknowledged: 2, lost: 0 });
     run.then({ type: 'crash', node: 1 });
-    expect(clientsOf(run).producers[0]?.records).toMatchObject([
+    expect(clientsOf(run)?.producers[0]?.records).toMatchObject([
       { state: 'acknowledged', offset: -1 },
       { state: 'lost' },
     ]);

@@ -1,3 +1,4 @@
+/* eslint-disable @typescript-eslint/no-unsafe-member-access, @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-return, @typescript-eslint/restrict-plus-operands -- the tests damage raw JSON */
 import { describe, expect, it } from 'vitest';
 import { main } from '../../../../cli/oracle';
 import { listRecordings, recordingsFolder } from '../../../../cli/recordings';
@@ -5,7 +6,7 @@ import { parseClientRecording } from './recording';
 import { replayClientRun } from './replay';
 
 const files = listRecordings(recordingsFolder('kafka-clients'), '.json');
-const textOf = (run: string) => files.find(({ name }) => name === `${run}.json`)!.read();
+const textOf = (run: string) => files.find(({ name }) => name === `${run}.json`)?.read() ?? '';
 const UNSUPPORTED_STEP = /"(reassign|cancelReassignment|deleteRecords|retention\.\w+)"/;
 
 /** Replays a recording after changing it. */
