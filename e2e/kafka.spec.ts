@@ -248,9 +248,9 @@ test('a prediction says when the choice would be right and which belief it corre
 }) => {
   await simulator.open('#/kafka/timed-out-and-read/shrunk');
   const card = simulator.page.locator('#prediction');
-  await expect(card).not.toContainText('Often believed');
+  await expect(card).not.toContainText('Common misconception');
   await card.getByRole('button', { name: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' }).click();
-  await expect(card).toContainText('Your answer would hold if the high watermark passed “b”');
-  await expect(card).toContainText('Often believed: “When the ISR falls below the minimum');
+  await expect(card).toContainText('Your answer would be right if the high watermark passed “b”');
+  await expect(card).toContainText('Common misconception: “When the ISR falls below the minimum');
   await expect(card).toContainText('In Kafka 4.4: Since 3.7 the high watermark stands still');
 });

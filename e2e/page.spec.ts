@@ -184,13 +184,13 @@ test('an exercise’s task takes the caption’s place until it is left', async 
 }) => {
   await simulator.open('#/library');
   await page.getByRole('button', { name: 'not solved yet' }).first().click();
-  await page.getByRole('button', { name: 'Open its scenario' }).click();
+  await page.getByRole('button', { name: 'Open the scenario' }).click();
   await expect(simulator.stage).toBeVisible();
   await simulator.idle();
   await simulator.press('End');
   const task = simulator.caption.getByTestId('task');
   await task.getByRole('button', { name: 'Hint and answer' }).click();
-  await expect(page.getByRole('dialog')).toContainText('A hint');
+  await expect(page.getByRole('dialog')).toContainText('Hint');
   await simulator.press('Escape');
   await task.getByRole('button', { name: 'Leave the exercise' }).click();
   await expect(task).toBeHidden();

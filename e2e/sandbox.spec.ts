@@ -209,7 +209,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
     .getByRole('button', { name: /not solved yet/ })
     .last()
     .click();
-  await page.getByRole('button', { name: 'Open its scenario' }).click();
+  await page.getByRole('button', { name: 'Open the scenario' }).click();
   await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
   await simulator.press('Home');
   await simulator.command('produce', { Records: 'x', acks: 'all' });

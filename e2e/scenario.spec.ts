@@ -204,10 +204,10 @@ test('a prediction is judged by the model and shown', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/refuse`);
   const card = simulator.page.locator('#prediction');
   await card.getByRole('button', { name: '{1}', exact: true }).click();
-  await expect(card).toContainText('The model says {1, 2}');
+  await expect(card).toContainText('The answer is: {1, 2}');
   const see = simulator.caption.getByRole('button', { name: 'Next' });
   await expect(see).toBeFocused();
-  await card.getByRole('button', { name: 'Ask again' }).click();
+  await card.getByRole('button', { name: 'Answer again' }).click();
   await expect(card.getByRole('button').first()).toBeFocused();
   await card.getByRole('button', { name: '{1}', exact: true }).click();
   await see.click();

@@ -6,6 +6,7 @@ const SIZES = ['1280x720', '1920x1080', '3840x2160'];
 
 export const USAGE = `npm run record -- [SCENARIO...] [options]: films of scenarios; without a name, of all
 
+  --course          only the ten lessons of the course
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
                     with --live of the form 16:9, from 1280x720
@@ -27,6 +28,7 @@ export function optionsOf(args) {
     args,
     allowPositionals: true,
     options: {
+      course: { type: 'boolean', default: false },
       model: { type: 'string' },
       size: { type: 'string', default: '1280x720' },
       fps: { type: 'string', default: '30' },
@@ -45,6 +47,11 @@ export function optionsOf(args) {
   });
   const [, width, height] = /^(\d+)x(\d+)$/.exec(values.size) ?? [];
   const isLive = values.live.length > 0;
+  const selectsOthers = isLive || values.model !== undefined || positionals.length > 0;
+  if (values.course && (selectsOthers || values.check))
+    throw new Error(
+      '--course records the ten lessons and cannot be combined with a scenario, --model, --live or --check',
+    );
   if (isLive && (values.check || values.model !== undefined || positionals.length > 0))
     throw new Error('--live names what is recorded: no scenario, model or check goes with it');
   // The page is laid out for the smallest of these; smaller letters could not be read.

@@ -35,8 +35,11 @@ export async function recordScenarios(site, options, signal) {
   }
 }
 
+/** A lesson of the course has a plain number, such as 4. Other scenarios are numbered by chapter, such as K2.1. */
+const isLessonNumber = (number) => /^\d+$/.test(number);
+
 /** Ids of the scenarios that are wanted, in the order of the list. Throws for a name that is none. */
-export function scenariosOf({ chapters }, { scenarios: named, model }) {
+export function scenariosOf({ chapters }, { scenarios: named, model, course = false }) {
   const all = chapters.flatMap(({ scenarios }) => scenarios);
   const unknown = named.find((name) => !all.some(({ id }) => id === name));
   if (unknown !== undefined) {
@@ -45,6 +48,7 @@ export function scenariosOf({ chapters }, { scenarios: named, model }) {
     );
   }
   return all
+    .filter(({ number }) => !course || isLessonNumber(number))
     .filter(({ id, modelId }) => {
       const isNamed = named.length === 0 || named.includes(id);
       return isNamed && (model === null || modelId === model);

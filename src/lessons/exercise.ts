@@ -1,6 +1,6 @@
 import type { Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
-import type { StepNumber } from '../core/ids';
+import type { FrameIndex, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import type { ClusterConfig } from '../core/model';
 import { brokerOf, type BrokerView, type ClusterView } from '../core/view';
@@ -26,6 +26,7 @@ export interface Exercise {
 
 /** A frame of a run that may solve an exercise. `commands[0]` is the command of step 1. */
 interface SolutionFrame {
+  readonly index: FrameIndex;
   readonly step: StepNumber;
   readonly event: SimulationEvent;
   readonly before: Situation;

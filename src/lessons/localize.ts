@@ -1,7 +1,7 @@
-import type { BeatTexts, ExerciseTexts } from '../i18n/lesson-texts';
+import type { BeatTexts, ConclusionTexts, ExerciseTexts } from '../i18n/lesson-texts';
 import { chosen, type Language } from '../i18n/messages';
 import type { Exercise } from './exercise';
-import type { LessonStep, Question, Scenario } from './scenario';
+import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 
 /** A beat in the language that is chosen. */
 interface ToldBeat extends LessonStep {
@@ -64,4 +64,11 @@ export function localizeChapter(title: string): string {
 /** An exercise's words in the language that is chosen. */
 export function localizeExercise({ id, title, task, hint, answer }: Exercise): ExerciseTexts {
   return chosen().lessons?.exercises[id] ?? { title, task, hint, answer };
+}
+
+/** A lesson's takeaway and challenge in the chosen language. */
+export function localizeConclusion(scenarioId: string, conclusion: Conclusion): ConclusionTexts {
+  const { task, hint, success } = conclusion.challenge;
+  const english = { takeaway: conclusion.takeaway, task, hint, success };
+  return chosen().lessons?.scenarios[scenarioId]?.conclusion ?? english;
 }

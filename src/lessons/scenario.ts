@@ -80,7 +80,7 @@ export interface Scenario<Label extends string = string> {
 }
 
 /** What follows the last step of a lesson. */
-interface Conclusion<Label extends string = string> {
+export interface Conclusion<Label extends string = string> {
   readonly takeaway: string;
   readonly challenge: Challenge<Label>;
   /** The ids of scenarios that go deeper. */
@@ -88,7 +88,7 @@ interface Conclusion<Label extends string = string> {
 }
 
 /** A task that the learner solves on the stage, in a branch of the lesson. */
-export interface Challenge<Label extends string = string> {
+interface Challenge<Label extends string = string> {
   readonly task: string;
   readonly hint: string;
   /** Shown once the goal is reached: why the solution worked. */

@@ -8,7 +8,7 @@ const FRAMES_AT_ONCE = 500;
 
 /** First frame, from `from` on, at which each of these exercises is solved. */
 export function solvedFrames(
-  exercises: readonly Exercise[],
+  exercises: readonly Pick<Exercise, 'id' | 'modelId' | 'solvedBy'>[],
   track: TrackHandle,
   from: FrameIndex,
 ): ReadonlyMap<string, FrameIndex> {

@@ -8,6 +8,7 @@ import type { ClusterView, LogWindow } from '../core/view';
 import type { ComparisonSummary } from '../lessons/comparison';
 import type { GradedQuestion } from '../lessons/grading';
 import type { Source } from '../lessons/scenario';
+import type { ConclusionTexts } from '../i18n/lesson-texts';
 import type { Language } from '../i18n/messages';
 import type { Transition } from '../engine/playback/transition';
 import type { ProduceWindow } from '../engine/window';
@@ -132,6 +133,8 @@ export interface RunInfo {
   readonly endsFrom: FrameIndex;
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
+  /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
+  readonly conclusion: ConclusionInfo | null;
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
   /** The internals that the scenario is about; none for a run without a scenario. */
@@ -156,6 +159,18 @@ export interface RunInfo {
   readonly undo: string | null;
   readonly redo: string | null;
   readonly storage: StorageInfo;
+}
+
+/** The takeaway and the challenge of a lesson. */
+export interface ConclusionInfo extends ConclusionTexts {
+  /** The ids of scenarios that go deeper. */
+  readonly related: readonly string[];
+  /** How far the clock advances after each action in the challenge. */
+  readonly waitMs: Ms;
+  /** The frame of the lesson from which the learner acts. */
+  readonly startsAt: FrameIndex;
+  /** The frame at which this run reaches the goal; null if it does not. */
+  readonly solvedAt: FrameIndex | null;
 }
 
 /** One run in the tree of branches. */

@@ -3,6 +3,7 @@ import type { StepNumber } from '../core/ids';
 import { commandName, offeredTypes } from '../models';
 import type { Scenario } from '../lessons/scenario';
 import { endsFrom } from '../engine/runs-clock';
+import { conclusionOf } from './conclusion';
 import { scenarioCommandCount, lessonOf } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import type { ActiveRun } from './open-run';
@@ -39,6 +40,7 @@ export function runInfo(
     endsFrom: endsFrom(track),
     beats: lesson.beats,
     questions: lesson.questions,
+    conclusion: conclusionOf(scenario, track),
     sources: lesson.sources,
     internals: scenario?.internals ?? [],
     invariants: track.invariants.map((invariant) => {

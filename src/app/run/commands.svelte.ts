@@ -21,6 +21,8 @@ export class Commands {
     if (run === null || run.redo !== null) return false;
     return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
   });
+  /** While a challenge is open, the clock advances this far after each action, so that its effects show. */
+  advanceAfterActionMs: number | null = null;
   private readonly enqueue: ReturnType<typeof actionQueue>;
 
   constructor(
@@ -65,6 +67,11 @@ export class Commands {
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
     this.enqueue(() => this.performAndReplay(command));
+    const ms = this.advanceAfterActionMs;
+    if (ms === null || command.type === 'advanceClock' || command.type === 'runUntil') return;
+    this.enqueue(async () => {
+      if (this.session.failure === null) await this.performAndReplay({ type: 'advanceClock', ms });
+    });
   };
 
   private async performAndReplay(command: Command): Promise<void> {

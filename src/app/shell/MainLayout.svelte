@@ -3,6 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import Caption from '../features/caption/Caption.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
   import RunTimeline from '../features/timeline/RunTimeline.svelte';
@@ -51,8 +52,12 @@
         id === exercise.id && (run?.scenarioId === scenarioId || run?.scenarioId === null),
     ) ?? null,
   );
+  // svelte-ignore state_referenced_locally
+  const ending = new LessonEnding(context, exercise);
+  $effect(ending.resetWhenLeft);
   const hasPrompt = $derived(
-    tools.module !== null && (predictions.question !== null || task !== null),
+    tools.module !== null &&
+      (predictions.question !== null || task !== null || ending.part !== null),
   );
   const drawn = $derived(firstFrameSettled(context));
 
@@ -79,6 +84,8 @@
           nextButtonId="next-button"
         />
       {/key}
+    {:else if ending.part !== null}
+      <tools.module.LessonConclusion {ending} />
     {:else if task !== null}
       <tools.module.ExerciseTask exercise={task} {context} onstop={exercise.stop} />
     {/if}
@@ -86,7 +93,7 @@
 {/snippet}
 
 {#snippet sandbox()}
-  {#if tools.module !== null && run?.isOwn === true}
+  {#if tools.module !== null && run?.isOwn === true && ending.part === null}
     <div class="sandbox"><tools.module.SandboxBar {run} /></div>
   {/if}
 {/snippet}
@@ -122,7 +129,7 @@
 <main class:inspecting={inspector.isOpen} class:exercising={task !== null} {@attach loadTools}>
   <div class="top">
     {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
-    {#if tools.module !== null}<tools.module.BranchNotice />{/if}
+    {#if tools.module !== null && ending.part === null}<tools.module.BranchNotice />{/if}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">
@@ -148,6 +155,8 @@
     <div class="caption">
       <Caption
         prompt={hasPrompt ? prompt : undefined}
+        back={ending.back}
+        next={ending.next}
         collapsed={inspector.isOpen}
         onstep={() => below?.scrollTo(0, 0)}
         onwhy={() => {

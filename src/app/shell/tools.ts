@@ -1,5 +1,6 @@
 // The contents of the `tools` chunk. A static import of one of these from the entry counts against the size budget.
 export { default as ExerciseTask } from '../features/lesson/ExerciseTask.svelte';
+export { default as LessonConclusion } from '../features/lesson/LessonConclusion.svelte';
 export { default as Prediction } from '../features/lesson/Prediction.svelte';
 export { default as ActionMenu } from '../features/sandbox/ActionMenu.svelte';
 export { default as BranchNotice } from '../features/sandbox/BranchNotice.svelte';

@@ -5,6 +5,7 @@
   import { quoted } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
+  import type { CaptionButton } from './caption-button';
   import { captionText } from './layout/caption-text';
   import { caption as t } from './messages/caption';
 
@@ -14,12 +15,15 @@
     readonly prompt?: Snippet<[Snippet]> | undefined;
     /** Shows only the buttons, while a sheet takes the place of the text. */
     readonly collapsed: boolean;
+    /** Replace Back and Next at the end of a lesson. */
+    readonly back?: CaptionButton | undefined;
+    readonly next?: CaptionButton | undefined;
     /** Called when Back or Next is pressed. */
     readonly onstep: () => void;
     readonly onwhy: () => void;
     readonly oninvariants: () => void;
   }
-  const { prompt, collapsed, onstep, onwhy, oninvariants }: Props = $props();
+  const { prompt, collapsed, back, next, onstep, onwhy, oninvariants }: Props = $props();
   const { session, player, narrative } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
@@ -82,26 +86,30 @@
       {/if}
     </div>
     <div class="buttons">
-      <button type="button" id="why-button" aria-keyshortcuts="w" onclick={onwhy}>
-        {t().whyButton}
-      </button>
+      {#if back === undefined}
+        <button type="button" id="why-button" aria-keyshortcuts="w" onclick={onwhy}>
+          {t().whyButton}
+        </button>
+      {/if}
       <button
         type="button"
         aria-disabled={atStart}
         onclick={() => {
           onstep();
-          player.lessonStep(-1);
-        }}><span aria-hidden="true">‹</span> {t().backButton}</button
+          if (back === undefined) player.lessonStep(-1);
+          else back.perform();
+        }}><span aria-hidden="true">‹</span> {back?.label ?? t().backButton}</button
       >
       <button
         type="button"
         id="next-button"
-        class:primary={!atEnd}
-        aria-disabled={atEnd}
+        class:primary={next === undefined ? !atEnd : next.isPrimary}
+        aria-disabled={atEnd && next === undefined}
         onclick={() => {
           onstep();
-          if (!atEnd) player.playToNextStep();
-        }}>{t().nextButton} <span aria-hidden="true">›</span></button
+          if (next !== undefined) next.perform();
+          else if (!atEnd) player.playToNextStep();
+        }}>{next?.label ?? t().nextButton} <span aria-hidden="true">›</span></button
       >
     </div>
   </div>

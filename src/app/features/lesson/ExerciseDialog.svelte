@@ -18,21 +18,21 @@
   const { solvedBy } = $derived(exercise);
 </script>
 
-<Dialog title={t().exercise(exercise.number, exercise.title)} {onclose}>
+<Dialog title={t().exerciseTitle(exercise.number, exercise.title)} {onclose}>
   <p>{exercise.task}</p>
   {#if solvedBy !== null}
     <p class="solved" data-testid="solved">
-      {t().solvedARunOf(solvedBy.frame)}
+      {t().solvedAtFrame(solvedBy.frame)}
       <button
         type="button"
         onclick={() => {
           onshow(solvedBy.runId, solvedBy.frame);
-        }}>{t().showIt}</button
+        }}>{t().showSolutionButton}</button
       >
     </p>
   {/if}
   <details>
-    <summary>{t().aHint}</summary>
+    <summary>{t().hintHeading}</summary>
     <p>{exercise.hint}</p>
   </details>
   <details open={solvedBy !== null}>
@@ -40,7 +40,7 @@
     <p>{exercise.answer}</p>
   </details>
   <p class="buttons">
-    <button type="button" class="primary" onclick={onbegin}>{t().openItsScenario}</button>
+    <button type="button" class="primary" onclick={onbegin}>{t().openScenarioButton}</button>
     <button type="button" onclick={onclose}>{common().close}</button>
   </p>
 </Dialog>

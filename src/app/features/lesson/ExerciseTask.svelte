@@ -18,7 +18,7 @@
 
 <div data-testid="task">
   <div class="head">
-    <h2>{t().exercise(exercise.number, exercise.title)}</h2>
+    <h2>{t().exerciseTitle(exercise.number, exercise.title)}</h2>
     {#if solved}<b class="solved">{t().solvedBadge}</b>{/if}
     <button
       type="button"

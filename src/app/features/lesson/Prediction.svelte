@@ -69,10 +69,10 @@
   <div role="status">
     {#if chosen !== null}
       <p class="verdict">
-        <b class={isRight ? 'right' : 'wrong'}>{isRight ? t().right : t().notSo}</b>
-        <b>{t().theModelSays(question.choices[question.right]?.label ?? '')}</b>
+        <b class={isRight ? 'right' : 'wrong'}>{isRight ? t().correct : t().incorrect}</b>
+        <b>{t().correctAnswer(question.choices[question.right]?.label ?? '')}</b>
         {#if !isRight && because !== null}
-          {t().itWouldBeSo(because, because.endsWith('.') ? '' : '.')}
+          {t().wouldBeRightIf(because)}
         {/if}
         {#if nextButtonId === undefined}
           <button
@@ -80,7 +80,7 @@
             class="primary"
             onclick={() => {
               player.seek(question.answeredAt);
-            }}>{t().seeItHappen}</button
+            }}>{t().showOutcomeButton}</button
           >
         {/if}
         <button
@@ -88,12 +88,12 @@
           onclick={() => {
             predictions.reset();
             void focusNext();
-          }}>{t().askAgain}</button
+          }}>{t().answerAgainButton}</button
         >
       </p>
       {#if belief !== null}
         <p class="belief">
-          <b>{t().oftenBelieved}</b> “{belief.claim}” <b>{t().inKafka}</b>
+          <b>{t().misconceptionLead}</b> “{belief.claim}” <b>{t().correctionLead}</b>
           {belief.right}
         </p>
       {/if}

@@ -2,7 +2,7 @@ import { readSaved, writeSaved } from '../../ui/local-storage';
 
 const KEY = 'isrscope.exercise';
 
-/** The exercise that the user is working on. It survives a reload. */
+/** The exercise that the user is working on, or the lesson whose challenge is open. It survives a reload. */
 export class ActiveExercise {
   /** Empty or null when there is none. */
   id = $state(readSaved(KEY));

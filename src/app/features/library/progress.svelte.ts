@@ -5,19 +5,31 @@ import { writeSaved, readSaved } from '../../ui/local-storage';
 export type Progress = 'new' | 'begun' | 'finished';
 
 const KEY = 'isrscope.progress/1';
+const SOLVED_KEY = 'isrscope.challenges/1';
 
 /** How far the user has got in each scenario. It is saved in localStorage if the browser allows that. */
 export class LessonProgress {
   private progress = $state.raw<Readonly<Record<string, Progress>>>(readProgress());
+  /** The ids of the lessons whose challenge was solved. */
+  private solved = $state.raw<readonly string[]>(readSaved(SOLVED_KEY)?.split(' ') ?? []);
 
   progressOf(scenarioId: string): Progress {
     return this.progress[scenarioId] ?? 'new';
   }
 
+  hasSolvedChallenge(scenarioId: string): boolean {
+    return this.solved.includes(scenarioId);
+  }
+
   /** Notes that frame `index` of a scenario's run was seen. */
   readonly saw = (run: RunInfo | null, index: number): void => {
     const scenarioId = run?.scenarioId ?? null;
-    if (run === null || scenarioId === null || run.isOwn) return;
+    if (run === null || scenarioId === null) return;
+    if (index >= (run.conclusion?.solvedAt ?? Infinity) && !this.hasSolvedChallenge(scenarioId)) {
+      this.solved = [...this.solved, scenarioId];
+      writeSaved(SOLVED_KEY, this.solved.join(' '));
+    }
+    if (run.isOwn) return;
     const known = this.progressOf(scenarioId);
     const next = known === 'finished' || index >= run.frames - 1 ? 'finished' : 'begun';
     if (next === known) return;

@@ -1,4 +1,6 @@
 import type { Command } from '../../../core/command';
+import { captionText } from '../caption/layout/caption-text';
+import { lessonEnding } from '../lesson/messages/lesson-ending';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
@@ -45,6 +47,11 @@ export class Presentation {
     if (frame === undefined) return '';
     const { event, sentence, index } = frame;
     const narration = beat?.frame === index ? beat.text : null;
+    const { run, lastFrame } = session;
+    const takeaway = run?.isOwn === false ? run.conclusion?.takeaway : undefined;
+    if (takeaway !== undefined && index === lastFrame) {
+      return `${captionText(narration ?? sentence).headline} ${lessonEnding().takeaway(takeaway)}`;
+    }
     return audienceSentence(
       { index, kind: event.type, sentence },
       narration,

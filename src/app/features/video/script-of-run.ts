@@ -1,4 +1,5 @@
 import { FAULT_MARKS, type VideoScript } from './layout/script';
+import { lessonEnding } from '../lesson/messages/lesson-ending';
 import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 
@@ -19,7 +20,9 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
   });
   const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
+  const takeaway = run.isOwn ? undefined : run.conclusion?.takeaway;
   return {
+    takeaway: takeaway === undefined ? undefined : lessonEnding().takeaway(takeaway),
     scenario: known === null || run.isOwn ? own : known,
     modelTitle: run.modelTitle,
     frames: sentences,

@@ -82,6 +82,11 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
     }
     for (const shot of part.asks === null ? [] : questionShots(part.asks, part.to)) add(shot);
   }
+  if (script.takeaway !== undefined) {
+    const frame = script.frames.length - 1;
+    const words: Caption = { kind: 'told', text: script.takeaway, at: frame, letter: null };
+    add({ ms: readingMs(script.takeaway), frame, moves: false, words });
+  }
   const end = shots.at(-1);
   if (end?.moves === true) add({ ms: LAST_MS, frame: end.frame, moves: false, words: end.words });
   else if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };

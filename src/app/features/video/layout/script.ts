@@ -19,6 +19,8 @@ export interface VideoScript {
   readonly questions: readonly QuestionInfo[];
   /** Frames at which something breaks, ascending. */
   readonly faults: readonly FrameIndex[];
+  /** The closing caption of a lesson of the course. */
+  readonly takeaway?: string | undefined;
 }
 
 /** What stands below the stage. */

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { scenarios } from '../../src/lessons/catalogue';
+import { COURSE } from '../../src/lessons/course';
+
+// The scripts have no type declarations.
+const { optionsOf } = await import(new URL('options.mjs', import.meta.url).href);
+const { scenariosOf } = await import(new URL('video.mjs', import.meta.url).href);
+const catalogue = { chapters: [{ scenarios }] };
+
+test('--course selects the ten lessons in order', () => {
+  expect(scenariosOf(catalogue, optionsOf(['--course']))).toEqual(COURSE);
+  expect(scenariosOf(catalogue, optionsOf([]))).toHaveLength(scenarios.length);
+});
+
+test.each([['slow-follower'], ['--model', 'kafka'], ['--live', 'tour.mjs'], ['--check']])(
+  '--course cannot be combined with %s',
+  (...args) => {
+    expect(() => optionsOf(['--course', ...args])).toThrow('cannot be combined');
+  },
+);

@@ -1,0 +1,106 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import type { LessonEnding } from './lesson-ending.svelte';
+  import { lessonEnding as t } from './messages/lesson-ending';
+
+  /** A lesson's takeaway or challenge, shown in the caption. */
+  const { ending }: { ending: LessonEnding } = $props();
+  const { session, commands } = getRunContext();
+  const { conclusion, part, isSolved } = $derived(ending);
+  let showsHint = $state(false);
+
+  const related = $derived.by(() => {
+    const scenarios = session.catalogue?.chapters.flatMap((chapter) => chapter.scenarios) ?? [];
+    return conclusion?.related.flatMap((id) => scenarios.find((one) => one.id === id) ?? []) ?? [];
+  });
+
+  $effect(() => {
+    commands.advanceAfterActionMs = part === 'challenge' ? (conclusion?.waitMs ?? null) : null;
+    return () => {
+      commands.advanceAfterActionMs = null;
+    };
+  });
+
+  const durationOf = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`);
+</script>
+
+{#if conclusion !== null}
+  <div data-testid="conclusion">
+    <div role="status">
+      <h2>
+        {#if part === 'takeaway'}
+          <span class="lead">{t().takeawayLead}</span> {conclusion.takeaway}
+        {:else if isSolved}
+          <span class="solved">{t().solvedLead}</span> {conclusion.success}
+        {:else}
+          <span class="lead">{t().challengeLead}</span> {conclusion.task}
+        {/if}
+      </h2>
+    </div>
+    {#if part === 'challenge' && !isSolved}
+      <p>
+        <span aria-live="polite">
+          {#if showsHint}
+            {conclusion.hint}
+          {:else}
+            {t().howToAct}
+            {t().clockAdvances(durationOf(conclusion.waitMs))}
+          {/if}
+        </span>
+        <button
+          type="button"
+          onclick={() => {
+            showsHint = !showsHint;
+          }}>{showsHint ? t().hideHintButton : t().showHintButton}</button
+        >
+      </p>
+    {:else if related.length > 0}
+      <p class="related">
+        {t().relatedLead}
+        {#each related as { id, modelId, title } (id)}
+          <a href="#/{modelId}/{id}/0">{title}</a>
+        {/each}
+      </p>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  h2 {
+    margin: 0;
+    font-size: 18px;
+    font-weight: 600;
+    line-height: 1.3;
+  }
+  .lead {
+    color: var(--accent);
+  }
+  .solved {
+    color: var(--ok);
+  }
+  p {
+    margin: 4px 0 0;
+    color: var(--ink2);
+    font-size: 16px;
+    line-height: 1.35;
+  }
+  button {
+    margin-left: 6px;
+    padding-block: 2px;
+  }
+  .related {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 16px;
+    font-size: 14px;
+    line-height: 24px;
+  }
+  a {
+    color: var(--accent);
+  }
+  @media (width < 1024px) {
+    h2 {
+      font-size: 16px;
+    }
+  }
+</style>

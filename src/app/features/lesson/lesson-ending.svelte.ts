@@ -1,0 +1,97 @@
+import { COURSE } from '../../../lessons/course';
+import type { ConclusionInfo } from '../../../worker/protocol-data';
+import type { RunContext } from '../../run/context';
+import type { CaptionButton } from '../caption/caption-button';
+import type { ActiveExercise } from './active-exercise.svelte';
+import { lessonEnding as t } from './messages/lesson-ending';
+
+/** What follows the last step of a lesson: the takeaway, then the challenge, then the next lesson. */
+export class LessonEnding {
+  private wantsTakeaway = $state(false);
+
+  readonly conclusion: ConclusionInfo | null = $derived.by(
+    () => this.context.session.run?.conclusion ?? null,
+  );
+  private readonly atLastStep: boolean = $derived.by(() => {
+    const { run, position, lastFrame } = this.context.session;
+    return this.conclusion !== null && run?.isOwn === false && position >= lastFrame;
+  });
+  /** What the caption shows instead of the narration. */
+  readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {
+    const { run, index } = this.context.session;
+    if (run === null || this.conclusion === null) return null;
+    const { startsAt } = this.conclusion;
+    const isInPlace = run.isOwn ? index >= startsAt : index === startsAt;
+    if (this.exercise.id === run.scenarioId && isInPlace) return 'challenge';
+    return this.atLastStep && this.wantsTakeaway ? 'takeaway' : null;
+  });
+  readonly isSolved: boolean = $derived.by(
+    () => this.context.session.index >= (this.conclusion?.solvedAt ?? Infinity),
+  );
+  /** The id of the following lesson; null after the last one. */
+  readonly nextLessonId: string | null = $derived.by(() => {
+    const scenarioId = this.context.session.run?.scenarioId;
+    return COURSE[COURSE.findIndex((id) => id === scenarioId) + 1] ?? null;
+  });
+
+  constructor(
+    private readonly context: RunContext,
+    private readonly exercise: ActiveExercise,
+  ) {}
+
+  /** Replaces the caption's Back button. */
+  get back(): CaptionButton | undefined {
+    if (this.part === null) return undefined;
+    if (this.part === 'challenge' && this.context.session.run?.isOwn === true) {
+      return { label: t().startOverButton, perform: this.startChallenge };
+    }
+    return { label: t().backButton, perform: this.goBack };
+  }
+
+  /** Replaces the caption's Next button. */
+  get next(): CaptionButton | undefined {
+    if (this.part === 'challenge') {
+      const label = this.nextLessonId === null ? t().finishButton : t().nextLessonButton;
+      return { label, isPrimary: this.isSolved, perform: this.openNextLesson };
+    }
+    if (this.part === 'takeaway') {
+      return { label: t().challengeButton, isPrimary: true, perform: this.startChallenge };
+    }
+    if (!this.atLastStep) return undefined;
+    return { label: t().nextButton, isPrimary: true, perform: this.showTakeaway };
+  }
+
+  /** Run this in an effect, so that replaying a lesson shows its narration again. */
+  readonly resetWhenLeft = (): void => {
+    if (!this.atLastStep) this.wantsTakeaway = false;
+    const { run } = this.context.session;
+    const isReplaying = run?.isOwn === false && this.part !== 'challenge';
+    if (isReplaying && this.exercise.id === run.scenarioId) this.exercise.stop();
+  };
+
+  readonly openNextLesson = (): void => {
+    this.exercise.stop();
+    if (this.nextLessonId === null) location.hash = '#/';
+    else this.context.runs.openScenario(this.nextLessonId);
+  };
+
+  private readonly showTakeaway = (): void => {
+    this.wantsTakeaway = true;
+  };
+
+  private readonly goBack = (): void => {
+    this.wantsTakeaway = this.part === 'challenge';
+    this.exercise.stop();
+  };
+
+  private readonly startChallenge = (): void => {
+    const { session, player } = this.context;
+    const scenarioId = session.run?.scenarioId ?? null;
+    if (scenarioId === null || this.conclusion === null) return;
+    player.stop();
+    const at = this.conclusion.startsAt;
+    void session.open({ type: 'openScenario', scenarioId, at }).then((isOpen) => {
+      if (isOpen) this.exercise.start(scenarioId);
+    });
+  };
+}
