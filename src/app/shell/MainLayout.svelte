@@ -126,7 +126,11 @@
   {#if tools.module !== null}<tools.module.UpcomingBar />{/if}
 {/snippet}
 
-<main class:inspecting={inspector.isOpen} class:exercising={task !== null} {@attach loadTools}>
+<main
+  class:inspecting={inspector.isOpen}
+  class:exercising={task !== null || ending.part !== null}
+  {@attach loadTools}
+>
   <div class="top">
     {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
     {#if tools.module !== null && ending.part === null}<tools.module.BranchNotice />{/if}
@@ -248,7 +252,7 @@
         'timeline timeline' auto
         / minmax(0, 1fr) auto;
     }
-    /* A narrower caption needs more lines, and so does an exercise's task. */
+    /* A narrower caption needs more lines, and so do an exercise and the end of a lesson. */
     main.inspecting,
     main.exercising {
       --caption-height: 148px;

@@ -35,6 +35,13 @@
       ? undefined
       : foreign(session.run.language),
   );
+  /** That the clock has advanced tells a learner nothing about the question below it. */
+  const isBareClockStep = $derived(
+    narrative.narration === null &&
+      session.moment?.frame.event.type === 'ClockAdvanced' &&
+      session.run?.isOwn === false &&
+      session.run.conclusion !== null,
+  );
   const atStart = $derived(session.position === 0);
   const atEnd = $derived(session.position >= session.lastFrame);
   const { lostValues, violatedSoFar } = $derived(narrative);
@@ -48,7 +55,7 @@
 </script>
 
 {#snippet context()}
-  <p class="context" data-testid="caption-text" {lang}>{text}</p>
+  {#if !isBareClockStep}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
 {/snippet}
 
 <section

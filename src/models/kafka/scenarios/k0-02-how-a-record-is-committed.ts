@@ -55,18 +55,6 @@ export const scenario = defineScenario({
         name: 'The consumer gets nothing',
         text: 'The consumer gets nothing, because it can read only committed records. Two brokers have “a” and “b”, but broker 3 is in the ISR too, and is still waiting for them.',
       },
-      question: {
-        ask: 'Two of the three replicas have both records. What does a consumer get if it reads now?',
-        corrects: 'M35',
-        about: { of: 'readValues' },
-        choices: [
-          { answer: [] },
-          {
-            answer: ['a', 'b'],
-            ifOnly: 'a majority of the replicas were enough to commit a record',
-          },
-        ],
-      },
     },
     {
       command: { type: 'advanceClock', ms: 12 },
@@ -76,8 +64,9 @@ export const scenario = defineScenario({
         text: 'Broker 3 stores the records, but the leader does not know that yet. The leader will find out from broker 3’s next fetch, which has just been sent.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 2 },
+      command: { type: 'advanceClock', ms: 1 },
       beat: {
         label: 'committed',
         name: 'The records are committed',

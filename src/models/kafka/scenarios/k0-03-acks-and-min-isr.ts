@@ -89,6 +89,15 @@ export const scenario = defineScenario({
         name: 'acks=1 is still accepted',
         text: 'With acks=1, the leader still accepts and acknowledges “e”. min.insync.replicas rejects only acks=all writes. This record exists on one broker, and would be lost with that broker’s disk.',
       },
+      question: {
+        ask: 'The ISR is still too small. What response does “e” get with acks=1?',
+        corrects: 'M04',
+        about: { of: 'produceResponse' },
+        choices: [
+          { answer: 'acknowledged' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the producer had used acks=all' },
+        ],
+      },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
     {
@@ -97,16 +106,6 @@ export const scenario = defineScenario({
         label: 'read',
         name: 'Acknowledged, not readable',
         text: 'The consumer does not get “e”, although it was acknowledged. While the ISR is smaller than min.insync.replicas, the high watermark does not advance, so nothing new is committed.',
-      },
-      question: {
-        ask: 'A consumer now reads from the beginning. Which records does it get?',
-        corrects: 'M05',
-        about: { of: 'readValues' },
-        choices: [
-          { answer: ['a', 'b', 'c'] },
-          { answer: ['a', 'b', 'c', 'e'], ifOnly: 'every acknowledged record were also committed' },
-          { answer: [], ifOnly: 'a partition below min.insync.replicas rejected reads too' },
-        ],
       },
     },
   ],

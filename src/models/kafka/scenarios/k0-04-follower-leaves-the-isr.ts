@@ -55,7 +55,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'The leader proposes',
-        text: 'The leader asks the controller to remove broker 3 from the ISR. Its ISR check, which runs every 5 s here, found broker 3 over the limit. The request is called AlterPartition.',
+        text: 'The leader asks the controller to remove broker 3 from the ISR. This request is called AlterPartition. The leader checks its followers periodically, every 5 s here, and has just found broker 3 over the limit.',
       },
     },
     {
@@ -66,8 +66,9 @@ export const scenario = defineScenario({
         text: 'The controller accepts, and writes the new ISR to its metadata log. That log records every change to the cluster. Until the controller confirms the change, the leader keeps waiting for broker 3.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 32 },
+      command: { type: 'advanceClock', ms: 31 },
       beat: {
         label: 'confirmed',
         name: 'The write completes',

@@ -40,8 +40,9 @@ export const scenario = defineScenario({
         text: 'Broker 3 crashes, and its heartbeats stop. It is still in the ISR. In this lesson, replica.lag.time.max.ms has its default value of 30 s.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 5_000 },
+      command: { type: 'advanceClock', ms: 4_999 },
       beat: {
         label: 'fenced',
         name: 'The controller removes it',

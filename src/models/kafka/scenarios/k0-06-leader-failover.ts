@@ -45,8 +45,9 @@ export const scenario = defineScenario({
         text: 'Clients cannot write or read until the controller notices the crash. The controller sees only that heartbeats are missing, and waits for broker 1’s 9 s session to expire.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 2_925 },
+      command: { type: 'advanceClock', ms: 2_924 },
       beat: {
         label: 'elected',
         name: 'Broker 2 is elected',

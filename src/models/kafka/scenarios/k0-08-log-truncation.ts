@@ -33,12 +33,26 @@ export const scenario = defineScenario({
         text: 'Broker 1 is isolated from the cluster, but still acknowledges “b” and “c” with acks=1. The producer can reach it, and the followers cannot. The two records are not committed.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 8_996 },
+      command: { type: 'advanceClock', ms: 8_995 },
       beat: {
         label: 'elected',
         name: 'Broker 2 is elected',
-        text: 'The controller elects broker 2, which has only “a”. This is a normal election: broker 2 is in the ISR and has every committed record. Epoch 1 begins at offset 1.',
+        text: 'The controller elects broker 2, which has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
+      },
+      question: {
+        ask: 'Only broker 1 has the two acknowledged records. Which broker is the leader after its session expires?',
+        corrects: 'M36',
+        about: { of: 'leader' },
+        choices: [
+          { answer: 2 },
+          { answer: 1, ifOnly: 'the controller preferred the replica with the longest log' },
+          {
+            answer: 'none',
+            ifOnly: 'a new leader needed every acknowledged record, not just every committed one',
+          },
+        ],
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },
@@ -65,18 +79,6 @@ export const scenario = defineScenario({
         label: 'truncated',
         name: 'Broker 1 truncates',
         text: 'Broker 1 truncates its log, which removes “b” and “c”. The leader responded that epoch 0 ends at offset 1 in its own log. Everything from that offset on had to go.',
-      },
-      question: {
-        ask: 'Broker 1’s log is longer than the leader’s. What is left in it after the leader responds?',
-        about: { of: 'values', broker: 1 },
-        choices: [
-          { answer: ['a'] },
-          {
-            answer: ['a', 'b'],
-            ifOnly: 'a follower only shortened its log to the length of the leader’s',
-          },
-          { answer: ['a', 'b', 'c'], ifOnly: 'the longest log won' },
-        ],
       },
     },
     {

@@ -50,8 +50,9 @@ export const scenario = defineScenario({
         text: 'Brokers 1 and 2 both crash, just as broker 3 restarts. The only broker that will be running is the one that never received “b”.',
       },
     },
+    { command: { type: 'advanceClock', ms: 1 } },
     {
-      command: { type: 'advanceClock', ms: 10_500 },
+      command: { type: 'advanceClock', ms: 10_499 },
       beat: {
         label: 'offline',
         name: 'The partition is offline',
@@ -108,7 +109,7 @@ export const scenario = defineScenario({
     takeaway:
       'An unclean election restores availability at the price of committed records, even those written with acks=all. That is why it is off by default.',
     challenge: {
-      task: 'The partition is offline again. This time, bring it back without losing “b”.',
+      task: 'You are back at the moment when the partition went offline. Bring it online without losing “b”.',
       hint: 'Restart brokers 1 and 2. After a crash, the controller cannot trust either disk, so it waits for both.',
       success: 'The outage lasted longer, but “b” survived, and broker 3 has now copied it too.',
       from: 'offline',

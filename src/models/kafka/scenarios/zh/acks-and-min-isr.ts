@@ -37,14 +37,14 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     accepted: {
       name: 'acks=1 仍被接受',
       text: 'acks=1 时，leader 仍然接受并确认了“e”。min.insync.replicas 只会拒绝 acks=all 的写入。这条记录只在一个 broker 上，那块磁盘一坏就没了。',
+      question: {
+        ask: 'ISR 仍然太小。以 acks=1 发送的“e”会收到什么响应？',
+        ifOnly: [null, '生产者使用的是 acks=all'],
+      },
     },
     read: {
       name: '已确认却读不到',
       text: '“e”虽然已被确认，消费者却读不到它。只要 ISR 小于 min.insync.replicas，高水位就不会推进，新记录也就不会提交。',
-      question: {
-        ask: '消费者现在从头读取，会得到哪些记录？',
-        ifOnly: [null, '已确认的记录都已提交', '分区低于 min.insync.replicas 时连读取也会拒绝'],
-      },
     },
   },
   conclusion: {

@@ -3,7 +3,7 @@ import type { LabelOf } from '../../../../lessons/scenario';
 import type { scenario } from '../k0-07-deposed-leader-is-fenced';
 
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
-  title: '被废黜的 leader 遭到隔离',
+  title: '旧 leader 被隔离',
   summary:
     '已被替换的 leader 仍以为自己在任。携带旧 leader epoch 的请求会被 FENCED_LEADER_EPOCH 拒绝。',
   beats: {
@@ -21,7 +21,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     proposed: {
       name: '旧 leader 发起提议',
-      text: 'broker 1 想把真正的 leader broker 2 移出 ISR。在它看来，broker 2 只是一个滞后的 follower。一旦得逞，它就会确认“b”，而真正的 leader 并没有这条记录。',
+      text: 'broker 1 想把真正的 leader broker 2 移出 ISR。在它看来，broker 2 只是一个滞后的 follower。一旦成功，它就会确认“b”，而真正的 leader 并没有这条记录。',
     },
     fenced: {
       name: 'controller 拒绝提议',
@@ -35,31 +35,31 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
         ],
       },
     },
-    'stale fetch': {
-      name: '过期的拉取被拒绝',
-      text: 'broker 1 卸任，并以 FENCED_LEADER_EPOCH 拒绝了 broker 3 的拉取。broker 1 已经知道 epoch 1，而这个请求携带的还是 epoch 0。broker 和 controller 一样会检查 epoch。',
+    'steps down': {
+      name: '旧 leader 卸任',
+      text: 'broker 1 得知 epoch 1，随即卸任。生产者的“b”得到的是 NOT_LEADER_OR_FOLLOWER，而不是虚假的确认，它可以重试。broker 3 仍不知情，又发出了一次拉取。',
       question: {
-        ask: 'broker 1 即将得知 epoch 1。届时它会如何响应 broker 3 携带 epoch 0 的拉取请求？',
+        ask: 'broker 1 即将收到 controller 的消息。之后，生产者的“b”会得到什么响应？',
         ifOnly: [
           null,
-          '这个请求携带的是当前 epoch，只是发错了 broker',
-          'broker 不检查拉取请求的 epoch',
+          '有两份拷贝就够了，哪怕 ISR 中的 broker 2 没有',
+          'broker 1 会把等待中的请求转交给新的 leader',
         ],
       },
     },
-    'not acked': {
-      name: '写入安全地失败',
-      text: '生产者的“b”得到的是 NOT_LEADER_OR_FOLLOWER，而不是虚假的确认，它可以向新的 leader 重试。broker 3 暂停拉取，直到得知新的 leader 是谁。',
+    'stale fetch': {
+      name: '过期的拉取被拒绝',
+      text: 'broker 1 同样以 FENCED_LEADER_EPOCH 拒绝了 broker 3 的拉取。这个请求携带的是 epoch 0，而 broker 1 已经知道 epoch 1。收到这个错误后，broker 3 会暂停拉取，直到得知新的 leader。',
     },
     recovered: {
       name: '只剩一个 leader',
-      text: 'broker 1 和 3 现在都跟随 broker 2，ISR 恢复完整。它们都删除了从未提交的“b”。下一课会说明它们怎么知道该删什么。',
+      text: '网络恢复，broker 1 和 3 都跟随 broker 2。它们都删除了从未提交的“b”。下一课会说明它们怎么知道该删什么。',
     },
   },
   conclusion: {
     takeaway:
       '两个 broker 可能都自认是 leader，但一切以 leader epoch 为准。controller 和 broker 都会拒绝携带旧 epoch 的请求。',
-    task: '废黜 broker 2，但不要让它察觉：它必须仍以为自己是 leader。',
+    task: '让 broker 2 失去 leader 身份，但不要让它察觉：它必须仍以为自己是 leader。',
     hint: 'broker 2 要继续运行，但联系不上 controller。点击它，让它与集群断开。',
     success: 'broker 2 仍以为自己是 leader，但凭着旧的 epoch，它既改不了 ISR，也提交不了记录。',
   },

@@ -25,10 +25,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     invisible: {
       name: '消费者读不到',
       text: '消费者什么也没读到，因为它只能读取已提交的记录。两个 broker 已有“a”和“b”，但 broker 3 也在 ISR 中，而它还没有收到。',
-      question: {
-        ask: '三个副本中已有两个保存了这两条记录。消费者现在读取，会得到什么？',
-        ifOnly: [null, '多数副本保存了记录就算提交'],
-      },
     },
     'all stored': {
       name: 'broker 3 保存记录',

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '日志必须一致',
-      text: 'follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。本课来看这些记录的下场。',
+      text: 'follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。本课来看这些记录会怎样。',
     },
     isolated: {
       name: '只有 broker 1 有',
@@ -16,7 +16,15 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     elected: {
       name: 'broker 2 当选',
-      text: 'controller 选出了只有“a”的 broker 2。这是一次正常的选举：broker 2 在 ISR 中，拥有全部已提交的记录。epoch 1 从偏移量 1 开始。',
+      text: 'controller 选出了只有“a”的 broker 2。这是一次正常的选举：broker 2 拥有全部已提交的记录。但那两条已确认的记录就此丢失，因为新的 leader 没有它们。',
+      question: {
+        ask: '那两条已确认的记录只有 broker 1 才有。它的会话过期之后，谁是 leader？',
+        ifOnly: [
+          null,
+          'controller 优先选择日志最长的副本',
+          '新的 leader 必须拥有所有已确认的记录，而不只是已提交的记录',
+        ],
+      },
     },
     diverged: {
       name: '日志出现分歧',
@@ -29,10 +37,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     truncated: {
       name: 'broker 1 截断日志',
       text: 'broker 1 截断日志，删除了“b”和“c”。leader 在响应中说，在它的日志里 epoch 0 结束于偏移量 1，所以从这里往后的记录都必须删掉。',
-      question: {
-        ask: 'broker 1 的日志比 leader 的长。leader 响应之后，它的日志里还剩什么？',
-        ifOnly: [null, 'follower 只是把日志截到与 leader 一样长', '以最长的日志为准'],
-      },
     },
     rejoined: {
       name: '日志重新一致',
@@ -48,6 +52,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'follower 借助 leader epoch 找到日志的分歧点，并从那里截断。正常选举之后，被删除的只会是未提交的记录。',
     task: '让现任 leader broker 2 截断一条记录。',
     hint: '让 broker 2 与集群断开，再用它菜单里的“向这个 broker 发送…”，最后恢复它的连接。',
-    success: '你的记录只到达了被废黜的 leader，它成为 follower 时删掉了这条记录。',
+    success: '你的记录只到达了已下台的旧 leader，它成为 follower 时删掉了这条记录。',
   },
 };
