@@ -22,10 +22,10 @@ test('the runs, progress and playlist that the release stored open', async ({
 }) => {
   await page.evaluate(restoreDatabases, storageDump.indexedDB);
   await page.evaluate((items) => Object.assign(localStorage, items), storageDump.localStorage);
+  await simulator.open('');
+  await expect(page.getByTestId('resume')).toContainText(/Shrink, recover, fence · Frame \d+ of/);
   await simulator.resume();
-  await expect(simulator.title).toContainText(
-    'Branch 1 of ISR shrink, recovery and fencing in MiniKafka',
-  );
+  await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
   // This visit has not opened the scenario, so its progress mark comes from localStorage.
   const visited = await simulator.libraryRow('slow-follower');
   await expect(visited.locator('.begun')).toHaveCount(1);

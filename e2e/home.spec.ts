@@ -109,5 +109,5 @@ test('the chapter page leads to the experiment', FULL, async ({ simulator, page 
   await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
   expect(await violationsInBothThemes(page)).toEqual([]);
   await page.getByRole('link', { name: /^A write with acks=all is rejected/ }).click();
-  await expect(simulator.sentence).toContainText('NOT_ENOUGH_REPLICAS');
+  await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
 });

@@ -4,8 +4,14 @@ import { savedFile } from './saved-file';
 import { expect, SimulatorPage, test } from './simulator-page';
 import { currentStep, openPresenterWindow, audienceCaption } from './presentation';
 
+const APPEND = 'The leader appends “one”';
+const SHRINK = 'Broker 2 leaves the ISR';
+const REJECT = 'acks=all is rejected';
+const COMMITTED = '“a” is committed';
+const WAITING = '“b” waits for broker 3';
+
 const items = (page: Page): Locator => page.getByTestId('playlist-items').getByRole('listitem');
-const beats = (page: Page): Promise<readonly string[]> =>
+const stepNames = (page: Page): Promise<readonly string[]> =>
   page.getByTestId('playlist-items').locator('b').allTextContents();
 
 /** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
@@ -17,15 +23,15 @@ async function make(simulator: SimulatorPage): Promise<void> {
   await page.getByLabel('Title').clear();
   await page.getByLabel('Title').pressSequentially('Monday’s talk');
   await page.getByLabel('Title').blur();
-  await add(page, 'shrink-recover-fence', ['append', 'shrink', 'refuse']);
-  await add(page, 'slow-follower', ['healthy', 'waits']);
-  await page.getByLabel('Note for 2, shrink').fill('Why may it leave?');
+  await add(page, 'shrink-recover-fence', [APPEND, SHRINK, REJECT]);
+  await add(page, 'slow-follower', [COMMITTED, WAITING]);
+  await page.getByLabel(`Note for 2, ${SHRINK}`).fill('Why may it leave?');
 }
 
-async function add(page: Page, scenarioId: string, labels: readonly string[]): Promise<void> {
+async function add(page: Page, scenarioId: string, names: readonly string[]): Promise<void> {
   await page.getByLabel('Scenario', { exact: true }).selectOption(scenarioId);
-  for (const label of labels) {
-    await page.getByRole('checkbox', { name: new RegExp(`^${label}\\b`) }).check();
+  for (const name of names) {
+    await page.getByRole('checkbox', { name }).check();
   }
   await page.getByRole('button', { name: 'Add selected steps' }).click();
 }
@@ -36,7 +42,7 @@ async function linkOf(page: Page): Promise<string> {
     navigator.clipboard.writeText = () => Promise.reject(new Error('refused'));
   });
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  return await page.getByLabel('Link of this playlist').inputValue();
+  return await page.getByLabel('Link to this playlist').inputValue();
 }
 
 test('removing an item keeps the focus in the list, and can be undone with its note', async ({
@@ -44,32 +50,34 @@ test('removing an item keeps the focus in the list, and can be undone with its n
 }) => {
   const { page } = simulator;
   await make(simulator);
-  await page.getByRole('button', { name: 'Remove 2, shrink' }).dblclick();
-  expect(await beats(page)).toEqual(['append', 'refuse', 'healthy', 'waits']);
-  await page.getByRole('button', { name: 'Remove 4, waits' }).press('Enter');
-  await expect(page.getByRole('button', { name: 'Undo the removal of “waits”' })).toBeFocused();
+  await page.getByRole('button', { name: `Remove 2, ${SHRINK}` }).dblclick();
+  expect(await stepNames(page)).toEqual([APPEND, REJECT, COMMITTED, WAITING]);
+  await page.getByRole('button', { name: `Remove 4, ${WAITING}` }).press('Enter');
+  await expect(
+    page.getByRole('button', { name: `Undo the removal of “${WAITING}”` }),
+  ).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Remove 4, waits' })).toBeFocused();
-  await page.getByRole('button', { name: 'Undo the removal of “shrink”' }).click();
-  expect(await beats(page)).toEqual(['append', 'shrink', 'refuse', 'healthy', 'waits']);
-  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByRole('button', { name: `Remove 4, ${WAITING}` })).toBeFocused();
+  await page.getByRole('button', { name: `Undo the removal of “${SHRINK}”` }).click();
+  expect(await stepNames(page)).toEqual([APPEND, SHRINK, REJECT, COMMITTED, WAITING]);
+  await expect(page.getByLabel(`Note for 2, ${SHRINK}`)).toHaveValue('Why may it leave?');
 });
 
 test('a playlist can be created and reordered, and survives a reload', async ({ simulator }) => {
   const { page } = simulator;
   await make(simulator);
-  await page.getByRole('button', { name: 'Move 3, refuse up' }).click();
-  await expect(page.getByRole('button', { name: 'Move 2, refuse up' })).toBeFocused();
+  await page.getByRole('button', { name: `Move 3, ${REJECT} up` }).click();
+  await expect(page.getByRole('button', { name: `Move 2, ${REJECT} up` })).toBeFocused();
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Remove 2, append' }).click();
-  const order = ['refuse', 'shrink', 'healthy', 'waits'];
-  expect(await beats(page)).toEqual(order);
+  await page.getByRole('button', { name: `Remove 2, ${APPEND}` }).click();
+  const order = [REJECT, SHRINK, COMMITTED, WAITING];
+  expect(await stepNames(page)).toEqual(order);
   await page.reload();
   await simulator.idle();
   await expect(items(page)).toHaveCount(4);
-  expect(await beats(page)).toEqual(order);
+  expect(await stepNames(page)).toEqual(order);
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
-  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByLabel(`Note for 2, ${SHRINK}`)).toHaveValue('Why may it leave?');
   await page.getByRole('link', { name: 'All playlists' }).click();
   await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
 });
@@ -89,7 +97,7 @@ test('it is saved as a file, deleted, and opened from the file', async ({ simula
     buffer: Buffer.from(text),
   });
   await expect(items(page)).toHaveCount(5);
-  await expect(page.getByLabel('Note for 2, shrink')).toHaveValue('Why may it leave?');
+  await expect(page.getByLabel(`Note for 2, ${SHRINK}`)).toHaveValue('Why may it leave?');
 });
 
 test('a damaged file is rejected with the field and the reason, and nothing is lost', async ({
@@ -157,31 +165,31 @@ test('the audience view and the presenter window follow a playlist across scenar
   const { page } = simulator;
   await make(simulator);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(currentStep(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText(APPEND);
   const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
   const list = presenter.page.getByTestId('playlist');
-  await expect(number).toHaveText('beat 1 of 5');
+  await expect(number).toHaveText(/^step 1 of 5$/i);
   await expect(list.getByRole('button')).toHaveCount(5);
-  // The question before “shrink” is asked on the way to it.
+  // The question before the shrink is asked on the way to it.
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(currentStep(page)).toHaveText('shrink');
-  await expect(number).toHaveText('beat 2 of 5');
+  await expect(currentStep(page)).toHaveText(SHRINK);
+  await expect(number).toHaveText(/^step 2 of 5$/i);
   await expect(presenter.page.getByTestId('notes')).toHaveText('Why may it leave?');
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
-  await expect(currentStep(page)).toHaveText('refuse');
+  await expect(currentStep(page)).toHaveText(REJECT);
   // Two quick presses lead into the next scenario and on to the question before its second step.
   await expect(presenter.page.getByText('Another scenario begins.')).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('min.insync.replicas is 2');
-  await expect(number).toHaveText('beat 5 of 5');
+  await expect(number).toHaveText(/^step 5 of 5$/i);
   await presenter.page.keyboard.press('PageDown');
-  await expect(currentStep(page)).toHaveText('waits');
-  await expect(list.locator('[aria-current="step"]')).toContainText('waits');
+  await expect(currentStep(page)).toHaveText(WAITING);
+  await expect(list.locator('[aria-current="step"]')).toContainText(WAITING);
   // A fault is a branch; Back leads to the item, and further back into the scenario before.
   await presenter.page.getByRole('button', { name: 'Crash leader 1' }).click();
   await expect(audienceCaption(page)).toContainText('the connection is lost');
@@ -192,13 +200,13 @@ test('the audience view and the presenter window follow a playlist across scenar
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('PageUp');
-  await expect(currentStep(page)).toHaveText('healthy');
+  await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('PageUp');
-  await expect(currentStep(page)).toHaveText('refuse');
-  await expect(number).toHaveText('beat 3 of 5');
+  await expect(currentStep(page)).toHaveText(REJECT);
+  await expect(number).toHaveText(/^step 3 of 5$/i);
   await presenter.idle();
-  await list.getByRole('button', { name: /healthy/ }).click();
-  await expect(currentStep(page)).toHaveText('healthy');
+  await list.getByRole('button', { name: COMMITTED }).click();
+  await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('Escape');
   await page.goBack();
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
@@ -210,10 +218,10 @@ test('the presenter sees the next scenario’s question before the audience does
   const { page } = simulator;
   await simulator.open('#/playlists');
   await page.getByRole('button', { name: 'New playlist' }).click();
-  await add(page, 'shrink-recover-fence', ['append']);
-  await add(page, 'slow-follower', ['waits']);
+  await add(page, 'shrink-recover-fence', [APPEND]);
+  await add(page, 'slow-follower', [WAITING]);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(currentStep(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText(APPEND);
   const presenter = await openPresenterWindow(simulator);
   const card = presenter.page.getByRole('region', { name: 'Question' });
   await expect(card).toContainText('What is the high watermark once brokers 1 and 2 have “b”');
@@ -222,7 +230,7 @@ test('the presenter sees the next scenario’s question before the audience does
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('once brokers 1 and 2 have “b”');
   await presenter.page.keyboard.press('PageDown');
-  await expect(currentStep(page)).toHaveText('waits');
+  await expect(currentStep(page)).toHaveText(WAITING);
   await expect(page.getByTestId('answer')).toHaveText(right.trim().charAt(0));
 });
 
@@ -243,7 +251,7 @@ test('an item that this version does not have is named, and is not presented', a
   await simulator.open('#/playlists/p-old');
   await expect(page.getByRole('button', { name: 'Present', exact: true })).toBeDisabled();
   await expect(
-    page.getByText('Step 2 cannot be presented: beat: “gone” is not a beat of'),
+    page.getByText('Step 2 cannot be presented: beat: “gone” is not a step of'),
   ).toBeVisible();
 });
 
