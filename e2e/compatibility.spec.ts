@@ -36,7 +36,7 @@ test('the runs, progress and playlist that the release stored open', async ({
     await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(frames - 1));
     await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(
       new RegExp(
-        `Broker ${end.leader} leads in epoch ${end.leaderEpoch}.*High watermark ${end.highWatermark}\\.`,
+        `Broker ${end.leader} is the leader in epoch ${end.leaderEpoch}.*High watermark ${end.highWatermark}\\.`,
       ),
     );
     await expect(page.getByTestId('storage')).toBeHidden();

@@ -159,7 +159,7 @@ test('Back returns from the library to the same frame, also after another scenar
   await simulator.press('ArrowRight');
   const library = await simulator.library();
   await (await simulator.libraryRow('dead-follower')).click();
-  await expect(simulator.title).toContainText('A dead follower');
+  await expect(simulator.title).toContainText('removes a crashed follower');
   await page.goBack();
   await expect(library).toBeVisible();
   await page.goBack();

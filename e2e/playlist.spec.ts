@@ -111,9 +111,12 @@ test('a damaged file is rejected with the field and the reason, and nothing is l
   await page.getByRole('link', { name: 'All playlists' }).click();
   const file = { name: 'talk.json', mimeType: 'application/json' };
   for (const [damaged, said] of [
-    [text.replace('"healthy"', '7'), 'items[3].beat: 7 is not a text'],
-    [text.slice(0, -20), 'file: is not JSON'],
-    [text.replace('playlist/1', 'playlist/2'), 'format: “isrscope-playlist/2” is another version'],
+    [text.replace('"healthy"', '7'), /items\[3\]\.beat: .*a string/],
+    [text.slice(0, -20), 'file: is not valid JSON'],
+    [
+      text.replace('playlist/1', 'playlist/2'),
+      'not “isrscope-playlist/2”; open the playlist in a newer version',
+    ],
   ] as const) {
     await page.getByLabel('Open a playlist file').setInputFiles({
       ...file,
@@ -182,7 +185,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(REJECT);
   // Two quick presses lead into the next scenario and on to the question before its second step.
-  await expect(presenter.page.getByText('Another scenario begins.')).toBeVisible();
+  await expect(presenter.page.getByText('The next step starts another scenario.')).toBeVisible();
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('min.insync.replicas is 2');
@@ -195,7 +198,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await expect(audienceCaption(page)).toContainText('the connection is lost');
   await page.keyboard.press('PageUp');
   for (const shown of [audienceCaption(page), presenter.page.getByTestId('now-sentence')]) {
-    await expect(shown).toContainText('Broker 2 has “b”');
+    await expect(shown).toContainText('has not fetched “b”');
   }
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
@@ -224,8 +227,8 @@ test('the presenter sees the next scenario’s question before the audience does
   await expect(currentStep(page)).toHaveText(APPEND);
   const presenter = await openPresenterWindow(simulator);
   const card = presenter.page.getByRole('region', { name: 'Question' });
-  await expect(card).toContainText('What is the high watermark once brokers 1 and 2 have “b”');
-  await expect(card.getByText('✓ right')).toBeVisible();
+  await expect(card).toContainText('What will the high watermark be once brokers 1 and 2 have “b”');
+  await expect(card.getByText('✓ correct')).toBeVisible();
   const right = await card.locator('li.right').innerText();
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toContainText('once brokers 1 and 2 have “b”');
@@ -251,7 +254,9 @@ test('an item that this version does not have is named, and is not presented', a
   await simulator.open('#/playlists/p-old');
   await expect(page.getByRole('button', { name: 'Present', exact: true })).toBeDisabled();
   await expect(
-    page.getByText('Step 2 cannot be presented: beat: “gone” is not a step of'),
+    page.getByText(
+      'Step 2 cannot be presented: beat: the scenario “slow-follower” has no step “gone”',
+    ),
   ).toBeVisible();
 });
 

@@ -48,7 +48,7 @@ test('on a phone the menu has the top bar’s actions, and rows are high enough 
   const row = await simulator.libraryRow('dead-follower');
   expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
   await row.click();
-  await expect(simulator.title).toContainText('A dead follower');
+  await expect(simulator.title).toContainText('removes a crashed follower');
 });
 
 test('on a portrait tablet the stage, the caption and the timeline are all in view', async ({

@@ -215,7 +215,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
   await simulator.command('produce', { Records: 'x', acks: 'all' });
   await simulator.press('End');
   await simulator.command('remove from ISR', { Broker: '2' });
-  await expect(page.getByTestId('message')).toContainText('is solved');
+  await expect(page.getByTestId('message')).toContainText('You solved exercise 3.');
   // Its task stays in view, over a reload too, until it is put aside; other scenarios are not disturbed.
   const task = page.getByTestId('task');
   await expect(task).toContainText('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
