@@ -163,7 +163,7 @@ test('Back returns from the library to the same frame, also after another scenar
   await page.goBack();
   await expect(library).toBeVisible();
   await page.goBack();
-  await expect(simulator.title).toContainText('A follower falls behind');
+  await expect(simulator.title).toContainText('A lagging follower is removed');
   await expect.poll(() => simulator.frame()).toBe(39);
 });
 

@@ -11,7 +11,7 @@ export interface KafkaVersion {
 /** The Kafka release whose replication rules a scenario runs with; null for another model. */
 export function kafkaVersionOf({ modelId, config }: Scenario): KafkaVersion | null {
   if (modelId !== 'kafka') return null;
-  const behaviour = ('kafka' in config ? config.kafka?.behaviour : undefined) ?? KAFKA_4_4;
+  const behaviour = ('kafka' in config ? config.kafka.behaviour : undefined) ?? KAFKA_4_4;
   const rules = Object.keys(KAFKA_4_4) as (keyof typeof KAFKA_4_4)[];
   const release = GENERATION_NAMES.find((name) =>
     rules.every((rule) => GENERATIONS[name][rule] === behaviour[rule]),

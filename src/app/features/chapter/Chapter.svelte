@@ -24,7 +24,7 @@
   ]);
 </script>
 
-<article>
+<article {@attach entries.load}>
   <h1 tabindex="-1">{contentTitle('chapter')}</h1>
   <p class="lead">{t().whatItIs}</p>
   <p>{t().notKafka} <a href="#/">{t().courseLink}</a></p>

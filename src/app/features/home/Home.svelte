@@ -30,7 +30,7 @@
   const nextNumber = $derived(COURSE.indexOf(next) + 1);
 </script>
 
-<div class="hero">
+<div class="hero" {@attach lessons.load} {@attach stored.load}>
   <div class="intro">
     <h1 tabindex="-1">{contentTitle('home')}</h1>
     <p class="lead">{t().lead}</p>

@@ -2,8 +2,13 @@
   import { Session } from '../../run/session.svelte';
   import { startSimulator, type SimulatorClient } from '../../run/worker-client';
 
-  /** A worker that stores nothing, shared by all visits to the home page. */
   let simulator: SimulatorClient | undefined;
+
+  /** A worker that stores nothing, shared by all visits to the home page. */
+  function sharedSimulator(): SimulatorClient {
+    simulator ??= startSimulator(false);
+    return simulator;
+  }
 
   /** The catalogue would load every scenario, and nothing here reads it. */
   class SessionWithoutCatalogue extends Session {
@@ -29,7 +34,7 @@
   /** What is shown with reduced motion. */
   const STILL_STEP = 'tracked';
 
-  const session = new SessionWithoutCatalogue((simulator ??= startSimulator(false)));
+  const session = new SessionWithoutCatalogue(sharedSimulator());
   const player = new Player(session, { reducedMotion: () => false, asks: () => false });
   const phone = new MediaQuery('width < 700px');
   let size = $state.raw({ width: 0, height: 0 });
@@ -45,14 +50,14 @@
     };
   });
 
-  // Starts playback whenever it has ended, and pauses it in place.
-  $effect(() => {
+  /** Starts playback whenever it has ended, and pauses it in place. */
+  function controlPlayback(): void {
     if (plays === player.playing || session.failure !== null) return;
     untrack(() => {
       player.seek(plays && session.wanted >= session.lastFrame ? 0 : session.wanted);
       if (plays) player.playToFrame(session.lastFrame);
     });
-  });
+  }
 
   function resized(next: typeof size): void {
     size = next;
@@ -60,7 +65,7 @@
   }
 </script>
 
-<figure data-testid="home-cluster">
+<figure data-testid="home-cluster" {@attach controlPlayback}>
   <div
     class="stage"
     inert

@@ -17,7 +17,6 @@
     readonly onpresent: (from: PlaylistPosition) => void;
     query: string;
   }
-  // eslint-disable-next-line prefer-const -- `query` is bound.
   let { progress, onpresent, query = $bindable() }: Props = $props();
   const { session, runs } = getRunContext();
   const { dialogs } = getUiContext();
@@ -43,7 +42,7 @@
   }
 </script>
 
-<div class="library">
+<div class="library" {@attach entries.load}>
   <div>
     <h1 tabindex="-1">{contentTitle('library')}</h1>
     <div role="search">

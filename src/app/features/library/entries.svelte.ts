@@ -3,16 +3,20 @@ import type { LibraryEntry } from '../../../worker/protocol-library';
 import type { Session } from '../../run/session.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 
-/**
- * Requests something from the worker while a component is mounted, and again whenever the language changes. The value
- * is null until the first response.
- */
+interface Localized<Value> {
+  /** Null until the first response. */
+  readonly value: Value | null;
+  /** An attachment that sends the request, and sends it again whenever the language changes. */
+  readonly load: () => void;
+}
+
+/** A response of the worker that follows the page's language. */
 export function requestLocalized<Value>(
   session: Session,
   request: () => Promise<Value>,
-): { readonly value: Value | null } {
+): Localized<Value> {
   let value = $state.raw<Value | null>(null);
-  $effect(() => {
+  const load = (): void => {
     const language = pageLanguage.current;
     void untrack(() =>
       session.attempt(async () => {
@@ -22,8 +26,9 @@ export function requestLocalized<Value>(
         if (language === pageLanguage.current) value = response;
       }),
     );
-  });
+  };
   return {
+    load,
     get value() {
       return value;
     },
@@ -34,7 +39,7 @@ export function requestLocalized<Value>(
 export function libraryEntries(
   session: Session,
   ids: readonly string[] | null,
-): { readonly value: readonly LibraryEntry[] | null } {
+): Localized<readonly LibraryEntry[]> {
   return requestLocalized(
     session,
     async () => (await session.request({ type: 'library', ids })).entries,
