@@ -161,7 +161,7 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
       /** The current step's name, or the current question. */
       const stopNow = (): { readonly asks: boolean; readonly name: string } => {
         const question = document.querySelector('[data-testid="room-question"] h1');
-        const beat = document.querySelector('[aria-label="Beats"] [aria-current="step"]');
+        const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
         return { asks: question !== null, name: (question ?? beat)?.textContent ?? '' };
       };
 

@@ -18,7 +18,7 @@ export async function openPresenterWindow(simulator: SimulatorPage): Promise<Sim
   const opening = simulator.page.context().waitForEvent('page');
   await simulator.page.keyboard.press('o');
   const presenter = new SimulatorPage(await opening);
-  await expect(presenter.page.getByTestId('room-state')).toContainText('room window connected');
+  await expect(presenter.page.getByTestId('room-state')).toContainText('Audience view connected');
   return presenter;
 }
 

@@ -96,7 +96,7 @@ test('a step with longer notes gets more of the time', async ({ simulator }) => 
   await present(simulator, `${EXPERIMENT}/start`);
   const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 1 of 7');
-  const times = await presenter.page.locator('[aria-label="Beats"] small').allTextContents();
+  const times = await presenter.page.locator('[aria-label="Steps"] small').allTextContents();
   const seconds = times.map((text) => Number(text.slice(0, 2)) * 60 + Number(text.slice(3)));
   const lengths = seconds.slice(1).map((begins, at) => begins - (seconds[at] ?? 0));
   // Equal shares would differ by the rounding of a second.
