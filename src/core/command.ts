@@ -24,3 +24,16 @@ export function dispatch<Context>(
   handler?.(context, command as never);
   return handler !== undefined;
 }
+
+/** A stretch of live play. Consecutive ticks of the clock are merged into one such command. */
+export interface LiveCommand {
+  readonly type: 'advanceClock';
+  readonly ms: number;
+  readonly stopAfter?: number;
+  readonly live: true;
+}
+
+export function isLive(command: Command | null | undefined): command is Command & LiveCommand {
+  const { type, live } = (command ?? {}) as Partial<LiveCommand>;
+  return type === 'advanceClock' && live === true;
+}

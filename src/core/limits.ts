@@ -10,6 +10,10 @@ export const BATCH_RECORDS_MAX = 100;
 export const VALUE_LENGTH_MAX = 200;
 /** Commands of one run; beyond it a run is refused, never cut. */
 export const RUN_STEPS_MAX = 200_000;
+/** Frames at which live play pauses. Opening a run replays all of them. */
+export const LIVE_FRAMES_MAX = 150_000;
+/** Cluster time at which live play pauses: six hours. An idle cluster makes no frames, but its heartbeats are replayed. */
+export const LIVE_MS_MAX = 21_600_000;
 /** Largest number a field accepts: offsets, ms, bytes, epochs (exact as a JavaScript number, small enough to add). */
 export const NUMBER_MAX = 1_000_000_000_000_000;
 /** Characters of a producer's name. */

@@ -27,10 +27,11 @@ export function sentAt(track: TrackHandle, id: number): FrameIndex {
 
 /** Id of the first message that is not sent yet at a frame; Infinity when none follows. */
 function firstSentAfter(track: TrackHandle, after: FrameIndex): number {
-  for (const from of track.stepStarts.slice(track.stepOf(after))) {
+  for (let from = after + 1; from < track.frameCount; ) {
     const { travels } = track.traffic({ from, to: from + 1 });
     const found = travels.find(({ change, frame }) => change === 'sent' && frame > after);
     if (found !== undefined) return found.message.id;
+    from = Math.max(from + 1, travels.at(-1)?.frame ?? 0);
   }
   return Infinity;
 }

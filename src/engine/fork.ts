@@ -1,6 +1,7 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { FrameIndex, StepNumber } from '../core/ids';
+import { endLiveAt } from './live';
 import { endsFrom, runsClock } from './runs-clock';
 import type { TrackHandle } from './track-handle';
 
@@ -24,11 +25,13 @@ export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   const step = track.stepOf(shown);
   const frame = track.lastFrameOf(step);
   const isOver = shown === frame || shown >= endsFrom(track);
-  if (isOver || !runsClock(track, step)) return { track, step, frame };
+  const inLiveStep = isLive(track.commands[step - 1]);
+  if (isOver || !(inLiveStep || runsClock(track, step))) return { track, step, frame };
   const known = newest.get(track);
   if (known?.shown === shown) return known.fork;
-  const cut = track.upTo(step - 1);
-  cut.perform(clockUpTo(cut, shown, track.frame(shown).after.view.nowMs - cut.end.view.nowMs));
+  const cut = track.upTo(inLiveStep ? step : step - 1);
+  if (inLiveStep) endLiveAt(cut, { frame: shown });
+  else cut.perform(clockUpTo(cut, shown, track.frame(shown).after.view.nowMs - cut.end.view.nowMs));
   // Its last frame says where the clock stopped, and is its own.
   const fork = { track: cut, step, frame: cut.frameCount - 2 };
   newest.set(track, { shown, fork });

@@ -4,7 +4,6 @@ import {
   frameCount,
   framesBetween,
   framesOfBlock,
-  stepOf,
   type Frame,
   type Track,
 } from './track';
@@ -13,6 +12,9 @@ import type { TimelineModel } from './timeline-model';
 
 /** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
 const BLOCKS_KEPT = 32;
+
+/** Of a long wait without frames, only the traffic of this many blocks at each end is replayed. */
+const IDLE_BLOCKS_REPLAYED = 2;
 
 /** What travelled in a block while it had frames up to `to` (exclusive). */
 interface BlockTraffic {
@@ -31,6 +33,8 @@ export class FrameCache<State> {
   /** Least recently used first. */
   private readonly blocks = new Map<number, readonly Frame[]>();
   private readonly traffics = new Map<number, BlockTraffic>();
+  /** The traffic of several blocks that was asked for last. */
+  private joined: { readonly key: string; readonly traffic: Traffic } | null = null;
 
   constructor(track: Track<State>, model: TimelineModel<State>) {
     this.track = track;
@@ -65,18 +69,48 @@ export class FrameCache<State> {
   traffic(range: { from: FrameIndex; to: FrameIndex }): Traffic {
     const { track } = this;
     const last = Math.min(range.to, frameCount(track)) - 1;
-    const first = blockOf(track, stepOf(track, Math.max(0, range.from)));
-    const end = blockOf(track, stepOf(track, Math.max(0, last)));
-    if (first === end) return this.trafficAt(first);
-    const parts: Traffic[] = [];
-    for (let block = first; block <= end; block += 1) {
-      parts.push(this.trafficAt(block));
-    }
-    return {
+    const blocks = this.blocksLeadingTo(Math.max(0, Math.min(range.from, last)), Math.max(0, last));
+    if (blocks.length === 1) return this.trafficAt(blocks[0] ?? 0);
+    const key = [...blocks, frameCount(track)].join();
+    if (this.joined?.key === key) return this.joined.traffic;
+    const parts = blocks.map((block) => this.trafficAt(block));
+    const traffic = {
       before: parts[0]?.before ?? [],
       travels: parts.flatMap(({ travels }) => travels),
       effects: new Map(parts.flatMap(({ effects }) => [...effects])),
     };
+    this.joined = { key, traffic };
+    return traffic;
+  }
+
+  /** Forgets block `first` and all later ones, which were run again. */
+  forgetFrom(first: number): void {
+    this.joined = null;
+    for (const kept of [this.blocks, this.traffics]) {
+      for (const block of kept.keys()) if (block >= first) kept.delete(block);
+    }
+  }
+
+  /** The blocks of frames `first` to `last` (inclusive). In a live step, the way to a frame can begin blocks earlier. */
+  private blocksLeadingTo(first: FrameIndex, last: FrameIndex): readonly number[] {
+    const { track } = this;
+    const blocks: number[] = [];
+    for (let index = first; index <= last; ) {
+      const own = blockOf(track, index);
+      const { frame = 0, step = 0, passedMs = 0 } = track.checkpoints[own] ?? {};
+      if (frame === index && passedMs > 0) {
+        const before = blockOf(track, index - 1);
+        const start = track.checkpoints[before]?.step === step ? before : before + 1;
+        for (let block = start; block < own; block += 1) {
+          if (block === start + IDLE_BLOCKS_REPLAYED)
+            block = Math.max(block, own - IDLE_BLOCKS_REPLAYED);
+          if (block !== blocks.at(-1)) blocks.push(block);
+        }
+      }
+      blocks.push(own);
+      index = framesOfBlock(track, own).to;
+    }
+    return blocks;
   }
 
   private trafficAt(block: number): Traffic {
@@ -92,7 +126,7 @@ export class FrameCache<State> {
   /** The frames of the block of `index` from its first on, at least to `index`; `to` (exclusive) is what is wanted. */
   private blockAt(index: FrameIndex, to = index + 1): readonly Frame[] {
     if (index >= frameCount(this.track)) return [];
-    const block = blockOf(this.track, stepOf(this.track, index));
+    const block = blockOf(this.track, index);
     const known = this.blocks.get(block);
     // The last block grows with the run.
     const fresh = known !== undefined && index <= (known.at(-1)?.index ?? -1);

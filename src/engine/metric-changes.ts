@@ -18,6 +18,11 @@ export function changesUpTo(changes: MetricChanges, frames: number): MetricChang
   return changes.map((list) => list.slice(0, placeOf(list, frames - 1) + 1));
 }
 
+/** Drops the changes of all but the first `frames` frames. */
+export function truncateChanges(changes: MetricChanges, frames: number): void {
+  for (const list of changes) list.length = placeOf(list, frames - 1) + 1;
+}
+
 /** The newest frame at or before `frame` at which each metric changed; null: it is as it was at the start. */
 export function lastChanges(
   changes: MetricChanges,

@@ -35,7 +35,7 @@ export function produceSpans(
   const [first] = frames;
   if (first === undefined) return [];
   for (const promise of newest(first.before.history.ledger)) {
-    if (promise.status === 'pending') spans.set(promise.request, open(promise, stepStarts));
+    if (promise.status === 'pending') spans.set(promise.request, open(promise, stepStarts, first.index));
   }
   for (const frame of frames) {
     const { before, after, event, index } = frame;
@@ -44,7 +44,7 @@ export function produceSpans(
     if ('request' in event) {
       const promise = promiseOf(ledger, event.request);
       if (promise !== null) {
-        const known = spans.get(event.request) ?? open(promise, stepStarts);
+        const known = spans.get(event.request) ?? open(promise, stepStarts, index);
         spans.set(event.request, settled(known, promise, index));
       }
       if (ledger.counts.lost === before.history.ledger.counts.lost) continue;
@@ -59,9 +59,10 @@ export function produceSpans(
   return [...spans.values()].sort((one, other) => one.request - other.request);
 }
 
-function open(promise: TrackedProduce, stepStarts: readonly FrameIndex[]): ProduceSpan {
+/** A request that a workload sent has no step of its own, and begins where it is first `seen`. */
+function open(promise: TrackedProduce, stepStarts: readonly FrameIndex[], seen: FrameIndex): ProduceSpan {
   const { request, values, acks } = promise;
-  const sentFrame = stepStarts[request] ?? 0;
+  const sentFrame = stepStarts[request] ?? seen;
   return {
     request,
     values: values.slice(0, 2),

@@ -141,3 +141,25 @@ export function rowsUpTo(rows: Rows, frames: number): Rows {
     scoreChanges: scoreChangesUpTo(rows.scoreChanges, frames),
   };
 }
+
+/** Drops all but the first `frames` frames. */
+export function truncateRows(rows: Rows, frames: number): void {
+  const columns = [
+    rows.kinds,
+    rows.subjects,
+    rows.changes,
+    rows.marks,
+    rows.nowMs,
+    rows.leaders,
+    rows.leaderEpochs,
+    rows.highWatermarks,
+    rows.isrMasks,
+    rows.pausedMasks,
+    rows.believerMasks,
+    rows.crashedMasks,
+    rows.stoppedMasks,
+    ...rows.logEndOffsets,
+  ];
+  for (const column of columns) column.length = Math.min(column.length, frames);
+  while ((rows.isrChanges.at(-1) ?? -1) >= frames) rows.isrChanges.pop();
+}

@@ -1,3 +1,5 @@
+import { isLive } from '../core/command';
+import { firstIndex } from '../core/first-index';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { TrackHandle } from './track-handle';
 
@@ -11,10 +13,13 @@ export function runsClock({ rows, commands }: TrackHandle, step: StepNumber): bo
 export function endsFrom(track: TrackHandle): FrameIndex {
   const step = track.commands.length;
   const first = track.stepStarts[step] ?? 0;
-  if (!runsClock(track, step)) return first;
-  // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
   const last = track.frameCount - 1;
   const { nowMs } = track.rows;
+  if (isLive(track.commands[step - 1])) {
+    return firstIndex(first, last, (frame) => nowMs[frame] === nowMs[last]);
+  }
+  if (!runsClock(track, step)) return first;
+  // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
   if (last === first || nowMs[last - 1] !== nowMs[last]) return last;
   // Routine makes no frame, but it takes a message or a timer.
   const { before, after } = track.frame(last);

@@ -1,4 +1,5 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
+import { firstIndex } from '../core/first-index';
 import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
 import type { FrameIndex, StepNumber } from '../core/ids';
@@ -11,9 +12,11 @@ import { lastChanges } from './metric-changes';
 import type { Rows } from './rows';
 import {
   appendStep,
+  blockOf,
   createTrack,
   frameCount,
   lastFrameOf,
+  replaceLiveStep,
   stateAt,
   stepOf,
   trackUpTo,
@@ -46,12 +49,14 @@ export interface TrackHandle {
   frames(range: { from: FrameIndex; to: FrameIndex }): readonly Frame[];
   /** What happened to messages in the blocks of frames `from` (inclusive) to `to` (exclusive), clamped to the track. */
   traffic(range: { from: FrameIndex; to: FrameIndex }): Traffic;
-  /** The messages that the events of a step stand for; none in a model with a network. */
-  impliedMessages(step: StepNumber): readonly ImpliedMessage[];
+  /** The messages that a frame and those that happen together with it stand for; none in a model with a network. */
+  impliedMessages(frame: FrameIndex): readonly ImpliedMessage[];
   /** Throws RangeError outside the track. */
   frame(index: FrameIndex): Frame;
   /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
   perform(command: Command): void;
+  /** Makes the last step, which must be a live one, longer or shorter. Costs the difference, not the whole step. */
+  replaceLive(command: Command): void;
   /** Why the selected thing is as it is after a frame. */
   explain(frame: FrameIndex, selection: Selection): Explanation | null;
   /** The frame that made this one happen, or null when its own command did. */
@@ -86,7 +91,7 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
   const cache = new FrameCache(track, model);
   const shown = { frame: -1, state: track.head.state };
   // Consecutive frames ask about the same step.
-  let implied = { step: -1, messages: [] as readonly ImpliedMessage[] };
+  let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
     // A person asks several questions about one frame.
@@ -113,16 +118,26 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     lastFrameOf: (step) => lastFrameOf(track, step),
     frames: (range) => cache.between(range),
     traffic: (range) => cache.traffic(range),
-    impliedMessages(step) {
-      if (implied.step !== step) {
-        const range = { from: track.stepStarts[step] ?? 0, to: lastFrameOf(track, step) + 1 };
-        implied = { step, messages: model.impliedMessages?.(cache.between(range)) ?? [] };
+    impliedMessages(frame) {
+      const range = simultaneousWith(track, frame);
+      if (implied.from !== range.from) {
+        implied = { from: range.from, messages: model.impliedMessages?.(cache.between(range)) ?? [] };
       }
       return implied.messages;
     },
     frame: (index) => cache.at(index),
     perform: (command) => {
       appendStep(track, model, command);
+    },
+    replaceLive(command) {
+      const blocks = track.checkpoints.length;
+      try {
+        replaceLiveStep(track, model, command);
+      } finally {
+        cache.forgetFrom(Math.min(blocks - 1, blockOf(track, frameCount(track) - 1)));
+        shown.frame = -1;
+        implied = { from: -1, messages: [] };
+      }
     },
     explain: (frame, selection) => model.explain(stateAfter(frame), selection),
     causeOf({ index, step, event }) {
@@ -134,6 +149,21 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     preview: (step, ...commands) =>
       previewSteps(model, stateAfter(lastFrameOf(track, step)), { after: step, commands }),
     upTo: (step) => handleOf(model, trackUpTo(track, model, step)),
+  };
+}
+
+/** The frames of a frame's step; in a live step, only those at the same cluster time. `to` is exclusive. */
+function simultaneousWith<State>(
+  track: Track<State>,
+  frame: FrameIndex,
+): { from: FrameIndex; to: FrameIndex } {
+  const step = stepOf(track, frame);
+  const [from, to] = [track.stepStarts[step] ?? 0, lastFrameOf(track, step) + 1];
+  if (!isLive(track.commands[step - 1])) return { from, to };
+  const timeOf = (index: FrameIndex): number => track.rows.nowMs[index] ?? 0;
+  return {
+    from: firstIndex(from, frame, (index) => timeOf(index) >= timeOf(frame)),
+    to: firstIndex(frame, to, (index) => timeOf(index) > timeOf(frame)),
   };
 }
 

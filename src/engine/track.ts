@@ -1,20 +1,20 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
 import type { History } from '../core/history';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import type { ClusterConfig } from '../core/model';
-import { takeStep } from '../core/step';
 import type { ClusterView } from '../core/view';
 import { lastUpTo } from './last-up-to';
-import { changesUpTo, noChanges, type MetricChanges } from './metric-changes';
-import { addRow, emptyRows, rowsUpTo, type Rows } from './rows';
+import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from './metric-changes';
+import { addRow, emptyRows, rowsUpTo, truncateRows, type Rows } from './rows';
+import { runSlice, type Slice } from './slice';
 import type { TimelineModel } from './timeline-model';
 
 /**
  * One model's run: configuration, commands and what is needed to show any frame of it. Frames are not kept but
  * replayed from the nearest checkpoint, so a long run stays small. Plain data (structuredClone changes nothing);
- * `appendStep` is its only writer and only adds at the end.
+ * `appendStep` and `replaceLiveStep` are its only writers, and change only its end.
  */
 export interface Track<State> {
   readonly modelId: string;
@@ -38,9 +38,13 @@ export interface Checkpoint<State> {
   readonly history: History;
 }
 
-/** A checkpoint and the step before which it stands. */
+/** A checkpoint before a step, or inside a live step. Its view and history are those of the frame before it. */
 export interface StepCheckpoint<State> extends Checkpoint<State> {
   readonly step: StepNumber;
+  /** The cluster time of that step that has passed. */
+  readonly passedMs: Ms;
+  /** The first frame after it. */
+  readonly frame: FrameIndex;
 }
 
 /** The first frame at which an invariant broke, with the values that broke it. Once per invariant. */
@@ -65,6 +69,10 @@ export interface Frame {
  */
 export const CHECKPOINT_STEPS = 16;
 const CHECKPOINT_FRAMES = 64;
+/** A live step runs in slices of this much cluster time. A checkpoint can be between any two. */
+const SLICE_MS = 100;
+/** An idle cluster makes no frames, but its background traffic takes time to replay. */
+const CHECKPOINT_MS = 10_000;
 
 /** A new track whose cluster was just opened (step 0). Throws InputError for a configuration the model refuses. */
 export function createTrack<State>(
@@ -100,6 +108,41 @@ export function appendStep<State>(
 }
 
 /**
+ * Makes the last step, which must be a live one, longer or shorter. Only what follows the last checkpoint that both
+ * lengths have in common is run again. Throws like {@link appendStep}, and then leaves the step as it was.
+ */
+export function replaceLiveStep<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  command: Command,
+): void {
+  const step = track.commands.length;
+  const old = track.commands[step - 1];
+  if (!isLive(old) || !isLive(command)) throw new Error(`step ${step} is not a live step`);
+  const base = track.checkpoints.findLast(({ passedMs }) => passedMs === 0 || passedMs < command.ms);
+  if (base?.step !== step) throw new Error(`live step ${step} has no checkpoint`);
+  try {
+    rewind(track, base);
+    runSlices(track, model, { step, command, fromMs: base.passedMs });
+  } catch (error) {
+    rewind(track, base);
+    runSlices(track, model, { step, command: old, fromMs: base.passedMs });
+    throw error;
+  }
+  track.commands[step - 1] = command;
+}
+
+/** Drops all frames and checkpoints after a checkpoint. */
+function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
+  const { frame, state, view, history } = base;
+  track.checkpoints.length = track.checkpoints.lastIndexOf(base) + 1;
+  truncateRows(track.rows, frame);
+  truncateChanges(track.metricChanges, frame);
+  while ((track.breaks.at(-1)?.frame ?? -1) >= frame) track.breaks.pop();
+  track.head = { state, view, history };
+}
+
+/**
  * The first part of a track, up to and including `step`, as a new track. Copies lists and replays at most
  * {@link CHECKPOINT_STEPS} steps, so a branch of a long run is cheap.
  */
@@ -115,7 +158,7 @@ export function trackUpTo<State>(
     config: track.config,
     commands: track.commands.slice(0, step),
     stepStarts: track.stepStarts.slice(0, step + 1),
-    checkpoints: track.checkpoints.slice(0, blockOf(track, step) + 1),
+    checkpoints: track.checkpoints.slice(0, blockOf(track, end) + 1),
     rows: rowsUpTo(track.rows, end + 1),
     metricChanges: changesUpTo(track.metricChanges, end + 1),
     breaks: track.breaks.filter(({ frame }) => frame <= end),
@@ -133,21 +176,40 @@ export function stepOf<State>(track: Track<State>, index: FrameIndex): StepNumbe
   return lastUpTo(track.stepStarts, index, (start) => start);
 }
 
-/** Index of the last checkpoint at or before a step: what is replayed from it is a block. */
-export function blockOf<State>(track: Track<State>, step: StepNumber): number {
-  return lastUpTo(track.checkpoints, step, (checkpoint) => checkpoint.step);
+/** Index of the last checkpoint before a frame. A block is what lies between one checkpoint and the next. */
+export function blockOf<State>(track: Track<State>, index: FrameIndex): number {
+  return lastUpTo(track.checkpoints, index, ({ frame }) => frame);
 }
 
-/** Frames of a block: `from` inclusive, `to` exclusive. */
+/** Frames of a block: `from` inclusive, `to` exclusive. A block inside a live step can have none. */
 export function framesOfBlock<State>(
-  { checkpoints, stepStarts, rows }: Track<State>,
+  { checkpoints, rows }: Track<State>,
   block: number,
 ): { from: FrameIndex; to: FrameIndex } {
-  const next = checkpoints[block + 1]?.step;
   return {
-    from: stepStarts[checkpoints[block]?.step ?? 0] ?? 0,
-    to: (next === undefined ? undefined : stepStarts[next]) ?? rows.kinds.length,
+    from: checkpoints[block]?.frame ?? 0,
+    to: checkpoints[block + 1]?.frame ?? rows.kinds.length,
   };
+}
+
+/** What is run to replay a block, in order. */
+export function slicesOfBlock<State>(
+  { checkpoints, commands }: Track<State>,
+  block: number,
+): readonly Slice[] {
+  const { step: first = 0, passedMs = 0 } = checkpoints[block] ?? {};
+  const end = checkpoints[block + 1] ?? { step: commands.length + 1, passedMs: 0 };
+  const last = end.passedMs > 0 ? end.step : end.step - 1;
+  const slices: Slice[] = [];
+  for (let step = first; step <= last; step += 1) {
+    slices.push({
+      step,
+      command: commands[step - 1] ?? null,
+      fromMs: step === first ? passedMs : 0,
+      toMs: step === end.step ? end.passedMs : null,
+    });
+  }
+  return slices;
 }
 
 /** Last frame of a step. */
@@ -162,66 +224,100 @@ function runStep<State>(
 ): void {
   const step = track.stepStarts.length;
   const start = frameCount(track);
-  const frames = framesOf(model, track.head, step, command);
-  // Asserted before anything is written: a bug of ours leaves the track as it was.
-  model.assertWellFormed(frames.at(-1)?.state ?? track.head.state);
-  if (needsCheckpoint(track, step)) track.checkpoints.push({ step, ...track.head });
-  let index = start;
+  const { length } = track.checkpoints;
+  const base = { ...track.head, step, passedMs: 0, frame: start };
+  track.checkpoints.push(base);
+  try {
+    runSlices(track, model, { step, command, fromMs: 0 });
+  } catch (error) {
+    rewind(track, base);
+    track.checkpoints.length = length;
+    throw error;
+  }
+  // A live step keeps its checkpoint, so that it can be shortened without replaying the steps before it.
+  if (!isLive(command) && !needsCheckpoint(track.checkpoints[length - 1], base)) {
+    track.checkpoints.pop();
+  }
+  track.stepStarts.push(start);
+}
+
+/** Runs a step from `fromMs` to its end, and records its frames. */
+function runSlices<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  { step, command, fromMs }: Omit<Slice, 'toMs'>,
+): void {
+  const lengthMs = isLive(command) ? command.ms : 0;
+  let passedMs = fromMs;
+  while (passedMs + SLICE_MS < lengthMs) {
+    record(track, model, { step, command, fromMs: passedMs, toMs: passedMs + SLICE_MS });
+    passedMs += SLICE_MS;
+    const here = { ...track.head, step, passedMs, frame: frameCount(track) };
+    if (needsCheckpoint(track.checkpoints.at(-1), here)) track.checkpoints.push(here);
+  }
+  record(track, model, { step, command, fromMs: passedMs, toMs: null });
+}
+
+function record<State>(track: Track<State>, model: TimelineModel<State>, slice: Slice): void {
+  const { frames, end } = framesOf(model, track.head, slice);
+  model.assertWellFormed(end.state);
+  let index = frameCount(track);
   const noteChange = (place: number): void => {
     track.metricChanges[place]?.push(index);
   };
   for (const frame of frames) {
-    const { event, state, before, after } = frame;
+    const { event, before, after } = frame;
     checkInvariants(track, model, frame, index);
     addRow(track.rows, event, after.view);
     track.rows.marks.push(model.markOf(track.rows, index));
     // Before the first frame there is no cluster to compare with.
     if (index > 0) model.metrics.compare(before, after, noteChange);
-    track.head = { state, view: after.view, history: after.history };
     index += 1;
   }
-  track.stepStarts.push(start);
+  track.head = end;
 }
 
-function needsCheckpoint<State>(track: Track<State>, step: StepNumber): boolean {
-  const last = track.checkpoints.at(-1);
-  if (last === undefined) return true;
-  const frames = frameCount(track) - (track.stepStarts[last.step] ?? 0);
-  return step - last.step >= CHECKPOINT_STEPS || frames >= CHECKPOINT_FRAMES;
+function needsCheckpoint<State>(
+  last: StepCheckpoint<State> | undefined,
+  here: StepCheckpoint<State>,
+): boolean {
+  return (
+    last === undefined ||
+    here.step - last.step >= CHECKPOINT_STEPS ||
+    here.frame - last.frame >= CHECKPOINT_FRAMES ||
+    here.passedMs - last.passedMs >= CHECKPOINT_MS
+  );
 }
 
-interface RawFrame<State> {
-  readonly event: SimulationEvent;
-  readonly state: State;
-  readonly before: Situation;
-  readonly after: Situation;
-}
+type RawFrame = Pick<Frame, 'event' | 'before' | 'after'>;
 
 function framesOf<State>(
   model: TimelineModel<State>,
   from: Checkpoint<State>,
-  step: StepNumber,
-  command: Command | null,
-): readonly RawFrame<State>[] {
+  slice: Slice,
+): { readonly frames: readonly RawFrame[]; readonly end: Checkpoint<State> } {
   let before: Situation = { view: from.view, history: from.history };
-  let viewed = from.state;
-  return takeStep(model, from.state, step, command).map(({ event, state }) => {
+  // Inside a live step, the state has moved on since the last view was taken.
+  let viewed = slice.fromMs === 0 ? from.state : null;
+  const result = runSlice(model, from.state, slice);
+  const frames = result.frames.map(({ event, state }) => {
     const view: ClusterView = state === viewed ? before.view : model.view(state);
     viewed = state;
     const after = {
       view,
       history: model.history.observe(before.history, before.view, event, view),
     };
-    const frame = { event, state, before, after };
+    const frame = { event, before, after };
     before = after;
     return frame;
   });
+  return { frames, end: { state: result.state, view: before.view, history: before.history } };
 }
 
 function checkInvariants<State>(
   track: Track<State>,
   model: TimelineModel<State>,
-  frame: RawFrame<State>,
+  frame: RawFrame,
   index: FrameIndex,
 ): void {
   for (const invariant of model.invariants) {
@@ -256,19 +352,21 @@ export function framesBetween<State>(
   const from = Math.max(0, range.from);
   const to = Math.min(range.to, frameCount(track));
   if (from >= to) return [];
-  const base = track.checkpoints[blockOf(track, stepOf(track, from))];
-  let at: Checkpoint<State> = base ?? track.head;
   const frames: Frame[] = [];
-  for (let step = base?.step ?? 0; (track.stepStarts[step] ?? Infinity) < to; step += 1) {
-    const command = step === 0 ? null : (track.commands[step - 1] ?? null);
-    const raw = framesOf(model, at, step, command);
-    const start = track.stepStarts[step] ?? 0;
-    raw.forEach(({ event, before, after }, position) => {
-      const index = start + position;
-      if (index >= from && index < to) frames.push({ index, step, event, before, after });
-    });
-    const end = raw.at(-1);
-    if (end !== undefined) at = { state: end.state, ...end.after };
+  for (let index = from; index < to; ) {
+    const block = blockOf(track, index);
+    let at: Checkpoint<State> = track.checkpoints[block] ?? track.head;
+    index = framesOfBlock(track, block).from;
+    for (const slice of slicesOfBlock(track, block)) {
+      if (index >= to) break;
+      const replayed = framesOf(model, at, slice);
+      for (const { event, before, after } of replayed.frames) {
+        if (index >= from && index < to)
+          frames.push({ index, step: slice.step, event, before, after });
+        index += 1;
+      }
+      at = replayed.end;
+    }
   }
   return frames;
 }
@@ -279,14 +377,15 @@ export function stateAt<State>(
   model: TimelineModel<State>,
   index: FrameIndex,
 ): State {
-  const step = stepOf(track, index);
-  const base = track.checkpoints[blockOf(track, step)];
-  let state = (base ?? track.head).state;
-  for (let at = base?.step ?? 0; at <= step; at += 1) {
-    const command = at === 0 ? null : (track.commands[at - 1] ?? null);
-    const frames = takeStep(model, state, at, command);
-    const wanted = at === step ? index - (track.stepStarts[step] ?? 0) : frames.length - 1;
-    state = frames[wanted]?.state ?? state;
+  const block = blockOf(track, index);
+  let { state } = track.checkpoints[block] ?? track.head;
+  let start = framesOfBlock(track, block).from;
+  for (const slice of slicesOfBlock(track, block)) {
+    const replayed = runSlice(model, state, slice);
+    const found = replayed.frames[index - start];
+    if (found !== undefined) return found.state;
+    ({ state } = replayed);
+    start += replayed.frames.length;
   }
   return state;
 }

@@ -1,7 +1,7 @@
-import { takeStep } from '../core/step';
 import type { FramedTransition, MessageTransition } from '../core/message-transition';
 import type { ClusterView } from '../core/view';
-import { framesOfBlock, type Track } from './track';
+import { runSlice } from './slice';
+import { framesOfBlock, slicesOfBlock, type Track } from './track';
 import type { TimelineModel } from './timeline-model';
 
 /** What happened to the messages of a block, in order; and what was on its way before it. */
@@ -18,23 +18,21 @@ export function trafficOfBlock<State>(
   model: TimelineModel<State>,
   block: number,
 ): Traffic {
-  const base = track.checkpoints[block];
-  const { to } = framesOfBlock(track, block);
+  const base = track.checkpoints[block] ?? track.head;
+  let start = framesOfBlock(track, block).from;
   const travels: FramedTransition[] = [];
   const effects = new Map<number, boolean>();
-  let { state } = base ?? track.head;
-  for (let step = base?.step ?? 0; (track.stepStarts[step] ?? Infinity) < to; step += 1) {
-    const start = track.stepStarts[step] ?? 0;
-    const command = step === 0 ? null : (track.commands[step - 1] ?? null);
+  let { state } = base;
+  for (const slice of slicesOfBlock(track, block)) {
     const told: [MessageTransition, number][] = [];
-    const frames = takeStep(model, state, step, command, (travel, made) => {
+    const { frames, state: next } = runSlice(model, state, slice, (travel, made) => {
       told.push([travel, made]);
     });
     let madeAtArrival = 0;
     for (const [travel, made] of told) {
       const { message, change, nowMs } = travel;
-      // What is written after the last event is seen with it.
-      const frame = start + Math.min(made, frames.length - 1);
+      // What is written after the last event of a step is seen with it.
+      const frame = start + (slice.toMs === null ? Math.min(made, frames.length - 1) : made);
       travels.push({ message, change, nowMs, frame });
       if (change === 'arrived') madeAtArrival = made;
       else if (change === 'handled') effects.set(message.id, made > madeAtArrival);
@@ -43,7 +41,8 @@ export function trafficOfBlock<State>(
         effects.set(message.id, isAtFrame && track.rows.kinds[frame] !== 'ClockAdvanced');
       }
     }
-    state = frames.at(-1)?.state ?? state;
+    state = next;
+    start += frames.length;
   }
-  return { before: base?.view.messages ?? [], travels, effects };
+  return { before: base.view.messages, travels, effects };
 }

@@ -1,4 +1,4 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import type { Exercise } from '../lessons/exercise';
@@ -17,6 +17,7 @@ import {
   type Puts,
 } from './storage/save-run';
 import { anyTrouble, browserTrouble } from './storage/store-problem';
+import { sameData } from './storage/same-data';
 import type { TabMessage } from './tab-message';
 import type { Role, TabCoordinator } from './tabs';
 
@@ -64,7 +65,7 @@ export class ActiveRuns {
 
   retain(active: ActiveRun): void {
     active.references += 1;
-    this.lastOpenedId = active.open.run.runId;
+    if (!active.open.isEphemeral) this.lastOpenedId = active.open.run.runId;
   }
 
   /** Releases one reference. The last one frees the run's memory and its lock. */
@@ -109,10 +110,11 @@ export class ActiveRuns {
   async add(
     run: Run,
     track: TrackHandle,
-    { playhead, from }: { playhead: FrameIndex; from: FrameIndex },
+    { playhead, from, isEphemeral = false }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean },
   ): Promise<ActiveRun> {
     const open = newRun(this.repository, run, track);
     open.playhead = playhead;
+    open.isEphemeral = isEphemeral;
     const parent = this.parentWithUndoneCommands(run);
     const puts = [
       ...sessionPut(run.runId),
@@ -135,6 +137,7 @@ export class ActiveRuns {
     const from = open.track.frameCount;
     open.track.perform(command);
     open.playhead = open.track.frameCount - 1;
+    await this.keep(active);
     await saveRun(
       this.repository,
       active,
@@ -142,6 +145,31 @@ export class ActiveRuns {
     );
     await this.announce(active);
     return active;
+  }
+
+  /** Stores an ephemeral run, which is an ordinary one from then on. */
+  async keep(active: ActiveRun): Promise<void> {
+    const { open } = active;
+    if (!open.isEphemeral) return;
+    open.isEphemeral = false;
+    // Other runs may have been created since this one was named.
+    const { repository } = this;
+    open.run = { ...open.run, title: repository.freeTitle(open.run.title), createdSeq: repository.nextSeq() };
+    await saveRun(repository, active, sessionPut(open.run.runId));
+  }
+
+  /** Lets `change` lengthen or shorten the live step at the end of a run that this tab writes, and stores the result. */
+  async changeLive(active: ActiveRun, change: (track: TrackHandle) => void): Promise<void> {
+    const { open } = active;
+    const from = open.track.frameCount - 1;
+    change(open.track);
+    // After a crash of the browser, the run reopens where it can continue.
+    open.playhead = open.track.frameCount - 1;
+    // An exercise is not solved by merely watching a cluster.
+    const hasActed = !open.track.commands.every(isLive);
+    const solved = hasActed ? recordSolutions(this.repository, this.exercises, open, from) : [];
+    await saveRun(this.repository, active, solved);
+    await this.announce(active);
   }
 
   /** Undoes or redoes commands so that the run ends with `step`. Only the number of undone commands is changed. */
@@ -158,7 +186,7 @@ export class ActiveRuns {
   /** Resolves when the playhead is stored. Of several that wait, only the latest is written. */
   async savePlayhead({ open, role }: ActiveRun, frame: FrameIndex): Promise<void> {
     open.playhead = frame;
-    if (role === 'reader') return;
+    if (role === 'reader' || open.isEphemeral) return;
     this.broadcast(open);
     try {
       await open.writer?.savePlayhead(frame);
@@ -176,9 +204,15 @@ export class ActiveRuns {
     const { fullTrack } = open;
     const known = fullTrack.commands.length;
     try {
-      if (message.steps > known) {
-        const added = await this.repository.store?.readSince(message.runId, known);
-        for (const command of added?.commands ?? []) fullTrack.perform(command);
+      // The writer may have lengthened or shortened a live step that this tab already has.
+      const last = fullTrack.commands.at(-1);
+      const settled = isLive(last) ? known - 1 : known;
+      if (message.steps > settled) {
+        const stored = await this.repository.store?.readSince(message.runId, settled);
+        for (const [index, command] of (stored?.commands ?? []).entries()) {
+          if (settled + index >= known) fullTrack.perform(command);
+          else if (!sameData(command, last)) fullTrack.replaceLive(command);
+        }
       }
     } catch (error) {
       open.trouble = anyTrouble(error, message.runId);

@@ -20,7 +20,12 @@ export interface NewRunOptions {
   /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
   readonly copyAt?: FrameIndex;
   readonly runId?: string;
+  /** Stores nothing until the user gives a command or starts a branch. */
+  readonly ephemeral?: boolean;
 }
+
+/** Describes the run that repeats the commands of an open run. */
+export type ReplayOptions = Pick<NewRunOptions, 'title' | 'config' | 'ephemeral'>;
 
 /** A run that has no id yet. */
 export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;
@@ -67,6 +72,35 @@ async function copiedRun(
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
   const result = await replayNew(scenarios, copy, track.commands);
   return { ...result, playhead: result.track.lastFrameOf(step) };
+}
+
+/** The commands of an open run under another configuration, with the playhead at the end. Rejects like `createdRun`. */
+export async function replayedRun(
+  scenarios: Scenarios,
+  { run, track }: OpenRun,
+  options: ReplayOptions,
+  named: (run: NewRun) => Run,
+): Promise<CreatedRun> {
+  const { scenarioId, modelId } = run;
+  const title = checkTitle(options.title);
+  const config = checkConfig(modelId, options.config);
+  const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
+  const result = await replayNew(scenarios, copy, timedCommands(track));
+  return { ...result, playhead: result.track.frameCount - 1 };
+}
+
+/**
+ * A run's commands in a form that happens at the same cluster times under any configuration. Waiting for a condition
+ * becomes waiting for as long as it took. Commands about one message are left out, since its id would name another.
+ */
+function timedCommands(track: TrackHandle): readonly Command[] {
+  const endOf = (step: number): number => track.rows.nowMs[track.lastFrameOf(step)] ?? 0;
+  return track.commands.flatMap((command, index): Command[] => {
+    if (command.type === 'runUntil') {
+      return [{ type: 'advanceClock', ms: endOf(index + 1) - endOf(index) }];
+    }
+    return 'message' in command ? [] : [command];
+  });
 }
 
 /** Replays a new run. Rejects with an InputError that names the field. */

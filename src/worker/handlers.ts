@@ -4,8 +4,9 @@ import type { TrackHandle } from '../engine/track-handle';
 import { loadLanguageAndLessons } from '../lessons/load-language';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
-import type { NewRunOptions } from './create-run';
 import { lastVisit } from './last-visit';
+import type { NewRunOptions, ReplayOptions } from './create-run';
+import { advanceLive, skipAheadResponse, trimLive } from './live-play';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
 import type { Opened } from './protocol';
@@ -96,6 +97,11 @@ export const handlers = {
 
   createRun: opening(({ loader }, options: NewRunOptions) => loader.createRun(options)),
 
+  /** Creates a run that repeats this run's commands at the same cluster times, under another configuration. */
+  replayWith: opening(({ loader, runs }, params: OfRun & ReplayOptions) =>
+    loader.replayWith(runs.get(params.runId), params),
+  ),
+
   /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
   importRun: opening(({ loader }, { text, name }: { text: string; name?: string | null }) =>
     loader.importRun({ text, name: name ?? null }),
@@ -110,6 +116,11 @@ export const handlers = {
   branch: opening(({ loader, runs }, { runId, after }: OfRun & { after: FrameIndex }) =>
     loader.branch(runs.get(runId), after),
   ),
+
+  /** Live play: runs the clock ahead of the playhead, trims it back, and finds the frame to skip to. */
+  advanceLive: queued(advanceLive),
+  trimLive: queued(trimLive),
+  skipAhead: query(skipAheadResponse),
 
   undo: opening(({ loader, runs }, { runId }: OfRun) => loader.undo(runs.get(runId))),
 

@@ -1,3 +1,4 @@
+import { isLive } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import { commandName } from '../models';
 import type { Grader } from '../lessons/grading';
@@ -89,9 +90,10 @@ function scenarioSteps(
 }
 
 function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
-  return track.commands.slice(after).map(({ type }, index) => {
-    const name = commandName(type);
-    return stepInfo(track, after + index + 1, { label: type, name, text: null });
+  return track.commands.slice(after).flatMap((command, index) => {
+    if (isLive(command)) return [];
+    const { type } = command;
+    return stepInfo(track, after + index + 1, { label: type, name: commandName(type), text: null });
   });
 }
 

@@ -1,3 +1,4 @@
+import { isLive } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import type { StorageTrouble } from './protocol';
@@ -20,6 +21,8 @@ export interface OpenRun {
   /** The writer to retry with when the run is reopened, if a write failed; otherwise null. */
   retry: RunWriter | null;
   trouble: StorageTrouble | null;
+  /** An ephemeral run is neither stored nor listed until the user acts on it. */
+  isEphemeral: boolean;
 }
 
 /** How many of the run's newest commands are undone. */
@@ -28,6 +31,17 @@ export function undoneCount({
   track,
 }: Pick<OpenRun, 'fullTrack' | 'track'>): StepNumber {
   return fullTrack.commands.length - track.commands.length;
+}
+
+/** The last step of the run after an undo; -1 if there is no command to undo. Live play goes with the command before it. */
+export function undoTarget({ track }: OpenRun): StepNumber {
+  return track.commands.findLastIndex((command) => !isLive(command));
+}
+
+/** The last step of the run after a redo. */
+export function redoTarget({ track, fullTrack }: OpenRun): StepNumber {
+  const step = track.commands.length + 1;
+  return isLive(fullTrack.commands[step]) ? step + 1 : step;
 }
 
 /** Shows the run up to and including a step. Later commands count as undone, and the playhead is clamped. */

@@ -1,4 +1,4 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import type { EventType } from '../core/event';
 import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import { changedNumbers } from '../models/common/changes';
@@ -154,7 +154,9 @@ export function outcomeResponse(
   track: TrackHandle,
   { at }: { at: FrameIndex },
 ): Outcome & { readonly type: 'outcome' } {
-  const step = track.stepOf(checkFrame(track, at, 'at'));
+  const shown = track.stepOf(checkFrame(track, at, 'at'));
+  // Live play is not a command of the user, so the step before it is summed up.
+  const step = isLive(track.commands[shown - 1]) ? shown - 1 : shown;
   const first = track.frame(track.stepStarts[step] ?? 0);
   const last = track.frame(track.lastFrameOf(step));
   const command = track.commands[step - 1];

@@ -15,6 +15,7 @@ import type { ProduceWindow } from '../engine/window';
 
 export type { ComparisonSummary } from '../lessons/comparison';
 export type { Source } from '../lessons/scenario';
+export type { LiveMoment } from '../engine/live';
 export type { Mark } from '../engine/mark';
 export type { Gap, Overview } from '../engine/overview';
 export type { SpaceTime } from '../engine/space-time';
@@ -131,6 +132,9 @@ export interface RunInfo {
   readonly frames: number;
   /** The first frame at which a command comes after all of the run. */
   readonly endsFrom: FrameIndex;
+  readonly live: LiveInfo;
+  /** True while nothing of the run is stored. The user's first command or branch stores it. */
+  readonly isEphemeral: boolean;
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
@@ -171,6 +175,16 @@ export interface ConclusionInfo extends ConclusionTexts {
   readonly startsAt: FrameIndex;
   /** The frame at which this run reaches the goal; null if it does not. */
   readonly solvedAt: FrameIndex | null;
+}
+
+/** The state of live play in a run. */
+export interface LiveInfo {
+  /** The first frame that live play made; null if the run has never been live. */
+  readonly from: FrameIndex | null;
+  /** The cluster time of the last frame. */
+  readonly endMs: Ms;
+  /** Whether the run has reached a limit of live play, so that only a new run can go on. */
+  readonly isFull: boolean;
 }
 
 /** One run in the tree of branches. */

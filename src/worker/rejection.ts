@@ -31,10 +31,10 @@ export function notFound(what: 'scenario' | 'run', id: string): Rejection {
   }));
 }
 
-/** There is no command to undo or to redo. */
+/** There is no command to undo or to redo, or no run to continue. */
 export function nothingTo(
-  what: 'nothingToTakeBack' | 'nothingToGiveAgain',
-  advice: 'nothingGivenByHand' | 'nothingTakenBack' | 'scenarioNeverChanges',
+  what: 'nothingToTakeBack' | 'nothingToGiveAgain' | 'cannotRunLive',
+  advice: 'nothingGivenByHand' | 'nothingTakenBack' | 'scenarioNeverChanges' | 'branchFirst',
 ): Rejection {
   return new Rejection({ kind: 'not-found', field: null }, (t) => ({
     reason: t[what],

@@ -6,7 +6,8 @@ import { endsFrom } from '../engine/runs-clock';
 import { conclusionOf } from './conclusion';
 import { scenarioCommandCount, lessonOf } from './lesson';
 import type { RunRepository } from './storage/run-repository';
-import type { ActiveRun } from './open-run';
+import { liveInfo } from './live-play';
+import { undoTarget, type ActiveRun } from './open-run';
 import type { RunInfo } from './protocol';
 import { scenarioIdOf, type Run } from './run';
 
@@ -38,6 +39,8 @@ export function runInfo(
     steps: track.commands.length,
     frames: track.frameCount,
     endsFrom: endsFrom(track),
+    live: liveInfo(track),
+    isEphemeral: active.open.isEphemeral,
     beats: lesson.beats,
     questions: lesson.questions,
     conclusion: conclusionOf(scenario, track),
@@ -85,7 +88,8 @@ function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo
   const { run, track, fullTrack } = open;
   if (run.kind !== 'own' || role !== 'writer') return { undo: null, redo: null };
   const { length } = track.commands;
-  const last = length > given ? track.commands[length - 1] : undefined;
+  const target = undoTarget(open);
+  const last = target >= given ? track.commands[target] : undefined;
   const next = fullTrack.commands[length];
   return {
     undo: last === undefined ? null : commandName(last.type),

@@ -1,5 +1,5 @@
 import type { Scenario } from '../lessons/scenario';
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import { forkAt } from '../engine/fork';
 import { endsFrom } from '../engine/runs-clock';
@@ -8,8 +8,15 @@ import { scenarioCommandCount } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import type { Source } from '../files/read-file';
 import { checkCommand } from './check-input';
-import { createdRun, type CreatedRun, type NewRun, type NewRunOptions } from './create-run';
-import { undoneCount, type OpenRun, type ActiveRun } from './open-run';
+import {
+  createdRun,
+  replayedRun,
+  type CreatedRun,
+  type NewRun,
+  type NewRunOptions,
+  type ReplayOptions,
+} from './create-run';
+import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { StorageTrouble } from './protocol';
 import { checkGrowth } from './growth-limits';
 import { rejections } from './messages/rejections';
@@ -94,9 +101,16 @@ export class RunLoader {
   /** Creates a user's run: an empty one, or existing commands with another configuration. */
   async createRun(options: NewRunOptions): Promise<ActiveRun> {
     const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
-    return await this.add(
-      await createdRun({ scenarios: this.scenarios, open }, options, (run) => this.named(run)),
-    );
+    const { run, track, from, playhead } = await createdRun({ scenarios: this.scenarios, open }, options, (run) => this.named(run));
+    return await this.runs.add(run, track, { playhead, from, isEphemeral: options.ephemeral === true });
+  }
+
+  /** Creates a run with the commands of another one, at the same cluster times, and another configuration. */
+  async replayWith(source: ActiveRun, options: ReplayOptions): Promise<ActiveRun> {
+    const created = await replayedRun(this.scenarios, source.open, options, (run) => this.named(run));
+    if (options.ephemeral !== true) await this.runs.keep(source);
+    const { run, track, from, playhead } = created;
+    return await this.runs.add(run, track, { playhead, from, isEphemeral: options.ephemeral === true });
   }
 
   /** Imports a run file as a user's run. */
@@ -113,7 +127,7 @@ export class RunLoader {
 
   /** Starts a branch at the first possible point after frame `after`, optionally with a command. */
   async branch(parent: ActiveRun, after: FrameIndex, command?: Command): Promise<ActiveRun> {
-    const { run, track } = parent.open;
+    const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
     const branch = fork.track.upTo(fork.step);
     const from = branch.frameCount;
@@ -121,7 +135,8 @@ export class RunLoader {
       checkGrowth(branch, command, 'command');
       branch.perform(command);
     }
-    return await this.runs.add(this.branchOf(run, fork.step, fork.frame), branch, {
+    await this.runs.keep(parent);
+    return await this.runs.add(this.branchOf(parent.open.run, fork.step, fork.frame), branch, {
       playhead: branch.frameCount - 1,
       from,
     });
@@ -135,6 +150,7 @@ export class RunLoader {
     if (!offeredTypes(track.modelId).includes(command.type)) {
       throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
     }
+    if (isLive(command)) throw wrongInput('command.live', (t) => t.liveIsNoCommand);
     const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneCount(open) === 0;
     if (isEnd && run.kind === 'own' && role === 'writer') {
       if (!(await open.writer?.isOutdated())) return await this.runs.extend(active, command);
@@ -148,9 +164,9 @@ export class RunLoader {
   async undo(active: ActiveRun): Promise<ActiveRun> {
     const { run, track } = await this.editable(active);
     const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
-    const { length } = track.commands;
-    if (length <= given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
-    return await this.runs.showStep(active, length - 1);
+    const step = undoTarget(active.open);
+    if (step < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
+    return await this.runs.showStep(active, step);
   }
 
   /** Redoes the command that was undone last. */
@@ -160,7 +176,7 @@ export class RunLoader {
     if (length === fullTrack.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
     }
-    return await this.runs.showStep(active, length + 1);
+    return await this.runs.showStep(active, redoTarget(active.open));
   }
 
   /** Throws a Rejection unless this is a user's run and this tab writes it. */

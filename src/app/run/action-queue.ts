@@ -10,16 +10,19 @@ import type { Session } from './session.svelte';
 export function actionQueue(
   session: Session,
   player: Player,
-): (action: () => Promise<void> | void) => void {
+): (action: (wasLive: boolean) => Promise<void> | void) => void {
   let last = Promise.resolve();
   return (action) => {
     const { departures, generation } = session;
     const run = async (): Promise<void> => {
       if (departures !== session.departures) return;
-      const atEnd = player.replaying || generation !== session.generation;
+      const { isLive } = player;
+      const atEnd = isLive || player.replaying || generation !== session.generation;
       player.stop();
+      // Live play has to be trimmed to the moment shown first, which is then the end of the run.
+      await session.settled();
       if (atEnd) await session.seek(session.lastFrame);
-      if (departures === session.departures) await action();
+      if (departures === session.departures) await action(isLive);
     };
     last = last.then(run, run);
   };

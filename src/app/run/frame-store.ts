@@ -22,6 +22,7 @@ export class FrameStore {
   private runId = '';
   /** Counts calls of `replace`, so that frames requested before an undo or a change of run are not cached after it. */
   private replacements = 0;
+  private isPrefetching = false;
 
   constructor(private readonly requests: RequestState) {}
 
@@ -53,6 +54,23 @@ export class FrameStore {
     const near = [...this.frames].filter(([other]) => Math.abs(other - index) < CACHED);
     // Cached frames win, because an equal frame with a new identity would be drawn again.
     this.frames = new Map([...more, ...near]);
+  }
+
+  /** Loads the frames around one that playback will soon need, unless such a request is under way. */
+  async prefetch(index: FrameIndex): Promise<void> {
+    if (this.isPrefetching) return;
+    this.isPrefetching = true;
+    try {
+      await this.load(index);
+    } finally {
+      this.isPrefetching = false;
+    }
+  }
+
+  /** Forgets the frames from `first` on, which have changed, and caches `fresh` ones. */
+  replaceFrom(first: FrameIndex, fresh: Frames): void {
+    const kept = [...this.frames].filter(([index]) => index < first);
+    this.frames = new Map([...fresh, ...kept]);
   }
 
   /** Starts over with these frames of a run. */

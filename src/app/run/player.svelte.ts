@@ -1,3 +1,5 @@
+import { LivePlayback } from './live-playback';
+import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS } from './pacing';
 import type { Session } from './session.svelte';
 
 /** Playing speeds by number key. */
@@ -9,16 +11,10 @@ export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 /** How long playback stays at a lesson's step at normal speed, so that its narration can be read. */
 const READ_MS = 700;
 const READ_MS_PER_CHARACTER = 28;
-/** With reduced motion, the least time for which a frame stays at normal speed. */
-const STILL_MS = 500;
 /** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
-/** A longer time between two paints means that the tab was hidden. Playback does not make up for it. */
-const PAINT_MAX_MS = 1_000;
-/** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */
-const JUST_STARTED = 1e-6;
 
 /**
  * Moves a session's position: by frame, by lesson step, or by playing. It only turns wall-clock time into positions,
@@ -32,12 +28,20 @@ export class Player {
   readonly replayHasFramesLeft: boolean = $derived.by(
     () => this.replaying && this.session.position < this.session.lastFrame,
   );
+  /** Whether the clock is running live, so that a command applies at the moment shown and continues the run. */
+  isLive = $state(false);
+  /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
+  readonly canGoLive: boolean = $derived.by(() => {
+    const { run } = this.session;
+    return run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull;
+  });
   speed = $state<SpeedNumber>(2);
   moving = $state(false);
   /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
   /** The frame that `playToNextStep` or `playToFrame` is playing to. */
   private destination: number | null = null;
+  private livePlayback: LivePlayback | null = null;
   /** Seeks since the pointer was pressed; null while it is not pressed. */
   private pressSeeks: number | null = null;
   /** Numbers the moves, so that an animation or timer of an earlier move cannot set the position after a later one. */
@@ -56,6 +60,10 @@ export class Player {
   /** One frame on (with motion) or back (at once). */
   readonly step = (direction: -1 | 1): void => {
     // A paused transition is resumed, and a running one is completed first.
+    if (this.isLive && direction === 1) {
+      this.stop();
+      return;
+    }
     if (this.moving) this.stop();
     else this.cancel();
     const { session } = this;
@@ -120,12 +128,36 @@ export class Player {
     this.dragging = false;
   };
 
-  /** Plays from here, or from the start when at the end. When playing, it pauses and leaves messages where they are. */
+  /**
+   * Plays from here. At the end, a user's run goes on live, and any other starts over. When playing, it pauses and leaves
+   * messages where they are.
+   */
   readonly toggle = (): void => {
     const { playing } = this;
-    this.cancel();
+    this.cancel({ keepsPicture: true });
     if (!playing) void this.whilePlaying(() => this.play());
   };
+
+  /** Jumps to the end of a user's run and runs the clock from there. */
+  readonly goLive = (): void => {
+    if (this.isLive || !this.canGoLive) return;
+    this.cancel();
+    const { request, session } = this;
+    void this.whilePlaying(async () => {
+      await session.settled();
+      if (!this.isCancelled(request)) await session.seek(session.lastFrame);
+      if (!this.isCancelled(request)) await this.playLive();
+    });
+  };
+
+  /** Plays the command that was just given, whose first frame is on screen, and goes on live. */
+  continueLive(): void {
+    this.cancel();
+    const { session } = this;
+    this.isLive = true;
+    if (!this.world.reducedMotion()) void session.seek(session.index - 1 + JUST_STARTED);
+    void this.whilePlaying(() => this.playLive());
+  }
 
   /** Plays what comes after this position; nothing at the end of the run. */
   readonly playOn = (): void => {
@@ -151,13 +183,29 @@ export class Player {
 
   /** Stops playing and completes the current transition at once, so that the screen shows a frame. */
   readonly stop = (): void => {
+    const { isLive } = this;
     this.cancel();
+    if (isLive) {
+      void this.completeAfterTrim();
+      return;
+    }
     const { wanted } = this.session;
     if (!Number.isInteger(wanted)) void this.session.seek(Math.ceil(wanted));
   };
 
+  /** The frame that is being animated to may lie in the future that is trimmed, so it is not shown before. */
+  private async completeAfterTrim(): Promise<void> {
+    const { request, session } = this;
+    await session.settled();
+    if (!this.isCancelled(request)) await session.seek(Math.ceil(session.wanted));
+  }
+
   /** Ends the current move and leaves the position as it is. */
-  private cancel(): void {
+  private cancel({ keepsPicture = false } = {}): void {
+    this.livePlayback?.end(keepsPicture);
+    this.livePlayback = null;
+    this.session.savesPlayhead = true;
+    this.isLive = false;
     this.request += 1;
     this.generation = this.session.generation;
     this.playing = false;
@@ -194,17 +242,53 @@ export class Player {
   /** Plays to the end of the run or to a question, and stays at each step on the way while its narration is read. */
   private async play(): Promise<void> {
     const { request, session } = this;
-    if (session.wanted >= session.lastFrame) await session.seek(0);
+    await session.settled();
+    if (this.isCancelled(request)) return;
+    if (session.wanted >= session.lastFrame && !this.canGoLive) await session.seek(0);
     while (!this.isCancelled(request)) {
-      const target = this.lessonStepFrom(Math.floor(session.wanted), 1);
+      const liveFrom = this.liveFrom;
+      if (session.wanted >= liveFrom) return this.playLive();
+      const target = Math.min(liveFrom, this.lessonStepFrom(Math.floor(session.wanted), 1));
       await this.playTo(target);
       const { beats = [], questions = [] } = session.run ?? {};
       const isAsked = this.world.asks() && questions.some(({ askedAt }) => askedAt === target);
-      if (isAsked || session.position !== target || target === session.lastFrame) return;
+      if (isAsked || session.position !== target) return;
+      if (target === session.lastFrame && target < liveFrom) return;
       const narration = beats.find(({ frame }) => frame === target)?.text ?? null;
       if (narration === null || this.isCancelled(request)) continue;
       await wait((READ_MS + READ_MS_PER_CHARACTER * narration.length) / this.rate);
     }
+  }
+
+  /** The position from which playback is that of live play; Infinity if it never is. */
+  private get liveFrom(): number {
+    const { run, lastFrame } = this.session;
+    const from = run?.live.from ?? null;
+    if (from !== null) return from - 1;
+    return this.canGoLive ? lastFrame : Infinity;
+  }
+
+  private async playLive(): Promise<void> {
+    const { request, session } = this;
+    // Undone commands stay with their run, so the clock goes on in a branch.
+    if (this.canGoLive && session.run?.redo !== null && session.index >= (session.run?.endsFrom ?? 0)) {
+      const isBranched = await session.branch();
+      if (!isBranched || request !== this.request) return;
+      this.generation = session.generation;
+    }
+    const canGrow = (): boolean => this.canGoLive && session.run?.redo === null;
+    this.moving = true;
+    this.livePlayback = new LivePlayback(session, {
+      rate: () => this.rate,
+      reducedMotion: this.world.reducedMotion,
+      isCancelled: () => this.isCancelled(request),
+      canGrow,
+      onedge: () => {
+        this.isLive ||= canGrow();
+        session.savesPlayhead = !this.isLive;
+      },
+    });
+    await this.livePlayback.play();
   }
 
   private async playTo(target: number): Promise<void> {
@@ -233,7 +317,7 @@ export class Player {
     // Carried over from one transition to the next, so that short ones cost no extra paint.
     let playedMs = 0;
     for (let index = first; index <= target; index += 1) {
-      const durationMs = await session.durationOf(index);
+      const durationMs = (await session.frameAt(index))?.transition.durationMs ?? null;
       if (this.isCancelled(request)) return;
       if (durationMs === null) {
         this.stop();
@@ -278,10 +362,6 @@ export class Player {
       await session.seek(index + Math.round(((lastFrame - index) * still) / count));
     }
   }
-}
-
-function nextPaint(): Promise<number> {
-  return new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
 function wait(ms: number): Promise<void> {

@@ -41,7 +41,7 @@ export class Selector {
     } else if (anchor === undefined || !HAS_MENU.has(selection.kind)) this.select(selection);
     else {
       if (selection.kind === 'message') this.catchMessage(selection.message);
-      else if (!this.player.replaying) this.player.stop();
+      else if (!this.keepsPlaying) this.player.stop();
       this.menuTarget = { selection, anchor };
     }
   };
@@ -58,8 +58,8 @@ export class Selector {
 
   /** Selects something in the current frame, or deselects it if it is already selected. */
   readonly select = (selection: Selection): void => {
-    // A replay continues, so that a command from the selection's menu runs after it. A message would be gone by then.
-    if (!this.player.replaying || selection.kind === 'message') this.player.stop();
+    // A message would soon be gone.
+    if (!this.keepsPlaying || selection.kind === 'message') this.player.stop();
     this.onselect?.();
     void this.session.select(selection);
   };
@@ -75,6 +75,11 @@ export class Selector {
     if (!this.isSelected(selection)) void this.session.select(selection);
   };
 
+  /** A replay and live play continue under a menu, whose commands run after the replay or at the moment shown. */
+  private get keepsPlaying(): boolean {
+    return this.player.replaying || this.player.isLive;
+  }
+
   private isSelected(selection: Selection): boolean {
     return JSON.stringify(selection) === JSON.stringify(this.session.selection);
   }
@@ -85,7 +90,7 @@ export class Selector {
     const [wasInFlight, isInFlight] = [before, frame].map((at) =>
       at?.view.messages.some((message) => message.id === id),
     );
-    if (before !== null && wasInFlight === true && isInFlight !== true)
+    if (!this.player.isLive && before !== null && wasInFlight === true && isInFlight !== true)
       this.player.seek(before.index);
     else this.player.stop();
   }

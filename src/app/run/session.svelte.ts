@@ -1,12 +1,14 @@
 import { untrack } from 'svelte';
 import type { Command } from '../../core/command';
-import type { BrokerId, Offset } from '../../core/ids';
+import type { BrokerId, Ms, Offset } from '../../core/ids';
 import type { ClusterConfig, Selection } from '../../core/model';
 import type { Language } from '../../i18n/messages';
 import type {
   Answer,
   Catalogue,
   Failure,
+  FrameData,
+  LiveMoment,
   Notice,
   Opened,
   Overview,
@@ -28,6 +30,10 @@ import type { Simulator } from './simulator';
 const PREFETCH_DELAY_MS = 80;
 /** Samples of the timeline: about one for each of its pixels. */
 const OVERVIEW_COLUMNS = 1200;
+/** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
+const OVERVIEW_GROWTH = 1 / 300;
+/** Playback fetches more frames when it gets this close to the last one that it has. */
+const PREFETCH_FRAMES = 6;
 
 /**
  * One run on screen and the position in it. Any number of sessions can share a worker. The position counts frames,
@@ -42,6 +48,8 @@ export class Session {
   rescued = $state.raw<string | null>(null);
   /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
   followsWriter = true;
+  /** False during live play, whose ticks store the playhead. */
+  savesPlayhead = true;
   /**
    * The position that was requested last; {@link position} follows once its frames have arrived. It keeps a seek
    * whose frames arrive late from overriding a later seek.
@@ -227,9 +235,41 @@ export class Session {
   async create(
     modelId: string,
     config: ClusterConfig,
-    of: { scenarioId: string | null; title: string; copyAt?: number },
+    of: { scenarioId: string | null; title: string; copyAt?: number; ephemeral?: boolean },
   ): Promise<boolean> {
     return await this.open({ type: 'createRun', modelId, config, ...of });
+  }
+
+  /** Opens a new run that repeats this run's commands, at the same cluster times, under another configuration. */
+  async replayWith(config: ClusterConfig, title: string): Promise<boolean> {
+    return await this.open({ type: 'replayWith', config, title });
+  }
+
+  /** Runs the clock at the end of the run towards a cluster time. The position stays. */
+  async advanceLive(untilMs: Ms): Promise<boolean> {
+    const runId = this.run?.runId;
+    return await this.change(async () => {
+      if (this.run?.runId !== runId) return;
+      await this.showLive(await this.request({ type: 'advanceLive', untilMs }), false);
+    });
+  }
+
+  /** Drops what live play has computed after a moment. A playhead in the dropped part moves to the new end. */
+  async trimLive(runId: string, at: LiveMoment): Promise<void> {
+    const { wanted } = this;
+    await this.change(async () => {
+      if (this.run?.runId !== runId) return;
+      const snapshot = await this.request({ type: 'trimLive', at });
+      // The frame that was being animated to is now the one that closes the run, and it shows the same picture.
+      const isReplaced = 'nowMs' in at && Math.ceil(wanted) >= snapshot.run.frames - 1;
+      if (isReplaced && this.wanted === wanted) this.wanted = snapshot.run.frames - 1;
+      await this.showLive(snapshot, true);
+    });
+  }
+
+  /** Resolves when the changes of the run that have been requested so far are on screen. */
+  async settled(): Promise<void> {
+    await this.changes;
   }
 
   /** Moves to a position, clamped to the run. Later calls win over earlier ones that still wait for frames. */
@@ -247,8 +287,9 @@ export class Session {
         if (this.run === null || Math.ceil(this.wanted) !== index) return;
         void this.attempt(() => frameStore.load(index));
       }, PREFETCH_DELAY_MS);
-    } else if (index !== this.index && !frameStore.has(index + 1) && index < this.lastFrame) {
-      void this.attempt(() => frameStore.load(index));
+    } else if (index !== this.index) {
+      const ahead = Math.min(index + PREFETCH_FRAMES, this.lastFrame);
+      if (!frameStore.has(ahead)) void this.attempt(() => frameStore.prefetch(ahead));
     }
     const moved = index !== this.index;
     const { frames } = frameStore;
@@ -257,11 +298,11 @@ export class Session {
     if (moved) this.onFrameChanged();
   }
 
-  /** The playing time of the transition to a frame, in ms at normal speed; null if the frame cannot be loaded. */
-  async durationOf(index: number): Promise<number | null> {
+  /** A frame, which is fetched if necessary; null if it cannot be loaded. */
+  async frameAt(index: number): Promise<FrameData | null> {
     const { frameStore } = this;
     if (!frameStore.has(index)) await this.attempt(() => frameStore.load(index));
-    return frameStore.frames.get(index)?.transition.durationMs ?? null;
+    return frameStore.frames.get(index) ?? null;
   }
 
   /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
@@ -291,6 +332,29 @@ export class Session {
     await this.attempt(async () => {
       this.catalogue = (await this.request({ type: 'catalogue' })).catalogue;
     });
+  }
+
+  /** Shows a longer or shorter end of the same run, without interrupting playback. */
+  private async showLive({ run, revision }: RunSnapshot, isTrimmed: boolean): Promise<void> {
+    const { frameStore } = this;
+    const last = run.frames - 1;
+    const changedFrom = Math.min(this.lastFrame, last);
+    const isOverviewOld = run.frames >= (this.overview?.frames ?? 0) * (1 + OVERVIEW_GROWTH);
+    const index = Math.min(Math.ceil(this.wanted), last);
+    const [frames, overview] = await Promise.all([
+      frameStore.fetch(index),
+      isTrimmed || isOverviewOld
+        ? this.request({ type: 'overview', columns: OVERVIEW_COLUMNS })
+        : null,
+    ]);
+    this.revision = revision;
+    this.run = run;
+    if (overview !== null) this.overview = overview.overview;
+    frameStore.replaceFrom(changedFrom, frames);
+    // Playback continues in a replaced frame by itself, from the same cluster time.
+    if (!isTrimmed) return;
+    await this.seek(this.wanted);
+    this.onFrameChanged();
   }
 
   private async refetchFrames(): Promise<void> {
@@ -368,7 +432,7 @@ export class Session {
 
   private onFrameChanged(): void {
     if (this.run === null) return;
-    this.playheadSaver.schedule(this.run.runId, this.index);
+    if (this.savesPlayhead) this.playheadSaver.schedule(this.run.runId, this.index);
     void this.selected.explain(this.run.runId, this.index);
   }
 

@@ -14,6 +14,7 @@ const SLOWER_MS = 300;
 /** A wait takes WAIT_MS longer whenever it doubles, and never more than half of its cluster time. */
 const WAIT_MS = 250;
 const WAIT_UNIT_MS = 500;
+const LIVE_FAST_FORWARD = 4;
 
 /** A frame that changes nothing visible. */
 export const UNSEEN_CHANGE_MS = 20;
@@ -32,6 +33,14 @@ export function flightMs(message: MessageView): number {
 export function waitMs(clusterMs: Ms): number {
   return Math.min(clusterMs / 2, Math.round(WAIT_MS * Math.log2(1 + clusterMs / WAIT_UNIT_MS)));
 }
+
+/** The same in live play. It is proportional, so that a wait keeps its pace while it grows. */
+export function liveWaitMs(clusterMs: Ms): number {
+  return clusterMs / LIVE_FAST_FORWARD;
+}
+
+/** The playing time of a wait. */
+export type WaitDuration = (clusterMs: Ms) => number;
 
 /** The change from one state to the next: the more it matters, the longer. */
 export function changeMs(before: ClusterView, after: ClusterView): number {

@@ -1,12 +1,12 @@
 import { isResponse, rejectionOf, type ImpliedMessage } from '../../core/flight';
 import type { Frame } from '../track';
-import { waitMs } from './durations';
+import type { WaitDuration } from './durations';
 import { changePhase, instantPhase, standing, transitionWith } from './phases';
 import { flightOf } from './route';
 import type { FlightLeg, Phase, Transition } from './transition';
 
 /** The transition to a frame of a model without a network, from the messages that the events of its step imply. */
-export function impliedTransition(frame: Frame, implied: readonly ImpliedMessage[]): Transition {
+export function impliedTransition(frame: Frame, implied: readonly ImpliedMessage[], waitMs: WaitDuration): Transition {
   const { index } = frame;
   if (index === 0) return transitionWith([], []);
   const fromMs = frame.before.view.nowMs;

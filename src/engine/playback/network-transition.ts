@@ -5,7 +5,7 @@ import type { FramedTransition } from '../../core/message-transition';
 import type { MessageView } from '../../core/view';
 import type { Frame } from '../track';
 import type { TrackHandle } from '../track-handle';
-import { waitMs } from './durations';
+import type { WaitDuration } from './durations';
 import { foregroundOf, type Prominence } from './foreground';
 import { changePhase, instantPhase, legsMs, standing, transitionWith } from './phases';
 import { faultyLinkOf, flightAt, flightOf, MIDWAY, stopMsOf } from './route';
@@ -17,7 +17,7 @@ const REJECTION_STAYS_MS = 100;
 const LOSS_MS = 600;
 
 /** The transition to a frame of a model with a network, from what happened to its messages. */
-export function networkTransition(track: TrackHandle, frame: Frame): Transition {
+export function networkTransition(track: TrackHandle, frame: Frame, waitMs: WaitDuration): Transition {
   const { index, before, after } = frame;
   const { travels, effects } = track.traffic({ from: index, to: index + 1 });
   const firstAt = (wanted: number): number =>
@@ -48,7 +48,7 @@ export function networkTransition(track: TrackHandle, frame: Frame): Transition 
   ];
   if (index === 0) return transitionWith([], flights);
 
-  const builder = new PhaseBuilder(frame, shown, earlier.map(standing));
+  const builder = new PhaseBuilder(frame, shown, earlier.map(standing), waitMs);
   for (const message of before.view.messages) if (shown.has(message.id)) builder.add(message);
   for (const travel of own) if (shown.has(travel.message.id)) builder.follow(travel);
   return transitionWith(builder.finish(), flights);
@@ -69,6 +69,7 @@ class PhaseBuilder {
     private readonly frame: Frame,
     private readonly shown: ReadonlyMap<number, Prominence>,
     private readonly staying: readonly FlightLeg[],
+    private readonly waitMs: WaitDuration,
   ) {
     this.nowMs = frame.before.view.nowMs;
   }
@@ -132,7 +133,7 @@ class PhaseBuilder {
         endProgress: this.flight(message, toMs).progress,
       }));
       const pacing = legs.filter(({ message }) => this.shown.get(message.id) === 'pacing');
-      const durationMs = Math.max(legsMs(pacing), waitMs(toMs - fromMs));
+      const durationMs = Math.max(legsMs(pacing), this.waitMs(toMs - fromMs));
       const pace = durationMs > toMs - fromMs ? 'slow-motion' : 'fast-forward';
       this.phases.push({ durationMs, fromMs, toMs, pace, flights: [...legs, ...this.staying] });
       this.nowMs = toMs;

@@ -116,6 +116,8 @@ export const advanceClock = defineCommand({
     ms: signed,
     /** Of the messages and timers that are due in the last ms, only this many happen; absent: all. */
     stopAfter: v.exactOptional(whole(1)),
+    /** Marks a stretch of live play, which can be hours long. MiniKafka runs its workload only then. */
+    live: v.exactOptional(v.literal(true)),
   }),
   name: () => t().advanceClockName,
   describe: ({ ms }) => t().advanceClock(milliseconds(ms)),

@@ -1,6 +1,9 @@
 import { dispatch, type Command, type CommandHandlers } from '../../core/command';
+import type { Ms } from '../../core/ids';
 import type { StepContext } from '../../core/model';
+import { because } from '../../core/why';
 import type { MiniKafkaCommand } from './commands';
+import { RULES } from './rule-catalogue';
 import { produce } from './rules/append';
 import { fetchFollowers } from './rules/fetch-round';
 import { promote, rejoin } from './rules/leadership';
@@ -11,6 +14,7 @@ import { removeFromIsr } from './rules/remove-from-isr';
 import { restartCluster } from './rules/restart';
 import { advanceClock, notApplicable, truncateReplica } from './rules/small-commands';
 import type { MiniKafkaState } from './state';
+import { CALL_INTERVAL_MS, nextCall, requestIdOf, workloadCommand } from './workload';
 
 const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> = {
   produce,
@@ -19,7 +23,10 @@ const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> =
     refreshIsr(context, 'refresh');
   },
   read,
-  advanceClock,
+  advanceClock(context, command) {
+    if (command.live === true && command.ms >= 0) playLive(context, command.ms);
+    else advanceClock(context, command);
+  },
   promote,
   removeFromIsr,
   rejoin,
@@ -31,4 +38,24 @@ const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> =
 
 export function decide(context: StepContext<MiniKafkaState>, command: Command): void {
   if (!dispatch(HANDLERS, context, command)) notApplicable(context, command);
+}
+
+/** Advances the clock, and makes the workload's calls that are due on the way. */
+function playLive(context: StepContext<MiniKafkaState>, ms: Ms): void {
+  const { nowMs: fromMs, config } = context.state;
+  const toMs = fromMs + ms;
+  const end = nextCall(context.state, toMs);
+  for (let call = nextCall(context.state, fromMs); call < end; call += 1) {
+    context.write({ ...context.state, nowMs: config.startMs + call * CALL_INTERVAL_MS });
+    const ofCall: StepContext<MiniKafkaState> = {
+      get state() {
+        return context.state;
+      },
+      step: requestIdOf(context.step, call),
+      write: context.write.bind(context),
+      emit: context.emit.bind(context),
+    };
+    decide(ofCall, workloadCommand(context.state, call));
+  }
+  context.emit({ type: 'ClockAdvanced', fromMs, toMs, why: because(RULES.clock) });
 }

@@ -33,6 +33,9 @@ export const rejections = messages('rejections', {
     `The stored run is damaged (${field} ${reason}). ${KEPT}`,
   different: (field: Value, stored: Value, replayed: Value) =>
     `The saved run differs from its replay at ${field}: the saved value is ${stored}, but the replay gives ${replayed}. ${KEPT}`,
+  liveIsNoCommand: 'is only for stored runs. Press Play to run the clock live',
+  cannotRunLive: 'This run cannot be continued',
+  branchFirst: 'Start a branch, then press Play.',
   nothing: 'nothing',
   savedByAnotherTab:
     'Another tab changed this run, so the commands from this tab are not saved. Save the run as a file to keep them.',

@@ -30,6 +30,9 @@ export const rejections: Translation<typeof english> = {
   damaged: (field, reason) => `保存的运行已损坏（${field}：${reason}）。${KEPT}`,
   different: (field, stored, replayed) =>
     `保存的运行与重放的在 ${field} 处不同：保存的是 ${stored}，重放的是 ${replayed}。${KEPT}`,
+  liveIsNoCommand: '仅用于已保存的运行。请按“播放”让时钟实时运行',
+  cannotRunLive: '这次运行无法继续',
+  branchFirst: '请先创建分支，再按“播放”。',
   nothing: '无',
   savedByAnotherTab:
     '另一个标签页修改了这次运行，因此本标签页的命令没有保存。请将运行存为文件以保留这些命令。',

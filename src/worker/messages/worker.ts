@@ -7,5 +7,7 @@ export const worker = messages('worker', {
   commandsMost: (most: Value) => `a run can have at most ${most} commands`,
   timeMost: (time: Value) => `one command can advance the clock by at most ${time}`,
   nothingToStopAfter: 'this model has no messages or timers to stop after',
+  liveTimeLimit: (hours: Value) => `live play can cover at most ${hours} hours of cluster time`,
+  liveFramesLimit: (most: Value) => `live play would make more than ${most} frames`,
   clockMost: (most: Value) => `the clock would exceed ${most}`,
 });

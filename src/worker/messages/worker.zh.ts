@@ -8,5 +8,7 @@ export const worker: Translation<typeof english> = {
   commandsMost: (most) => `一次运行最多有 ${most} 条命令`,
   timeMost: (time) => `一条命令最多经过 ${time}`,
   nothingToStopAfter: '这个模型没有消息和定时器，时钟无法中途停下',
+  liveTimeLimit: (hours) => `实时运行最多持续 ${hours} 小时的集群时间`,
+  liveFramesLimit: (most) => `实时运行会产生超过 ${most} 帧`,
   clockMost: (most) => `时钟会超过 ${most}`,
 };

@@ -1,7 +1,7 @@
 import { InputError } from '../../core/model';
 import { openTrack } from '../../models/load';
 import type { TrackHandle } from '../../engine/track-handle';
-import { checkGrowth } from '../growth-limits';
+import { replayCommand } from '../growth-limits';
 import type { RunRepository } from './run-repository';
 import { showUpTo, type OpenRun } from '../open-run';
 import type { StorageTrouble } from '../protocol';
@@ -17,8 +17,7 @@ import { headKey, type Head } from './stored-format';
 export async function replay({ run, commands }: RunSource): Promise<TrackHandle> {
   const track = await openTrack(run.modelId, run.config);
   for (const [index, command] of commands.entries()) {
-    checkGrowth(track, command, `commands[${index}]`);
-    track.perform(command);
+    replayCommand(track, command, `commands[${index}]`);
   }
   return track;
 }
@@ -28,7 +27,7 @@ export function newRun(repository: RunRepository, run: Run, track: TrackHandle):
   const { store, trouble } = repository;
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, null);
   const solved = solvedBy(repository, run);
-  return { run, track, fullTrack: track, playhead: 0, solved, writer, retry: null, trouble };
+  return { run, track, fullTrack: track, playhead: 0, solved, writer, retry: null, trouble, isEphemeral: false };
 }
 
 /**

@@ -1,6 +1,7 @@
+import { isLive } from '../../core/command';
 import type { BrokerId, FrameIndex, Offset } from '../../core/ids';
 import { batchIndexAbove, type Batch, type Log } from '../../core/log';
-import { slice, type Vector } from '../../core/vector';
+import { at as batchAt, slice, type Vector } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Change, KeyValue } from './key-value';
 import type { Run } from '../run';
@@ -30,7 +31,11 @@ export class RunWriter {
   /** Steps that are stored; -1 when the run is not stored at all. */
   private steps: number;
   /** Stored batches of each broker's log. */
-  private batches = new Map<BrokerId, number>();
+  private batches = new Map<BrokerId, Vector<Batch>>();
+  /** Frames that are stored. */
+  private frames = 0;
+  /** Whether the last stored step is a live one, which can change while the number of steps does not. */
+  private endsLive = false;
   private writingPlayhead: Promise<void> | null = null;
   private nextPlayhead: FrameIndex | null = null;
 
@@ -79,7 +84,8 @@ export class RunWriter {
   /** Whether the stored head is as this writer left it: steps of another tab are never written over. */
   private isMine(head: unknown): boolean {
     if (this.steps < 0) return head === undefined;
-    return typeof head === 'string' && stepsOf(head) === this.steps;
+    if (typeof head !== 'string' || countIn(head, 'steps') !== this.steps) return false;
+    return !this.endsLive || countIn(head, 'frames') === this.frames;
   }
 
   /** Stores the playhead. One write at a time, the latest wins; rejects when the write does. */
@@ -101,13 +107,16 @@ export class RunWriter {
 
   private stored(track: TrackHandle): void {
     this.steps = track.commands.length;
+    this.frames = track.frameCount;
+    this.endsLive = isLive(track.commands.at(-1));
     this.batches = new Map(
-      track.end.view.brokers.map(({ brokerId, log }) => [brokerId, log.batches.size]),
+      track.end.view.brokers.map(({ brokerId, log }) => [brokerId, log.batches]),
     );
   }
 
   private addCommands(track: TrackHandle, puts: Put[]): void {
-    const first = Math.floor(Math.max(0, this.steps) / SEGMENT_SIZE);
+    const unchanged = this.endsLive ? this.steps - 1 : Math.max(0, this.steps);
+    const first = Math.floor(unchanged / SEGMENT_SIZE);
     for (let segment = first; segment < segmentsFor(track.commands.length); segment += 1) {
       const start = segment * SEGMENT_SIZE;
       const part = track.commands.slice(start, start + SEGMENT_SIZE);
@@ -120,7 +129,9 @@ export class RunWriter {
     if (this.steps < 0) return 0;
     const ends = track.rows.logEndOffsets[track.rows.brokers.indexOf(broker)] ?? [];
     let lowest = Infinity;
-    for (let at = track.lastFrameOf(this.steps); at < ends.length; at += 1) {
+    // The frame that closed a live step has been replaced.
+    const last = Math.min(this.frames, ends.length) - (this.endsLive ? 2 : 1);
+    for (let at = last; at < ends.length; at += 1) {
       lowest = Math.min(lowest, ends[at] ?? 0);
     }
     return lowest;
@@ -132,8 +143,18 @@ export class RunWriter {
     deletes: string[],
   ): void {
     const { brokerId, log } = changed;
-    const stored = this.batches.get(brokerId) ?? 0;
-    const unchanged = batchIndexAbove(log, changed.end);
+    const before = this.batches.get(brokerId);
+    const stored = before?.size ?? 0;
+    let unchanged = Math.min(stored, batchIndexAbove(log, changed.end));
+    // A live step that was shortened no longer shows what it had truncated.
+    while (
+      this.endsLive &&
+      before !== undefined &&
+      unchanged > 0 &&
+      batchAt(before, unchanged - 1) !== batchAt(log.batches, unchanged - 1)
+    ) {
+      unchanged -= 1;
+    }
     const { size } = log.batches;
     if (unchanged === size && size === stored) return;
     for (let at = Math.floor(unchanged / SEGMENT_SIZE); at < segmentsFor(size); at += 1) {
@@ -145,10 +166,10 @@ export class RunWriter {
   }
 }
 
-/** Steps that a stored head names; -1 when it cannot be read. */
-function stepsOf(head: string): number {
-  const steps = /"steps":(\d+)/.exec(head)?.[1];
-  return steps === undefined ? -1 : Number(steps);
+/** A number of a stored head; -1 when it cannot be read. */
+function countIn(head: string, field: 'steps' | 'frames'): number {
+  const count = new RegExp(`"${field}":(\\d+)`).exec(head)?.[1];
+  return count === undefined ? -1 : Number(count);
 }
 
 /** The text of one segment of a log. */

@@ -16,6 +16,7 @@ export async function saveRun(
   { open, role }: ActiveRun,
   puts: Puts,
 ): Promise<void> {
+  if (open.isEphemeral) return;
   const { writer, run, fullTrack, playhead } = open;
   const { store } = repository;
   if (writer === null) {

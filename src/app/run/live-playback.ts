@@ -1,0 +1,165 @@
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { FrameData, LiveMoment } from '../../worker/protocol';
+import { LivePace, playedUntil } from './live-pace';
+import { motionOf } from './motion';
+import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS } from './pacing';
+import type { Session } from './session.svelte';
+
+/** The clock runs at least this far ahead of the playhead at normal speed, in cluster time, or else by these frames. */
+const AHEAD_MS = 2_500;
+const AHEAD_FRAMES = 400;
+/** A pause keeps the frame that is being animated to, unless it is further off than this in cluster time. */
+const NEAR_MS = 50;
+
+interface World {
+  readonly rate: () => number;
+  readonly reducedMotion: () => boolean;
+  readonly isCancelled: () => boolean;
+  /** False for a run that is only played to its end, such as a full one. */
+  readonly canGrow: () => boolean;
+  /** Called when playback has reached the end that the run had. */
+  readonly onedge: () => void;
+}
+
+/**
+ * One stretch of live play, from Play to a pause. It has the worker run the clock ahead of the playhead, so that the
+ * next frames are always there, and has it trim the rest afterwards. Only paints drive it, so a hidden tab does no work.
+ */
+export class LivePlayback {
+  /** The frame that is being animated to, and the playing time of its transition that has passed. */
+  private index: FrameIndex;
+  private playedMs = 0;
+  private frame: FrameData | null = null;
+  private shownAt = -Infinity;
+  private tick: Promise<void> | null = null;
+  private hasTicked = false;
+  private hasFailed = false;
+  /** The run and its end before this stretch. Nothing before that end is trimmed. */
+  private readonly start: { readonly runId: string; readonly endMs: Ms; readonly endsFrom: FrameIndex };
+
+  constructor(
+    private readonly session: Session,
+    private readonly world: World,
+  ) {
+    const { runId = '', live, endsFrom = 0 } = session.run ?? {};
+    this.start = { runId, endMs: live?.endMs ?? 0, endsFrom };
+    this.index = Math.ceil(session.wanted);
+  }
+
+  /** Plays until it is cancelled, a tick fails, or the run is full and has been shown to its end. */
+  async play(): Promise<void> {
+    const { session, world } = this;
+    const share = session.wanted - (this.index - 1);
+    this.frame = await session.frameAt(this.index);
+    this.playedMs = share * (this.frame?.transition.durationMs ?? 0);
+    const pace = new LivePace(this.nowMs);
+    let paintedAt = performance.now();
+    while (!world.isCancelled() && !this.hasFailed) {
+      this.runAhead();
+      const skipToMs = pace.skipToMs;
+      if (skipToMs !== null) await this.skipTo(skipToMs);
+      if (!(await this.findFrame())) break;
+      if (world.isCancelled()) return;
+      if (this.index >= this.start.endsFrom) world.onedge();
+      this.show(paintedAt);
+      const now = await nextPaint();
+      const passedMs = now - paintedAt > PAINT_MAX_MS ? 0 : Math.max(0, now - paintedAt);
+      paintedAt = now;
+      pace.advance(passedMs * world.rate(), this.nowMs);
+      this.playedMs += passedMs * world.rate() * pace.hurry;
+    }
+    if (!world.isCancelled()) await session.seek(this.index);
+  }
+
+  /**
+   * Trims the run to the moment on screen. With `keepsPicture`, messages stay exactly where they are, and the run ends
+   * with the frame that they are heading for.
+   */
+  end(keepsPicture: boolean): void {
+    const { session, start } = this;
+    if (!this.hasTicked || session.moment === null) return;
+    const { frame } = session.moment;
+    const nowMs = Math.floor(motionOf(session.moment).nowMs);
+    const leftMs = frame.view.nowMs - nowMs;
+    const isAtFrame = leftMs <= (keepsPicture ? NEAR_MS : 0) && frame.event.type !== 'ClockAdvanced';
+    const hasPassedStart = nowMs >= start.endMs && frame.index >= start.endsFrom;
+    const at: LiveMoment =
+      hasPassedStart && isAtFrame ? { frame: frame.index } : { nowMs: Math.max(nowMs, start.endMs) };
+    void session.trimLive(start.runId, at);
+  }
+
+  /** The cluster time of the playhead. */
+  private get nowMs(): Ms {
+    const { frame } = this;
+    if (frame === null) return 0;
+    return motionOf({ before: null, frame, progress: this.share }).nowMs;
+  }
+
+  private get share(): number {
+    const durationMs = this.frame?.transition.durationMs ?? 0;
+    return durationMs === 0 ? 1 : Math.min(1, this.playedMs / durationMs);
+  }
+
+  /** Starts a tick if the playhead is getting near the end of the run. */
+  private runAhead(): void {
+    const { session } = this;
+    const live = session.run?.live;
+    if (this.tick !== null || live === undefined || !this.world.canGrow()) return;
+    const aheadMs = AHEAD_MS * Math.max(1, this.world.rate());
+    const { nowMs } = this;
+    if (live.endMs - nowMs >= aheadMs || session.lastFrame - this.index >= AHEAD_FRAMES) return;
+    this.hasTicked = true;
+    this.tick = session.advanceLive(Math.ceil(nowMs + 2 * aheadMs)).then((done) => {
+      this.tick = null;
+      this.hasFailed = !done;
+    });
+  }
+
+  /** Moves on to the frame that the playing time has reached. False at the end of a full run, or without frames. */
+  private async findFrame(): Promise<boolean> {
+    const { session } = this;
+    for (;;) {
+      const frame = await session.frameAt(this.index);
+      if (frame === null || this.world.isCancelled()) return false;
+      // A tick has replaced the frame that closed the run, so continue from the same cluster time.
+      const { frame: old } = this;
+      if (old?.index === frame.index && old !== frame && old.event.type === 'ClockAdvanced') {
+        const isSame = frame.event.type === 'ClockAdvanced' && frame.view.nowMs === old.view.nowMs;
+        if (!isSame) this.playedMs = playedUntil(frame.transition, this.nowMs);
+      }
+      this.frame = frame;
+      const { durationMs } = frame.transition;
+      if (this.playedMs < durationMs) return true;
+      if (this.index >= session.lastFrame) {
+        this.playedMs = durationMs;
+        return this.world.canGrow();
+      }
+      this.playedMs -= durationMs;
+      this.index += 1;
+    }
+  }
+
+  private async skipTo(toMs: Ms): Promise<void> {
+    const { session } = this;
+    await session.attempt(async () => {
+      const { frame } = await session.request({ type: 'skipAhead', from: this.index, toMs });
+      if (frame === this.index) return;
+      this.index = frame + 1;
+      this.playedMs = 0;
+    });
+  }
+
+  /** With reduced motion, it shows only whole frames and the time of a wait, and each for long enough to be seen. */
+  private show(now: number): void {
+    const { session, frame, index, share } = this;
+    const position = index - 1 + Math.max(JUST_STARTED, share);
+    if (!this.world.reducedMotion()) {
+      void session.seek(position);
+    } else if (frame !== null && now - this.shownAt >= STILL_MS) {
+      this.shownAt = now;
+      const { pace } = motionOf({ before: null, frame, progress: share });
+      const still = pace === 'slow-motion' ? index - 1 : position;
+      void session.seek(Math.max(still, session.wanted));
+    }
+  }
+}

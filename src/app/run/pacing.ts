@@ -1,0 +1,11 @@
+/** With reduced motion, the least time for which a frame stays at normal speed. */
+export const STILL_MS = 500;
+/** A longer time between two paints means that the tab was hidden. Playback does not make up for it. */
+export const PAINT_MAX_MS = 1_000;
+/** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */
+export const JUST_STARTED = 1e-6;
+
+/** Resolves with the time of the next paint. A hidden tab does not paint. */
+export function nextPaint(): Promise<number> {
+  return new Promise((resolve) => requestAnimationFrame(resolve));
+}

@@ -1,0 +1,98 @@
+import { isLive, type Command } from '../core/command';
+import { firstIndex } from '../core/first-index';
+import type { FrameIndex, Ms } from '../core/ids';
+import { LIVE_FRAMES_MAX, LIVE_MS_MAX, NUMBER_MAX, RUN_STEPS_MAX } from '../core/limits';
+import type { Mark } from './mark';
+import type { Rows } from './rows';
+import type { TrackHandle } from './track-handle';
+
+/** Live play on a track: its last command is one `advanceClock` that grows and shrinks. All times are cluster times. */
+
+/** The first tick is this long. Each further one is twice as long, so that few frames are run more than once. */
+const FIRST_TICK_MS = 200;
+const TICK_MAX_MS = 5_000;
+
+/** A moment on screen: a frame, or a time on the way to one. */
+export type LiveMoment = { readonly frame: FrameIndex } | { readonly nowMs: Ms };
+
+/** Whether live play has reached one of its limits. */
+export function isFull({ frameCount, rows, commands, end }: TrackHandle): boolean {
+  return (
+    frameCount >= LIVE_FRAMES_MAX ||
+    end.view.nowMs >= latestMs(rows) ||
+    commands.length >= RUN_STEPS_MAX
+  );
+}
+
+/** The time that live play cannot pass. */
+export function latestMs({ nowMs }: Rows): Ms {
+  return Math.min(NUMBER_MAX, (nowMs[0] ?? 0) + LIVE_MS_MAX);
+}
+
+/** Runs the clock until a time, or until the track has at least `frames` frames. */
+export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number }): void {
+  for (let tickMs = FIRST_TICK_MS; track.frameCount < until.frames; ) {
+    const ms = Math.min(tickMs, until.nowMs - track.end.view.nowMs);
+    if (ms <= 0) return;
+    const last = track.commands.at(-1);
+    if (isLive(last)) track.replaceLive(liveFor(last.ms + ms));
+    else track.perform(liveFor(ms));
+    tickMs = Math.min(2 * tickMs, TICK_MAX_MS);
+  }
+}
+
+/**
+ * Shortens the last step, if it is a live one, so that it ends at a moment. It keeps the frames that cannot be separated
+ * from that moment: what one message or timer causes, or in a model without a network all that has the same time.
+ */
+export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
+  const step = track.commands.length;
+  if (!isLive(track.commands[step - 1])) return;
+  const { nowMs, capabilities } = track.rows;
+  const startMs = nowMs[track.lastFrameOf(step - 1)] ?? 0;
+  const endMs = 'frame' in moment ? (nowMs[moment.frame] ?? Infinity) : moment.nowMs;
+  const isLastFrame = 'frame' in moment && moment.frame >= track.frameCount - 1;
+  if (isLastFrame || ('nowMs' in moment && endMs >= track.end.view.nowMs)) return;
+  const ms = Math.max(0, endMs - startMs);
+  if (!('frame' in moment) || !capabilities.network) {
+    track.replaceLive(liveFor(ms));
+    return;
+  }
+  // Frames do not tell how many things happened: background traffic makes none, and one message may make several.
+  const reaches = (stopAfter: number): boolean => {
+    track.replaceLive({ type: 'advanceClock', ms, stopAfter, live: true });
+    return track.frameCount - 1 > moment.frame;
+  };
+  let enough = 1;
+  while (!reaches(enough)) enough *= 2;
+  if (enough > 2) reaches(firstIndex(enough / 2 + 1, enough, reaches));
+}
+
+/** Playback that skips ahead never skips these. */
+const UNSKIPPED: ReadonlySet<Mark> = new Set([
+  'leaderless',
+  'elected',
+  'truncated',
+  'crashed',
+  'paused',
+  'started',
+  'fenced',
+  'link',
+  'isrShrank',
+  'isrGrew',
+]);
+
+/** The frame from which playback continues when it skips from frame `from` towards a time. */
+export function skipTarget({ nowMs, marks }: Rows, from: FrameIndex, toMs: Ms): FrameIndex {
+  let frame = from;
+  // The last frame moves on as the run grows, so it is never the target.
+  while (frame + 2 < nowMs.length && (nowMs[frame + 1] ?? Infinity) <= toMs) {
+    if (UNSKIPPED.has(marks[frame + 1] ?? 'routine')) break;
+    frame += 1;
+  }
+  return frame;
+}
+
+function liveFor(ms: Ms): Command {
+  return { type: 'advanceClock', ms, live: true };
+}
