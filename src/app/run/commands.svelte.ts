@@ -7,7 +7,10 @@ import type { Player } from './player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue } from './action-queue';
 import type { UiContext } from '../ui/context';
+import { readSaved, writeSaved } from '../ui/local-storage';
 import { clockCommand } from './run-clock';
+
+const AUTOPLAY_KEY = 'isrscope.playsAfterAction';
 
 /** The sandbox: the user's actions on the open run, with their previews and announcements. */
 export class Commands {
@@ -19,10 +22,14 @@ export class Commands {
   readonly continues: boolean = $derived.by(() => {
     const { run } = this.session;
     if (run === null || run.redo !== null) return false;
+    if (this.player.isLive) return true;
     return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
   });
   /** While a challenge is open, the clock advances this far after each action, so that its effects show. */
   advanceAfterActionMs: number | null = null;
+  private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
+  /** Set where something else decides when the clock runs, such as a recording script. */
+  staysPaused = false;
   private readonly enqueue: ReturnType<typeof actionQueue>;
 
   constructor(
@@ -32,6 +39,16 @@ export class Commands {
     private readonly say: (message: string) => void,
   ) {
     this.enqueue = actionQueue(session, player);
+  }
+
+  /** Whether an action in a paused run starts the clock, so that its effects show. The browser remembers it. */
+  get playsAfterAction(): boolean {
+    return this.autoplay;
+  }
+
+  set playsAfterAction(plays: boolean) {
+    this.autoplay = plays;
+    writeSaved(AUTOPLAY_KEY, plays ? 'on' : 'off');
   }
 
   readonly branch = (): void => {
@@ -66,7 +83,7 @@ export class Commands {
 
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
-    this.enqueue(() => this.performAndReplay(command));
+    this.enqueue((wasLive) => this.performAndReplay(command, wasLive));
     const ms = this.advanceAfterActionMs;
     if (ms === null || command.type === 'advanceClock' || command.type === 'runUntil') return;
     this.enqueue(async () => {
@@ -74,7 +91,16 @@ export class Commands {
     });
   };
 
-  private async performAndReplay(command: Command): Promise<void> {
+  /** Whether the clock should start after a command in a paused run. */
+  private startsClock({ type }: Command): boolean {
+    const { run, moment } = this.session;
+    if (!this.autoplay || this.staysPaused || this.advanceAfterActionMs !== null) return false;
+    if (type === 'advanceClock' || type === 'runUntil') return false;
+    // Without a network, a command has all of its effects at once.
+    return moment?.frame.view.capabilities.network === true || run?.live.from !== null;
+  }
+
+  private async performAndReplay(command: Command, wasLive = false): Promise<void> {
     const { selection, moment } = this.session;
     const isGone =
       selection.kind === 'message' &&
@@ -84,7 +110,9 @@ export class Commands {
     await this.announceSolved(async () => {
       // The step is shown from its first frame to its last.
       await this.session.perform(command, () => {
-        this.player.replay();
+        const goesLive = this.player.canGoLive && (wasLive || this.startsClock(command));
+        if (goesLive) this.player.continueLive();
+        else this.player.replay();
       });
     });
   }

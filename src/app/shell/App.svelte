@@ -29,13 +29,14 @@
   const updates = new Updates(() => !presentation.active);
 
   const windowKind = isRecorded() ? 'recording' : isPresenterWindow() ? 'presenter' : 'audience';
+  app.run.commands.staysPaused = windowKind === 'recording';
   presentation.active = windowKind !== 'audience';
   const started = router.start(location.hash, { hasHome: windowKind === 'audience' });
   const sitePage = $derived(router.content === null ? undefined : sitePages[router.content.page]);
   const showsMainLayout = $derived(router.content === null && !presentation.active);
   const idle = $derived(
     session.pending === 0 &&
-      !player.moving &&
+      (!player.moving || player.isLive) &&
       (session.moment !== null || router.content !== null) &&
       sitePage?.settled !== false &&
       addressBar.upToDate &&

@@ -11,8 +11,10 @@ export class Router {
   content = $state.raw<ContentRoute | null>(null);
   /** The hash of the run's current frame, even while a content page is shown. */
   readonly runHash: string | null = $derived.by(() => {
-    const { session, view } = this.run;
-    return session.run === null ? null : frameHash(session.run, session.index, view.current);
+    const { session, player, view } = this.run;
+    if (session.run === null) return null;
+    // Without a frame, a reload opens a live run at its end.
+    return frameHash(session.run, player.isLive ? null : session.index, view.current);
   });
   readonly hash: string | null = $derived.by(() =>
     this.content === null ? this.runHash : formatContentRoute(this.content),

@@ -7,6 +7,7 @@ import { modelOf } from '../../models';
 async function freePlay(reducedMotion = true) {
   const app = createAppState(realSimulator().simulator, () => reducedMotion);
   const { session, player } = app.run;
+  app.run.commands.staysPaused = true;
   await session.create('kafka', modelOf('kafka').defaultConfig, {
     scenarioId: null,
     title: 'Mine',

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Command } from '../../../core/command';
   import { getRunContext } from '../../run/context';
   import type { MenuItem } from './menu';
   import { actionMenu as t } from './messages/action-menu';
@@ -7,11 +9,20 @@
 
   /** What a menu item will do, or why it is unavailable. With `onrun` it has a button that runs the command. */
   const { item, onrun }: { item: MenuItem; onrun: (() => void) | null } = $props();
-  const { session, commands } = getRunContext();
+  const { session, player, commands } = getRunContext();
   const { action, unavailable } = $derived(item);
+  // In live play the item is rebuilt at every frame. Its preview is made once, so that it stays readable.
+  const commandText = $derived(
+    action.kind === 'command' && unavailable === undefined ? JSON.stringify(action.command) : null,
+  );
   const preview = $derived.by(() => {
-    if (action.kind !== 'command' || unavailable !== undefined) return null;
-    const { command } = action;
+    if (commandText === null) return null;
+    const command = JSON.parse(commandText) as Command;
+    if (player.isLive)
+      return commands.preview(
+        command,
+        untrack(() => session.index),
+      );
     return commands.preview(command, 'message' in command ? session.index : commands.frame);
   });
 </script>

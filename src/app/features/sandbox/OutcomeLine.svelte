@@ -6,13 +6,13 @@
 
   /** What the last command did, or else a hint. It takes two lines, and can be expanded if it needs more. */
   const { hint }: { hint: string } = $props();
-  const { session, commands } = getRunContext();
+  const { session, player, commands } = getRunContext();
 
   let overflows = $state(false);
   let expanded = $state(false);
 
   const outcome = $derived(
-    session.run !== null && session.run.steps > 0 && commands.continues
+    !player.isLive && session.run !== null && session.run.steps > 0 && commands.continues
       ? commands.outcome(session.lastFrame)
       : null,
   );

@@ -12,6 +12,7 @@
   import { hideFuture } from './layout/hide-future';
   import { idleMarks } from './layout/idle-time';
   import { layoutOf } from './layout/layout';
+  import { drawnUntil, notableGaps, roomFor } from './layout/live';
   import { violationMarks } from './layout/marks';
   import { frameScale } from './layout/scale';
   import { chooseLabels, markersOf, withCurrent } from './layout/steps';
@@ -33,15 +34,17 @@
   const { session, player, predictions } = getRunContext();
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
-  const until = $derived(Math.min(run.frames, (predictions.nextUnansweredAt ?? Infinity) + 1));
-  const overview = $derived(until === run.frames ? whole : hideFuture(whole, until));
+  const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
+  const hiddenFrom = $derived((predictions.nextUnansweredAt ?? Infinity) + 1);
+  const until = $derived(Math.min(known, hiddenFrom));
+  const overview = $derived(until >= whole.frames ? whole : hideFuture(whole, until));
+  const liveFrom = $derived(run.live.from);
+  const room = $derived(liveFrom === null ? run.frames : roomFor(known));
   const names = $derived(whole.brokers.map((broker) => t().brokerRow(broker)));
   const layout = $derived(layoutOf({ width, names, detailed, touch }));
-  const scale = $derived(
-    frameScale({ left: layout.left, width: layout.width, frames: run.frames }),
-  );
+  const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
   const bands = $derived(overview.brokers.map((broker) => bandOf(overview, broker, scale, until)));
-  const idle = $derived(idleMarks(overview.gaps, scale));
+  const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
   const violations = $derived(violationMarks(run.invariants, scale, until));
   const markers = $derived(markersOf(run, overview, scale, until));
   const fixedLabels = $derived(chooseLabels(markers, scale));
@@ -70,7 +73,15 @@
 
 <div class="tracks" style:height="{layout.height}px">
   <div role="group" aria-label={t().tracksName}>
-    <Bands {names} {bands} {idle} {layout} {scale} {until} {detailed} />
+    <Bands
+      {names}
+      {bands}
+      {idle}
+      {layout}
+      {scale}
+      until={hiddenFrom < known ? until : room}
+      {detailed}
+    />
     {#if layout.details !== null}
       <Details {overview} rows={layout.details} {scale} {until} />
     {/if}
@@ -104,7 +115,7 @@
     style:width="{layout.width}px"
     style:--ring-height="{layout.ticksTop}px"
     {@attach scrub({
-      frameUnder: (x, y) => targetUnder({ x, y }).frame,
+      frameUnder: (x, y) => Math.min(known - 1, targetUnder({ x, y }).frame),
       onseek: player.seek,
       ondrag: player.drag,
       onhover: (_, point) => {

@@ -86,6 +86,16 @@
       {#each SPEEDS as [speed, name] (speed)}<option value={speed}>{name}</option>{/each}
     </select>
   </label>
+  {#if player.canGoLive && (player.isLive || session.run?.live.from !== null)}
+    <button
+      type="button"
+      class="live"
+      data-testid="live"
+      aria-disabled={player.isLive}
+      title={player.isLive ? t().liveTooltip : t().goLiveTooltip}
+      onclick={player.goLive}>{player.isLive ? t().liveLabel : t().goLiveButton}</button
+    >
+  {/if}
   {#if detailed}
     <div class="frames">
       {@render frameButton(-1, t().previousFrameButton, session.index <= 0)}
@@ -165,6 +175,31 @@
   }
   select:hover {
     border-color: var(--line2);
+  }
+  .live {
+    display: flex;
+    gap: 5px;
+    min-height: 24px;
+    padding: 0 7px;
+    border-color: var(--accent);
+    border-radius: 12px;
+    color: var(--accent);
+    font-size: 13px;
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .live[aria-disabled='true'] {
+    border-color: transparent;
+    background: none;
+    color: var(--ink);
+    cursor: default;
+  }
+  .live[aria-disabled='true']::before {
+    content: '';
+    width: 8px;
+    height: 8px;
+    border-radius: 50%;
+    background: var(--bad);
   }
   .frames {
     flex: 0 0 100%;

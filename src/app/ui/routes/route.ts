@@ -93,7 +93,7 @@ export function withView(place: string, view: View): string {
 }
 
 /** The hash that names a frame of a run in a view. */
-export function frameHash(run: RunInfo, frame: number, view: View): string {
+export function frameHash(run: RunInfo, frame: number | null, view: View): string {
   const { modelId, scenarioId, runId, isOwn } = run;
   return withView(formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame }), view);
 }
