@@ -145,5 +145,6 @@ test('skipping ahead stops before an election', () => {
     track.perform(command);
   const elected = track.rows.marks.indexOf('elected', track.stepStarts[3]);
   expect(skipTarget(track.rows, elected - 1, Infinity)).toBe(elected - 1);
-  expect(skipTarget(track.rows, elected, Infinity)).toBeGreaterThan(elected);
+  const calm = track.frameCount - 40;
+  expect(skipTarget(track.rows, calm, Infinity)).toBe(track.frameCount - 2);
 });

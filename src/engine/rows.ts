@@ -3,7 +3,13 @@ import type { BrokerId, FrameIndex, LeaderEpoch, Ms, NodeId, Offset } from '../c
 import type { ClusterView } from '../core/view';
 import type { Capabilities } from '../core/capabilities';
 import type { Mark } from './mark';
-import { addScore, noScoreChanges, scoreChangesUpTo, type ScoreChanges } from './score-frames';
+import {
+  addScore,
+  noScoreChanges,
+  scoreChangesUpTo,
+  truncateScoreChanges,
+  type ScoreChanges,
+} from './score-frames';
 
 /**
  * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
@@ -162,4 +168,5 @@ export function truncateRows(rows: Rows, frames: number): void {
   ];
   for (const column of columns) column.length = Math.min(column.length, frames);
   while ((rows.isrChanges.at(-1) ?? -1) >= frames) rows.isrChanges.pop();
+  truncateScoreChanges(rows.scoreChanges, frames);
 }

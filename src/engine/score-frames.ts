@@ -35,6 +35,14 @@ export function scoreChangesUpTo(changes: ScoreChanges, end: FrameIndex): ScoreC
   });
 }
 
+/** Drops the changes from frame `end` on. */
+export function truncateScoreChanges(changes: ScoreChanges, end: FrameIndex): void {
+  for (const { frames, values } of Object.values(changes)) {
+    frames.length = changesBefore(frames, end);
+    values.length = frames.length;
+  }
+}
+
 /**
  * The newest `limit` frames at which a count rose, up to and including frame `upTo`, oldest first. For `outages`, these
  * are the first frames at which a wait was long enough to count.

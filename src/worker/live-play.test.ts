@@ -63,7 +63,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
       await playTo(tab, startMs + ms + aheadMs, tickMs);
       return (await tab.ask({ type: 'trimLive', at: { nowMs: startMs + ms } })).run;
     };
-    await act(tab, await pauseAt(24_000));
+    await act(tab, await pauseAt(22_000));
     const last = await pauseAt(36_000);
     expect(last).toMatchObject({ runId: run.runId, steps: 3 });
     stored.push(await contentsOf(store, run.runId));

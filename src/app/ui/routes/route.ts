@@ -71,11 +71,12 @@ export function formatRoute(place: {
   scenarioId: string | null;
   runId: string;
   ownRun: boolean;
-  frame: number;
+  /** Null stands for the saved playhead. */
+  frame: number | null;
 }): string {
   const { modelId, scenarioId, runId, ownRun, frame } = place;
   const parts = scenarioId !== null && !ownRun ? [modelId, scenarioId] : ['run', runId];
-  return `#/${[...parts, String(frame)].map(encodeURIComponent).join('/')}`;
+  return `#/${[...parts, ...(frame === null ? [] : [String(frame)])].map(encodeURIComponent).join('/')}`;
 }
 
 const SPACE_TIME = '?view=space-time';

@@ -1,0 +1,132 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { ClusterConfig } from '../../core/model';
+import { modelOf } from '../../models';
+import { busyKafka } from '../../models/kafka/testing/busy';
+import { createAppState } from '../shell/app-state';
+import { motionOf } from './motion';
+import { realSimulator } from './testing/real-simulator';
+
+const PAINT_MS = 40;
+let isHidden = false;
+
+beforeEach(() => {
+  isHidden = false;
+  vi.stubGlobal('requestAnimationFrame', function request(paint: (now: number) => void) {
+    setTimeout(() => {
+      if (isHidden) request(paint);
+      else paint(performance.now());
+    }, PAINT_MS);
+  });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** A sandbox that has just started to play, on a fake clock. */
+async function playing(config: ClusterConfig, { modelId = 'kafka', reducedMotion = false } = {}) {
+  const requests: string[] = [];
+  const { simulator } = realSimulator(({ type }) => void requests.push(type));
+  const { run } = createAppState(simulator, () => reducedMotion);
+  const { session, player } = run;
+  await session.create(modelId, config, { scenarioId: null, title: 'Live' });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  player.goLive();
+  const shownMs = () => (session.moment === null ? 0 : motionOf(session.moment).elapsedMs);
+  return { ...run, requests, shownMs };
+}
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+test.each([
+  ['an idle cluster', modelOf('kafka').defaultConfig, 'kafka'],
+  ['one record a second', busyKafka(1_000), 'kafka'],
+  ['fifty records a second', busyKafka(20), 'kafka'],
+  ['MiniKafka', modelOf('minikafka').defaultConfig, 'minikafka'],
+])(
+  'the clock of %s keeps running, never goes back, and keeps up',
+  async (_, config, modelId) => {
+    const { session, player, shownMs } = await playing(config, { modelId });
+    const times = [];
+    for (let paint = 0; paint < 400; paint += 1) {
+      await pass(PAINT_MS);
+      times.push(shownMs());
+    }
+    expect(times).toEqual(times.toSorted((one, other) => one - other));
+    expect(shownMs()).toBeGreaterThan(5_000);
+    expect([player.isLive, session.run?.steps, session.failure]).toEqual([true, 1, null]);
+  },
+  30_000,
+);
+
+test.each([false, true])(
+  'an action applies at the moment shown, and play goes on (reduced motion: %s)',
+  async (reducedMotion) => {
+    const { session, player, commands, selector, shownMs } = await playing(busyKafka(1_000), {
+      reducedMotion,
+    });
+    const runId = session.run?.runId;
+    await pass(5_000);
+    selector.activate({ kind: 'broker', broker: 1 }, { x: 0, y: 0 });
+    await pass(1_300);
+    expect([player.isLive, commands.continues]).toEqual([true, true]);
+    const atMs = Math.floor(shownMs());
+    commands.perform({ type: 'crash', node: 1 });
+    await pass(40_000);
+    const crash = session.run?.beats.at(-1);
+    expect((crash?.nowMs ?? 0) - (session.overview?.startMs ?? 0)).toBe(atMs);
+    expect(session.run).toMatchObject({ runId, steps: 3 });
+    expect(session.moment?.frame.view.partition.leader).toBe(2);
+    expect([player.isLive, session.failure]).toEqual([true, null]);
+  },
+);
+
+test('a pause ends the run at the moment shown, and an action there starts the clock again', async () => {
+  const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
+  for (const ms of [2_900, 700, 130, 1_010]) {
+    await pass(ms);
+    const pausedMs = shownMs();
+    player.toggle();
+    await pass(500);
+    expect(Math.abs(shownMs() - pausedMs)).toBeLessThan(1);
+    expect([player.playing, commands.continues, session.run?.steps]).toEqual([false, true, 1]);
+    player.toggle();
+  }
+  await pass(200);
+  player.toggle();
+  commands.perform({ type: 'pause', node: 2 });
+  await pass(1_000);
+  expect([player.isLive, session.run?.steps, session.run?.forkedFrom]).toEqual([true, 3, null]);
+});
+
+test('scrubbing leaves live play, Go live returns to it, and an action in the past starts a branch', async () => {
+  const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
+  const runId = session.run?.runId;
+  await pass(8_000);
+  const edgeMs = shownMs();
+  player.seek(10);
+  await pass(500);
+  expect([session.index, player.isLive, commands.continues]).toEqual([10, false, false]);
+  player.goLive();
+  await pass(PAINT_MS);
+  expect(player.isLive).toBe(true);
+  expect(Math.abs(shownMs() - edgeMs)).toBeLessThan(200);
+  player.seek(10);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(1_000);
+  expect([session.run?.forkedFrom?.runId, player.isLive]).toEqual([runId, true]);
+});
+
+test('a hidden tab sends no requests, and does not make up for the time', async () => {
+  const { requests, shownMs } = await playing(busyKafka(1_000));
+  await pass(3_000);
+  isHidden = true;
+  await pass(500);
+  const [sent, hiddenAtMs] = [requests.length, shownMs()];
+  await pass(60_000);
+  expect(requests).toHaveLength(sent);
+  isHidden = false;
+  await pass(2 * PAINT_MS);
+  expect(shownMs() - hiddenAtMs).toBeLessThan(400);
+});
