@@ -28,6 +28,7 @@ const OUTLINES: readonly Outline[] = [
       'how-a-record-is-committed': {
         start: 'opening',
         append: 'commitAppend',
+        tracked: 'commitTracked',
         invisible: 'commitInvisible',
         committed: 'commitCommitted',
       },
@@ -70,8 +71,8 @@ const OUTLINES: readonly Outline[] = [
         deposed: 'fencingDeposed',
         proposed: 'fencingProposed',
         fenced: 'fencingFenced',
+        'steps down': 'fencingStepsDown',
         'stale fetch': 'fencingStaleFetch',
-        'not acked': 'fencingNotAcked',
         recovered: 'isrClosing',
       },
     },
@@ -141,8 +142,8 @@ const OUTLINES: readonly Outline[] = [
         deposed: 'fencingDeposed',
         proposed: 'fencingProposed',
         fenced: 'fencingFenced',
+        'steps down': 'fencingStepsDown',
         'stale fetch': 'fencingStaleFetch',
-        'not acked': 'fencingNotAcked',
         recovered: 'fencingRecovered',
       },
       'log-truncation': {

@@ -109,7 +109,7 @@ export const talks = messages('talks', {
     'Pause here, because this is the central idea. The controller needs no clock and no knowledge of the network fault. It compares two integers.',
   fencingStaleFetch:
     'The same check protects replication between brokers. A few of these errors around a leader change are normal, and they show that fencing works.',
-  fencingNotAcked:
+  fencingStepsDown:
     'Because the producer used acks=all, it was never told that the write had succeeded. Ask what would have happened with acks=1.',
   fencingRecovered:
     'Two of three brokers had this record, and it was still removed. Only a commit makes a record safe, not the number of copies.',

@@ -105,7 +105,7 @@ export const talks: Translation<typeof english> = {
     '在这里停一下，因为这是核心思想。controller 不需要时钟，也不需要知道网络出了什么故障，它只比较两个整数。',
   fencingStaleFetch:
     '同样的检查也保护着 broker 之间的复制。leader 变更前后出现几条这样的错误是正常的，说明隔离在起作用。',
-  fencingNotAcked:
+  fencingStepsDown:
     '因为生产者用的是 acks=all，它从未被告知写入成功。问问大家：如果用的是 acks=1，会发生什么？',
   fencingRecovered:
     '三个 broker 里有两个拥有这条记录，它还是被删掉了。让记录安全的是提交，而不是副本的份数。',
