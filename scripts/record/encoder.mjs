@@ -1,8 +1,6 @@
 // Encodes pictures to a video in a page of its own (WebCodecs and mediabunny) and writes it while it grows.
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
-import { resolve } from 'node:path';
 
-const BUNDLE = 'node_modules/mediabunny/dist/bundles/mediabunny.min.mjs';
 /** VP9 gives the same bytes every time; H.264, which other programs want in an MP4 if the browser has it, need not. */
 const CODECS = { webm: ['vp9'], mp4: ['avc', 'vp9'] };
 
@@ -25,13 +23,14 @@ export async function openEncoder(site, { file, format, width, height, fps, bitr
     route.request().url().endsWith('.mjs')
       ? route.fulfill({
           contentType: 'text/javascript',
-          body: readFileSync(resolve(site.root, BUNDLE)),
+          body: readFileSync(site.mediabunny),
         })
       : route.fulfill({ contentType: 'text/html', body: '<title>encoder</title>' }),
   );
   // A page of the server is a secure context, which the encoder needs; an empty one is not.
   await page.goto(`${site.url}encoder/`);
   await page.evaluate(startEncoder, {
+    library: '/encoder/mediabunny.mjs',
     format,
     codecs: CODECS[format],
     size: { width, height },
@@ -58,8 +57,8 @@ export async function openEncoder(site, { file, format, width, height, fps, bitr
 }
 
 /** Runs in the encoder's page. */
-async function startEncoder({ format, codecs, size, fps, bitrate }) {
-  const media = await import('/encoder/mediabunny.mjs');
+async function startEncoder({ library, format, codecs, size, fps, bitrate }) {
+  const media = await import(library);
   const codec = await media.getFirstEncodableVideoCodec(codecs, size);
   if (codec === null) throw new Error(`this browser cannot encode any of ${codecs.join(', ')}`);
   const write = async ({ data, position }) => {

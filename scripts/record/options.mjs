@@ -4,9 +4,7 @@ import { parseArgs } from 'node:util';
 const FORMATS = ['webm', 'mp4', 'gif'];
 const SIZES = ['1280x720', '1920x1080', '3840x2160'];
 
-export const USAGE = `npm run record -- [SCENARIO...] [options]: films of scenarios; without a name, of all
-
-  --course          only the ten lessons of the course
+export const OPTIONS_HELP = `  --course          only the ten lessons of the course
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
                     with --live of the form 16:9, from 1280x720
@@ -42,7 +40,6 @@ export function optionsOf(args) {
       check: { type: 'boolean', default: false },
       pictures: { type: 'string', default: 'e2e/pictures' },
       update: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
     },
   });
   const [, width, height] = /^(\d+)x(\d+)$/.exec(values.size) ?? [];
@@ -64,6 +61,7 @@ export function optionsOf(args) {
   return {
     ...values,
     scenarios: positionals,
+    runs: [],
     theme: oneOf('theme', values.theme, ['light', 'dark']),
     format: oneOf('format', values.format, FORMATS),
     model: values.model === undefined ? null : oneOf('model', values.model, ['minikafka', 'kafka']),

@@ -1,8 +1,10 @@
 // The built page on a port of its own, and the browser that films it.
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { chromium } from 'playwright';
-import { build, preview } from 'vite';
 import { requireChromium } from '../browsers.mjs';
+import { importTypeScript } from '../typescript.mjs';
+
+const MEDIABUNNY = 'node_modules/mediabunny/dist/bundles/mediabunny.min.mjs';
 
 const BROWSER = {
   // Without the first, some frames differ by a few pixels from run to run; the others make letters the same anywhere.
@@ -20,28 +22,28 @@ const BROWSER = {
 
 /**
  * Serves the page and starts the browser. The page is built to a folder of its own first; `folder` names one that is
- * built already. Answers `url`, `browser`, `root` and `close`.
+ * built already. Returns `url`, `browser`, `root`, the path of `mediabunny`, and `close`.
  */
-export async function openSite(root, folder = undefined) {
+export async function openSite(root, folder = undefined, mediabunny = resolve(root, MEDIABUNNY)) {
+  const { chromium } = await importPlaywright();
   // Before the build, so that a missing browser is reported at once.
   const executablePath = requireChromium();
   const outDir = resolve(root, folder ?? 'node_modules/.cache/isrscope/record');
   if (folder === undefined) {
+    const { build } = await import('vite');
     await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
   }
-  const server = await preview({
-    root,
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: 0 },
-  });
-  const browser = await openBrowser(executablePath).catch(async (error) => {
+  if (!existsSync(resolve(outDir, 'index.html'))) throw new Error(`${outDir} has no built page`);
+  const { serveFolder } = await importTypeScript('src/cli/static-server.ts');
+  const server = await serveFolder(outDir, 0);
+  const browser = await openBrowser(chromium, executablePath).catch(async (error) => {
     await server.close();
     throw error;
   });
   return {
     root,
-    url: server.resolvedUrls.local[0],
+    url: server.url,
+    mediabunny,
     browser,
     close: async () => {
       await browser.close();
@@ -50,7 +52,20 @@ export async function openSite(root, folder = undefined) {
   };
 }
 
-async function openBrowser(executablePath) {
+/** Playwright is an optional dependency of the installed package. */
+async function importPlaywright() {
+  try {
+    return await import('playwright');
+  } catch (error) {
+    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+    throw new Error(
+      'Recording needs Playwright. Run `npm install playwright` where isrscope is installed, and try again.',
+      { cause: error },
+    );
+  }
+}
+
+async function openBrowser(chromium, executablePath) {
   try {
     return await chromium.launch({ executablePath, ...BROWSER });
   } catch (error) {

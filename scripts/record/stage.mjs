@@ -32,9 +32,9 @@ export async function openStage(site, { width, height, theme }) {
   };
   return {
     catalogue: () => page.evaluate(() => window.isrscopeFilm.catalogue()),
-    /** Opens a scenario; answers its script. */
-    open: async (id) => {
-      const script = await page.evaluate((name) => window.isrscopeFilm.open(name), id);
+    /** Opens a scenario by id, or a run file given as `name` and `text`. Returns its script. */
+    open: async (subject) => {
+      const script = await page.evaluate((one) => window.isrscopeFilm.open(one), subject);
       await page.waitForSelector('[data-idle="true"]');
       return script;
     },

@@ -21,11 +21,26 @@ export async function recordScenarios(site, options, signal) {
   try {
     const catalogue = await stage.catalogue();
     const order = scenariosOf(catalogue, { scenarios: [], model: null });
-    const wanted = scenariosOf(catalogue, options);
-    for (const [at, id] of wanted.entries()) {
+    const { runs = [] } = options;
+    // Without any name, all scenarios are recorded.
+    const hasOnlyRuns = runs.length > 0 && options.scenarios.length === 0 && !options.course;
+    const wanted = [...(hasOnlyRuns ? [] : scenariosOf(catalogue, options)), ...runs];
+    for (const [at, subject] of wanted.entries()) {
+      const id = subject.id ?? subject;
       const place = wanted.length === 1 ? '' : ` (${at + 1} of ${wanted.length})`;
       const name = `${id}${place}`;
-      const { entry, work } = await filmOne({ site, stage, plan, options, out, signal, id, name });
+      const script = await stage.open(subject);
+      const { entry, work } = await filmOne({
+        site,
+        stage,
+        script,
+        plan,
+        options,
+        out,
+        signal,
+        id,
+        name,
+      });
       addToGallery(out, entry, order);
       works.push(work);
     }
@@ -57,8 +72,7 @@ export function scenariosOf({ chapters }, { scenarios: named, model, course = fa
 }
 
 /** Films one scenario and writes what belongs to it; answers its entry in the gallery and the work. */
-async function filmOne({ site, stage, plan, options, out, signal, id, name }) {
-  const script = await stage.open(id);
+async function filmOne({ site, stage, script, plan, options, out, signal, id, name }) {
   const whole = plan.shotsOf(script, options.pace);
   const shots = plan.beginningOf(whole, (options.seconds ?? Infinity) * 1_000);
   const pictures = plan.stillsOf(shots, options.fps);

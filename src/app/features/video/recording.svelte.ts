@@ -1,4 +1,5 @@
 import { tick } from 'svelte';
+import type { Source } from '../../../files/read-file';
 import type { Catalogue } from '../../../worker/protocol';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
@@ -27,13 +28,18 @@ export class Recording {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /** Opens a scenario's original run and returns its video script. Throws if the worker rejects the request. */
-  async open(scenarioId: string): Promise<VideoScript> {
+  /** Opens a scenario's original run by id, or a run file, and returns its video script. Throws if the worker rejects it. */
+  async open(subject: string | Source): Promise<VideoScript> {
     const { session } = this;
-    if (!(await session.open({ type: 'openScenario', scenarioId, at: 0 })))
-      throw new Error(session.failure?.reason ?? `${scenarioId} cannot be opened`);
-    const script = await scriptOfRun(session);
-    if (script === null) throw new Error(`there is no ${scenarioId}`);
+    const isOpen = await session.open(
+      typeof subject === 'string'
+        ? { type: 'openScenario', scenarioId: subject, at: 0 }
+        : { type: 'importRun', text: subject.text, name: subject.name },
+    );
+    const script = isOpen ? await scriptOfRun(session) : null;
+    if (script === null) {
+      throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
+    }
     this.script = script;
     return script;
   }

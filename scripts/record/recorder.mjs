@@ -1,0 +1,61 @@
+// The recorder behind `isrscope record`: videos from the built page, the same every time.
+import { resolve } from 'node:path';
+import { checkScreenshots } from './check.mjs';
+import { recordLive } from './live/record-live.mjs';
+import { OPTIONS_HELP, optionsOf } from './options.mjs';
+import { openSite } from './site.mjs';
+import { recordScenarios } from './video.mjs';
+
+/**
+ * The Recorder of src/cli/subcommand.ts. `root` is the checkout, or else the user's folder. An installed package also
+ * gives the paths of its built `page` and of `mediabunny`.
+ */
+export function recorderOf(paths) {
+  return { OPTIONS_HELP, record: (args, resolveNames) => record(paths, args, resolveNames) };
+}
+
+async function record({ root, page, mediabunny }, args, resolveNames) {
+  let options;
+  try {
+    options = optionsOf(args);
+  } catch (error) {
+    console.error(`record: ${error.message}\n\n${OPTIONS_HELP}`);
+    return 2;
+  }
+  let site;
+  // Ctrl+C abandons the current video and deletes its file.
+  const stop = new AbortController();
+  try {
+    const named = await resolveNames(options.scenarios);
+    options.scenarios = named.filter((one) => typeof one === 'string');
+    options.runs = named.filter((one) => typeof one !== 'string');
+    if (options.check && options.runs.length > 0) throw new Error('--check takes no run files');
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
+    const built = options.built === undefined ? page : resolve(options.built);
+    site = await openSite(root, built, mediabunny);
+    if (options.live.length > 0) {
+      await recordLive(site, options, stop.signal);
+      return 0;
+    }
+    if (!options.check) {
+      await recordScenarios(site, options, stop.signal);
+      return 0;
+    }
+    const differences = await checkScreenshots(site, options, stop.signal);
+    for (const line of differences) console.error(line);
+    if (differences.length === 0) return 0;
+    console.error(
+      '\nIf the change is intended, run npm run record -- --check --update and look at the new screenshots.',
+    );
+    return 1;
+  } catch (error) {
+    if (stop.signal.aborted) {
+      console.error('\nrecord: stopped; finished videos were kept');
+      return 130;
+    }
+    console.error(`\nrecord: ${error.message}`);
+    return 1;
+  } finally {
+    await site?.close();
+  }
+}
