@@ -29,6 +29,8 @@ export interface Source {
 
 export interface IdentifiedSource extends Source {
   readonly kind: Kind;
+  /** If the input was a link, its part from `#` on. */
+  readonly route: string | null;
 }
 
 const BYTES_MAX = Math.max(...KIND_LIST.map(({ bytesMax }) => bytesMax));
@@ -45,11 +47,11 @@ export async function identify(
 ): Promise<IdentifiedSource> {
   checkSize(input.length);
   const decoded = typeof input === 'string' ? input : decodeText(input);
-  const code = linkCodeIn(decoded);
-  const text = withoutWrapping(code === null ? decoded : await textOfLink(code));
+  const link = linkIn(decoded);
+  const text = withoutWrapping(link === null ? decoded : await textOfLink(link.code));
   const format = leadingFormat(text);
   const { kind } = located(text, () => formatOf(format === null ? fieldsOf(text) : { format }));
-  return { kind, text, name };
+  return { kind, text, name, route: link?.route ?? null };
 }
 
 /** Reads a text that should be of this kind. Throws FileError. */
@@ -82,7 +84,7 @@ export function looksLikeOurs(text: string): boolean {
   const names = ['isrscope-', ...KIND_LIST.map(({ identifiedBy }) => identifiedBy)];
   const lowerCase = text.toLowerCase();
   const isJson = text.includes('{') && names.some((name) => lowerCase.includes(name));
-  return isJson || linkCodeIn(text) !== null;
+  return isJson || linkIn(text) !== null;
 }
 
 function located<Result>(text: string, read: () => Result): Result {
@@ -93,10 +95,12 @@ function located<Result>(text: string, read: () => Result): Result {
   }
 }
 
-/** The code of a link that carries a file; null for any other text. */
-function linkCodeIn(text: string): string | null {
-  const [, route, code] = /^[^\s#{]*#\/(\w+)\/(\w\.[^\s/?]*)\S*$/.exec(text.trim()) ?? [];
-  return code !== undefined && KIND_LIST.some(({ linkRoute }) => linkRoute === route) ? code : null;
+/** The route and the code of a link that carries a file; null for any other text. */
+function linkIn(text: string): { route: string; code: string } | null {
+  const [, route = '', page, code = ''] =
+    /^[^\s#{]*(#\/(\w+)\/(\w\.[^\s/?]*)\S*)$/.exec(text.trim()) ?? [];
+  const isOurs = page !== undefined && KIND_LIST.some(({ linkRoute }) => linkRoute === page);
+  return isOurs ? { route, code } : null;
 }
 
 async function textOfLink(code: string): Promise<string> {

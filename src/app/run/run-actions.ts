@@ -1,3 +1,4 @@
+import type { Source } from '../../files/read-file';
 import type { UiContext } from '../ui/context';
 import type { Player } from './player.svelte';
 import { deleteRun, exportRun, importFile } from './run-files';
@@ -40,6 +41,14 @@ export class RunActions {
     void importFile(this.session, file).then((isOpen) => {
       if (isOpen) this.onopen?.();
     });
+  };
+
+  /** Imports the text of a run file, and resolves with whether it opened. */
+  readonly importRun = async ({ text, name }: Source): Promise<boolean> => {
+    this.player.stop();
+    const isOpen = await this.session.open({ type: 'importRun', text, name });
+    if (isOpen) this.onopen?.();
+    return isOpen;
   };
 
   readonly deleteRun = (runId: string): void => {

@@ -1,0 +1,72 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { openFiles as t } from './messages/open-files';
+  import { open } from './open';
+
+  /** Opens what is dropped anywhere on the page, or pasted outside a text field. */
+  const { onopen }: { onopen: () => void } = $props();
+  const context = getRunContext();
+  /** The element under a dragged file. Entering the next element is reported before leaving the previous one. */
+  let over = $state.raw<EventTarget | null>(null);
+
+  function drag(event: DragEvent): void {
+    if (event.dataTransfer?.types.includes('Files') !== true) return;
+    event.preventDefault();
+    over = event.target;
+  }
+
+  function drop(event: DragEvent): void {
+    over = null;
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void open(files, context, onopen);
+  }
+
+  function paste({ target, clipboardData }: ClipboardEvent): void {
+    if (
+      clipboardData === null ||
+      (target instanceof Element && target.matches(':read-write, textarea'))
+    )
+      return;
+    const files = [...clipboardData.files].filter(({ type }) => !type.startsWith('image/'));
+    void open(files.length > 0 ? files : [clipboardData.getData('text/plain')], context, onopen);
+  }
+</script>
+
+<svelte:window
+  ondragenter={drag}
+  ondragover={drag}
+  ondragleave={({ target }: DragEvent) => {
+    if (target === over) over = null;
+  }}
+  ondrop={drop}
+  onpaste={paste}
+/>
+
+{#if over !== null}
+  <div role="status"><p>{t().dropHint}</p></div>
+{/if}
+
+<style>
+  div {
+    position: fixed;
+    inset: 0;
+    z-index: 100;
+    display: grid;
+    place-items: center;
+    outline: 3px dashed var(--accent);
+    outline-offset: -14px;
+    background: color-mix(in srgb, var(--bg) 85%, transparent);
+    pointer-events: none;
+  }
+  p {
+    margin: 24px;
+    padding: 16px 24px;
+    border-radius: 12px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: 20px;
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,65 @@
+import { FileError } from '../../../files/file-error';
+import type { Kind } from '../../../files/kinds';
+import { files as t } from '../../../files/messages/files';
+import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
+import type { RunContext } from '../../run/context';
+import { playlistStore } from '../playlists/store.svelte';
+
+/** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
+const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
+  run: (source, { runs }) => runs.importRun(source),
+  playlist(source) {
+    location.hash = `#/playlists/${playlistStore.add(readAs('playlist', source))}`;
+    return Promise.resolve(true);
+  },
+};
+
+/**
+ * Opens files in order, and stops at the first that fails so that its error stays on screen. A string is pasted text,
+ * which is ignored unless it is meant for isrscope. `beforeOpen` is called for each input that is not ignored.
+ */
+export async function openInputs(
+  inputs: readonly (File | string)[],
+  context: RunContext,
+  beforeOpen: () => void,
+): Promise<void> {
+  for (const input of inputs) {
+    if (typeof input === 'string' && !looksLikeOurs(input)) continue;
+    beforeOpen();
+    context.session.failure = null;
+    if (!(await openInput(input, context))) return;
+  }
+}
+
+async function openInput(input: File | string, context: RunContext): Promise<boolean> {
+  const name = typeof input === 'string' ? null : input.name;
+  try {
+    const source = await identify(typeof input === 'string' ? input : await bytesOf(input), name);
+    if (source.route === null) return await OPENERS[source.kind](source, context);
+    // A link is only shown, as when it is clicked.
+    location.hash = source.route;
+    return true;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const { field, reason } = error;
+    const sentence = error.sentence(name ?? t().pastedText);
+    context.session.failure = {
+      kind: 'input',
+      field,
+      reason,
+      sentence,
+      advice: t().nothingChanged,
+    };
+    return false;
+  }
+}
+
+/** Bytes rather than text, because browsers differ in how `File.text()` treats other encodings than UTF-8. */
+async function bytesOf(file: File): Promise<Uint8Array> {
+  checkSize(file.size);
+  try {
+    return new Uint8Array(await file.arrayBuffer());
+  } catch {
+    throw new FileError('file', t().unreadable);
+  }
+}
