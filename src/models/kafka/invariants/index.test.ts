@@ -177,7 +177,7 @@ describe('the claims that can only be broken by a bug', () => {
       'its leader epoch cache says nothing',
     );
     const falls = withLeader({}, { epochs: [1, 0].map((epoch) => ({ epoch, startOffset: 0 })) });
-    expect(finding('epochCacheFits', falls, appended)).toContain('does not rise');
+    expect(finding('epochCacheFits', falls, appended)).toContain('is out of order');
   });
 
   it('find a leader that is not the registered one', () => {
