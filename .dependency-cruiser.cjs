@@ -42,7 +42,11 @@ const TABLE = [
   },
   { name: 'model-table', path: '^src/models/[^/]+$', may: [src('core', 'engine', 'models')] },
   { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
-  { name: 'files', path: src('files'), may: [...BASE, src('models'), npm('jsonc-parser')] },
+  {
+    name: 'files',
+    path: src('files'),
+    may: [...BASE, src('models', 'lessons'), npm('jsonc-parser')],
+  },
   {
     name: 'worker',
     path: src('worker'),

@@ -114,8 +114,8 @@ test('a damaged file is rejected with the field and the reason, and nothing is l
     [text.replace('"healthy"', '7'), /items\[3\]\.beat: .*a string/],
     [text.slice(0, -20), 'file: is not valid JSON'],
     [
-      text.replace('playlist/1', 'playlist/2'),
-      'not “isrscope-playlist/2”; open the playlist in a newer version',
+      text.replace('playlist/1', 'playlist/3'),
+      'not “isrscope-playlist/3”; open the playlist in a newer version',
     ],
   ] as const) {
     await page.getByLabel('Open a playlist file').setInputFiles({

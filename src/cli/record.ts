@@ -5,7 +5,7 @@ import type { Context, RunToRecord, Subcommand } from './subcommand';
 export const subcommand: Subcommand = {
   async help({ installation }) {
     const { OPTIONS_HELP } = await installation.loadRecorder();
-    return `Records a video of each scenario or run file, and of each scenario in a playlist. Without a name, it records all
+    return `Records a video of each scenario, run file or lesson file, and of each scenario in a playlist. Without a name, it records all
 scenarios. It needs Playwright, and Chrome, Edge or Chromium.
 
 ${OPTIONS_HELP}`;
@@ -17,7 +17,7 @@ ${OPTIONS_HELP}`;
   },
 };
 
-/** A scenario becomes its id. A run's video is named after its file. */
+/** A scenario becomes its id. The video of a run or a lesson is named after its file. */
 async function resolveNames(names: readonly string[], context: Context) {
   const resolved: (string | RunToRecord)[] = [];
   const taken = new Set<string>();
@@ -27,11 +27,15 @@ async function resolveNames(names: readonly string[], context: Context) {
         resolved.push(playable.scenario.id);
         continue;
       }
-      const { source, run } = playable;
-      const title = source.name?.replace(/(\.isrscope)?\.\w+$/, '') ?? run.title;
+      const { source } = playable;
+      const [kind, content] =
+        'lesson' in playable
+          ? (['lesson', playable.lesson] as const)
+          : (['run', playable.run] as const);
+      const title = source.name?.replace(/(\.isrscope|\.lesson)?\.\w+$/, '') ?? content.title;
       // The suffix keeps the video from replacing that of a scenario with the same name.
-      let id = fileNameOf(title, 'run');
-      for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.run`);
+      let id = fileNameOf(title, kind);
+      for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
       taken.add(id);
       resolved.push({ id, name: source.name, text: source.text });
     }

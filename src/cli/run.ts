@@ -2,11 +2,15 @@ import type { ClusterView } from '../core/view';
 import type { Frame } from '../engine/track';
 import type { TrackHandle } from '../engine/track-handle';
 import { oneLine } from '../i18n/user-text';
+import { positionOfField } from '../files/json';
 import { braces, milliseconds } from '../i18n/words';
 import { failedChecks, stepOfLabel } from '../lessons/check';
+import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../lessons/scenario-loaders';
 import { replayInput } from '../worker/create-run';
+import { replayLesson } from '../worker/lessons/replay-lesson';
+import { replayOf } from '../worker/lessons/review';
 import { scenarioRun } from '../worker/run';
 import { fileError, playablesOf, type Playable } from './sources';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
@@ -19,13 +23,13 @@ const NO_LEADER = -1;
 export const subcommand: Subcommand = {
   help: () => `Replays a run without a browser, and prints its events and the end state.
 
-  FILE       A run file, or - for the standard input. A playlist file or link replays each of its scenarios
+  FILE       A run or lesson file, or - for the standard input. A playlist file or link replays each of its scenarios
   SCENARIO   The id of a built-in scenario, such as slow-follower
   --json     Print one JSON object per line. The last one is the end state:
              {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none
   --list     Print the ids and titles of the built-in scenarios
 
-Exits with 1 if an expectation of the scenario fails, and with 2 if the input cannot be read.`,
+Exits with 1 if an expectation of the scenario or lesson fails, and with 2 if the input cannot be read.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
@@ -68,15 +72,26 @@ export async function printRun(
     await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
   }
   await context.print(endLine(track.end.view, isJson));
-  const failures = 'scenario' in playable ? failedExpectations(playable.scenario, track) : [];
+  const failures = failuresOf(playable, track);
   for (const failure of failures) context.warn(`isrscope: ${failure}`);
   return failures.length === 0;
 }
 
+function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
+  if ('scenario' in playable) return failedExpectations(playable.scenario, track);
+  if (!('lesson' in playable)) return [];
+  return problemsOf(playable.lesson, replayOf(track)).map(({ field, sentence }) => {
+    const position = positionOfField(playable.source.text, field);
+    const where = position === null ? field : `line ${position.line}`;
+    return oneLine(`${playable.label}, ${where}: ${sentence}`);
+  });
+}
+
 async function replay(playable: Playable): Promise<TrackHandle> {
   if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario));
-  const { commands, ...head } = playable.run;
   try {
+    if ('lesson' in playable) return await replayLesson(playable.lesson);
+    const { commands, ...head } = playable.run;
     const run = { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 } as const;
     return await replayInput({ run, commands });
   } catch (error) {

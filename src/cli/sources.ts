@@ -2,6 +2,7 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InputError } from '../core/model';
 import type { Kind } from '../files/kinds';
+import { writeLesson } from '../files/lesson-format';
 import { likelyName, matchingName } from '../files/names';
 import {
   checkSize,
@@ -20,16 +21,26 @@ import { CliError, codeOf, type Context } from './subcommand';
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
   | { readonly scenario: Scenario }
+  | { readonly lesson: Scenario; readonly source: Source; readonly label: string }
   | { readonly run: RunFile; readonly source: Source; readonly label: string };
 
 /** What each kind of file stands for. */
 const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonly Playable[]>> = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
-  async playlist(source) {
-    const ids = readAs('playlist', source).items.map(({ scenarioId }) => scenarioId);
+  lesson: (source, label) => Promise.resolve([{ lesson: readAs('lesson', source), source, label }]),
+  async playlist(source, label) {
+    const { items, lessons } = readAs('playlist', source);
+    const ids = items.map(({ scenarioId }) => scenarioId);
     if (ids.length === 0) throw new InputError('items', 'the playlist has no items');
     const playables = [];
     for (const id of new Set(ids)) {
+      const lesson = lessons.find((carried) => carried.id === id);
+      if (lesson !== undefined) {
+        // Lines and columns then refer to the lesson as it would be in a file of its own.
+        const own = { text: writeLesson(lesson), name: null };
+        playables.push({ lesson, source: own, label: `the lesson ${id} in ${label}` });
+        continue;
+      }
       const scenario = await scenarioLoaders.get(id)?.();
       if (scenario === undefined) {
         throw new InputError(

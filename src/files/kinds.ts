@@ -1,5 +1,7 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX } from '../core/limits';
+import { LESSON_BYTES_MAX } from '../lessons/lesson-limits';
 import type { Fields } from './json';
+import { readLesson } from './lesson-format';
 import { readPlaylistFields } from './playlist-format';
 import { readRun } from './run-format';
 
@@ -22,12 +24,13 @@ interface KindDefinition {
 export const KINDS = {
   run: { versions: [1], identifiedBy: 'commands', bytesMax: RUN_FILE_BYTES_MAX, read: readRun },
   playlist: {
-    versions: [1],
+    versions: [1, 2],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     linkRoute: 'playlists',
     read: readPlaylistFields,
   },
+  lesson: { versions: [1], identifiedBy: 'steps', bytesMax: LESSON_BYTES_MAX, read: readLesson },
 } satisfies Readonly<Record<string, KindDefinition>>;
 
 export type Kind = keyof typeof KINDS;

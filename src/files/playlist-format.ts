@@ -1,23 +1,31 @@
 import * as v from 'valibot';
 import { TITLE_LENGTH_MAX } from '../core/limits';
-import { text } from '../input/schemas';
+import { InputError } from '../core/model';
+import { list, text } from '../input/schemas';
 import { validate } from '../input/validate';
+import { PLAYLIST_LESSONS_MAX } from '../lessons/lesson-limits';
+import type { Scenario } from '../lessons/scenario';
 import { MODELS } from '../models';
-import type { Fields } from './json';
+import { isObject, type Fields } from './json';
+import { readLesson } from './lesson-format';
 import { files as t } from './messages/files';
+import { lessonFile } from './messages/lesson-file';
 import { matchingName } from './names';
-import { normalize } from './normalize';
+import { normalize, withoutField } from './normalize';
 import { playlistItems } from './playlist-schema';
 import { titleOf } from './title';
 
 const playlistFile = v.strictObject({
   title: v.exactOptional(text(TITLE_LENGTH_MAX)),
   items: playlistItems,
+  // Version 2 carries the lessons that are not built in.
+  lessons: v.exactOptional(list(v.unknown(), PLAYLIST_LESSONS_MAX), []),
 });
 
 /** Reads the fields of a playlist file other than `format`. Throws InputError. */
 export function readPlaylistFields(fields: Fields, fileName: string | null) {
-  const { title, items } = validate(playlistFile, normalize(playlistFile, fields, ''), '');
+  const typed = normalize(playlistFile, fields, '');
+  const { title, items, lessons } = validate(playlistFile, typed, '');
   const modelIds = MODELS.map(({ id }) => id);
   return {
     title: titleOf(title, fileName) ?? t().untitledPlaylist,
@@ -27,5 +35,19 @@ export function readPlaylistFields(fields: Fields, fileName: string | null) {
       modelId: matchingName(item.modelId, modelIds) ?? item.modelId,
       scenarioId: item.scenarioId.trim().toLowerCase(),
     })),
+    lessons: lessons.map(carriedLesson),
   };
+}
+
+function carriedLesson(value: unknown, index: number): Scenario {
+  const path = `lessons[${index}]`;
+  if (!isObject(value)) throw new InputError(path, lessonFile().notALesson);
+  try {
+    const lesson = readLesson(withoutField(withoutField(value, 'format'), '$schema'), null);
+    return { ...lesson, id: lesson.id.trim().toLowerCase() };
+  } catch (error) {
+    throw error instanceof InputError
+      ? new InputError(`${path}.${error.field}`, error.reason)
+      : error;
+  }
 }

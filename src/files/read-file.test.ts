@@ -135,7 +135,11 @@ test('a playlist is recognised in a file, without its format, and in a link', as
   const link = `https://tools.example/isrscope/?lang=en#/playlists/${await linkCode(PLAYLIST)}`;
   const typed = PLAYLIST.replace(/"format.*/, '').replace('"kafka"', '"Kafka"');
   for (const input of [utf16(`\ufeff${PLAYLIST}`), typed, link]) {
-    expect(await read(input)).toEqual({ ...(JSON.parse(PLAYLIST) as object), format: undefined });
+    expect(await read(input)).toEqual({
+      ...(JSON.parse(PLAYLIST) as object),
+      format: undefined,
+      lessons: [],
+    });
   }
   expect([link, typed, TYPED_RUN, 'some commands', '{"a":1}'].map(looksLikeOurs)).toEqual([
     true,

@@ -47,7 +47,9 @@ const COMPLETIONS = new Map<unknown, (command: Fields) => Fields>([
 export function readRun(fields: Fields, fileName: string | null): RunFile {
   const typed = normalize(runFile, fields, '') as Fields;
   const listed = typed['commands'];
-  const completed = Array.isArray(listed) ? { ...typed, commands: listed.map(complete) } : typed;
+  const completed = Array.isArray(listed)
+    ? { ...typed, commands: listed.map(completeCommand) }
+    : typed;
   const { title, scenarioId, config, commands, ...head } = validate(runFile, completed, '');
   const modelId = head.modelId ?? modelFor(commands);
   return {
@@ -59,7 +61,8 @@ export function readRun(fields: Fields, fileName: string | null): RunFile {
   };
 }
 
-function complete(command: unknown): unknown {
+/** A normalized command with its defaults. */
+export function completeCommand(command: unknown): unknown {
   return isObject(command) ? (COMPLETIONS.get(command['type'])?.(command) ?? command) : command;
 }
 

@@ -48,6 +48,18 @@ export function gradeQuestions(
   };
 }
 
+/** The index of the choice that the model confirms; -1 if there is none, or if the question names a missing step. */
+export function rightChoiceOf(
+  lesson: Scenario,
+  { about, choices }: Question,
+  frames: readonly LessonFrame[],
+): number {
+  const stepOf = stepOfLabel(lesson);
+  if ('sentAt' in about && stepOf(about.sentAt) === undefined) return -1;
+  const value = probeStep(about, frames, stepOf);
+  return choices.findIndex(({ answer }) => sameValue(answer, value));
+}
+
 /** Numbers ascend and stand before words, lists go member by member; no language or locale has a say. */
 function sortKey(answer: ProbeValue): string {
   return String(answer)
@@ -56,7 +68,7 @@ function sortKey(answer: ProbeValue): string {
 }
 
 /** A choice in words: sets in braces, values and offsets plainly, an answer that has not come as such. */
-function labelOf(about: Probe, answer: ProbeValue): string {
+export function labelOf(about: Probe, answer: ProbeValue): string {
   if (typeof answer === 'object') {
     const members = answer.join(', ');
     if (about.of === 'isr' || about.of === 'elr') return `{${members}}`;

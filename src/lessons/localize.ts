@@ -21,12 +21,13 @@ export interface Localized {
 }
 
 /** How a scenario is told. */
-export function localizeScenario({ id, title, summary }: Scenario): Localized {
+export function localizeScenario({ id, title, summary, start }: Scenario): Localized {
   const { language, lessons } = chosen();
   const texts = lessons?.scenarios[id];
   if (texts === undefined) {
     return {
-      language: 'en',
+      // A user's lesson can be written in either language.
+      language: /\p{Script=Han}/u.test(title + start.text) ? 'zh' : 'en',
       title,
       summary,
       beat: (beat) => ({ ...beat, name: beat.name ?? beat.label }),

@@ -23,6 +23,7 @@ export const CHAPTERS = [
   'Clients, reassignment and retention',
   'Bugs fixed in earlier Kafka releases',
   'Counterexamples found by random testing',
+  'My lessons',
 ] as const;
 
 export type Chapter = (typeof CHAPTERS)[number];
@@ -42,7 +43,8 @@ export type Source =
 /**
  * A lesson: a configuration, commands, and words at its beats. What it expects is checked when it runs; the
  * right answers of its questions are computed by the model and never written down. `Label` is the set of its
- * beat labels, inferred from the beats alone, so that a check after an unknown label does not compile.
+ * beat labels, inferred from the beats alone, so that a check after an unknown label does not compile. A new field
+ * also needs its schema in lesson-schema.ts.
  */
 export interface Scenario<Label extends string = string> {
   /** Kebab-case, stable: links name it. */
@@ -72,6 +74,8 @@ export interface Scenario<Label extends string = string> {
   /** The beat of the opening itself. */
   readonly start: LessonStep<Label>;
   readonly steps: readonly ScenarioStep<Label>[];
+  /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
+  readonly unplaced?: readonly Omit<ScenarioStep, 'command'>[];
   /** Only the lessons of the course have one. */
   readonly conclusion?: Conclusion<NoInfer<Label>>;
   readonly checks: readonly Check<NoInfer<Label>>[];

@@ -19,6 +19,7 @@ import { texts as twoWays } from '../models/minikafka/scenarios/zh/two-ways-acks
 
 const chapters: Readonly<Record<Chapter, string>> = {
   Templates: '模板',
+  'My lessons': '我的课程',
   'The course': '课程',
   'MiniKafka: ISR and fencing': 'MiniKafka：ISR 与隔离',
   'Committing records': '提交',

@@ -1,8 +1,10 @@
 import type { Exercise } from '../lessons/exercise';
 import type { Scenario } from '../lessons/scenario';
 import { localizeChapter, localizeExercise, localizeScenario } from '../lessons/localize';
+import { GUEST_PREFIX } from '../lessons/user-lesson';
 import { MODELS } from '../models';
 import { charactersOf } from '../i18n/characters';
+import { worker as t } from './messages/worker';
 import type { RunRepository } from './storage/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from './protocol';
 
@@ -27,10 +29,11 @@ export function catalogueOf(
 function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
   const chapters = new Map<string, ScenarioSummary[]>();
   for (const scenario of scenarios) {
-    const listed = chapters.get(scenario.chapter) ?? [];
-    chapters.set(scenario.chapter, [...listed, summaryOf(scenario)]);
+    const isGuest = scenario.id.startsWith(GUEST_PREFIX);
+    const title = isGuest ? t().guestChapter : localizeChapter(scenario.chapter);
+    chapters.set(title, [...(chapters.get(title) ?? []), summaryOf(scenario)]);
   }
-  return [...chapters].map(([id, list]) => ({ title: localizeChapter(id), scenarios: list }));
+  return [...chapters].map(([title, list]) => ({ title, scenarios: list }));
 }
 
 function summaryOf(scenario: Scenario): ScenarioSummary {

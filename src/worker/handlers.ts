@@ -2,10 +2,12 @@ import type { Command } from '../core/command';
 import type { FrameIndex } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import { loadLanguageAndLessons } from '../lessons/load-language';
+import { isLessonCode } from '../input/lesson-code';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
 import { lastVisit } from './last-visit';
 import type { NewRunOptions, ReplayOptions } from './create-run';
+import type * as lessonRequests from './lessons/requests';
 import { advanceLive, skipAheadResponse, trimLive } from './live-play';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
@@ -57,7 +59,8 @@ export const handlers = {
     const loaded = await scenarios.loadAll();
     return await queue.run(async () => {
       await repository.refresh();
-      return { type: 'catalogue', catalogue: catalogueOf(loaded, exercises, repository) } as const;
+      const all = [...loaded, ...(await scenarios.userLessons())];
+      return { type: 'catalogue', catalogue: catalogueOf(all, exercises, repository) } as const;
     });
   },
 
@@ -85,9 +88,18 @@ export const handlers = {
   /** Opens the run that was open last, or else the first scenario. */
   openLast: opening(({ loader }) => loader.openLast()),
 
-  /** Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. */
-  openScenario: opening(({ loader }, params: { scenarioId: string; at: number | string | null }) =>
-    loader.openScenario(params.scenarioId, params.at),
+  /**
+   * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can
+   * also be a lesson file in link encoding.
+   */
+  openScenario: opening(
+    async (context, params: { scenarioId: string; at: number | string | null }) => {
+      const { scenarioId, at } = params;
+      const id = isLessonCode(scenarioId)
+        ? await (await loadLessonRequests()).addLinkedLesson(context, scenarioId)
+        : scenarioId;
+      return await context.loader.openScenario(id, at);
+    },
   ),
 
   /** Opens a run at a frame, or (null) at its saved playhead. */
@@ -152,6 +164,20 @@ export const handlers = {
     return DONE;
   }),
 
+  // The user's lessons. lessons/requests.ts describes each request.
+  ownLessons: aboutLessons((requests) => requests.ownLessons),
+  addLesson: aboutLessons((requests) => requests.addLesson),
+  lessonFromOpenRun: aboutLessons((requests) => requests.lessonFromOpenRun),
+  copyLesson: aboutLessons((requests) => requests.copyLesson),
+  loadLesson: aboutLessons((requests) => requests.loadLesson),
+  saveLesson: aboutLessons((requests) => requests.saveLesson),
+  renameLesson: aboutLessons((requests) => requests.renameLesson),
+  exportLesson: aboutLessons((requests) => requests.exportLesson),
+  deleteLesson: aboutLessons((requests) => requests.deleteLesson),
+  restoreLesson: aboutLessons((requests) => requests.restoreLesson),
+  lessonCut: aboutLessons((requests) => requests.lessonCut),
+  lessonAnswers: aboutLessons((requests) => requests.lessonAnswers),
+
   frames: query(framesResponse),
   overview: query(overviewResponse),
   spaceTime: query(spaceTimeResponse),
@@ -206,6 +232,23 @@ function opening<Params>(
       context.runs.release(active);
       throw error;
     }
+  });
+}
+
+/** A queued handler from the module about the user's lessons, which is loaded with the first such request. */
+function aboutLessons<Params, Response>(
+  pick: (
+    requests: typeof lessonRequests,
+  ) => (context: WorkerContext, params: Params) => Response | Promise<Response>,
+): Handler<Params, Response> {
+  return queued<Params, Response>(
+    async (context, params) => await pick(await loadLessonRequests())(context, params),
+  );
+}
+
+function loadLessonRequests(): Promise<typeof lessonRequests> {
+  return import('./lessons/requests').catch(() => {
+    throw scenarioNotLoaded();
   });
 }
 

@@ -1,9 +1,10 @@
 import { isLive } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import { commandName } from '../models';
-import type { Grader } from '../lessons/grading';
+import { rightChoiceOf, type Grader } from '../lessons/grading';
 import type { Scenario, Source } from '../lessons/scenario';
 import { localizeScenario } from '../lessons/localize';
+import { isUserLessonId } from '../lessons/user-lesson';
 import { chosen, type Language } from '../i18n/messages';
 import type { TrackHandle } from '../engine/track-handle';
 import { worker as t } from './messages/worker';
@@ -28,8 +29,8 @@ export interface Lesson {
 /**
  * The lesson of a run. Leading steps that match the scenario get its labels, narration and questions. A run
  * with another configuration gets none, because those texts depend on the scenario's numbers. All later steps
- * are the user's and are named after their command. Throws if no choice of a question is correct, which is a
- * bug.
+ * are the user's and are named after their command. Throws if no choice of a built-in question is correct, which
+ * is a bug.
  */
 export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
@@ -104,7 +105,17 @@ function stepInfo(
 ): StepInfo {
   const firstFrame = track.stepStarts[step] ?? 0;
   const frame = track.lastFrameOf(step);
-  return { label, name, text, step, firstFrame, frame, nowMs: track.rows.nowMs[frame] ?? 0 };
+  // A step without a caption shows its frame's sentence.
+  const caption = text?.trim() === '' ? null : text;
+  return {
+    label,
+    name,
+    text: caption,
+    step,
+    firstFrame,
+    frame,
+    nowMs: track.rows.nowMs[frame] ?? 0,
+  };
 }
 
 function questionsOf(
@@ -119,7 +130,10 @@ function questionsOf(
     const step = index + 1;
     const from = track.stepStarts[step] ?? 0;
     const answeredAt = track.lastFrameOf(step);
-    const graded = grade(scenario, question, track.frames({ from, to: answeredAt + 1 }));
+    const frames = track.frames({ from, to: answeredAt + 1 });
+    // The editor and the command line report such a question to its author.
+    if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
+    const graded = grade(scenario, question, frames);
     return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...graded }];
   });
 }

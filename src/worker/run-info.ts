@@ -32,7 +32,7 @@ export function runInfo(
     modelId: track.modelId,
     modelTitle: track.modelTitle,
     scenarioId: run.scenarioId,
-    scenarioNumber: scenario?.number ?? null,
+    scenarioNumber: scenario === null || scenario.number === '' ? null : scenario.number,
     language: lesson.language,
     config: run.config,
     commandTypes: offeredTypes(track.modelId),

@@ -101,16 +101,30 @@ export class RunLoader {
   /** Creates a user's run: an empty one, or existing commands with another configuration. */
   async createRun(options: NewRunOptions): Promise<ActiveRun> {
     const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
-    const { run, track, from, playhead } = await createdRun({ scenarios: this.scenarios, open }, options, (run) => this.named(run));
-    return await this.runs.add(run, track, { playhead, from, isEphemeral: options.ephemeral === true });
+    const { run, track, from, playhead } = await createdRun(
+      { scenarios: this.scenarios, open },
+      options,
+      (run) => this.named(run),
+    );
+    return await this.runs.add(run, track, {
+      playhead,
+      from,
+      isEphemeral: options.ephemeral === true,
+    });
   }
 
   /** Creates a run with the commands of another one, at the same cluster times, and another configuration. */
   async replayWith(source: ActiveRun, options: ReplayOptions): Promise<ActiveRun> {
-    const created = await replayedRun(this.scenarios, source.open, options, (run) => this.named(run));
+    const created = await replayedRun(this.scenarios, source.open, options, (run) =>
+      this.named(run),
+    );
     if (options.ephemeral !== true) await this.runs.keep(source);
     const { run, track, from, playhead } = created;
-    return await this.runs.add(run, track, { playhead, from, isEphemeral: options.ephemeral === true });
+    return await this.runs.add(run, track, {
+      playhead,
+      from,
+      isEphemeral: options.ephemeral === true,
+    });
   }
 
   /** Imports a run file as a user's run. */
@@ -251,6 +265,8 @@ function frameIn(
   const label = at ?? scenario.opensAt;
   if (label === scenario.start.label) return track.lastFrameOf(0);
   const index = scenario.steps.findIndex(({ beat }) => beat?.label === label);
+  // The author may have removed the opening step.
+  if (index === -1 && at === null) return track.lastFrameOf(0);
   if (index === -1) throw wrongInput('at', (t) => t.unknownStep(label));
   return track.lastFrameOf(index + 1);
 }

@@ -42,8 +42,8 @@ export class Simulation {
 
   constructor(private readonly options: SimulationOptions) {
     const { tabs, exercises } = options;
-    const scenarios = new Scenarios(options.scenarios);
-    const repository = new RunRepository(scenarios);
+    const scenarios = new Scenarios(options.scenarios, () => repository.store?.keyValue ?? null);
+    const repository: RunRepository = new RunRepository(scenarios);
     const exerciseIds = exercises.map(({ id }) => id);
     const runs = new ActiveRuns(repository, tabs, exercises, {
       promoted: (active) => {
@@ -63,6 +63,8 @@ export class Simulation {
       management: new RunManagement(repository, runs, tabs),
       loadComparisons: () => this.loadComparisons(),
       snapshot: (active) => this.snapshot(active),
+      announce: (active) => this.notifyChanged(active, null),
+      newId: () => options.newId(),
     };
     tabs.listen((message) => {
       this.runInBackground(message.runId, async () => {

@@ -20,4 +20,8 @@ export interface WorkerContext {
   readonly management: RunManagement;
   loadComparisons(): Promise<ComparisonRunner>;
   snapshot(active: ActiveRun): Promise<RunSnapshot>;
+  /** Tells the sessions that show a run that its lesson has changed. */
+  announce(active: ActiveRun): Promise<void>;
+  /** Random hexadecimal digits. */
+  newId(): string;
 }

@@ -1,7 +1,9 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import Caption from '../features/caption/Caption.svelte';
+  import { editing } from '../features/editor/editing.svelte';
+  import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import { stageColumns } from '../features/stage/layout/columns';
@@ -9,10 +11,11 @@
   import RunTimeline from '../features/timeline/RunTimeline.svelte';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import { getRunContext } from '../run/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { common } from '../ui/messages/common';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { firstFrameSettled, tools } from './chunks';
+  import { firstFrameSettled, lessonEditor, tools } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -60,6 +63,14 @@
       (predictions.question !== null || task !== null || ending.part !== null),
   );
   const drawn = $derived(firstFrameSettled(context));
+
+  /** The editor shares its place with the inspector, which covers it while it is open. */
+  const editedLesson = $derived(editing.lessonOf(run));
+  const hasSidePanel = $derived(inspector.isOpen || editedLesson !== null);
+
+  function uncoverEditor(): void {
+    untrack(inspector.close);
+  }
 
   function loadTools(): void {
     if (drawn) tools.load();
@@ -127,7 +138,7 @@
 {/snippet}
 
 <main
-  class:inspecting={inspector.isOpen}
+  class:inspecting={hasSidePanel}
   class:exercising={task !== null || ending.part !== null}
   {@attach loadTools}
 >
@@ -161,7 +172,7 @@
         prompt={hasPrompt ? prompt : undefined}
         back={ending.back}
         next={ending.next}
-        collapsed={inspector.isOpen}
+        collapsed={hasSidePanel}
         onstep={() => below?.scrollTo(0, 0)}
         onwhy={() => {
           inspector.enter('why');
@@ -182,6 +193,23 @@
     </section>
     {#if stacked.current}{@render viewSwitch()}{/if}
   </div>
+  {#if editedLesson !== null}
+    {#key editedLesson}
+      <section
+        class="inspector editor"
+        aria-label={editorMenu().editLesson}
+        data-testid="editor"
+        hidden={inspector.isOpen}
+        {@attach uncoverEditor}
+      >
+        <ChunkOutlet chunk={lessonEditor}>
+          {#snippet children({ default: EditorPanel })}
+            <EditorPanel lessonId={editedLesson} isShown={!inspector.isOpen} />
+          {/snippet}
+        </ChunkOutlet>
+      </section>
+    {/key}
+  {/if}
   {#if inspector.isOpen}
     <section class="inspector" aria-label={t().inspector} data-testid="inspector">
       {#if tools.module !== null && session.moment !== null && run !== null}
@@ -240,6 +268,9 @@
     min-width: 0;
     min-height: 0;
     background: var(--surface);
+  }
+  .editor[hidden] {
+    display: none;
   }
 
   @media (width >= 1024px) {
@@ -356,6 +387,8 @@
     .inspecting .below {
       grid-row: 4;
     }
+    /* The editor has its own buttons for the playhead. */
+    main:has(.editor:not([hidden])) .below,
     .inspecting :is(.sandbox, .timeline, .switch) {
       display: none;
     }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
+  import { editActionName, startEditing } from '../features/editor/start-editing';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentPages } from '../ui/routes/content-pages';
@@ -41,6 +42,7 @@
     },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
     { name: t().branchHere, key: 'b', perform: commands.branch },
+    { name: editActionName(context.session.run), perform: () => void startEditing(context) },
     { name: t().exportVideo, key: 'v', perform: openVideoExport.bind(null, context, ui) },
     { name: common().legend, perform: dialogs.open.bind(null, { kind: 'marks' }) },
     { name: t().tour, perform: ontour },

@@ -1,8 +1,9 @@
+import { editing } from '../features/editor/editing.svelte';
 import { ActiveExercise } from '../features/lesson/active-exercise.svelte';
 import { LessonProgress } from '../features/library/progress.svelte';
 import { PresentationMode } from '../features/present/mode.svelte';
 import { TourState } from '../features/tour/tour-state.svelte';
-import { createRunContext } from '../run/context';
+import { createRunContext, type RunContext } from '../run/context';
 import type { Simulator } from '../run/simulator';
 import { createUiContext } from '../ui/context';
 import { Inspector } from './inspector.svelte';
@@ -15,12 +16,12 @@ export function createAppState(simulator: Simulator, reducedMotion: () => boolea
   const ui = createUiContext();
   const inspector = new Inspector();
   const presentation = new PresentationMode();
-  const run = createRunContext({
+  const run: RunContext = createRunContext({
     simulator,
     ui,
     reducedMotion,
-    // In a presentation, the speaker asks the questions.
-    asksQuestions: () => !presentation.active,
+    // In a presentation, the speaker asks the questions, and in the editor they must not hide the timeline.
+    asksQuestions: () => !presentation.active && editing.lessonOf(run.session.run) === null,
     onselect: () => {
       if (!presentation.active) inspector.show('why');
     },

@@ -26,6 +26,8 @@ export const sitePages: Partial<
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 
+export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
+
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
 /**

@@ -2,6 +2,7 @@ import { messages, type Value } from '../../i18n/messages';
 
 /** The worker’s progress messages and size limits. */
 export const worker = messages('worker', {
+  guestChapter: 'Lessons from links',
   opening: 'opening',
   branchOf: (number: Value, title: string) => `Branch ${number} of ${title}`,
   commandsMost: (most: Value) => `a run can have at most ${most} commands`,

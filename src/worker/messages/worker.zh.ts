@@ -3,6 +3,7 @@ import type { Translation } from '../../i18n/messages';
 
 /** Chinese of worker.ts. */
 export const worker: Translation<typeof english> = {
+  guestChapter: '来自链接的课程',
   opening: '起点',
   branchOf: (number, title) => `${title} · 分支 ${number}`,
   commandsMost: (most) => `一次运行最多有 ${most} 条命令`,

@@ -59,6 +59,10 @@ export class RunRepository {
     this.memory.delete(runId);
   }
 
+  storedIds(): readonly string[] {
+    return [...this.stored.keys()];
+  }
+
   has(runId: string): boolean {
     return this.stored.has(runId) || this.memory.has(runId);
   }

@@ -7,6 +7,7 @@
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
   import { getRunContext } from '../../run/context';
+  import { portableScenarioId } from '../../run/portable-scenario';
   import type { View } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
 
@@ -28,6 +29,12 @@
   let wantedHeight = $state<string | null>(null);
   let origin = $state('');
 
+  /** An embed has no access to the user's lessons, so its URL carries the lesson. */
+  let scenarioId = $state<string | null>(null);
+  void session.attempt(async () => {
+    if (run.scenarioId !== null) scenarioId = await portableScenarioId(session, run.scenarioId);
+  });
+
   const { index } = $derived(session);
   const height = $derived(wantedHeight ?? String(defaultHeight(parts)));
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);
@@ -38,7 +45,7 @@
     return start === 'beat' ? (narrative.reachedStep?.label ?? null) : null;
   });
   const html = $derived.by(() => {
-    const { modelId, scenarioId, title } = run;
+    const { modelId, title } = run;
     const px = sizeOf(height, 'height');
     if (scenarioId === null || px === null || !isWidth || !isOrigin) return null;
     if (parts.length === 0) return null;

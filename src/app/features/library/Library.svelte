@@ -7,6 +7,8 @@
   import { libraryEntries } from './entries.svelte';
   import LibraryGroups from './LibraryGroups.svelte';
   import { library as t } from './messages/library';
+  import MyLessons from './MyLessons.svelte';
+  import { OwnLessonList } from './own-lessons.svelte';
   import type { LessonProgress } from './progress.svelte';
   import RunList from './RunList.svelte';
   import ScenarioList from './ScenarioList.svelte';
@@ -18,13 +20,17 @@
     query: string;
   }
   let { progress, onpresent, query = $bindable() }: Props = $props();
-  const { session, runs } = getRunContext();
+  const context = getRunContext();
+  const { session, runs } = context;
   const { dialogs } = getUiContext();
   const { catalogue, run } = $derived(session);
 
   const QUERY_LENGTH_MAX = 200;
   const entries = libraryEntries(session, null);
-  const index = $derived(searchIndexOf(entries.value ?? []));
+  const own = new OwnLessonList(context);
+  void own.refresh();
+  const hasOwn = $derived(own.entries.length + own.damaged.length > 0);
+  const index = $derived(searchIndexOf([...own.entries, ...(entries.value ?? [])]));
   const wanted = $derived(query.slice(0, QUERY_LENGTH_MAX).trim());
   const results = $derived(wanted === '' ? null : search(index, wanted));
   const examples = $derived([
@@ -70,7 +76,9 @@
     </p>
     {#if entries.value !== null}
       {#if results === null}
+        {#if hasOwn}<MyLessons list={own} />{/if}
         <LibraryGroups entries={entries.value} {progress} />
+        {#if !hasOwn}<MyLessons list={own} />{/if}
       {:else if results.length > 0}
         <div class="card" data-testid="search-results">
           <ScenarioList

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import type { Playlist, PlaylistItem } from './playlist';
-  import { writePlaylist } from './playlist-file';
+  import { portablePlaylist } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '../../../i18n/file-name';
   import { paragraph } from '../../../i18n/words';
@@ -43,8 +43,15 @@
     playlistStore.put(id, next);
   }
 
+  async function download(): Promise<void> {
+    saveFile(
+      fileNameOf(playlist.title, 'playlist.json'),
+      await portablePlaylist(session, playlist),
+    );
+  }
+
   async function copyLink(): Promise<void> {
-    const code = await linkCode(writePlaylist(playlist));
+    const code = await linkCode(await portablePlaylist(session, playlist));
     const url = new URL(`#/playlists/${code}`, location.href).href;
     const isCopied = await copyToClipboard(url);
     const warning = url.length > LONG_LINK ? [t().longLinkWarning] : [];
@@ -72,13 +79,8 @@
 {/if}
 <p class="actions">
   <PresentPlaylist {onpresent} {catalogue} {playlist} />
-  <button type="button" onclick={() => void copyLink()}>{t().copyLink}</button>
-  <button
-    type="button"
-    onclick={() => {
-      saveFile(fileNameOf(playlist.title, 'playlist.json'), writePlaylist(playlist));
-    }}>{t().saveAsFile}</button
-  >
+  <button type="button" onclick={() => session.attempt(copyLink)}>{t().copyLink}</button>
+  <button type="button" onclick={() => session.attempt(download)}>{t().saveAsFile}</button>
   {#if deleting}
     <button
       type="button"

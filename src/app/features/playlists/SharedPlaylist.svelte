@@ -1,7 +1,9 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import type { Catalogue } from '../../../worker/protocol';
-  import { sharedPlaylist, playlistStore } from './store.svelte';
+  import { getRunContext } from '../../run/context';
+  import { linkedPlaylist } from './linked-playlist';
+  import { playlistStore } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
@@ -19,9 +21,15 @@
     code: string;
     onkept: (id: string) => void;
   } = $props();
+  const { session } = getRunContext();
+
+  async function save(): Promise<void> {
+    const { playlist } = await linkedPlaylist(session, code, { keep: true });
+    if (playlist !== null) onkept(playlistStore.add(playlist));
+  }
 </script>
 
-{#await sharedPlaylist(code) then { playlist, problem }}
+{#await linkedPlaylist(session, code, { keep: false }) then { playlist, problem }}
   {#if playlist === null}
     <p class="bad" role="alert">
       {t().linkInvalid(problem === null ? '' : problemText(problem))}
@@ -33,12 +41,7 @@
     <p>{t().fromLink}</p>
     <p class="actions">
       <PresentPlaylist {onpresent} {catalogue} {playlist} />
-      <button
-        type="button"
-        onclick={() => {
-          onkept(playlistStore.add(playlist));
-        }}>{t().saveInBrowser}</button
-      >
+      <button type="button" onclick={save}>{t().saveInBrowser}</button>
     </p>
     <PlaylistItems {onpresent} {catalogue} {playlist} />
   {/if}

@@ -13,7 +13,7 @@ export function problemText({ field, reason }: { field: string; reason: string }
 /** Number and title of an item's scenario; its id where this version does not have it. */
 export function scenarioName(catalogue: Catalogue, { scenarioId }: PlaylistItem): string {
   const scenario = scenarioOf(catalogue, scenarioId);
-  return scenario === null ? scenarioId : `${scenario.number} ${scenario.title}`;
+  return scenario === null ? scenarioId : `${scenario.number} ${scenario.title}`.trim();
 }
 
 /** What is read of an item's beat; its label where this version does not have it. */

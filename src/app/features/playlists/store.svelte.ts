@@ -4,7 +4,6 @@ import { InputError } from '../../../core/model';
 import { removeSaved, writeSaved, readSaved, savedNames } from '../../ui/local-storage';
 import { requestPersistentStorage } from '../../ui/persistent-storage';
 import { randomId } from '../../ui/random-id';
-import { textOfCode } from './link-code';
 
 const START = 'isrscope.playlist/1/';
 
@@ -69,15 +68,6 @@ export function savedPlaylist(id: string, text: string): SavedPlaylist {
     return { id, text, playlist: readPlaylist(text), problem: null };
   } catch (error) {
     return { id, text, playlist: null, problem: problemIn(error) };
-  }
-}
-
-/** The playlist of a link; its id is empty as long as nobody keeps it. */
-export async function sharedPlaylist(code: string): Promise<SavedPlaylist> {
-  try {
-    return savedPlaylist('', await textOfCode(code));
-  } catch (error) {
-    return { id: '', text: '', playlist: null, problem: problemIn(error) };
   }
 }
 

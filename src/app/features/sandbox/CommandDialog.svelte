@@ -16,6 +16,7 @@
     opened,
     start,
     note,
+    submitLabel,
     onpreview,
     onsend,
     onclose,
@@ -28,6 +29,8 @@
     start: FieldValues;
     /** What sending will do to the run: extend it or start a branch. */
     note: string;
+    /** Replaces “Run”. */
+    submitLabel?: string;
     onpreview: (command: Command) => Promise<Preview>;
     onsend: (command: Command) => void;
     onclose: () => void;
@@ -150,7 +153,7 @@
       <p class="note">{note}</p>
       <div class="buttons">
         <button type="submit" class="primary" disabled={result === null || 'problem' in result}>
-          {t().run}
+          {submitLabel ?? t().run}
         </button>
         <button
           type="button"

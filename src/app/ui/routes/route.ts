@@ -1,3 +1,4 @@
+import { isLessonCode } from '../../../input/lesson-code';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
@@ -57,7 +58,8 @@ export function parseRoute(hash: string): Route {
     return { kind: 'learn', place: { page: model, id: name || null, at: number } };
   }
   if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().invalidName(model) };
-  if (!NAME.test(name)) return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
+  if (!NAME.test(name) && !isLessonCode(name))
+    return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
   const at = place === undefined || place === '' ? null : placeOf(place);
   if (model !== 'run') return { kind: 'scenario', modelId: model, scenarioId: name, at };
   if (typeof at === 'string')

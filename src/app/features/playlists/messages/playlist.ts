@@ -19,6 +19,9 @@ export const playlist = messages('playlist', {
   addAll: (count: Value) => `Add all ${count}`,
   remainingCapacity: (count: Value) => `The playlist has room for ${count} more.`,
 
+  lessonsTooLarge: (count: Value) =>
+    `A playlist file or link can carry at most ${count} of your own lessons and 1 MiB.`,
+  splitPlaylist: 'Split this playlist into two.',
   longLinkWarning: 'Some apps truncate links this long, so a file is safer.',
   linkCopied: 'The link to this playlist was copied.',
   copyLinkManually: 'Copy the link below.',

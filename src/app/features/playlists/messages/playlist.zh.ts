@@ -18,6 +18,9 @@ export const playlist: Translation<typeof english> = {
   addAll: (count) => `添加全部 ${count} 个`,
   remainingCapacity: (count) => `播放列表还能容纳 ${count} 步。`,
 
+  lessonsTooLarge: (count) =>
+    `播放列表的文件或链接最多只能携带 ${count} 节你自己的课程，且不超过 1 MiB。`,
+  splitPlaylist: '请把该播放列表拆成两个。',
   longLinkWarning: '有些应用会截断这么长的链接，用文件更稳妥。',
   linkCopied: '已复制这个播放列表的链接。',
   copyLinkManually: '请复制下面的链接。',

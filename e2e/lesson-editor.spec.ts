@@ -1,0 +1,69 @@
+import { violationsInBothThemes } from './axe';
+import { audienceCaption } from './presentation';
+import { savedFile } from './saved-file';
+import { expect, SimulatorPage, test } from './simulator-page';
+
+const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
+
+test('a lesson is written, reloaded, carried by a playlist link and presented', async ({
+  simulator,
+  browser,
+}) => {
+  const { page } = simulator;
+  const editor = page.getByTestId('editor');
+  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  await simulator.open('#/kafka/leader-failover/0');
+  await simulator.more('Edit a copy');
+  const steps = editor.getByTestId('editor-steps').locator('> li');
+  await expect(editor.getByLabel('Caption')).toBeVisible();
+  const count = await steps.count();
+  for (let event = 0; event < 3; event += 1) {
+    await button('Next event').click();
+    await simulator.idle();
+  }
+  await button('Mark a step here').click();
+  await expect(steps).toHaveCount(count + 1);
+  await expect(editor.getByLabel('Caption')).toBeFocused();
+  await page.keyboard.type(CAPTION);
+  await expect(simulator.captionText).toContainText(CAPTION);
+  await button('Add a prediction').click();
+  await editor.getByLabel('Ask about').selectOption('The high watermark');
+  await button('Add').click();
+  const question = editor.getByTestId('editor-question');
+  await expect(question).toContainText('Right, according to the model');
+  await button('Undo').click();
+  await expect(question).toBeHidden();
+  await button('Redo').click();
+  await expect(question).toBeVisible();
+  await simulator.idle();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+
+  await page.reload();
+  await expect(editor.getByLabel('Caption')).toHaveValue(CAPTION);
+  await button('Details').click();
+  await editor.getByLabel('Title').fill('My failover');
+  const file = await savedFile(page, () => button('Download as a file').click());
+  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
+  await button('Done').click();
+  await page.keyboard.press('p');
+  await expect(audienceCaption(page)).toContainText('<b>leader</b>');
+  await page.keyboard.press('Escape');
+
+  const library = await simulator.library();
+  const own = library.getByTestId('my-lessons');
+  await expect(own).toContainText('My failover');
+  await simulator.open('#/playlists');
+  await page.getByRole('button', { name: 'New playlist' }).click();
+  await page.getByRole('checkbox').first().check();
+  await page.getByRole('button', { name: 'Add selected steps' }).click();
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+  });
+  await page.getByRole('button', { name: /^Copy (the )?link/ }).click();
+  const link = await page.getByLabel(/^Link (of|to) this playlist/).inputValue();
+
+  const recipient = new SimulatorPage(await browser.newPage());
+  await recipient.page.goto(link);
+  await expect(recipient.page.getByTestId('playlist-items')).toContainText('My failover');
+  await recipient.page.close();
+});

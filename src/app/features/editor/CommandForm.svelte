@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { Command } from '../../../core/command';
+  import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
+  import { isWait, moveCommand, moveToTime, removeCommand } from '../../../lessons/edit';
+  import { offeredCommand, offeredTypes } from '../../../models';
+  import type { Edit, LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+  import { revealItem } from './reveal';
+
+  interface Props {
+    readonly editor: LessonEditor;
+    readonly step: number;
+    readonly command: Command;
+    readonly onedit: (make: () => Edit, control: string | null) => void;
+    readonly onchange: () => void;
+  }
+  const { editor, step, command, onedit, onchange }: Props = $props();
+  const { modelId, steps } = $derived(editor.lesson);
+  const endsMs = $derived(editor.review.steps.map(({ endMs }) => endMs));
+  const hasForm = $derived(
+    offeredTypes(modelId).includes(command.type) && 'form' in offeredCommand(modelId, command.type),
+  );
+  let seconds = $derived((endsMs[step] ?? 0) / 1_000);
+
+  function move(by: -1 | 1, control: string): void {
+    const to = step + by;
+    onedit(() => ({ lesson: moveCommand(editor.lesson, step, to), step: to }), control);
+  }
+
+  function submitTime(event: SubmitEvent): void {
+    event.preventDefault();
+    const atMs = Math.round(seconds * 1_000);
+    if (atMs === endsMs[step]) return;
+    onedit(() => moveToTime(editor.lesson, step, { atMs, endsMs }), 'time');
+  }
+
+  function remove(): void {
+    onedit(() => ({ lesson: removeCommand(editor.lesson, step), step }), null);
+  }
+</script>
+
+<div class="form" {@attach revealItem}>
+  <div class="actions">
+    {#if hasForm}<button type="button" onclick={onchange}>{t().change}</button>{/if}
+    <button type="button" name="up" disabled={step === 1} onclick={move.bind(null, -1, 'up')}>
+      {t().moveUp}
+    </button>
+    <button
+      type="button"
+      name="down"
+      disabled={step === steps.length}
+      onclick={move.bind(null, 1, 'down')}>{t().moveDown}</button
+    >
+    <button type="button" onclick={remove}>{t().remove}</button>
+  </div>
+  {#if !isWait(command)}
+    <form class="actions" onsubmit={submitTime}>
+      <label class="input">
+        {t().timeLabel}
+        <input
+          type="number"
+          name="time"
+          required
+          min="0"
+          max={((endsMs.at(-1) ?? 0) + CLUSTER_STEP_MS_MAX) / 1_000}
+          step="any"
+          bind:value={seconds}
+        />
+      </label>
+      <button type="submit">{t().moveToTime}</button>
+    </form>
+  {/if}
+</div>
+
+<style>
+  label {
+    width: 130px;
+  }
+</style>

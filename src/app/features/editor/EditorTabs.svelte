@@ -1,0 +1,254 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { keepFocus } from '../../ui/keep-focus';
+  import { actionOf, pressOf } from '../../ui/keys';
+  import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
+  import CommandList from './CommandList.svelte';
+  import { downloadLesson } from './download';
+  import { editing } from './editing.svelte';
+  import type { LessonEditor } from './editor.svelte';
+  import LessonDetails from './LessonDetails.svelte';
+  import { editor as t } from './messages/editor';
+  import { editorMenu } from './messages/editor-menu';
+  import StepList from './StepList.svelte';
+
+  const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
+  const { session, notify } = getRunContext();
+  let tab = $state<'steps' | 'commands' | 'details'>('steps');
+  const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));
+
+  /** Undo also works inside the inputs, so that there is only one history. */
+  function keydown(event: KeyboardEvent): void {
+    if (!isShown || (event.target instanceof Element && event.target.closest('dialog'))) return;
+    const action = actionOf({ ...pressOf(event), typing: false })?.do;
+    if (action !== 'undo' && action !== 'redo') return;
+    event.preventDefault();
+    event.stopPropagation();
+    editor[action]();
+  }
+
+  function mounted(heading: HTMLElement): () => void {
+    heading.focus();
+    // Playlists and presentations read the lesson's steps from the catalogue.
+    return () => void editor.savedId().then(() => session.refreshCatalogue());
+  }
+
+  async function download(): Promise<void> {
+    await downloadLesson(session, await editor.savedId());
+  }
+
+  function finish(): void {
+    notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInLibrary, {
+      label: t().download,
+      run: () => void download(),
+    });
+    editing.close();
+    document.getElementById('next-button')?.focus();
+  }
+</script>
+
+<svelte:window onkeydowncapture={keydown} />
+
+<header>
+  <div>
+    <h2 tabindex="-1" {@attach mounted}>{editorMenu().editLesson}</h2>
+    <span data-testid="save-status">{t()[editor.status]}</span>
+  </div>
+  <button type="button" aria-disabled={!editor.canUndo} onclick={editor.undo}>{t().undo}</button>
+  <button type="button" aria-disabled={!editor.canRedo} onclick={editor.redo}>{t().redo}</button>
+  <button type="button" onclick={finish}>{t().done}</button>
+</header>
+<div class="tabs">
+  <SegmentedSwitch
+    label={t().parts}
+    options={[
+      { value: 'steps', name: t().stepsTab },
+      { value: 'commands', name: t().commandsTab },
+      { value: 'details', name: t().detailsTab },
+    ]}
+    bind:value={tab}
+  />
+  <span class="count" role="status">
+    {problems.length > 0 ? t().problemCount(problems.length) : ''}
+  </span>
+</div>
+<div class="content" tabindex="-1" {@attach keepFocus}>
+  {#if editor.status === 'notStored'}
+    <p class="problem" role="alert">
+      {t().notStoredAdvice}
+      <button type="button" onclick={download}>{t().download}</button>
+    </p>
+  {/if}
+  {#if tab === 'steps'}
+    <StepList {editor} />
+  {:else if tab === 'commands'}
+    <CommandList {editor} />
+  {:else}
+    <LessonDetails {editor} ondownload={download} />
+  {/if}
+</div>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 6px 12px 6px 16px;
+    border-bottom: 1px solid var(--line);
+  }
+  header div {
+    flex: 1;
+    min-width: 0;
+    line-height: 1.25;
+  }
+  h2 {
+    margin: 0;
+    font-size: 16px;
+    outline: none;
+  }
+  header span {
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .content {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+    overflow-y: auto;
+    padding: 4px 16px 0;
+    outline: none;
+    /* Keeps a focused control clear of the footer. */
+    scroll-padding-bottom: 70px;
+  }
+  .tabs {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 6px;
+    padding: 6px 16px;
+  }
+  .count {
+    color: var(--bad);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  button[aria-disabled='true'] {
+    opacity: 0.55;
+    cursor: not-allowed;
+  }
+
+  /* The look that the three tabs share. */
+  .content :global {
+    ol,
+    ul {
+      list-style: none;
+      margin: 0;
+      padding: 0;
+    }
+    .input {
+      display: grid;
+      gap: 3px;
+      font-size: 13px;
+      font-weight: 600;
+    }
+    .input :is(input, select, textarea) {
+      width: 100%;
+      font-weight: 400;
+    }
+    textarea {
+      padding: 5px 10px;
+      border: 1px solid var(--ink3);
+      border-radius: 7px;
+      background: var(--surface);
+      color: var(--ink);
+      font: inherit;
+      resize: vertical;
+      field-sizing: content;
+      min-height: 3.6em;
+    }
+    .hint {
+      margin: 0;
+      color: var(--ink2);
+      font-size: 13px;
+    }
+    .actions {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: end;
+      gap: 6px;
+    }
+    .problem {
+      display: grid;
+      justify-items: start;
+      gap: 6px;
+      margin: 0;
+      padding: 8px 10px;
+      border-radius: 8px;
+      background: var(--bad-bg);
+      font-size: 13px;
+      overflow-wrap: anywhere;
+    }
+    .item {
+      border: 1px solid transparent;
+      border-radius: 10px;
+    }
+    .item:has(> [aria-current]) {
+      border-color: var(--accent);
+    }
+    .item > button {
+      display: flex;
+      align-items: baseline;
+      gap: 8px;
+      width: 100%;
+      padding: 6px 10px;
+      border: 0;
+      border-radius: 9px;
+      background: none;
+      font-size: 14px;
+      text-align: start;
+      overflow-wrap: anywhere;
+      outline-offset: -2px;
+    }
+    .item > button:hover {
+      background: var(--isr);
+    }
+    .item .time {
+      flex: none;
+      width: 4.2em;
+      color: var(--ink2);
+      font-size: 13px;
+      font-variant-numeric: tabular-nums;
+    }
+    .item .form {
+      display: grid;
+      grid-template-columns: 100%;
+      gap: 10px;
+      padding: 4px 10px 10px;
+    }
+    footer {
+      position: sticky;
+      bottom: 0;
+      display: flex;
+      gap: 6px;
+      margin: auto -16px 0;
+      padding: 8px 16px;
+      border-top: 1px solid var(--line);
+      background: var(--surface);
+    }
+  }
+  @media (width < 1024px) {
+    header {
+      padding-block: 3px;
+    }
+    .content :global(.item > button) {
+      align-items: center;
+    }
+    .content :global(footer) {
+      padding-block: 4px;
+    }
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { editor as t } from './messages/editor';
+
+  /** A tab's main action, which happens at the playhead, between buttons that move the playhead by one event. */
+  const { action, onaction }: { action: string; onaction: () => void } = $props();
+  const { player } = getRunContext();
+</script>
+
+<footer>
+  <button
+    type="button"
+    aria-label={t().previousEvent}
+    title={t().previousEvent}
+    onclick={player.step.bind(null, -1)}>‹</button
+  >
+  <button type="button" class="primary" onclick={onaction}>{action}</button>
+  <button
+    type="button"
+    aria-label={t().nextEvent}
+    title={t().nextEvent}
+    onclick={player.step.bind(null, 1)}>›</button
+  >
+</footer>
+
+<style>
+  button {
+    min-width: 44px;
+    padding-block: 6px;
+    font-size: 14px;
+  }
+  .primary {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,75 @@
+<script lang="ts">
+  import * as edit from '../../../lessons/edit';
+  import type { LessonProblem } from '../../../lessons/problems';
+  import { stepOfLabel } from '../../../lessons/check';
+  import type { Scenario } from '../../../lessons/scenario';
+  import { getRunContext } from '../../run/context';
+  import type { Edit, LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+  import { withNextAnswer } from './topics';
+
+  /** Something that disagrees with the lesson's run, and the ways to fix it. */
+  const { editor, problem }: { editor: LessonEditor; problem: LessonProblem } = $props();
+  const { notify } = getRunContext();
+  const { kind, index } = $derived(problem);
+  const question = $derived(kind === 'question' ? editor.lesson.steps[index]?.question : undefined);
+  const unplaced = $derived(kind === 'unplaced' ? editor.lesson.unplaced?.[index] : undefined);
+  const hasAnswer = $derived(
+    question !== undefined &&
+      (!('sentAt' in question.about) ||
+        stepOfLabel(editor.lesson)(question.about.sentAt) !== undefined),
+  );
+
+  async function addRightChoice(lesson: Scenario): Promise<Edit> {
+    if (question === undefined) return { lesson };
+    const answers = await editor.answers(index + 1, question.about);
+    return {
+      lesson: edit.withQuestion(editor.lesson, index + 1, withNextAnswer(question, answers)),
+    };
+  }
+
+  async function placeAtPlayhead(lesson: Scenario): Promise<Edit> {
+    const { cut } = await editor.cutAtPlayhead();
+    const split = edit.splitAt(editor.lesson, cut);
+    const target = split.steps[cut.step - 1];
+    if (target !== undefined && target.beat === undefined && target.question === undefined) {
+      return { lesson: edit.place(split, index, cut.step), step: cut.step };
+    }
+    notify(t().momentIsTaken);
+    return { lesson };
+  }
+
+  function withoutReference(lesson: Scenario): Scenario {
+    const { conclusion } = lesson;
+    if (kind === 'opensAt' || conclusion === undefined) {
+      return { ...lesson, opensAt: lesson.start.label };
+    }
+    const challenge = edit.without(conclusion.challenge, 'from');
+    return { ...lesson, conclusion: { ...conclusion, challenge } };
+  }
+</script>
+
+{#snippet fix(name: string, make: (lesson: Scenario) => Edit | Promise<Edit>)}
+  <button type="button" onclick={() => editor.edit(make)}>{name}</button>
+{/snippet}
+
+<div class="problem" data-testid="lesson-problem">
+  {problem.sentence}
+  {#if unplaced?.beat !== undefined}<q>{unplaced.beat.text}</q>{/if}
+  <div class="actions">
+    {#if kind === 'question'}
+      {#if hasAnswer}{@render fix(t().addRightChoice, addRightChoice)}{/if}
+    {:else if kind === 'check'}
+      {@render fix(t().removeCheck, (lesson) => ({
+        lesson: { ...lesson, checks: lesson.checks.toSpliced(index, 1) },
+      }))}
+    {:else if kind === 'unplaced'}
+      {@render fix(t().placeAtPlayhead, placeAtPlayhead)}
+      {@render fix(t().discard, (lesson) => ({ lesson: edit.discardUnplaced(lesson, index) }))}
+    {:else}
+      {@render fix(kind === 'opensAt' ? t().useFirstStep : t().useLastStep, (lesson) => ({
+        lesson: withoutReference(lesson),
+      }))}
+    {/if}
+  </div>
+</div>

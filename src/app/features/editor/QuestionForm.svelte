@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { withQuestion } from '../../../lessons/edit';
+  import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
+  import type { Question } from '../../../lessons/scenario';
+  import type { LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+
+  const { editor, step, question }: { editor: LessonEditor; step: number; question: Question } =
+    $props();
+  const graded = $derived(editor.review.steps[step]);
+  const CHOICES_MIN = 2;
+
+  function type(field: string, changes: Partial<Question>): void {
+    editor.type(`${step} ${field}`, withQuestion(editor.lesson, step, { ...question, ...changes }));
+  }
+
+  function typeFeedback(index: number, ifOnly: string): void {
+    const choices = question.choices.map((choice, at) => {
+      if (at !== index) return choice;
+      return ifOnly === '' ? { answer: choice.answer } : { ...choice, ifOnly };
+    });
+    type(`choice ${index}`, { choices });
+  }
+
+  function replace(next: Question | null): void {
+    void editor.edit((lesson) => ({ lesson: withQuestion(lesson, step, next) }));
+  }
+</script>
+
+<div class="question" data-testid="editor-question">
+  <label class="input">
+    {t().questionLabel}
+    <textarea
+      id="question-input"
+      rows="2"
+      maxlength={LESSON_TEXT_MAX}
+      bind:value={
+        () => question.ask,
+        (ask: string) => {
+          type('ask', { ask });
+        }
+      }></textarea>
+  </label>
+  <ul>
+    {#each question.choices as choice, index (index)}
+      {@const label = graded?.choices[index] ?? ''}
+      <li>
+        <b>{label}</b>
+        {#if index === graded?.right}
+          <span class="right"><span aria-hidden="true">✓</span> {t().rightChoice}</span>
+        {:else}
+          <input
+            type="text"
+            aria-label={t().feedbackLabel(label)}
+            placeholder={t().feedbackPlaceholder}
+            maxlength={LESSON_TEXT_MAX}
+            bind:value={() => choice.ifOnly ?? '', typeFeedback.bind(null, index)}
+          />
+          {#if question.choices.length > CHOICES_MIN}
+            <button
+              type="button"
+              aria-label={t().removeChoice(label)}
+              onclick={() => {
+                replace({ ...question, choices: question.choices.toSpliced(index, 1) });
+              }}>×</button
+            >
+          {/if}
+        {/if}
+      </li>
+    {/each}
+  </ul>
+  <div class="actions">
+    <button type="button" onclick={replace.bind(null, null)}>{t().removePrediction}</button>
+  </div>
+</div>
+
+<style>
+  .question {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 8px;
+    padding: 10px;
+    border-radius: 8px;
+    background: var(--bg);
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px 6px;
+    min-height: 32px;
+    font-size: 13px;
+  }
+  b {
+    min-width: 4.5em;
+    overflow-wrap: anywhere;
+  }
+  input {
+    flex: 1 1 130px;
+    width: 0;
+  }
+  input::placeholder {
+    color: var(--ink2);
+  }
+  .right {
+    color: var(--ok);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { unmark, withBeat, without } from '../../../lessons/edit';
+  import { LESSON_TEXT_MAX, STEP_NAME_MAX } from '../../../lessons/lesson-limits';
+  import type { LessonProblem } from '../../../lessons/problems';
+  import type { LessonStep, Question } from '../../../lessons/scenario';
+  import type { LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+  import Problem from './Problem.svelte';
+  import QuestionForm from './QuestionForm.svelte';
+  import { revealItem } from './reveal';
+  import TopicPicker from './TopicPicker.svelte';
+
+  interface Props {
+    readonly editor: LessonEditor;
+    readonly step: number;
+    readonly beat: LessonStep | undefined;
+    readonly question: Question | undefined;
+    readonly problems: readonly LessonProblem[];
+  }
+  const { editor, step, beat, question, problems }: Props = $props();
+  let isPickingTopic = $state(false);
+
+  function type(field: 'name' | 'text', value: string): void {
+    if (beat === undefined) return;
+    const typed =
+      field === 'name' && value === '' ? without(beat, field) : { ...beat, [field]: value };
+    editor.type(`${beat.label} ${field}`, withBeat(editor.lesson, step, typed));
+  }
+</script>
+
+<div class="form" {@attach revealItem}>
+  {#each problems as problem, index (index)}<Problem {editor} {problem} />{/each}
+  {#if beat !== undefined}
+    <label class="input">
+      {t().captionLabel}
+      <textarea
+        rows="3"
+        maxlength={LESSON_TEXT_MAX}
+        aria-describedby="caption-hint"
+        bind:value={() => beat.text, type.bind(null, 'text')}></textarea>
+    </label>
+    <p class="hint" id="caption-hint">{t().captionHint}</p>
+    <label class="input">
+      {t().nameLabel}
+      <input
+        type="text"
+        maxlength={STEP_NAME_MAX}
+        bind:value={() => beat.name ?? '', type.bind(null, 'name')}
+      />
+    </label>
+  {/if}
+  {#if question !== undefined}
+    <QuestionForm {editor} {step} {question} />
+  {:else if isPickingTopic}
+    <TopicPicker {editor} {step} onclose={() => (isPickingTopic = false)} />
+  {/if}
+  {#if step > 0}
+    <div class="actions">
+      {#if question === undefined && !isPickingTopic}
+        <button type="button" onclick={() => (isPickingTopic = true)}>{t().addPrediction}</button>
+      {/if}
+      <button
+        type="button"
+        onclick={() => editor.edit((lesson) => ({ lesson: unmark(lesson, step) }))}
+        >{t().removeStep}</button
+      >
+    </div>
+  {/if}
+</div>
+
+<style>
+  #caption-hint {
+    margin-top: -7px;
+  }
+</style>

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { roundedDuration } from '../../../i18n/words';
+  import { stepOfLabel } from '../../../lessons/check';
+  import { beatAt, freeLabel, isWait, splitAt, withBeat } from '../../../lessons/edit';
+  import type { LessonProblem } from '../../../lessons/problems';
+  import { commandName } from '../../../models';
+  import { getRunContext } from '../../run/context';
+  import type { LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+  import PlayheadFooter from './PlayheadFooter.svelte';
+  import Problem from './Problem.svelte';
+  import StepForm from './StepForm.svelte';
+
+  /** The lesson's steps. The one at the playhead is open for editing. */
+  const { editor }: { editor: LessonEditor } = $props();
+  const { session } = getRunContext();
+  const { lesson, review } = $derived(editor);
+  const rows = $derived([
+    { step: 0, beat: lesson.start, question: undefined },
+    ...lesson.steps.flatMap(({ beat, question }, index) =>
+      beat === undefined && question === undefined ? [] : { step: index + 1, beat, question },
+    ),
+  ]);
+  const stepOf = $derived(stepOfLabel(lesson));
+  let list = $state<HTMLElement>();
+
+  /** The problems that belong to a step, or (undefined) to none. Saving corrects the declared invariants. */
+  function problemsAt(step: number | undefined): readonly LessonProblem[] {
+    return review.problems.filter(({ kind, index }) => {
+      if (kind === 'question') return step === index + 1;
+      if (kind === 'check') return step === stepOf(lesson.checks[index]?.after ?? '');
+      return kind !== 'invariant' && step === undefined;
+    });
+  }
+
+  async function mark(): Promise<void> {
+    await editor.edit(async () => {
+      const { cut, sentence } = await editor.cutAtPlayhead();
+      const { step } = cut;
+      const split = splitAt(editor.lesson, cut);
+      const command = split.steps[step - 1]?.command;
+      if (command === undefined || beatAt(split, step) !== undefined)
+        return { lesson: split, step };
+      const frame = session.moment?.frame;
+      const name = isWait(command)
+        ? t().defaultStepName(roundedDuration(frame ? frame.view.nowMs - frame.startMs : 0))
+        : commandName(command.type);
+      const beat = { label: freeLabel(split), name, text: sentence };
+      return { lesson: withBeat(split, step, beat), step };
+    });
+    await tick();
+    const caption = list?.querySelector('textarea');
+    caption?.focus();
+    caption?.select();
+  }
+</script>
+
+{#each problemsAt(undefined) as problem, index (index)}<Problem {editor} {problem} />{/each}
+<ol bind:this={list} data-testid="editor-steps">
+  {#each rows as { step, beat, question } (beat?.label ?? step)}
+    {@const problems = problemsAt(step)}
+    {@const isCurrent = step === editor.currentStep}
+    <li class="item">
+      <button
+        type="button"
+        aria-current={isCurrent ? 'step' : undefined}
+        onclick={() => editor.show(step)}
+      >
+        <span class="time">{roundedDuration(review.steps[step]?.endMs ?? 0)}</span>
+        <span class="name">{beat?.name ?? beat?.label ?? t().unnamedStep}</span>
+        {#if problems.length > 0}
+          <span class="tag bad">{t().problemTag}</span>
+        {:else if question !== undefined}
+          <span class="tag">{t().predictionTag}</span>
+        {/if}
+      </button>
+      {#if isCurrent}<StepForm {editor} {step} {beat} {question} {problems} />{/if}
+    </li>
+  {/each}
+</ol>
+{#if rows.length === 1}
+  <p class="hint">{lesson.steps.length === 0 ? t().noCommandsHint : t().firstStepHint}</p>
+{/if}
+<PlayheadFooter action={t().markStep} onaction={mark} />
+
+<style>
+  .name {
+    flex: 1;
+  }
+  [aria-current] .name {
+    font-weight: 600;
+  }
+  .tag {
+    flex: none;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .bad {
+    color: var(--bad);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { withQuestion } from '../../../lessons/edit';
+  import { common } from '../../ui/messages/common';
+  import type { LessonEditor } from './editor.svelte';
+  import { editor as t } from './messages/editor';
+  import { topicsOf } from './topics';
+
+  /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */
+  const { editor, step, onclose }: { editor: LessonEditor; step: number; onclose: () => void } =
+    $props();
+  const topics = $derived(topicsOf(editor.lesson));
+  let chosen = $state(0);
+
+  async function add(): Promise<void> {
+    const topic = topics[chosen];
+    if (topic === undefined) return;
+    const { ask, about } = topic;
+    onclose();
+    await editor.edit(async () => {
+      const choices = (await editor.answers(step, about)).map((answer) => ({ answer }));
+      return { lesson: withQuestion(editor.lesson, step, { ask, about, choices }) };
+    });
+    await tick();
+    document.getElementById('question-input')?.focus();
+  }
+
+  function focus(select: HTMLElement): void {
+    select.focus();
+  }
+</script>
+
+<div class="actions">
+  <label class="input">
+    {t().topicLabel}
+    <select bind:value={chosen} {@attach focus}>
+      {#each topics as { name }, index (index)}<option value={index}>{name}</option>{/each}
+    </select>
+  </label>
+  <button type="button" onclick={add}>{t().add}</button>
+  <button type="button" onclick={onclose}>{common().cancel}</button>
+</div>
+
+<style>
+  label {
+    flex: 1 1 140px;
+    min-width: 0;
+  }
+</style>

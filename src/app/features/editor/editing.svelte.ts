@@ -1,0 +1,26 @@
+import type { RunInfo } from '../../../worker/protocol';
+import { readSaved, removeSaved, writeSaved } from '../../ui/local-storage';
+
+const STORAGE_KEY = 'isrscope.editor';
+
+/** Which lesson is being edited. The editor stays open across reloads, and shows whenever that lesson is on screen. */
+class Editing {
+  private lessonId = $state(readSaved(STORAGE_KEY));
+
+  /** The id of the edited lesson if this is its run; otherwise null. */
+  lessonOf(run: RunInfo | null): string | null {
+    return run?.isOwn === false && run.scenarioId === this.lessonId ? this.lessonId : null;
+  }
+
+  open(lessonId: string): void {
+    this.lessonId = lessonId;
+    writeSaved(STORAGE_KEY, lessonId);
+  }
+
+  close(): void {
+    this.lessonId = null;
+    removeSaved(STORAGE_KEY);
+  }
+}
+
+export const editing = new Editing();

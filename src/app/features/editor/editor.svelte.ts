@@ -1,0 +1,192 @@
+import type { StepNumber } from '../../../core/ids';
+import type { Cut } from '../../../lessons/edit';
+import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
+import type { EditedLesson, LessonReview } from '../../../worker/protocol-lessons';
+import type { RunContext } from '../../run/context';
+import { editing } from './editing.svelte';
+import { editor as t } from './messages/editor';
+
+const UNDO_MAX = 200;
+
+/** A changed lesson, and the step to show once its run has been recomputed. */
+export interface Edit {
+  readonly lesson: Scenario;
+  readonly step?: StepNumber;
+}
+
+/** The editor that was open last. It keeps its undo history while the user presents the lesson or visits the library. */
+let latest: LessonEditor | null = null;
+
+/** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */
+export class LessonEditor {
+  lesson: Scenario;
+  private saved: EditedLesson;
+  private past = $state.raw<readonly Scenario[]>([]);
+  private future = $state.raw<readonly Scenario[]>([]);
+  private pending = $state(0);
+  /** The version of `lesson` that the worker accepted last. */
+  private accepted: Scenario;
+  /** The input that was typed into last. Consecutive changes of one input are undone together. */
+  private typedField: string | null = null;
+  private queue: Promise<unknown> = Promise.resolve();
+  private isRecomputing = false;
+
+  readonly review: LessonReview = $derived.by(() => this.saved.review);
+  readonly canUndo = $derived(this.past.length > 0);
+  readonly canRedo = $derived(this.future.length > 0);
+  readonly status = $derived.by(() =>
+    this.pending > 0 ? 'saving' : this.saved.isStored ? 'saved' : 'notStored',
+  );
+  /** The step that ends at the playhead; -1 in the middle of a step. */
+  readonly currentStep: StepNumber = $derived.by(() =>
+    this.review.steps.findIndex(({ frame }) => frame === this.context.session.index),
+  );
+
+  private constructor(
+    private readonly context: RunContext,
+    saved: EditedLesson,
+  ) {
+    this.saved = $state.raw(saved);
+    this.lesson = $state.raw(saved.lesson);
+    this.accepted = saved.lesson;
+  }
+
+  /** Null if the lesson cannot be loaded; the session then shows why. */
+  static async open(context: RunContext, id: string): Promise<LessonEditor | null> {
+    const { session } = context;
+    await latest?.queue;
+    const isLoaded = await session.attempt(async () => {
+      const saved = await session.request({ type: 'loadLesson', id });
+      if (latest?.saved.checksum === saved.checksum) latest.saved = saved;
+      else latest = new LessonEditor(context, saved);
+    });
+    return isLoaded ? latest : null;
+  }
+
+  /** A change of a text. `field` identifies its input. */
+  type(field: string, lesson: Scenario): void {
+    this.change(lesson, field);
+    void this.save();
+  }
+
+  /**
+   * Any other change. `make` runs once the earlier changes are saved, so that it sees their review. A change that is
+   * requested while another is being computed is dropped, because its step number may mean another command by then.
+   */
+  async edit(make: (lesson: Scenario) => Edit | Promise<Edit>): Promise<void> {
+    if (this.isRecomputing) return;
+    this.isRecomputing = true;
+    this.context.player.stop();
+    await this.queue;
+    await this.context.session.attempt(async () => {
+      const { lesson, step } = await make(this.lesson);
+      if (lesson !== this.lesson) this.change(lesson, null);
+      await this.save(step);
+    });
+    this.isRecomputing = false;
+  }
+
+  readonly undo = (): void => {
+    const previous = this.past.at(-1);
+    if (previous === undefined) return;
+    this.past = this.past.slice(0, -1);
+    this.future = [...this.future, this.lesson];
+    this.restore(previous);
+  };
+
+  readonly redo = (): void => {
+    const next = this.future.at(-1);
+    if (next === undefined) return;
+    this.future = this.future.slice(0, -1);
+    this.past = [...this.past, this.lesson];
+    this.restore(next);
+  };
+
+  /** Moves the playhead to the end of a step. */
+  async show(step: StepNumber): Promise<void> {
+    this.context.player.stop();
+    await this.save(step);
+  }
+
+  /** Where a step that is marked at the playhead would end, and what happens at the playhead. */
+  async cutAtPlayhead(): Promise<{ readonly cut: Cut; readonly sentence: string }> {
+    const { session } = this.context;
+    return await session.request({ type: 'lessonCut', frame: session.index });
+  }
+
+  /** The right answer to a question before a step, then plausible wrong ones. */
+  async answers(step: StepNumber, about: Probe): Promise<readonly ProbeValue[]> {
+    const { id } = this.saved.lesson;
+    return (await this.context.session.request({ type: 'lessonAnswers', id, step, about })).answers;
+  }
+
+  /** Resolves with the lesson's id once every change is saved. */
+  async savedId(): Promise<string> {
+    await this.queue;
+    return this.saved.lesson.id;
+  }
+
+  private change(lesson: Scenario, field: string | null): void {
+    if (field === null || field !== this.typedField) {
+      this.past = [...this.past.slice(1 - UNDO_MAX), this.lesson];
+    }
+    this.future = [];
+    this.typedField = field;
+    this.lesson = lesson;
+  }
+
+  /** Shows the first step that the undo or redo changes, so that the user sees its effect. */
+  private restore(lesson: Scenario): void {
+    const old = this.lesson;
+    const changed = lesson.steps.findIndex((step, index) => step !== old.steps[index]) + 1;
+    this.typedField = null;
+    this.lesson = lesson;
+    this.context.player.stop();
+    void this.save(changed > 0 || lesson.start !== old.start ? changed : undefined);
+  }
+
+  private async save(step?: StepNumber): Promise<void> {
+    this.pending += 1;
+    this.queue = this.queue.then(async () => {
+      if (await this.store()) await this.showRun(step);
+      this.pending -= 1;
+    });
+    await this.queue;
+  }
+
+  private async store(): Promise<boolean> {
+    const { lesson, context } = this;
+    if (lesson === this.accepted) return true;
+    const { checksum, lesson: stored } = this.saved;
+    const isAccepted = await context.session.attempt(async () => {
+      const request = { lesson: { ...lesson, id: stored.id }, checksum };
+      this.saved = await context.session.request({ type: 'saveLesson', ...request });
+      this.accepted = lesson;
+    });
+    if (!isAccepted) {
+      // The session shows why. The rejected change must not block later ones, and Redo still has it.
+      if (this.past.at(-1) === this.accepted) this.past = this.past.slice(0, -1);
+      this.future = [...this.future, this.lesson];
+      this.typedField = null;
+      this.lesson = this.accepted;
+    } else if (this.saved.lesson.id !== stored.id) {
+      await this.showRun(undefined, stored.id);
+      editing.open(this.saved.lesson.id);
+      context.notify(t().changedInAnotherTab);
+    }
+    return isAccepted;
+  }
+
+  /** Opens the lesson's run if its commands have changed, unless the user has left the lesson `shownId`. */
+  private async showRun(step?: StepNumber, shownId = this.saved.lesson.id): Promise<void> {
+    const { session } = this.context;
+    const { lesson, runId, review } = this.saved;
+    if (session.run?.isOwn !== false || session.run.scenarioId !== shownId) return;
+    const last = review.steps.at(-1)?.frame ?? 0;
+    const frame = step === undefined ? undefined : (review.steps[step]?.frame ?? last);
+    if (session.run.runId !== runId) {
+      const at = frame ?? Math.min(session.index, last);
+      await session.open({ type: 'openScenario', scenarioId: lesson.id, at });
+    } else if (frame !== undefined) await session.seek(frame);
+  }
+}

@@ -1,0 +1,30 @@
+import { isOwnLessonId } from '../../../lessons/user-lesson';
+import type { RunInfo } from '../../../worker/protocol';
+import type { RunContext } from '../../run/context';
+import { editing } from './editing.svelte';
+import { editorMenu as t } from './messages/editor-menu';
+
+/** What {@link startEditing} does for a run, as a menu item. */
+export function editActionName(run: RunInfo | null): string {
+  if (run?.isOwn !== false) return t().turnIntoLesson;
+  return isOwnLessonId(run.scenarioId ?? '') ? t().editLesson : t().editCopy;
+}
+
+/** Opens the editor at the current frame: on the user's own lesson, on a copy of another, or on a new one made from a run. */
+export async function startEditing({ session, player }: RunContext): Promise<void> {
+  player.stop();
+  await session.attempt(async () => {
+    const { run, index } = session;
+    if (run === null) return;
+    const source = run.isOwn ? null : run.scenarioId;
+    if (source !== null && isOwnLessonId(source)) {
+      editing.open(source);
+      return;
+    }
+    const { id } = await (source === null
+      ? session.request({ type: 'lessonFromOpenRun' })
+      : session.request({ type: 'copyLesson', id: source }));
+    editing.open(id);
+    await session.open({ type: 'openScenario', scenarioId: id, at: index });
+  });
+}

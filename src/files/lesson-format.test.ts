@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { scenarios } from '../lessons/catalogue';
+import { LESSON_COMMANDS_MAX } from '../lessons/lesson-limits';
+import { FileError } from './file-error';
+import { writeLesson } from './lesson-format';
+import { identify, readAs } from './read-file';
+
+const read = (text: string) => readAs('lesson', { text, name: 'Failover.lesson.json' });
+
+const TYPED = {
+  start: { label: 'begin', text: 'Three brokers.' },
+  steps: [
+    { command: { type: 'produce', values: ['a'] }, beat: { label: 'write', text: 'A write.' } },
+  ],
+};
+
+function errorOf(changes: object) {
+  try {
+    read(JSON.stringify({ ...TYPED, ...changes }, null, 2));
+  } catch (error) {
+    if (error instanceof FileError) return error;
+  }
+  throw new Error('the file was not rejected');
+}
+
+test.each(scenarios)('$id survives export and import unchanged', (scenario) => {
+  expect(read(writeLesson(scenario))).toEqual(scenario);
+});
+
+test('a hand-written lesson needs only its opening and its steps', async () => {
+  const text = JSON.stringify(TYPED);
+  expect((await identify(text, null)).kind).toBe('lesson');
+  expect(read(text)).toMatchObject({
+    title: 'Failover',
+    modelId: 'kafka',
+    opensAt: 'begin',
+    config: { brokers: [1, 2, 3] },
+    steps: [{ command: { acks: 'all' } }],
+    checks: [],
+  });
+});
+
+test.each([
+  ['steps[1].beat.label', { steps: [...TYPED.steps, ...TYPED.steps] }],
+  ['start.label', { start: { label: '12', text: '' } }],
+  ['start.text', { start: { label: 'begin', text: 'x'.repeat(1_001) } }],
+  ['steps[0].command.type', { steps: [{ command: { type: 'explode' } }] }],
+  ['steps', { steps: Array(LESSON_COMMANDS_MAX + 1).fill({ command: { type: 'refreshIsr' } }) }],
+  ['sources[0].href', { sources: [{ of: 'case', title: 'Report', href: 'javascript:void 0' }] }],
+  ['config.brokers', { config: { brokers: 'three' } }],
+])('a malformed %s is reported with its position', (field, changes) => {
+  const error = errorOf(changes);
+  expect(error.field).toBe(field);
+  expect(error.position?.line).toBeGreaterThan(1);
+});
+
+test('a playlist carries lessons, and names the one that is malformed', () => {
+  const playlist = (lesson: object) => ({
+    name: null,
+    text: JSON.stringify({ format: 'isrscope-playlist/2', items: [], lessons: [TYPED, lesson] }),
+  });
+  expect(readAs('playlist', playlist({ ...TYPED, id: 'second' })).lessons[1]?.id).toBe('second');
+  expect(() => readAs('playlist', playlist({ ...TYPED, start: 1 }))).toThrow(
+    expect.objectContaining({ field: 'lessons[1].start' }),
+  );
+});

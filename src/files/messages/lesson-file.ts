@@ -1,0 +1,10 @@
+import { messages, type Value } from '../../i18n/messages';
+
+/** Why a lesson file cannot be opened. */
+export const lessonFile = messages('lesson-file', {
+  untitled: 'Untitled lesson',
+  notALesson: 'a lesson must be an object, as in a lesson file',
+  repeatedLabel: (label: Value) =>
+    `an earlier step also has the label “${label}”. Give each step its own label`,
+  repeatedChoice: 'an earlier choice has the same answer. Remove one of them',
+});

@@ -1,0 +1,184 @@
+import * as v from 'valibot';
+import { ERROR_CODES } from '../core/error-codes';
+import type { SimulationEvent } from '../core/event';
+import { INTERNALS } from '../core/internals';
+import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '../core/limits';
+import type { ClusterConfig } from '../core/model';
+import { brokerId, brokerList, list, recordValue, signed, text, whole } from '../input/schemas';
+import type { Schema } from '../input/validate';
+import { MODELS } from '../models';
+import { anyCommand } from '../models/command-schema';
+import {
+  CHOICES_MAX,
+  LESSON_COMMANDS_MAX,
+  LESSON_LIST_MAX,
+  LESSON_TEXT_MAX,
+  STEP_NAME_MAX,
+} from './lesson-limits';
+import { misconceptions, type MisconceptionId } from './misconceptions';
+import { CHAPTERS } from './scenario';
+import { SITUATIONS } from './situations';
+
+/**
+ * The schema of a scenario, built in or written by a user. It validates lesson files, and the published JSON Schema is
+ * generated from it. lesson-schema.test.ts does not compile unless its output is exactly the type `Scenario`.
+ */
+
+const optional = v.exactOptional;
+const many = <Item extends v.GenericSchema>(item: Item) => list(item, LESSON_LIST_MAX);
+
+const prose = text(LESSON_TEXT_MAX);
+const name = text(TITLE_LENGTH_MAX, 1);
+/** In a URL, digits alone name a frame. */
+const label = v.pipe(text(STEP_NAME_MAX, 1), v.regex(/\D/));
+const values = list(recordValue, LESSON_COMMANDS_MAX);
+const byBroker = <Value extends v.GenericSchema>(value: Value) =>
+  v.record(v.pipe(v.string(), v.regex(/^\d+$/)), value);
+
+const PRODUCE_STATUSES = [
+  'pending',
+  'acknowledged',
+  'refused',
+  'fenced',
+  'unknown',
+  'unanswered',
+  'lost',
+] as const;
+
+const simpleValue = v.union([signed, text(VALUE_LENGTH_MAX)]);
+const probeValue = v.union([
+  signed,
+  text(VALUE_LENGTH_MAX),
+  list(simpleValue, LESSON_COMMANDS_MAX),
+]);
+
+const probe = v.variant('of', [
+  v.strictObject({
+    of: v.picklist([
+      'isr',
+      'highWatermark',
+      'leader',
+      'leaderEpoch',
+      'partitionEpoch',
+      'elr',
+      'outcome',
+      'produceResponse',
+      'reply',
+      'readValues',
+    ]),
+  }),
+  v.strictObject({
+    of: v.picklist(['replicaHighWatermark', 'logEndOffset', 'values']),
+    broker: brokerId,
+  }),
+  v.strictObject({ of: v.picklist(['request', 'answer', 'offset']), sentAt: label }),
+  v.strictObject({
+    of: v.literal('error'),
+    in: v.picklist(['AlterPartitionAnswered', 'FetchAnswered']),
+  }),
+]);
+
+const question = v.strictObject({
+  ask: prose,
+  corrects: optional(v.picklist(Object.keys(misconceptions) as MisconceptionId[])),
+  about: probe,
+  choices: list(v.strictObject({ answer: probeValue, ifOnly: optional(prose) }), CHOICES_MAX),
+});
+
+const beat = v.strictObject({ label, name: optional(text(STEP_NAME_MAX)), text: prose });
+
+const expectation = v.strictObject({
+  isr: optional(brokerList),
+  highWatermark: optional(signed),
+  leader: optional(v.nullable(brokerId)),
+  leaderEpoch: optional(signed),
+  logEndOffset: optional(byBroker(signed)),
+  values: optional(byBroker(values)),
+  outcome: optional(v.picklist([...ERROR_CODES, 'acknowledged', 'waiting', 'done'])),
+  readValues: optional(values),
+  promises: optional(v.record(v.picklist(PRODUCE_STATUSES), whole(0))),
+  requests: optional(v.record(label, v.picklist([...PRODUCE_STATUSES, ...ERROR_CODES]))),
+  offsets: optional(v.record(label, v.nullable(signed))),
+  answers: optional(v.record(label, probeValue)),
+  partitionEpoch: optional(signed),
+  elr: optional(brokerList),
+  lastKnownLeader: optional(v.nullable(brokerId)),
+  recovering: optional(v.boolean()),
+  maximalIsr: optional(v.nullable(brokerList)),
+  highWatermarks: optional(byBroker(signed)),
+  beliefs: optional(
+    byBroker(v.strictObject({ leader: optional(v.nullable(brokerId)), isr: optional(brokerList) })),
+  ),
+  fenced: optional(brokerList),
+  inFlight: optional(many(name)),
+});
+
+/** Events have no schema. A field that no event has is harmless, because it never matches. */
+const eventFields = v.record(
+  name,
+  v.nullable(v.union([signed, name, v.boolean()])),
+) as unknown as Schema<Partial<SimulationEvent>>;
+
+const milestone = v.variant('of', [
+  v.strictObject({ of: v.literal('event'), event: eventFields }),
+  v.strictObject({ of: v.literal('state'), expect: expectation }),
+  v.strictObject({ of: v.literal('lag'), broker: brokerId, records: whole(0) }),
+  v.strictObject({ of: v.literal('outOfSync'), broker: brokerId }),
+]);
+
+const conclusion = v.strictObject({
+  takeaway: prose,
+  challenge: v.strictObject({
+    task: prose,
+    hint: prose,
+    success: prose,
+    from: optional(label),
+    waitMs: whole(0, CLUSTER_STEP_MS_MAX),
+    goal: many(milestone),
+  }),
+  related: many(name),
+});
+
+const source = v.variant('of', [
+  v.strictObject({
+    of: v.literal('case'),
+    title: prose,
+    // The page links to it, so it must not be a script.
+    href: v.pipe(prose, v.regex(/^https?:\/\//)),
+  }),
+  v.strictObject({ of: v.literal('recording'), run: name }),
+  v.strictObject({ of: v.literal('proposal'), id: name }),
+]);
+
+const narration = { beat: optional(beat), question: optional(question) };
+
+/** The parts that the JSON Schema defines once and refers to. */
+export const LESSON_PARTS = { beat, question, expectation, probeValue, command: anyCommand };
+
+/** The fields of a lesson, in the order of a file. The schema of `config` depends on the model. */
+export function lessonEntries(config: Schema<ClusterConfig>) {
+  return {
+    id: optional(name, 'lesson'),
+    number: optional(text(12), ''),
+    chapter: optional(v.picklist(CHAPTERS), 'My lessons'),
+    title: name,
+    summary: optional(prose, ''),
+    level: optional(v.picklist(['beginner', 'intermediate', 'advanced'])),
+    keywords: optional(many(name)),
+    modelId: v.picklist(MODELS.map(({ id }) => id)),
+    sources: optional(many(source)),
+    internals: optional(many(v.picklist(INTERNALS))),
+    covers: optional(many(v.picklist(SITUATIONS))),
+    config,
+    opensAt: optional(label, 'start'),
+    start: beat,
+    steps: list(v.strictObject({ command: anyCommand, ...narration }), LESSON_COMMANDS_MAX),
+    unplaced: optional(many(v.strictObject(narration))),
+    conclusion: optional(conclusion),
+    checks: optional(many(v.strictObject({ after: label, expect: expectation })), []),
+    breaks: optional(many(v.strictObject({ invariant: name, at: label })), []),
+  };
+}
+
+/** Leaves `config` to the model's own schema, which the reader applies once it knows the model. */
+export const lessonSchema = v.strictObject(lessonEntries(v.any()));

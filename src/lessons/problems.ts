@@ -1,0 +1,115 @@
+import type { StepNumber } from '../core/ids';
+import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
+import { labelOf, rightChoiceOf } from './grading';
+import { lessonProblems as t } from './messages/lesson-problems';
+import { probeStep, type LessonFrame } from './probe';
+import type { Scenario } from './scenario';
+
+/** What the model did with a lesson's commands. */
+export interface Replay {
+  framesOf(step: StepNumber): readonly LessonFrame[];
+  /** The step at which each violated invariant was first violated. */
+  readonly violations: readonly { readonly invariant: string; readonly step: StepNumber }[];
+}
+
+/** Something in a lesson that disagrees with its run. The lesson still plays, without the part concerned. */
+export interface LessonProblem {
+  readonly kind: 'question' | 'check' | 'unplaced' | 'opensAt' | 'challenge' | 'invariant';
+  /** The index in `steps`, `checks` or `unplaced`, depending on the kind; 0 for the other kinds. */
+  readonly index: number;
+  /** The path in the file. */
+  readonly field: string;
+  readonly sentence: string;
+}
+
+export function problemsOf(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
+  return [
+    ...questionProblems(lesson, replay),
+    ...checkProblems(lesson, replay),
+    ...referenceProblems(lesson),
+    ...invariantProblems(lesson, replay),
+  ];
+}
+
+/** The run's violations as a lesson declares them: each at the next labelled step, or else at the last one. */
+export function breaksOf(lesson: Scenario, { violations }: Replay): Scenario['breaks'] {
+  const labelled = lessonStepsOf(lesson);
+  return violations.map(({ invariant, step }) => {
+    const next = labelled.find((each) => each.step >= step) ?? labelled.at(-1);
+    return { invariant, at: (next?.beat ?? lesson.start).label };
+  });
+}
+
+function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
+  const stepOf = stepOfLabel(lesson);
+  return lesson.steps.flatMap(({ question }, index): LessonProblem[] => {
+    if (question === undefined) return [];
+    const frames = replay.framesOf(index + 1);
+    if (rightChoiceOf(lesson, question, frames) !== -1) return [];
+    const { about, ask } = question;
+    const sentence =
+      'sentAt' in about && stepOf(about.sentAt) === undefined
+        ? t().questionAboutMissingStep(ask, about.sentAt)
+        : t().noRightChoice(ask, labelOf(about, probeStep(about, frames, stepOf)));
+    return [{ kind: 'question', index, field: `steps[${index}].question`, sentence }];
+  });
+}
+
+function checkProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
+  const labelled = lessonStepsOf(lesson);
+  const find = (label: string) => labelled.find(({ beat }) => beat.label === label);
+  return lesson.checks.flatMap((check, index): LessonProblem[] => {
+    const problem = { kind: 'check', index, field: `checks[${index}]` } as const;
+    const { requests, offsets, answers } = check.expect;
+    const named = [check.after, ...Object.keys({ ...requests, ...offsets, ...answers })];
+    const missing = named.find((label) => find(label) === undefined);
+    const after = find(check.after);
+    if (missing !== undefined || after === undefined) {
+      return [{ ...problem, sentence: t().checkOfMissingStep(missing ?? check.after) }];
+    }
+    return failedChecks({ ...lesson, checks: [check] }, replay.framesOf(after.step)).map(
+      ({ field, expected, got }) => ({
+        ...problem,
+        sentence: t().checkFails(after.beat.name ?? check.after, field, got, expected),
+      }),
+    );
+  });
+}
+
+function referenceProblems(lesson: Scenario): readonly LessonProblem[] {
+  const stepOf = stepOfLabel(lesson);
+  const problems = (lesson.unplaced ?? []).map(({ beat, question }, index): LessonProblem => ({
+    kind: 'unplaced',
+    index,
+    field: `unplaced[${index}]`,
+    sentence: t().unplacedStep(beat?.name ?? beat?.label ?? question?.ask ?? ''),
+  }));
+  if (stepOf(lesson.opensAt) === undefined) {
+    const sentence = t().opensAtMissingStep(lesson.opensAt);
+    problems.push({ kind: 'opensAt', index: 0, field: 'opensAt', sentence });
+  }
+  const from = lesson.conclusion?.challenge.from;
+  if (from !== undefined && stepOf(from) === undefined) {
+    const sentence = t().challengeAtMissingStep(from);
+    problems.push({ kind: 'challenge', index: 0, field: 'conclusion.challenge.from', sentence });
+  }
+  return problems;
+}
+
+function invariantProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
+  const actual = breaksOf(lesson, replay);
+  const undeclared = actual
+    .filter(({ invariant }) => !lesson.breaks.some((each) => each.invariant === invariant))
+    .map(({ invariant, at }) => t().undeclaredViolation(invariant, at));
+  const absent = lesson.breaks
+    .filter(
+      ({ invariant, at }) => !actual.some((one) => one.invariant === invariant && one.at === at),
+    )
+    .map(({ invariant, at }) => t().absentViolation(invariant, at));
+  return [...undeclared, ...absent].map((sentence) => ({
+    kind: 'invariant',
+    index: 0,
+    field: 'breaks',
+    sentence,
+  }));
+}

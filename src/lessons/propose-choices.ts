@@ -1,0 +1,35 @@
+import type { BrokerId } from '../core/ids';
+import { sameValue } from './probe';
+import type { Probe, ProbeValue } from './scenario';
+
+const WRONG_CHOICES = 2;
+
+/** What a question's value is before and after its step. */
+export interface Observed {
+  readonly before: ProbeValue;
+  readonly after: ProbeValue;
+  readonly brokers: readonly BrokerId[];
+}
+
+/** The right answer, then plausible wrong ones. The likeliest mistake is to expect that nothing changes. */
+export function proposeAnswers(about: Probe, observed: Observed): readonly ProbeValue[] {
+  const candidates = [observed.after, observed.before, ...alternatives(about, observed)];
+  return candidates
+    .filter((value, index) => candidates.findIndex((other) => sameValue(value, other)) === index)
+    .slice(0, 1 + WRONG_CHOICES);
+}
+
+function alternatives(about: Probe, { after, brokers }: Observed): readonly ProbeValue[] {
+  if (about.of === 'leader') return [...brokers, 'none'];
+  if (about.of === 'isr' || about.of === 'elr') {
+    const members = typeof after === 'object' ? after : [];
+    const oneMore = brokers.filter((id) => !members.includes(id)).map((id) => [...members, id]);
+    const oneFewer = members.map((id) => members.filter((other) => other !== id)).reverse();
+    // Two orders of one set would look like two answers.
+    return [...oneMore, ...oneFewer].map((set) => set.toSorted((a, b) => Number(a) - Number(b)));
+  }
+  if (typeof after === 'number') return [after + 1, after - 1, after + 2].filter((n) => n >= 0);
+  if (typeof after === 'object') return [after.slice(0, -1), [], [...after, after.at(-1) ?? 'a']];
+  const waiting = about.of === 'outcome' ? 'waiting' : about.of === 'request' ? 'pending' : 'none';
+  return ['acknowledged', waiting, 'NOT_ENOUGH_REPLICAS', 'NOT_LEADER_OR_FOLLOWER'];
+}

@@ -1,0 +1,13 @@
+/** The id of a lesson in the user's library starts with this. */
+export const OWN_PREFIX = 'my-';
+/** The id of a lesson that came with a link is this, followed by a hash of its content. */
+export const GUEST_PREFIX = 'guest-';
+
+export function isOwnLessonId(id: string): boolean {
+  return id.startsWith(OWN_PREFIX);
+}
+
+/** Whether a scenario is stored in this browser instead of being built in. */
+export function isUserLessonId(id: string): boolean {
+  return isOwnLessonId(id) || id.startsWith(GUEST_PREFIX);
+}

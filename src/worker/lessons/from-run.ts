@@ -1,0 +1,60 @@
+import type { TrackHandle } from '../../engine/track-handle';
+import { lessonStepsOf } from '../../lessons/check';
+import { localizeConclusion, localizeScenario } from '../../lessons/localize';
+import type { Scenario } from '../../lessons/scenario';
+import { sharedSteps } from '../lesson';
+import { ownLessons as t } from '../messages/own-lessons';
+
+/** A scenario with its texts in the current language, which is what the author wants to edit. */
+export function localizedCopy(scenario: Scenario): Scenario {
+  const localized = localizeScenario(scenario);
+  const { id, conclusion } = scenario;
+  const copy = {
+    ...scenario,
+    title: localized.title,
+    summary: localized.summary,
+    start: localized.beat(scenario.start),
+    steps: scenario.steps.map(({ command, beat, question }) => ({
+      command,
+      ...(beat === undefined ? {} : { beat: localized.beat(beat) }),
+      ...(question === undefined ? {} : { question: localized.question(question, beat) }),
+    })),
+  };
+  if (conclusion === undefined) return copy;
+  const { takeaway, task, hint, success } = localizeConclusion(id, conclusion);
+  const challenge = { ...conclusion.challenge, task, hint, success };
+  return { ...copy, conclusion: { ...conclusion, takeaway, challenge } };
+}
+
+/** A lesson with a run's commands. A branch keeps the captions and questions of the steps that it shares with `origin`. */
+export function lessonFromRun(
+  title: string,
+  track: TrackHandle,
+  origin: Scenario | null,
+): Scenario {
+  const shared = sharedSteps(origin, track);
+  const narrated = origin === null || shared === 0 ? null : localizedCopy(origin);
+  const start = narrated?.start ?? { label: 'start', name: t().startName, text: t().startCaption };
+  const lesson: Scenario = {
+    id: 'lesson',
+    number: '',
+    chapter: 'My lessons',
+    title,
+    summary: '',
+    modelId: track.modelId,
+    internals: origin?.internals ?? [],
+    config: track.config,
+    opensAt: start.label,
+    start,
+    steps: track.commands.map(
+      (command, index) => (index < shared ? narrated?.steps[index] : null) ?? { command },
+    ),
+    checks: [],
+    breaks: [],
+  };
+  const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
+  return {
+    ...lesson,
+    checks: narrated?.checks.filter(({ after }) => labels.includes(after)) ?? [],
+  };
+}

@@ -1,0 +1,94 @@
+import { InputError } from '../../core/model';
+import { readAs } from '../../files/read-file';
+import type { Scenario } from '../../lessons/scenario';
+import type { KeyValue } from '../storage/key-value';
+import { LESSON_KEY_PREFIX as PREFIX } from '../storage/stored-format';
+
+/** A stored lesson. One that cannot be read stays as it is, and `problem` says why. */
+export interface StoredLesson {
+  readonly id: string;
+  readonly text: string;
+  readonly lesson: Scenario | null;
+  readonly problem: string | null;
+}
+
+/**
+ * The user's lessons and those that came with links. Every read goes to the store, because other tabs write too. A lesson
+ * that the browser does not store lasts as long as the tab.
+ */
+export class LessonStore {
+  private readonly parsed = new Map<string, StoredLesson>();
+  private readonly unstored = new Set<string>();
+
+  constructor(private readonly keyValue: () => KeyValue | null) {}
+
+  /** A lesson as it was read or written last. */
+  cached(id: string): Scenario | null {
+    return this.parsed.get(id)?.lesson ?? null;
+  }
+
+  isStored(id: string): boolean {
+    return !this.unstored.has(id);
+  }
+
+  async read(id: string): Promise<StoredLesson | null> {
+    await this.refresh([id]);
+    return this.parsed.get(id) ?? null;
+  }
+
+  /** All lessons, by title. */
+  async list(): Promise<readonly StoredLesson[]> {
+    const keys = await this.keyValue()
+      ?.keys()
+      .catch(() => undefined);
+    const ids = (keys ?? []).flatMap((key) =>
+      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
+    );
+    await this.refresh([...new Set([...ids, ...this.parsed.keys()])]);
+    const title = ({ id, lesson }: StoredLesson): string => lesson?.title ?? id;
+    return [...this.parsed.values()].sort((one, other) => title(one).localeCompare(title(other)));
+  }
+
+  async write(id: string, text: string): Promise<void> {
+    this.parsed.set(id, parse(id, text));
+    const isStored = await this.keyValue()
+      ?.write({ puts: [[PREFIX + id, text]], deletes: [] })
+      .then(
+        () => true,
+        () => false,
+      );
+    if (isStored === true) this.unstored.delete(id);
+    else this.unstored.add(id);
+  }
+
+  /** Rejects with the browser's error, and then the lesson stays. */
+  async delete(id: string): Promise<void> {
+    await this.keyValue()?.write({ puts: [], deletes: [PREFIX + id] });
+    this.parsed.delete(id);
+    this.unstored.delete(id);
+  }
+
+  /** If the browser cannot read, the lessons stay as they were last seen. */
+  private async refresh(wanted: readonly string[]): Promise<void> {
+    const ids = wanted.filter((id) => this.isStored(id));
+    if (ids.length === 0) return;
+    const values = await this.keyValue()
+      ?.read(ids.map((id) => PREFIX + id))
+      .catch(() => undefined);
+    for (const [index, id] of values === undefined ? [] : ids.entries()) {
+      const value = values?.[index];
+      const text = typeof value === 'string' ? value : JSON.stringify(value);
+      if (value === undefined) this.parsed.delete(id);
+      else if (text !== this.parsed.get(id)?.text) this.parsed.set(id, parse(id, text));
+    }
+  }
+}
+
+function parse(id: string, text: string): StoredLesson {
+  try {
+    return { id, text, lesson: { ...readAs('lesson', { text, name: null }), id }, problem: null };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { id, text, lesson: null, problem: error.reason };
+  }
+}

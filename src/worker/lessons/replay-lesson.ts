@@ -1,0 +1,18 @@
+import { InputError } from '../../core/model';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '../../lessons/scenario';
+import { replayInput } from '../create-run';
+import { scenarioRun } from '../run';
+
+/** Replays a lesson's commands. Rejects with an InputError that names the field as it is in a lesson file. */
+export async function replayLesson(lesson: Scenario): Promise<TrackHandle> {
+  try {
+    return await replayInput(scenarioRun(lesson));
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(
+      error.field.replace(/^commands(\[\d+\])/, 'steps$1.command'),
+      error.reason,
+    );
+  }
+}

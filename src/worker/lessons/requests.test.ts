@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import { writeLesson } from '../../files/lesson-format';
+import { linkCode } from '../../files/link-code';
+import { withCommand } from '../../lessons/edit';
+import type { Scenario } from '../../lessons/scenario';
+import { scenario as template } from '../../lessons/scenario-template';
+import { MemoryKeyValue } from '../storage/memory-key-value';
+import { FailingKeyValue, openTab, type Tab } from '../testing/worlds';
+
+const TWO_RECORDS = { type: 'produce', acks: '1', values: ['a', 'b'] } as const;
+
+async function browserWithCopy() {
+  const store = new FailingKeyValue(new MemoryKeyValue());
+  const newTab = () => openTab({ scenarios: [template], openStore: () => Promise.resolve(store) });
+  const tab = newTab();
+  const { id } = await tab.ask({ type: 'copyLesson', id: template.id });
+  return { store, newTab, tab, id };
+}
+
+async function edit(tab: Tab, id: string, change: (lesson: Scenario) => Scenario) {
+  const { lesson, checksum } = await tab.ask({ type: 'loadLesson', id });
+  return await tab.ask({ type: 'saveLesson', lesson: change(lesson), checksum });
+}
+
+async function titles(tab: Tab) {
+  return (await tab.ask({ type: 'ownLessons' })).entries.map(({ title }) => title);
+}
+
+test('an edited copy opens like a built-in scenario, also in another tab', async () => {
+  const { tab, newTab, id } = await browserWithCopy();
+  await edit(tab, id, (lesson) => ({ ...lesson, start: { label: 'start', text: 'Mine.' } }));
+  const other = newTab();
+  const { run } = await other.ask({ type: 'openScenario', scenarioId: id, at: 'fetch' });
+  expect(run).toMatchObject({ title: 'Template (copy)', isOwn: false, scenarioNumber: null });
+  expect(run.beats[0]?.text).toBe('Mine.');
+  expect(run.questions).toHaveLength(1);
+  const { chapters } = (await other.ask({ type: 'catalogue' })).catalogue;
+  expect(chapters.at(-1)).toMatchObject({ title: 'My lessons', scenarios: [{ id }] });
+});
+
+test('a branch becomes a lesson that keeps the captions of the shared steps', async () => {
+  const { tab } = await browserWithCopy();
+  const { frame } = await tab.ask({ type: 'openScenario', scenarioId: template.id, at: 'append' });
+  await tab.ask({ type: 'perform', command: TWO_RECORDS, after: frame });
+  const { id } = await tab.ask({ type: 'lessonFromOpenRun' });
+  const { lesson, review } = await tab.ask({ type: 'loadLesson', id });
+  expect(lesson.steps).toEqual([template.steps[0], { command: TWO_RECORDS }]);
+  expect(review.problems).toEqual([]);
+});
+
+test('a question without a right choice is skipped when playing, and stays in the file', async () => {
+  const { tab, id } = await browserWithCopy();
+  await edit(tab, id, (lesson) => withCommand(lesson, 1, TWO_RECORDS));
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: null });
+  expect(run.questions).toEqual([]);
+  expect((await tab.ask({ type: 'exportLesson', id })).text).toContain(
+    'What is the high watermark',
+  );
+});
+
+test('edits in two tabs are both kept', async () => {
+  const { tab, newTab, id } = await browserWithCopy();
+  const { lesson, checksum } = await tab.ask({ type: 'loadLesson', id });
+  await edit(newTab(), id, (same) => ({ ...same, title: 'First' }));
+  await tab.ask({ type: 'saveLesson', lesson: { ...lesson, title: 'Second' }, checksum });
+  expect(await titles(tab)).toEqual(['First', 'Second']);
+});
+
+test('the runs of earlier edits do not pile up', async () => {
+  const { tab, store, id } = await browserWithCopy();
+  for (const value of ['p', 'q', 'r', 's']) {
+    await edit(tab, id, (lesson) => withCommand(lesson, 1, { ...TWO_RECORDS, values: [value] }));
+    await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
+  }
+  expect((await store.keys()).filter((key) => /^run\/[^/]+$/.test(key))).toHaveLength(2);
+});
+
+test('a deleted lesson can be restored under its id', async () => {
+  const { tab, id } = await browserWithCopy();
+  await tab.ask({ type: 'renameLesson', id, title: ' Renamed ' });
+  const { text } = await tab.ask({ type: 'deleteLesson', id });
+  expect(await tab.fail({ type: 'openScenario', scenarioId: id, at: 0 })).toMatchObject({
+    kind: 'not-found',
+  });
+  await tab.ask({ type: 'restoreLesson', id, text });
+  expect((await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 })).run.title).toBe(
+    'Renamed',
+  );
+});
+
+test('a lesson from a link opens, survives a reload, and stays out of the library', async () => {
+  const { tab, newTab } = await browserWithCopy();
+  const scenarioId = await linkCode(writeLesson({ ...template, title: 'From a link' }));
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: 0 });
+  expect((await newTab().ask({ type: 'openLast' })).run).toMatchObject({
+    title: 'From a link',
+    scenarioId: run.scenarioId,
+  });
+  expect(await titles(tab)).toEqual(['Template (copy)']);
+  const cutShort = { type: 'openScenario', scenarioId: scenarioId.slice(0, 80), at: 0 } as const;
+  expect(await tab.fail(cutShort)).toMatchObject({ kind: 'input', field: 'link' });
+});
+
+test('opening the file of a lesson that the library has adds nothing', async () => {
+  const { tab, id } = await browserWithCopy();
+  const { text, name } = await tab.ask({ type: 'exportLesson', id });
+  expect(await tab.ask({ type: 'addLesson', text, name, keep: true })).toMatchObject({ id });
+});
+
+test('a lesson that the browser does not store lasts as long as the tab', async () => {
+  const { tab, store, id } = await browserWithCopy();
+  store.failWith = new Error('full');
+  const saved = await edit(tab, id, (lesson) => ({ ...lesson, title: 'Unsaved' }));
+  expect(saved.isStored).toBe(false);
+  expect(await titles(tab)).toEqual(['Unsaved']);
+  store.failWith = null;
+  expect((await edit(tab, id, (lesson) => lesson)).isStored).toBe(true);
+});
+
+test('a damaged lesson is listed, and is exported as it is', async () => {
+  const { tab, store } = await browserWithCopy();
+  await store.write({ puts: [['lesson/my-damaged', '{"steps": [']], deletes: [] });
+  expect((await tab.ask({ type: 'ownLessons' })).damaged).toMatchObject([{ id: 'my-damaged' }]);
+  expect((await tab.ask({ type: 'exportLesson', id: 'my-damaged' })).text).toBe('{"steps": [');
+});

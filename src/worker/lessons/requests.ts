@@ -1,0 +1,280 @@
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import { TITLE_LENGTH_MAX } from '../../core/limits';
+import { InputError } from '../../core/model';
+import type { TrackHandle } from '../../engine/track-handle';
+import { writeLesson } from '../../files/lesson-format';
+import { textOfCode } from '../../files/link-code';
+import { files } from '../../files/messages/files';
+import { locate, readAs, type Source } from '../../files/read-file';
+import { fileNameOf } from '../../i18n/file-name';
+import { number } from '../../i18n/format';
+import type { Cut } from '../../lessons/edit';
+import { LESSON_COMMANDS_MAX } from '../../lessons/lesson-limits';
+import { breaksOf, problemsOf } from '../../lessons/problems';
+import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import { GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '../../lessons/user-lesson';
+import { checkTitle } from '../check-input';
+import { libraryEntryOf } from '../library';
+import { ownLessons as t } from '../messages/own-lessons';
+import type { EditedLesson, OwnLessons } from '../protocol-lessons';
+import { checkFrame } from '../queries';
+import { notFound, Rejection, storageFailed } from '../rejection';
+import { scenarioIdOf, scenarioRunId, shortHash } from '../run';
+import type { WorkerContext } from '../worker-context';
+import { lessonFromRun, localizedCopy } from './from-run';
+import { replayLesson } from './replay-lesson';
+import { answersAt, cutAt, replayOf, reviewOf } from './review';
+
+/** The requests about the user's lessons. handlers.ts loads this module with the first of them. */
+
+interface OfLesson {
+  readonly id: string;
+}
+
+interface LessonId extends OfLesson {
+  readonly type: 'lessonId';
+}
+
+interface LessonText {
+  readonly type: 'file';
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The lessons in the user's library. */
+export async function ownLessons({ scenarios }: WorkerContext): Promise<OwnLessons> {
+  const own = (await (await scenarios.lessonStore()).list()).filter(({ id }) => isOwnLessonId(id));
+  return {
+    type: 'ownLessons',
+    entries: own.flatMap(({ lesson }) => (lesson === null ? [] : libraryEntryOf(lesson))),
+    damaged: own.flatMap(({ id, problem }) => (problem === null ? [] : { id, problem })),
+  };
+}
+
+/** Adds a lesson with the commands of an open run to the library. */
+export async function lessonFromOpenRun(
+  context: WorkerContext,
+  { runId }: { runId: string },
+): Promise<LessonId> {
+  const { run, track } = context.runs.get(runId).open;
+  if (track.commands.length > LESSON_COMMANDS_MAX) {
+    throw new Rejection({ kind: 'input', field: null }, () => ({
+      reason: t().tooManyCommands(number(track.commands.length), number(LESSON_COMMANDS_MAX)),
+      advice: t().branchEarlier,
+    }));
+  }
+  const lesson = lessonFromRun(run.title, track, await context.scenarios.find(run.scenarioId));
+  return await addToLibrary(context, { ...lesson, breaks: breaksOf(lesson, replayOf(track)) });
+}
+
+/** Adds a copy of any scenario to the library. */
+export async function copyLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonId> {
+  const copy = localizedCopy(await find(context, id));
+  return await addToLibrary(context, { ...copy, title: t().copyTitle(copy.title) });
+}
+
+/**
+ * Makes the lesson in a file or link available as a scenario. With `keep` it enters the library, unless the library has
+ * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not in the library.
+ */
+export async function addLesson(
+  context: WorkerContext,
+  { text, name, keep }: Source & { keep: boolean },
+): Promise<LessonId & { readonly problems: number }> {
+  try {
+    const lesson = asUserLesson(readAs('lesson', { text, name }), 'lesson');
+    const { length } = problemsOf(lesson, replayOf(await replayLesson(lesson)));
+    const content = writeLesson(lesson);
+    const store = await context.scenarios.lessonStore();
+    const same = (await store.list()).find(
+      (each) =>
+        isOwnLessonId(each.id) === keep &&
+        each.lesson !== null &&
+        writeLesson({ ...each.lesson, id: lesson.id }) === content,
+    );
+    const id = same?.id ?? (keep ? await freeId(context) : GUEST_PREFIX + contentHash(content));
+    if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
+    return { type: 'lessonId', id, problems: length };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const problem = locate(error, text);
+    throw new Rejection({ kind: 'input', field: problem.field }, () => ({
+      reason: problem.reason,
+      sentence: problem.sentence(name ?? t().theLesson),
+      advice: files().nothingChanged,
+    }));
+  }
+}
+
+/** Adds the lesson that a URL carries as a guest, and returns its id. */
+export async function addLinkedLesson(context: WorkerContext, code: string): Promise<string> {
+  return (await addLesson(context, { text: await textOfCode(code), name: null, keep: false })).id;
+}
+
+export async function loadLesson(context: WorkerContext, { id }: OfLesson): Promise<EditedLesson> {
+  const lesson = await find(context, id);
+  return await edited(context, lesson, await trackOf(context, lesson));
+}
+
+/**
+ * Stores an edit, and declares the invariants that its run violates. If another tab has changed the lesson since
+ * `checksum`, the edit is stored as a copy, so that neither is lost.
+ */
+export async function saveLesson(
+  context: WorkerContext,
+  params: { lesson: Scenario; checksum: string },
+): Promise<EditedLesson> {
+  const store = await context.scenarios.lessonStore();
+  const valid = readAs('lesson', { text: writeLesson(params.lesson), name: null });
+  const stored = await store.read(valid.id);
+  const isOutdated = stored !== null && shortHash(stored.text) !== params.checksum;
+  const id = isOutdated || !isOwnLessonId(valid.id) ? await freeId(context) : valid.id;
+  const track = await trackOf(context, { ...valid, id });
+  const lesson = { ...valid, id, breaks: breaksOf(valid, replayOf(track)) };
+  await store.write(id, writeLesson(lesson));
+  await deleteOutdatedRuns(context, id, scenarioRunId(lesson));
+  await announce(context, lesson);
+  return await edited(context, lesson, track);
+}
+
+export async function renameLesson(
+  context: WorkerContext,
+  { id, title }: OfLesson & { title: string },
+): Promise<LessonId> {
+  if (!isOwnLessonId(id)) throw notFound('scenario', id);
+  const lesson = { ...(await find(context, id)), title: checkTitle(title) };
+  await (await context.scenarios.lessonStore()).write(id, writeLesson(lesson));
+  await announce(context, lesson);
+  return { type: 'lessonId', id };
+}
+
+/** Any scenario as a file. A stored lesson that cannot be read is exported as it is. */
+export async function exportLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonText> {
+  const stored = await (await context.scenarios.lessonStore()).read(id);
+  const title = stored === null ? (await find(context, id)).title : (stored.lesson?.title ?? id);
+  const text = stored?.text ?? writeLesson(await find(context, id));
+  return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
+}
+
+/** Deletes a lesson, and returns the file that {@link restoreLesson} needs. Its branches stay. */
+export async function deleteLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonText> {
+  if (!isOwnLessonId(id)) throw notFound('scenario', id);
+  const file = await exportLesson(context, { id });
+  await (await context.scenarios.lessonStore()).delete(id).catch((error: unknown) => {
+    throw storageFailed(error);
+  });
+  await deleteOutdatedRuns(context, id, null);
+  return file;
+}
+
+/** Puts a deleted lesson back under its id, so that playlists and URLs find it again. */
+export async function restoreLesson(
+  { scenarios }: WorkerContext,
+  { id, text }: OfLesson & { text: string },
+): Promise<LessonId> {
+  const store = await scenarios.lessonStore();
+  if ((await store.read(id)) === null) await store.write(id, text);
+  return { type: 'lessonId', id };
+}
+
+/** Where a step that is marked at a frame would end, and the frame's sentence as a first caption. */
+export function lessonCut(
+  { runs }: WorkerContext,
+  { runId, frame }: { runId: string; frame: FrameIndex },
+): { readonly type: 'cut'; readonly cut: Cut; readonly sentence: string } {
+  const { track } = runs.get(runId).open;
+  const { event, before, after } = track.frame(checkFrame(track, frame, 'frame'));
+  const sentence = track.sentenceOf(event, before.view, after.view);
+  return { type: 'cut', cut: cutAt(track, frame), sentence };
+}
+
+/** The right answer to a question before a step, then plausible wrong ones. */
+export async function lessonAnswers(
+  context: WorkerContext,
+  params: OfLesson & { step: StepNumber; about: Probe },
+): Promise<{ readonly type: 'answers'; readonly answers: readonly ProbeValue[] }> {
+  const lesson = await find(context, params.id);
+  return { type: 'answers', answers: answersAt(lesson, await trackOf(context, lesson), params) };
+}
+
+async function find({ scenarios }: WorkerContext, id: string): Promise<Scenario> {
+  const lesson = await scenarios.find(id);
+  if (lesson === null) throw notFound('scenario', id);
+  return lesson;
+}
+
+/** Takes a scenario out of the numbering of the built-in ones. */
+function asUserLesson(lesson: Scenario, id: string): Scenario {
+  return { ...lesson, id, number: '', chapter: 'My lessons' };
+}
+
+async function addToLibrary(context: WorkerContext, lesson: Scenario): Promise<LessonId> {
+  const store = await context.scenarios.lessonStore();
+  const taken = new Set((await ownLessons(context)).entries.map(({ title }) => title));
+  let title = lesson.title.slice(0, TITLE_LENGTH_MAX);
+  for (let count = 2; taken.has(title); count += 1) {
+    title = `${lesson.title.slice(0, TITLE_LENGTH_MAX - 8)} (${count})`;
+  }
+  const id = await freeId(context);
+  const text = writeLesson(asUserLesson({ ...lesson, title }, id));
+  // Rejects a run that is too large for a lesson before anything is stored.
+  await store.write(id, writeLesson(readAs('lesson', { text, name: null })));
+  return { type: 'lessonId', id };
+}
+
+async function freeId(context: WorkerContext): Promise<string> {
+  const id = OWN_PREFIX + context.newId();
+  const store = await context.scenarios.lessonStore();
+  return (await store.read(id)) === null ? id : await freeId(context);
+}
+
+/** Two 32-bit hashes, so that two lessons do not share an id by accident. */
+function contentHash(text: string): string {
+  return shortHash(text) + shortHash(`${text.length}${text}`);
+}
+
+async function trackOf({ runs }: WorkerContext, lesson: Scenario): Promise<TrackHandle> {
+  return runs.find(scenarioRunId(lesson))?.open.track ?? (await replayLesson(lesson));
+}
+
+async function edited(
+  { scenarios }: WorkerContext,
+  lesson: Scenario,
+  track: TrackHandle,
+): Promise<EditedLesson> {
+  const store = await scenarios.lessonStore();
+  return {
+    type: 'lesson',
+    lesson,
+    review: reviewOf(lesson, track),
+    runId: scenarioRunId(lesson),
+    checksum: shortHash((await store.read(lesson.id))?.text ?? ''),
+    isStored: store.isStored(lesson.id),
+  };
+}
+
+/** Shows a lesson's new texts in the sessions that have its run open. */
+async function announce(context: WorkerContext, lesson: Scenario): Promise<void> {
+  const active = context.runs.find(scenarioRunId(lesson));
+  if (active !== null) await context.announce(active);
+}
+
+/** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */
+async function deleteOutdatedRuns(
+  { repository, runs }: WorkerContext,
+  id: string,
+  current: string | null,
+): Promise<void> {
+  const parents = new Set(repository.summaries().map(({ forkedFrom }) => forkedFrom?.runId));
+  for (const runId of repository.storedIds()) {
+    const isNeeded = runId === current || parents.has(runId) || runs.find(runId) !== null;
+    if (scenarioIdOf(runId) !== id || isNeeded) continue;
+    // A run that cannot be deleted now is tried again with the next edit.
+    await repository.store?.delete(runId).then(
+      () => {
+        repository.forget(runId);
+      },
+      () => undefined,
+    );
+  }
+}

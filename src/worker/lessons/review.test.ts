@@ -1,0 +1,93 @@
+import { describe, expect, test } from 'vitest';
+import type { TrackHandle } from '../../engine/track-handle';
+import { scenarios } from '../../lessons/catalogue';
+import { moveToTime, place, removeCommand, splitAt, withCommand } from '../../lessons/edit';
+import { sameValue } from '../../lessons/probe';
+import type { Scenario } from '../../lessons/scenario';
+import { scenario as template } from '../../lessons/scenario-template';
+import { kafkaDefinition } from '../../models/kafka/definition';
+import { replayLesson } from './replay-lesson';
+import { answersAt, cutAt, reviewOf } from './review';
+
+const review = async (lesson: Scenario) => reviewOf(lesson, await replayLesson(lesson));
+
+const failover: Scenario = {
+  ...template,
+  modelId: 'kafka',
+  config: kafkaDefinition.defaultConfig,
+  opensAt: 'start',
+  checks: [],
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 2_000 } },
+    { command: { type: 'crash', node: 1 } },
+    { command: { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 60_000 } },
+    { command: { type: 'advanceClock', ms: 1_000 } },
+    { command: { type: 'start', node: 1 } },
+    { command: { type: 'runUntil', until: { kind: 'settled' }, limitMs: 60_000 } },
+  ],
+};
+
+/** What happens and when, without the events that only say where the clock stopped. */
+function story(track: TrackHandle) {
+  return track
+    .frames({ from: 0, to: track.frameCount })
+    .filter(({ event }) => event.type !== 'ClockAdvanced' && event.type !== 'RunEnded')
+    .map(({ event, after }) => [event.type, after.view.nowMs]);
+}
+
+test('a step can be marked at any frame without changing what happens', async () => {
+  const track = await replayLesson(failover);
+  let splits = 0;
+  for (let frame = 0; frame < track.frameCount; frame += 1) {
+    const cut = cutAt(track, frame);
+    const split = await replayLesson(splitAt(failover, cut));
+    splits += cut.inside === null ? 0 : 1;
+    expect(story(split), `frame ${frame}`).toEqual(story(track));
+    expect(split.end.view.nowMs).toBe(track.end.view.nowMs);
+    expect(split.lastFrameOf(cut.step)).toBeGreaterThanOrEqual(frame);
+    expect(split.rows.nowMs[split.lastFrameOf(cut.step)]).toBe(track.rows.nowMs[frame]);
+  }
+  expect(splits).toBeGreaterThan(10);
+});
+
+test.each([0, 500, 2_000, 2_700, 200_000])('a command moves to %i ms', async (atMs) => {
+  const endsMs = (await review(failover)).steps.map(({ endMs }) => endMs);
+  const { lesson, step } = moveToTime(failover, 3, { atMs, endsMs });
+  expect(lesson.steps[step - 1]?.command.type).toBe('crash');
+  expect(lesson.steps.filter(({ command }) => command.type === 'crash')).toHaveLength(1);
+  // Without the crash, the conditions that come before 200 s take other times.
+  if (atMs < 200_000) expect((await review(lesson)).steps[step]?.endMs).toBe(atMs);
+  else expect(step).toBe(lesson.steps.length);
+});
+
+test('the model supplies the right answer first, then the old value and another', async () => {
+  const track = await replayLesson(failover);
+  expect(answersAt(failover, track, { step: 4, about: { of: 'leader' } })).toEqual([2, 1, 3]);
+  for (const of of ['isr', 'elr', 'highWatermark', 'produceResponse', 'readValues'] as const) {
+    const answers = answersAt(failover, track, { step: 2, about: { of } });
+    expect(answers.length, of).toBeGreaterThan(1);
+    for (const one of answers)
+      expect(answers.filter((other) => sameValue(one, other))).toHaveLength(1);
+  }
+});
+
+describe('problems', () => {
+  test('no built-in scenario has any', async () => {
+    for (const scenario of scenarios) expect((await review(scenario)).problems).toEqual([]);
+  });
+
+  test('a question without a right choice and a failing check are reported where they are', async () => {
+    const lesson = withCommand(template, 1, { type: 'produce', acks: '1', values: ['a', 'b'] });
+    const { problems } = await review(lesson);
+    expect(problems.map(({ field }) => field)).toEqual(['steps[1].question', 'checks[0]']);
+    expect(problems[0]?.sentence).toContain('The model’s answer is 2.');
+  });
+
+  test('the caption of a removed command is kept, and can be placed again', async () => {
+    const removed = removeCommand(template, 2);
+    expect((await review(removed)).problems.map(({ kind }) => kind)).toEqual(['check', 'unplaced']);
+    const steps = [...removed.steps, { command: { type: 'fetchFollowers' } } as const];
+    expect(place({ ...removed, steps }, 0, 2)).toEqual(template);
+  });
+});

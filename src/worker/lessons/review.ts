@@ -1,0 +1,73 @@
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import { forkAt } from '../../engine/fork';
+import type { TrackHandle } from '../../engine/track-handle';
+import { stepOfLabel } from '../../lessons/check';
+import type { Cut } from '../../lessons/edit';
+import { labelOf, rightChoiceOf } from '../../lessons/grading';
+import { probeStep } from '../../lessons/probe';
+import { problemsOf, type Replay } from '../../lessons/problems';
+import { proposeAnswers } from '../../lessons/propose-choices';
+import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import type { LessonReview } from '../protocol-lessons';
+
+export function replayOf(track: TrackHandle): Replay {
+  return {
+    framesOf: (step) => framesOf(track, step),
+    violations: track.breaks.map(({ invariant, frame }) => ({
+      invariant,
+      step: track.stepOf(frame),
+    })),
+  };
+}
+
+/** What the model says about a lesson. `track` is the lesson's run. */
+export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
+  const [startMs = 0] = track.rows.nowMs;
+  const questions = [undefined, ...lesson.steps.map(({ question }) => question)];
+  return {
+    steps: questions.map((question, step) => {
+      const frame = track.lastFrameOf(step);
+      return {
+        frame,
+        endMs: (track.rows.nowMs[frame] ?? startMs) - startMs,
+        choices: question?.choices.map(({ answer }) => labelOf(question.about, answer)) ?? [],
+        right: question === undefined ? -1 : rightChoiceOf(lesson, question, framesOf(track, step)),
+      };
+    }),
+    problems: problemsOf(lesson, replayOf(track)),
+  };
+}
+
+/** The first moment at or after a frame at which a step can end. */
+export function cutAt(track: TrackHandle, frame: FrameIndex): Cut {
+  const fork = forkAt(track, frame);
+  const { step } = fork;
+  const first = fork.track.commands[step - 1];
+  const last = track.lastFrameOf(step);
+  const { nowMs } = track.rows;
+  // The step's last frame only says where the clock stopped.
+  const isAtEnd = fork.frame + 1 === last && nowMs[fork.frame] === nowMs[last];
+  if (fork.track === track || isAtEnd || first?.type !== 'advanceClock') {
+    return { step, inside: null };
+  }
+  const { ms, stopAfter } = first;
+  return { step, inside: stopAfter === undefined ? { ms } : { ms, stopAfter } };
+}
+
+/** The right answer to a question that is asked before a step, then plausible wrong ones. */
+export function answersAt(
+  lesson: Scenario,
+  track: TrackHandle,
+  { step, about }: { step: StepNumber; about: Probe },
+): readonly ProbeValue[] {
+  const valueAfter = (of: StepNumber) => probeStep(about, framesOf(track, of), stepOfLabel(lesson));
+  return proposeAnswers(about, {
+    before: valueAfter(step - 1),
+    after: valueAfter(step),
+    brokers: track.config.brokers,
+  });
+}
+
+function framesOf(track: TrackHandle, step: StepNumber) {
+  return track.frames({ from: track.stepStarts[step] ?? 0, to: track.lastFrameOf(step) + 1 });
+}
