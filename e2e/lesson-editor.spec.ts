@@ -1,7 +1,10 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { violationsInBothThemes } from './axe';
 import { audienceCaption } from './presentation';
+import { expectSuccess, record } from './recorder';
 import { savedFile } from './saved-file';
-import { expect, SimulatorPage, test } from './simulator-page';
+import { expect, FULL, SimulatorPage, test } from './simulator-page';
 
 const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 
@@ -67,3 +70,41 @@ test('a lesson is written, reloaded, carried by a playlist link and presented', 
   await expect(recipient.page.getByTestId('playlist-items')).toContainText('My failover');
   await recipient.page.close();
 });
+
+test(
+  'the text of a lesson file stays text in the page, the captions and the gallery',
+  FULL,
+  async ({ simulator, browserName }, testInfo) => {
+    test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
+    test.setTimeout(120_000);
+    const { page } = simulator;
+    const markup = '<u>x</u>';
+    const file = testInfo.outputPath('markup.lesson.json');
+    const beat = { name: markup, text: `${markup} --> & more.` };
+    const command = { type: 'produce', acks: '1', values: [markup] };
+    writeFileSync(
+      file,
+      JSON.stringify({
+        title: markup,
+        summary: markup,
+        modelId: 'minikafka',
+        start: { label: 'start', ...beat },
+        steps: [{ command, beat: { label: 'write', ...beat } }],
+      }),
+    );
+    await simulator.open('#/library');
+    await page.locator('input[type=file]').first().setInputFiles(file);
+    await expect(simulator.title).toHaveText(markup);
+    await simulator.press('End');
+    await expect(simulator.captionText).toContainText(beat.text);
+    await expect(page.locator('u')).toHaveCount(0);
+
+    const folder = testInfo.outputPath('videos');
+    expectSuccess(await record(folder, [file, '--size', '320x180', '--fps', '2']));
+    const captions = readFileSync(join(folder, 'markup.lesson.vtt'), 'utf8');
+    expect(captions).toContain('&lt;u&gt;x&lt;/u&gt; --&gt; &amp; more.');
+    const gallery = readFileSync(join(folder, 'index.html'), 'utf8');
+    expect(gallery).toContain('&lt;u&gt;x&lt;/u&gt;');
+    expect(gallery + captions).not.toContain('<u>');
+  },
+);

@@ -37,7 +37,8 @@ async function resolveNames(names: readonly string[], context: Context) {
       let id = fileNameOf(title, kind);
       for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
       taken.add(id);
-      resolved.push({ id, name: source.name, text: source.text });
+      const file = { id, name: source.name, text: source.text };
+      resolved.push(kind === 'lesson' ? { ...file, isLesson: true } : file);
     }
   }
   return resolved;

@@ -20,11 +20,12 @@ export interface Recorder {
   ): Promise<number>;
 }
 
-/** A run file for the recorder. `id` is the stem of the video's file name. */
+/** A run file or a lesson file for the recorder. `id` is the stem of the video's file name. */
 export interface RunToRecord {
   readonly id: string;
   readonly name: string | null;
   readonly text: string;
+  readonly isLesson?: true;
 }
 
 /** What a subcommand may use of the outside world. Tests pass their own. */

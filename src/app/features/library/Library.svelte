@@ -2,6 +2,7 @@
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
+  import { open } from '../open-files/open';
   import TalkList from '../playlists/TalkList.svelte';
   import type { PlaylistPosition } from '../present/window-messages';
   import { libraryEntries } from './entries.svelte';
@@ -105,7 +106,7 @@
           runs={catalogue.runs}
           openId={run?.runId ?? null}
           onrun={runs.openRun}
-          onimport={runs.importFile}
+          onimport={(file: File) => void open([file], context)}
           onexport={runs.exportRun}
           ondelete={(runId: string) => {
             dialogs.open({ kind: 'confirm-delete', runId });

@@ -3,15 +3,27 @@ import type { Kind } from '../../../files/kinds';
 import { files as t } from '../../../files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
 import type { RunContext } from '../../run/context';
+import { editing } from '../editor/editing.svelte';
+import { adoptPlaylist } from '../playlists/carried-lessons';
 import { playlistStore } from '../playlists/store.svelte';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
   run: (source, { runs }) => runs.importRun(source),
-  playlist(source) {
-    location.hash = `#/playlists/${playlistStore.add(readAs('playlist', source))}`;
-    return Promise.resolve(true);
+  playlist(source, { session }) {
+    const content = readAs('playlist', source);
+    return session.attempt(async () => {
+      const playlist = await adoptPlaylist(session, content, { keep: true });
+      location.hash = `#/playlists/${playlistStore.add(playlist)}`;
+    });
   },
+  lesson: ({ text, name }, { session, runs }) =>
+    session.attempt(async () => {
+      const { id, problems } = await session.request({ type: 'addLesson', text, name, keep: true });
+      // The editor shows each problem at its step.
+      if (problems > 0) editing.open(id);
+      runs.openScenario(id);
+    }),
 };
 
 /**

@@ -5,6 +5,8 @@
   import { savedPlaylist, playlistStore, type SavedPlaylist } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import { saveFile } from '../../run/run-files';
+  import { open as openFiles } from '../open-files/open';
+  import { FORMAT_WITH_LESSONS } from './playlist-file';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
@@ -21,7 +23,8 @@
     onpresent: (from: PlaylistPosition) => void;
     /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
-  const { session } = getRunContext();
+  const context = getRunContext();
+  const { session } = context;
   const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
   const talk = $derived(readyMadeTalks().find((each) => each.id === id));
@@ -38,7 +41,12 @@
       refused = t().fileTooLarge(file.name, file.size, PLAYLIST_BYTES_MAX);
       return;
     }
-    const { playlist, problem } = savedPlaylist('', await file.text());
+    const text = await file.text();
+    if (text.includes(`"${FORMAT_WITH_LESSONS}"`)) {
+      await openFiles([file], context);
+      return;
+    }
+    const { playlist, problem } = savedPlaylist('', text);
     if (playlist !== null) goTo(playlistStore.add(playlist));
     else if (problem !== null) refused = t().fileInvalid(file.name, problemText(problem));
   }

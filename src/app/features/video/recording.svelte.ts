@@ -28,9 +28,14 @@ export class Recording {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /** Opens a scenario's original run by id, or a run file, and returns its video script. Throws if the worker rejects it. */
-  async open(subject: string | Source): Promise<VideoScript> {
+  /** Opens a scenario's original run by id, or a file, and returns its video script. Throws if the worker rejects it. */
+  async open(subject: string | (Source & { isLesson?: true })): Promise<VideoScript> {
     const { session } = this;
+    if (typeof subject !== 'string' && subject.isLesson) {
+      const { text, name } = subject;
+      const { id } = await session.request({ type: 'addLesson', text, name, keep: false });
+      return await this.open(id);
+    }
     const isOpen = await session.open(
       typeof subject === 'string'
         ? { type: 'openScenario', scenarioId: subject, at: 0 }
