@@ -117,6 +117,8 @@ export interface BrokerView<L = Log> {
   readonly leaderEpochStartOffset: Offset | null;
   /** Null where a model has no more to show than the fields above. */
   readonly internals: BrokerInternals | null;
+  /** The first offset that can be read; absent while it is 0. `log` still holds the deleted records below it. */
+  readonly logStartOffset?: number;
 }
 
 /** What a broker holds beside its log, in a model with a controller. */
@@ -171,6 +173,10 @@ export interface PartitionView {
   readonly replicas: readonly BrokerId[];
   /** The leader's high watermark, exclusive. */
   readonly highWatermark: Offset;
+  /** The replicas that a reassignment is adding; absent if there are none. They are in `replicas` too. */
+  readonly adding?: readonly BrokerId[];
+  /** The replicas that a reassignment is removing; absent if there are none. They are still in `replicas`. */
+  readonly removing?: readonly BrokerId[];
 }
 
 /** An acks=all request that waits for its answer. */
