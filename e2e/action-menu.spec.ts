@@ -3,6 +3,8 @@ import { violationsInBothThemes } from './axe';
 import { choose, menuItem, newKafkaSandbox, openMenuOf } from './sandbox-controls';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
+test.beforeEach(({ simulator }) => simulator.stayPausedAfterActions());
+
 const LESSON = '#/kafka/slow-follower/healthy';
 const preview = ({ page }: SimulatorPage): Locator => page.getByTestId('action-preview');
 

@@ -1,5 +1,7 @@
 import { expect, test, type SimulatorPage } from './simulator-page';
 
+test.beforeEach(({ simulator }) => simulator.stayPausedAfterActions());
+
 /** Reads a number of the Metrics panel, which must be open. */
 async function expectNumbers(
   simulator: SimulatorPage,

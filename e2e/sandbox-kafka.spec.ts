@@ -2,6 +2,8 @@ import { violationsInBothThemes } from './axe';
 import { choose, menuItem, newKafkaSandbox, openMenuOf, runUntil } from './sandbox-controls';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
+test.beforeEach(({ simulator }) => simulator.stayPausedAfterActions());
+
 /** Gives a command and goes to its last frame. */
 async function give(
   simulator: SimulatorPage,

@@ -38,6 +38,13 @@ export class SimulatorPage {
     await this.page.emulateMedia({ reducedMotion: 'no-preference' });
   }
 
+  /** Keeps the clock from starting after an action, for tests that give commands at exact times. Call it before `open`. */
+  async stayPausedAfterActions(): Promise<void> {
+    await this.page.addInitScript(() => {
+      localStorage.setItem('isrscope.playsAfterAction', 'off');
+    });
+  }
+
   /** Waits until nothing is loading or animating. */
   async idle(): Promise<void> {
     await expect(this.page.locator('[data-idle="true"]')).toBeVisible();

@@ -10,8 +10,9 @@ import { requireChromium } from './browsers.mjs';
 import { buildAll } from './bench/build.mjs';
 import { Figures } from './bench/figures.mjs';
 import { installTools } from './bench/in-page.mjs';
+import { measureLive } from './bench/live.mjs';
 import { askModelWorker } from './bench/models.mjs';
-import { comparisonReport, report, videoReport } from './bench/report.mjs';
+import { comparisonReport, liveReport, report, videoReport } from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
 
@@ -19,6 +20,7 @@ const USAGE = `npm run bench -- [options]
 
   --frames N      length of the long runs, at least 1000 (100000); the short runs have a tenth of that
   --no-films      skip the video figures
+  --live          measure only live play
   --against DIR   compare the page with another build of it in DIR; can be repeated`;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -42,19 +44,29 @@ try {
 
 async function run(builds) {
   const [{ url }] = builds;
-  const ask = (type) => askModelWorker(context, url, join(workDir, 'model'), { type, lengths });
+  const ask = (type, sizes = lengths) =>
+    askModelWorker(context, url, join(workDir, 'model'), { type, lengths: sizes });
   const isComparison = builds.length > 1;
   // The model worker goes first: once the service worker is installed, Playwright cannot serve its script.
   console.error('Running the models');
-  const runFiles = await ask('runFiles');
-  const models = isComparison ? [] : await ask('measure');
+  const liveLengths = [Math.round(options.frames / 100), options.frames];
+  const liveRuns = isComparison ? null : await ask('live', liveLengths);
+  const runFiles = options.live ? null : await ask('runFiles');
+  const models = isComparison || options.live ? [] : await ask('measure');
   const figures = new Figures(context, await Sampler.open(context), builds);
+  const reportLive = async () => liveReport(await measureLive(figures, liveRuns, liveLengths));
+  if (options.live) {
+    await figures.installOffline();
+    console.log(await reportLive());
+    return;
+  }
   const results = await figures.measureAll(runFiles, lengths);
   if (isComparison) {
     console.log(comparisonReport(results, builds));
     return;
   }
   console.log(report({ ...results, models, lengths }));
+  console.log(`\n${await reportLive()}`);
   if (options['no-films']) return;
   console.error('Measuring video');
   const exported = await measureExport(context, url);
@@ -68,6 +80,7 @@ function readOptions() {
       options: {
         frames: { type: 'string', default: '100000' },
         'no-films': { type: 'boolean', default: false },
+        live: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
     });
@@ -75,6 +88,8 @@ function readOptions() {
     if (!Number.isInteger(frames) || frames < 1000) {
       throw new Error(`--frames must be a whole number of at least 1000, not "${values.frames}".`);
     }
+    if (values.live && values.against.length > 0)
+      throw new Error('--live cannot be combined with --against.');
     const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
     if (missing !== undefined)
       throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);

@@ -38,11 +38,14 @@ export class Figures {
 
   /** Gets the first visit's download for offline use out of the way. */
   async installOffline() {
-    await this.withPages(this.urls, async (pages) => {
-      for (const page of pages) {
-        await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
-      }
-    });
+    await this.withPages(
+      this.urls.map((url) => url + SCENARIO),
+      async (pages) => {
+        for (const page of pages) {
+          await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
+        }
+      },
+    );
   }
 
   async playback() {

@@ -95,7 +95,7 @@ export function installTools() {
     /** Shows the list of scenarios and runs, where that is a page of its own. */
     async showLibrary() {
       document.querySelector('header a[href="#/library"]')?.click();
-      await until(() => document.querySelector('[data-testid="scenarios"] button') !== null);
+      await until(() => document.querySelector('a[data-scenario]') !== null);
       await settle();
     },
 
@@ -155,10 +155,11 @@ export function installTools() {
     async openScenario(key, fraction) {
       const title = () => document.querySelector('[data-testid="title"]')?.textContent;
       const before = title();
+      const open = location.hash.split('/')[2];
       await window.bench.showLibrary();
-      const rows = [
-        ...document.querySelectorAll('[data-testid="scenarios"] button.row:not([aria-current])'),
-      ].filter((row) => row.querySelector('svg circle') !== null);
+      const rows = [...document.querySelectorAll('a[data-scenario][href^="#/kafka/"]')].filter(
+        (row) => row.dataset.scenario !== open,
+      );
       const shown = until(() => hasStage() && title() !== before);
       await timeUntilPainted(key, () => rows[Math.floor(fraction * rows.length)].click(), shown);
       await until(() => document.querySelector('[data-idle="true"]') !== null);

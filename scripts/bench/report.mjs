@@ -31,6 +31,11 @@ export function comparisonReport({ figures }, builds) {
   ].join('\n\n');
 }
 
+export function liveReport({ growth, lengths, bytesPerEvent, eventsPerHour, hourBytes }) {
+  const hour = `An hour at 1× makes about ${number(eventsPerHour)} events of ${number(bytesPerEvent)} bytes each, and needs about ${number(hourBytes / 1e6)} MB.`;
+  return `${growthTable(growth, lengths)}\n\n${hour}`;
+}
+
 export function videoReport({ exported, recorded }) {
   const row = (name, { workSeconds, videoSeconds, bytes, memoryBytes }) => [
     name,

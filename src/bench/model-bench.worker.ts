@@ -1,6 +1,7 @@
 /// <reference lib="webworker" />
 import { kafka } from '../models/kafka/model';
 import { miniKafka } from '../models/minikafka/model';
+import { liveRunFile, measureLiveFrames } from './live-bench';
 import { kafkaLoad, MINIKAFKA_LOAD } from './long-run';
 import { longRunFile, measureModel, type Lengths } from './model-bench';
 
@@ -9,9 +10,17 @@ declare const self: DedicatedWorkerGlobalScope;
 const threeBrokers = kafkaLoad([1, 2, 3]);
 
 // scripts/bench/models.mjs sends the requests. The models are timed in a worker because the page runs them in one.
-self.onmessage = ({ data }: MessageEvent<{ type: 'runFiles' | 'measure'; lengths: Lengths }>) => {
-  self.postMessage(data.type === 'runFiles' ? runFiles(data.lengths) : measure(data.lengths));
+const REQUESTS = { runFiles, measure, live };
+self.onmessage = ({ data }: MessageEvent<{ type: keyof typeof REQUESTS; lengths: Lengths }>) => {
+  self.postMessage(REQUESTS[data.type](data.lengths));
 };
+
+function live(lengths: Lengths) {
+  return {
+    files: lengths.map((frames) => liveRunFile(frames)),
+    times: measureLiveFrames(lengths, () => performance.now()),
+  };
+}
 
 function runFiles(lengths: Lengths) {
   return {

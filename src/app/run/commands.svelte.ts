@@ -120,11 +120,13 @@ export class Commands {
   /** What a command would do now, or after frame `at`. */
   readonly preview = async (command: Command, at?: number): Promise<Preview> => {
     await Promise.resolve();
-    return await this.session.request({
+    const preview = await this.session.request({
       type: 'preview',
       command,
       after: at ?? this.frame,
     });
+    // In live play, that frame will have passed by the time the command is given.
+    return this.player.isLive ? { ...preview, notBefore: null } : preview;
   };
 
   /** A summary of what the step of a frame did. */

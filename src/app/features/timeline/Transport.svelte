@@ -19,6 +19,10 @@
 
   const motion = $derived(session.moment === null ? null : motionOf(session.moment));
   const clock = $derived(clockText((motion?.nowMs ?? startMs) - startMs, detailed));
+  // It takes the place of the speed's label.
+  const hasLiveButton = $derived(
+    player.canGoLive && (player.isLive || session.run?.live.from !== null),
+  );
   const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);
 
   // The clock stops briefly at every event. Keeping the previous pace meanwhile stops the words from flickering.
@@ -68,8 +72,9 @@
     >
   </p>
   <label title={t().speedTooltip}>
-    {t().speedLabel}
+    {#if !hasLiveButton}{t().speedLabel}{/if}
     <select
+      aria-label={t().speedLabel}
       value={player.speed}
       onpointerdown={() => {
         openedByPointer = true;
@@ -86,7 +91,7 @@
       {#each SPEEDS as [speed, name] (speed)}<option value={speed}>{name}</option>{/each}
     </select>
   </label>
-  {#if player.canGoLive && (player.isLive || session.run?.live.from !== null)}
+  {#if hasLiveButton}
     <button
       type="button"
       class="live"

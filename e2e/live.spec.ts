@@ -1,0 +1,50 @@
+import { busyKafka } from '../src/models/kafka/testing/busy';
+import { expect, test, type SimulatorPage } from './simulator-page';
+
+const RUN = {
+  format: 'isrscope-run/1',
+  title: 'Under load',
+  modelId: 'kafka',
+  scenarioId: null,
+  commands: [],
+};
+
+async function goLive(simulator: SimulatorPage): Promise<void> {
+  const { page } = simulator;
+  await simulator.open('#/library');
+  const buffer = Buffer.from(JSON.stringify({ ...RUN, config: busyKafka(1_000) }));
+  await page
+    .getByLabel('Open a run file')
+    .setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
+  await expect(simulator.title).toHaveText(RUN.title);
+  await simulator.press('End');
+  await simulator.press('5');
+  await page.getByRole('button', { name: 'Play (Space)' }).click();
+  await expect(page.getByTestId('live')).toHaveText('Live');
+}
+
+test('two clicks crash the leader of a live cluster, and the failover survives a reload', async ({
+  simulator,
+  page,
+}) => {
+  await goLive(simulator);
+  await expect.poll(() => simulator.frame()).toBeGreaterThan(30);
+  await simulator.stage.getByTestId('broker-1').first().press('Enter');
+  const opened = await simulator.frame();
+  await expect.poll(() => simulator.frame()).toBeGreaterThan(opened);
+  await page.getByRole('menuitem', { name: 'Crash broker 1', exact: true }).click();
+  const newLeader = page.locator('[data-timeline]').getByLabel(/^Broker 2, from frame \d+: leader/);
+  await expect(newLeader.first()).toBeAttached({ timeout: 60_000 });
+  await expect(page.getByTestId('live')).toHaveText('Live');
+  await expect(simulator.title).toHaveText(RUN.title);
+
+  const shown = await simulator.frame();
+  await page.reload();
+  await simulator.idle();
+  expect(await simulator.frame()).toBeGreaterThanOrEqual(shown);
+
+  await simulator.press('Home');
+  await page.getByRole('button', { name: 'Go live' }).click();
+  await expect(page.getByTestId('live')).toHaveText('Live');
+  await expect.poll(() => simulator.frame()).toBeGreaterThan(shown);
+});

@@ -1,0 +1,74 @@
+import { workerHeapBytes } from './memory.mjs';
+
+const ROUNDS = 3;
+const PLAY_MS = 6_000;
+
+/**
+ * Plays a short and a long live run in turns, at normal speed. `files` are their texts, `times` the engine's figures and
+ * `lengths` their numbers of events. Returns the rows of a growth table, and an estimate for an hour of play.
+ */
+export async function measureLive(figures, { files, times }, lengths) {
+  console.error('Measuring live play');
+  const urls = [];
+  for (const file of files) urls.push((await figures.importRun(file))[0]);
+  const cpu = [[], []];
+  const rates = [];
+  const heaps = [];
+  await figures.withPages(urls, async (pages) => {
+    for (let round = 0; round < ROUNDS; round += 1) {
+      for (const [index, page] of pages.entries()) {
+        const { cpuMs, paints, events } = await play(page);
+        cpu[index].push(cpuMs / paints);
+        rates.push(events / PLAY_MS);
+      }
+    }
+    for (const page of pages)
+      heaps.push((await workerHeapBytes(page)) + (await pageHeapBytes(page)));
+  });
+  const bytesPerEvent = (heaps[1] - heaps[0]) / (lengths[1] - lengths[0]);
+  const eventsPerHour = (3_600_000 * rates.reduce((sum, rate) => sum + rate, 0)) / rates.length;
+  return {
+    lengths,
+    growth: [
+      { name: 'Live frame in the engine', unit: 'µs', values: times },
+      { name: 'Live display frame, main-thread CPU', unit: 'ms', values: cpu },
+      { name: 'Heap of page and worker', unit: 'MB', values: heaps.map((bytes) => [bytes / 1e6]) },
+    ],
+    bytesPerEvent,
+    eventsPerHour,
+    hourBytes: heaps[0] + bytesPerEvent * (eventsPerHour - lengths[0]),
+  };
+}
+
+async function play(page) {
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('Performance.enable');
+  const read = async () => {
+    const { metrics } = await cdp.send('Performance.getMetrics');
+    const frame = await page
+      .getByRole('slider', { name: 'Timeline' })
+      .getAttribute('aria-valuenow');
+    return { cpuMs: 1_000 * metrics.find(({ name }) => name === 'ThreadTime').value, frame };
+  };
+  await page.getByRole('button', { name: 'Go live' }).click();
+  await page.getByRole('button', { name: 'Live', exact: true }).waitFor();
+  const before = await read();
+  const paints = await page.evaluate(async (ms) => {
+    const end = performance.now() + ms;
+    let count = 1;
+    while ((await new Promise(requestAnimationFrame)) < end) count += 1;
+    return count;
+  }, PLAY_MS);
+  const after = await read();
+  await page.getByRole('button', { name: 'Pause (Space)' }).click();
+  await cdp.detach();
+  return { cpuMs: after.cpuMs - before.cpuMs, paints, events: after.frame - before.frame };
+}
+
+async function pageHeapBytes(page) {
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('HeapProfiler.collectGarbage');
+  const { usedSize } = await cdp.send('Runtime.getHeapUsage');
+  await cdp.detach();
+  return usedSize;
+}
