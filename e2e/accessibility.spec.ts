@@ -38,7 +38,7 @@ test.describe('axe', () => {
     await simulator.page.keyboard.press('Escape');
     await expect(simulator.page.getByRole('dialog')).toBeHidden();
     await simulator.page.keyboard.press('p');
-    await expect(simulator.page.getByRole('button', { name: 'Leave' })).toBeVisible();
+    await expect(simulator.page.getByRole('button', { name: 'Exit' })).toBeVisible();
     expect(await violationsInBothThemes(simulator.page), 'present').toEqual([]);
   });
 

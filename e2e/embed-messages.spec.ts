@@ -31,10 +31,14 @@ test('a cross-origin host controls the embed with messages and receives its posi
     isrscope: 1,
     model: 'kafka',
     scenario: 'slow-follower',
-    title: 'A follower falls behind',
+    title: 'A lagging follower is removed from the ISR',
     frames: 64,
   });
-  expect(ready.data['beats']).toContainEqual({ label: 'before', name: 'before', frame: 37 });
+  expect(ready.data['beats']).toContainEqual({
+    label: 'before',
+    name: 'Next ISR check is due',
+    frame: 37,
+  });
   const first = await host.waitForMessage({ type: 'frame', frame: 12 });
   expect((await host.messages()).map(({ data }) => data['type'])).toEqual([
     'ready',
@@ -50,7 +54,7 @@ test('a cross-origin host controls the embed with messages and receives its posi
   expect(await host.currentFrame()).toBe(38);
   await host.send({ isrscope: 1, type: 'seek', beat: 'cut' });
   const cut = await host.waitForMessage({ type: 'beat', label: 'cut' });
-  expect(cut.data['text']).toContain('link');
+  expect(cut.data['text']).toContain('dropping all messages from broker 3');
   expect(await host.currentFrame()).toBe(cut.data['frame']);
   // Play until the next frame is reported, then pause.
   const from = cut.data['frame'] as number;
@@ -153,17 +157,20 @@ test('a page under another path embeds a scenario with the HTML from Share', asy
   await dialog.getByLabel('Language').selectOption('zh');
   await dialog.getByLabel('Start at').selectOption('beat');
   // An invalid origin hides the HTML until it is corrected.
-  await dialog.getByLabel('Origin of your page').fill(`${origin}/`);
-  await expect(dialog.getByLabel('HTML')).toBeHidden();
-  await dialog.getByLabel('Origin of your page').fill(origin);
-  const html = await dialog.getByLabel('HTML').inputValue();
+  await dialog.getByLabel('Your page’s origin').fill(`${origin}/`);
+  await expect(dialog.getByLabel('Embed code')).toBeHidden();
+  await dialog.getByLabel('Your page’s origin').fill(origin);
+  const html = await dialog.getByLabel('Embed code').inputValue();
   await page.goto(site.put('lessons/one/index.html', hostHtml(html)));
   const host = new HostPage(page);
   await host.idle();
   await host.waitForMessage({ type: 'ready', scenario: 'slow-follower' });
   await host.waitForMessage({ type: 'frame', frame: 37 });
   const frame = page.locator('iframe');
-  await expect(frame).toHaveAttribute('title', 'A follower falls behind · isrscope');
+  await expect(frame).toHaveAttribute(
+    'title',
+    'A lagging follower is removed from the ISR · isrscope',
+  );
   const document = host.frame.locator('html');
   await expect(document).toHaveAttribute('lang', 'zh-CN');
   await expect(document).toHaveAttribute('data-theme', 'dark');

@@ -8,20 +8,22 @@ test('an invalid parameter is reported by name, and the scenario opens at its st
   await openEmbed(page, '&frame=999&theme=blue&parts=stage,timeline,words&x=1');
   const problems = page.getByRole('alert').getByRole('listitem');
   await expect(problems).toHaveText([
-    'x: is not a parameter of an embedded page',
-    'parts: “words” is not one of stage, sentence, timeline, panel',
-    'theme: “blue” is not one of system, light, dark',
-    /^frame: 999 .*63; the scenario is shown from its start$/,
+    'Check “x” in the embed URL. Embedded pages have no such parameter.',
+    'Check “parts” in the embed URL. “words” is not supported. Use one of: stage, sentence, timeline, panel.',
+    'Check “theme” in the embed URL. “blue” is not supported. Use one of: system, light, dark.',
+    /^Check “frame” in the embed URL\. The scenario starts from the beginning instead \(999 .*63\)\.$/,
   ]);
   expect(await currentFrame(page)).toBe(0);
   await openEmbed(page, '&beat=nowhere');
-  await expect(problems).toHaveText([/^beat: “nowhere” is not a beat/]);
+  await expect(problems).toHaveText([/^Check “beat” in the embed URL\. .*has no step “nowhere”/]);
   expect(await currentFrame(page)).toBe(0);
   await openEmbed(page, '', '#/kafka/no-such-scenario');
-  await expect(problems).toHaveText([/^scenario: .*“no-such-scenario”/]);
-  await expect(page.getByText('The address names no scenario that can be shown.')).toBeVisible();
+  await expect(problems).toHaveText([/^Check “scenario” in the embed URL\. .*“no-such-scenario”/]);
+  await expect(page.getByText('The URL does not name a scenario that can be shown.')).toBeVisible();
   await openEmbed(page, '', '#/kips');
-  await expect(problems).toHaveText(['address: names no scenario; only scenarios can be embedded']);
+  await expect(problems).toHaveText([
+    'Check “address” in the embed URL. Only scenarios can be embedded, and this URL does not name one.',
+  ]);
 });
 
 test('only the chosen parts are there', async ({ page }) => {
@@ -49,7 +51,10 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
   await expect(page.locator('[data-idle="true"]')).toBeVisible();
   expect(await currentFrame(page)).toBe(13);
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /cut/);
+  await expect(page.getByRole('slider')).toHaveAttribute(
+    'aria-valuetext',
+    /Broker 3’s fetches are lost/,
+  );
   await page.keyboard.press('Home');
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '0');
   await page.keyboard.press('w');

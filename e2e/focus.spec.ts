@@ -56,7 +56,7 @@ test('after the events of a step are expanded, the focus is in the panel', async
   const { page } = simulator;
   await simulator.open(`${SLOW}/healthy`);
   await simulator.tab('Why');
-  const events = page.getByRole('button', { name: /of this step, one by one$/ });
+  const events = page.getByRole('button', { name: /this step’s \d+ earlier events?$/ });
   await events.press('Enter');
   await simulator.idle();
   await expect(events).toBeHidden();

@@ -126,7 +126,7 @@ test.describe('the scenarios of Kafka', () => {
       .getByRole('button', { name: '3', exact: true })
       .click();
     await expect(simulator.caption).toContainText(
-      'a shrink counted from the moment it is asked for',
+      'an ISR shrink took effect as soon as the leader requested it',
     );
   });
 });
@@ -226,17 +226,17 @@ test('changed settings start a new run, and an invalid one is reported at its fi
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await expect(form.locator('label').filter({ hasText: 'session' })).toContainText('is below');
   await form.getByLabel('broker.session.timeout.ms').fill('6000');
-  await form.getByLabel('behaves as Kafka').selectOption('3.6');
+  await form.getByLabel('Kafka version').selectOption('3.6');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await expect(simulator.title).toContainText('broker.session.timeout.ms 6000');
-  await expect(simulator.title).toContainText('behaves as Kafka 3.6');
+  await expect(simulator.title).toContainText('Kafka version 3.6');
 });
 
 test('the notes list the sources of a scenario', async ({ simulator }) => {
   await simulator.open('#/kafka/timed-out-and-read');
   await simulator.press('n');
   const sources = simulator.page.getByTestId('sources');
-  await expect(sources).toContainText('Recorded run named/inflight-below-min-timeout');
+  await expect(sources).toContainText('Recording named/inflight-below-min-timeout');
   const issue = sources.getByRole('link', { name: 'KAFKA-15583' });
   await expect(issue).toHaveAttribute('href', 'https://issues.apache.org/jira/browse/KAFKA-15583');
   for (const link of await sources.getByRole('link').all()) {
@@ -253,6 +253,10 @@ test('a prediction says when the choice would be right and which belief it corre
   await expect(card).not.toContainText('Common misconception');
   await card.getByRole('button', { name: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' }).click();
   await expect(card).toContainText('Your answer would be right if the high watermark passed “b”');
-  await expect(card).toContainText('Common misconception: “When the ISR falls below the minimum');
-  await expect(card).toContainText('In Kafka 4.4: Since 3.7 the high watermark stands still');
+  await expect(card).toContainText(
+    'Common misconception: “If the ISR drops below min.insync.replicas',
+  );
+  await expect(card).toContainText(
+    'In Kafka 4.4: Since Kafka 3.7, the high watermark stops advancing',
+  );
 });

@@ -14,7 +14,7 @@ for (const scenario of ['minikafka/shrink-recover-fence', 'kafka/dead-follower']
     if (scenario.startsWith('kafka')) await simulator.press('r');
     await simulator.press('End');
     const frame = await simulator.frame();
-    const map = page.getByRole('scrollbar', { name: 'Window of the logs' });
+    const map = page.getByRole('scrollbar', { name: 'Visible offsets' });
 
     await map.press('Home');
     await record('a').press('Enter');

@@ -58,7 +58,7 @@ test.describe('metrics', () => {
       ['0', '0', '', 'start'],
     );
     await expect(simulator.page.getByTestId('metrics')).toContainText(
-      'counted by neither IsrShrinksPerSec nor IsrExpandsPerSec',
+      'neither IsrShrinksPerSec nor IsrExpandsPerSec counts it',
     );
   });
 
@@ -74,7 +74,7 @@ test.describe('metrics', () => {
   test('a slow follower: the AlterPartition response is counted', async ({ simulator }) => {
     await at(simulator, 'slow-follower/38', 'Metrics');
     await expect(simulator.page.getByTestId('metrics')).toContainText(
-      'Leader 1 has asked for the ISR {1, 2}',
+      'Broker 1 has proposed the ISR {1, 2}',
     );
     const shrinks = { group: MANAGER, name: 'name=IsrShrinksPerSec' };
     await expectLine(simulator, { ...shrinks, of: 'brokers 1, 2, 3' }, ['0', '0', '', 'start']);
@@ -95,7 +95,9 @@ test.describe('metrics', () => {
     page,
   }) => {
     await at(simulator, 'slow-follower/44', 'Metrics');
-    await expect(page.getByTestId('changed')).toContainText('With this step, since frame 41:');
+    await expect(page.getByTestId('changed')).toContainText(
+      'Changed in this step (since frame 41):',
+    );
     const shrinks = { group: MANAGER, name: 'name=IsrShrinksPerSec', of: 'broker 1' };
     await expectLine(simulator, shrinks, ['0', '1', '+1', '42']);
     await simulator.tab('Why');
@@ -111,11 +113,11 @@ test.describe('metrics', () => {
     const leaders = { group: MANAGER, name: 'name=LeaderCount' };
     await expectLine(simulator, { ...leaders, of: 'broker 2' }, ['0', '1', '+1', 'here']);
     await expect(simulator.page.getByTestId('metrics')).toContainText(
-      'Broker 1 is down and reports nothing.',
+      'Broker 1 is down and reports no metrics.',
     );
     await simulator.press('ArrowLeft');
     await expect(simulator.page.getByTestId('metrics')).toContainText(
-      'Broker 2 is to lead and does not do it',
+      'Broker 2 is the elected leader but is not acting as one',
     );
   });
 
@@ -124,7 +126,7 @@ test.describe('metrics', () => {
   }) => {
     await at(simulator, 'last-replica-standing/29', 'Metrics');
     const panel = simulator.page.getByTestId('metrics');
-    await expect(panel).toContainText('The partition has no leader: it counts in none of');
+    await expect(panel).toContainText('The partition has no leader, so no broker counts it in');
     const offline = await bean(simulator, CONTROLLER, 'name=OfflinePartitionsCount');
     await expect(offline.getByRole('cell').nth(1)).toHaveText('1');
     await panel.getByRole('combobox').selectOption('1');
@@ -139,8 +141,8 @@ test.describe('client', () => {
     const { page } = simulator;
     await expect(page.getByTestId('describe')).toContainText('Isr: 1,2,3\tElr:');
     await expect(page.getByTestId('hidden')).toContainText('A pending AlterPartition');
-    await expect(page.getByTestId('hidden')).toContainText('The tail above the high watermark');
-    await expect(page.getByTestId('client')).toContainText('no answer yet');
+    await expect(page.getByTestId('hidden')).toContainText('Records above the high watermark');
+    await expect(page.getByTestId('client')).toContainText('no response yet');
   });
 
   test('after an election the new leader knows no latest offset yet', async ({ simulator }) => {
@@ -149,7 +151,7 @@ test.describe('client', () => {
     await expect(page.getByTestId('client').getByRole('combobox')).toHaveValue('2');
     await page.getByTestId('client').getByRole('combobox').selectOption('1');
     await expect(page.getByTestId('describe')).toHaveText(
-      'Broker 1 is down: the connection is refused.',
+      'Broker 1 is down, so the tool cannot connect.',
     );
     await page.getByTestId('client').getByRole('combobox').selectOption('2');
     await expect(page.getByTestId('describe')).toContainText('Leader: 2');
@@ -169,7 +171,9 @@ test.describe('client', () => {
     await expect(client).toContainText(
       'Messages are rejected since there are fewer in-sync replicas than required.',
     );
-    await expect(client).toContainText('Not written by this request: refused before the append.');
+    await expect(client).toContainText(
+      'This request wrote nothing, because it was rejected before the append.',
+    );
   });
 });
 

@@ -18,19 +18,19 @@ test('a clicker moves by one step or question, also when its key repeats', async
   await simulator.enableAnimation();
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  await expect(currentStep(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('The leader appends “one”');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('.');
-  await expect(currentStep(page)).toHaveText('shrink');
+  await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(currentStep(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('The leader appends “one”');
   // Held down: every repetition counts, and none waits for a frame.
   for (let i = 0; i < 4; i += 1) await page.keyboard.down('ArrowRight');
   await page.keyboard.up('ArrowRight');
-  await expect(currentStep(page)).toHaveText('refuse');
+  await expect(currentStep(page)).toHaveText('acks=all is rejected');
   await simulator.idle();
 });
 
@@ -49,14 +49,14 @@ test('the next step is played in both windows', async ({ simulator }) => {
   );
   await presenter.page.keyboard.press('PageDown');
   await Promise.all(flights);
-  await expect(currentStep(page)).toHaveText('healthy', { timeout: 20_000 });
-  await expect(presenter.page.getByTestId('beat-number')).toContainText('beat 2 of');
+  await expect(currentStep(page)).toHaveText('“a” is committed', { timeout: 20_000 });
+  await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 2 of');
 });
 
 test('b is a black screen while presenting and a branch outside of it', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
-  const black = page.getByRole('button', { name: 'Black screen' });
+  const black = page.getByRole('button', { name: 'Screen is blacked out' });
   await page.keyboard.press('b');
   await expect(black).toBeVisible();
   await page.keyboard.press('b');
@@ -85,7 +85,7 @@ test('shortcuts of the main layout open nothing during a presentation', async ({
     await simulator.idle();
     expect(new URL(page.url()).hash).toBe(hash);
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Leave' })).toBeAttached();
+    await expect(page.getByRole('button', { name: 'Exit' })).toBeAttached();
   }
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
@@ -108,7 +108,7 @@ test('a question takes the caption’s place and the next press answers it', asy
   await expect(question).toBeHidden();
   await expect(page.getByTestId('answer')).toHaveText('B');
   await expect(page.getByTestId('lead')).toHaveText('Answer: NOT_ENOUGH_REPLICAS');
-  await expect(audienceCaption(page)).toContainText('Broker 1 refuses “two”');
+  await expect(audienceCaption(page)).toContainText('Broker 1 rejects “two”');
 });
 
 test('the stage is zoomed to a broker, the laser follows the pointer', async ({ simulator }) => {
@@ -145,23 +145,23 @@ test('either window drives both, and one goes on without the other', async ({ si
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
-  await expect(number).toHaveText('beat 2 of 7');
-  await expect(presenter.page.getByText('the room has not seen it')).toBeVisible();
-  await expect(presenter.page.getByText('✓ right')).toBeVisible();
+  await expect(number).toHaveText('Step 2 of 7');
+  await expect(presenter.page.getByText('not shown yet')).toBeVisible();
+  await expect(presenter.page.getByText('✓ correct')).toBeVisible();
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
-  await expect(presenter.page.getByText('the room is asked now')).toBeVisible();
+  await expect(presenter.page.getByText('on screen now')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(number).toHaveText('beat 3 of 7');
+  await expect(number).toHaveText('Step 3 of 7');
   await presenter.page.getByRole('button', { name: 'Black' }).click();
-  await expect(page.getByRole('button', { name: 'Black screen' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   // A fault starts a branch in both windows, and Back returns to the step.
   await presenter.page.getByRole('button', { name: 'Promote broker 2' }).click();
   await expect(currentStep(page)).toHaveText('promote');
   await presenter.page.keyboard.press('PageUp');
-  await expect(currentStep(page)).toHaveText('shrink');
-  await expect(number).toHaveText('beat 3 of 7');
+  await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
+  await expect(number).toHaveText('Step 3 of 7');
   await presenter.page.close();
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
@@ -171,7 +171,7 @@ test('a click on the stage gives the keyboard back to the presentation', async (
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
   await presenter.page.getByRole('spinbutton').click();
   await presenter.page.keyboard.press('PageDown');
   await presenter.page.getByTestId('stage').click({ position: { x: 4, y: 4 } });
@@ -183,13 +183,13 @@ test('the presenter window continues after the audience view closes', async ({ s
   await simulator.enableAnimation();
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
   // Wait until the presenter window has reached the end of the step.
   await presenter.idle();
   await simulator.page.close();
-  await expect(presenter.page.getByTestId('room-state')).toContainText('no room window');
+  await expect(presenter.page.getByTestId('room-state')).toContainText('No audience view');
   await presenter.press('PageDown', 2);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 3 of 7');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 7');
 });
 
 test('without a second window, the notes appear in the audience view', async ({ simulator }) => {
@@ -199,7 +199,7 @@ test('without a second window, the notes appear in the audience view', async ({ 
   });
   await present(simulator, `${EXPERIMENT}/refuse`);
   await page.keyboard.press('o');
-  await expect(page.getByTestId('message')).toContainText('no second window');
+  await expect(page.getByTestId('message')).toContainText('blocked the presenter view');
   await page.keyboard.press('o');
   await expect(audienceCaption(page)).toContainText('acks=1 would have been accepted');
 });

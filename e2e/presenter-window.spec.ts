@@ -11,24 +11,24 @@ test('two presentations in two tabs are independent, each with its own presenter
   await present(other, '#/kafka/slow-follower/cut');
   const one = await openPresenterWindow(simulator);
   const two = await openPresenterWindow(other);
-  await expect(one.page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
+  await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
   await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
   await two.press('PageDown');
-  await expect(currentStep(other.page)).toHaveText('send b');
+  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
   await one.press('PageUp');
-  await expect(currentStep(simulator.page)).toHaveText('start');
+  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
   // Longer than the delay before a window broadcasts its state.
   await simulator.page.waitForTimeout(600);
-  await expect(currentStep(simulator.page)).toHaveText('start');
-  await expect(currentStep(other.page)).toHaveText('send b');
+  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
+  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
 });
 
 test('a presenter window opened by URL connects to the audience view', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/shrink`);
   const presenter = new SimulatorPage(await simulator.page.context().newPage());
   await presenter.page.goto('./?presenter');
-  await expect(presenter.page.getByTestId('room-state')).toContainText('room window connected');
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 3 of 7');
+  await expect(presenter.page.getByTestId('room-state')).toContainText('Audience view connected');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 7');
   expect(new URL(presenter.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
 });
 
@@ -58,22 +58,29 @@ test('between two steps, the timeline, the notes and the presentation name the s
 }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower/10');
-  await expect(simulator.timeline).toHaveAttribute('aria-valuetext', /after step start/);
+  await expect(simulator.timeline).toHaveAttribute(
+    'aria-valuetext',
+    /after step Three brokers in the ISR/,
+  );
   await simulator.tab('Notes');
-  await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText('start');
+  await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText(
+    'Three brokers in the ISR',
+  );
   await page.keyboard.press('p');
-  await expect(currentStep(page)).toHaveText('start');
+  await expect(currentStep(page)).toHaveText('Three brokers in the ISR');
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('notes')).toContainText('Three brokers are in the ISR');
+  await expect(presenter.page.getByTestId('notes')).toContainText(
+    'All three brokers are in the ISR',
+  );
   await page.keyboard.press('n');
-  await expect(page.getByTestId('room-sentence')).toContainText('Three brokers are in the ISR');
+  await expect(page.getByTestId('room-sentence')).toContainText('All three brokers are in the ISR');
 });
 
 test('the presenter window previews the next caption, once', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, '#/kafka/slow-follower/0');
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toContainText('beat 1 of');
+  await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 1 of');
   await presenter.idle();
   const next = presenter.page.getByRole('region', { name: 'Next' }).locator('.body p').first();
   const asked = page.getByTestId('room-question');
@@ -85,7 +92,7 @@ test('the presenter window previews the next caption, once', async ({ simulator 
     await presenter.press('PageDown');
     await simulator.idle();
     if (await asked.isVisible()) await presenter.press('PageDown');
-    await expect(presenter.page.getByTestId('beat-number')).toContainText(`beat ${beat} of`);
+    await expect(presenter.page.getByTestId('beat-number')).toContainText(`Step ${beat} of`);
     await expect(audienceCaption(page)).toHaveText(told);
     // What comes next follows the frame.
     await expect(next).not.toHaveText(told);
@@ -95,7 +102,7 @@ test('the presenter window previews the next caption, once', async ({ simulator 
 test('a step with longer notes gets more of the time', async ({ simulator }) => {
   await present(simulator, `${EXPERIMENT}/start`);
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('beat 1 of 7');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 1 of 7');
   const times = await presenter.page.locator('[aria-label="Steps"] small').allTextContents();
   const seconds = times.map((text) => Number(text.slice(0, 2)) * 60 + Number(text.slice(3)));
   const lengths = seconds.slice(1).map((begins, at) => begins - (seconds[at] ?? 0));

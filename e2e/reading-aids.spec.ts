@@ -17,17 +17,17 @@ test('the transcript has the sentence of every frame, in order, grouped by step'
     await simulator.press('ArrowRight');
   }
   await simulator.tab('Events');
-  await page.getByRole('link', { name: 'The whole run as a text' }).click();
+  await page.getByRole('link', { name: 'Full transcript' }).click();
   const lines = page.getByTestId('lines');
   await expect(lines.locator('li .sentence')).toHaveText(sentences);
   await expect(lines.getByRole('heading')).toHaveText([
-    'start',
-    'append',
-    'shrink',
-    'refuse',
-    'recover',
-    'promote',
-    'fence',
+    'Both replicas are in sync',
+    'The leader appends “one”',
+    'Broker 2 leaves the ISR',
+    'acks=all is rejected',
+    'Broker 2 rejoins the ISR',
+    'Broker 2 becomes the leader',
+    'A stale request is fenced',
   ]);
   // A line leads to its frame.
   await lines.getByRole('link', { name: 'Frame 5', exact: true }).click();
@@ -45,7 +45,7 @@ test('the transcript can be copied as a text', async ({ simulator, browserName }
   const sentence = await simulator.sentence.innerText();
   await page.goto(new URL('#/transcript', page.url()).href);
   await page.getByRole('button', { name: 'Copy as text' }).click();
-  await expect(page.getByText(/lines were copied/)).toBeVisible();
+  await expect(page.getByText(/Copied \d+ lines/)).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toContain('6.1 ISR shrink, recovery and fencing in MiniKafka');
   expect(text).toContain(`5. 0 ms: ${sentence}`);

@@ -87,7 +87,7 @@ test('what was compared for several brokers is seen whole in the narrow panel', 
   await page.setViewportSize({ width: 1280, height: 720 });
   await simulator.open('#/minikafka/min-insync/18');
   await simulator.tab('Why');
-  const table = page.getByRole('table', { name: /what it compared/ });
+  const table = page.getByRole('table', { name: /^Values compared by/ });
   await expect(table.getByRole('columnheader')).toHaveText(['broker 2', 'broker 3']);
   await expect(table.getByRole('cell')).toHaveCount(6);
   const panel = await page.getByRole('tabpanel').boundingBox();

@@ -5,9 +5,7 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 test('a URL without a position opens the scenario at its opening step', async ({ simulator }) => {
   await simulator.open(EXPERIMENT);
   await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
-  await expect(simulator.sentence).toContainText(
-    'acks=all needs 2 in-sync replicas, and the ISR has 1',
-  );
+  await expect(simulator.sentence).toContainText('The ISR size is 1, and min.insync.replicas is 2');
   await expect(simulator.page.locator('button.primary')).toHaveText(/^Next/);
   await expect(simulator.inspector).toBeHidden();
 });
@@ -44,7 +42,7 @@ test('the first scenario plays to its end and shows its six facts in order', asy
     [5, 'NOT_ENOUGH_'], // acks=all precheck: NOT_ENOUGH_REPLICAS
     [7, 'In-sync replicas: 1, 2;'], // after follower catch-up: [1, 2] HW: 1
     [7, 'High watermark 1'],
-    [9, 'Broker 2 leads'], // promoted leader/epoch: 2 1
+    [9, 'Broker 2 is the leader'], // promoted leader/epoch: 2 1
     [9, 'epoch 1'],
     [10, 'FENCED_'], // stale request: FENCED_LEADER_EPOCH
   ];
@@ -145,7 +143,7 @@ test('the pointer scrubs the timeline, and the URL follows without filling the h
 
 test('a URL with a step label opens that step’s frame', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/promote`);
-  await expect(simulator.sentence).toContainText('reset to broker 2');
+  await expect(simulator.sentence).toContainText('reset to just broker 2');
   expect(await simulator.frame()).toBe(9);
 });
 
@@ -156,7 +154,7 @@ test('an invalid URL says what is wrong and opens the first scenario', async ({ 
     [`${EXPERIMENT}/no-beat`, 'no-beat'],
     ['#/run/nobody/3', 'nobody'],
     ['#/kafka9/shrink-recover-fence/1', 'kafka9'],
-    ['#/a/b/c/d', 'more than model, scenario and frame'],
+    ['#/a/b/c/d', 'not expected after the model, scenario and frame'],
   ] as const) {
     // Each URL is opened as a link from outside, not typed over an open run.
     await simulator.page.goto('about:blank');
@@ -184,7 +182,7 @@ test('why answers for a broker, the high watermark and the ISR, and lets the sel
 }) => {
   await simulator.open(`${EXPERIMENT}/refuse`);
   await simulator.inspect(simulator.stage.getByTestId('broker-2'));
-  await expect(simulator.sentence).toContainText('Broker 2 is outside the ISR');
+  await expect(simulator.sentence).toContainText('Broker 2 is not in the ISR');
   await expect(simulator.why).toContainText('1 > 0');
   await expect(simulator.why).toContainText('Caused by frame 3');
   await simulator.page.getByRole('button', { name: /Caused by frame 3/ }).click();
@@ -197,7 +195,7 @@ test('why answers for a broker, the high watermark and the ISR, and lets the sel
 test('why says who holds the high watermark back', async ({ simulator }) => {
   await simulator.open(`${EXPERIMENT}/append`);
   await simulator.stage.getByTestId('high-watermark').press('Enter');
-  await expect(simulator.sentence).toContainText('held at 0 by broker 2: LEO 0');
+  await expect(simulator.sentence).toContainText('held at 0 by broker 2 (LEO 0)');
 });
 
 test('a prediction is judged by the model and shown', async ({ simulator }) => {

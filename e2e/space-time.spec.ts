@@ -53,7 +53,9 @@ test('a key and a button switch the view, and the URL carries it', async ({ simu
   await expect(diagram(simulator)).toBeHidden();
   await simulator.expectHash('#/kafka/leader-crash/21');
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toContainText('stage or space-time');
+  await expect(page.getByRole('dialog')).toContainText(
+    'Switch between the stage and the space-time view',
+  );
 });
 
 test('a click and a drag move the one playhead, and pages turn with the keys', async ({
@@ -97,7 +99,7 @@ test('what is selected here is selected on the stage, and why answers', async ({
   await page.keyboard.press('Escape');
   // A message that is on its way here.
   const reply = page.getByRole('button', {
-    name: /^FetchReply from broker 1 to broker 3, 1 record/,
+    name: /^FetchReply from broker 1 to broker 3 \(1 record/,
   });
   await reply.focus();
   await page.keyboard.press('Enter');
@@ -106,7 +108,7 @@ test('what is selected here is selected on the stage, and why answers', async ({
   await expect(simulator.why).toContainText('from broker 1 to broker 3');
   // A change that comes later: the playhead goes there.
   await simulator.open(`#/kafka/leader-crash/33${VIEW}`);
-  await page.getByRole('button', { name: /^Record 5: 1 fenced/ }).click();
+  await page.getByRole('button', { name: /^Metadata record 5: 1 fenced/ }).click();
   await simulator.idle();
   expect(await simulator.frame()).toBe(34);
   await expect(simulator.sentence).toContainText('broker 1');
@@ -192,7 +194,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       expect(await darkPart(page, image.toString('base64'))).toBeLessThan(0.12);
       expect(await darkPart(page, image.toString('base64'))).toBeGreaterThan(0.002);
       await page.emulateMedia({ media: 'screen', colorScheme });
-      await page.getByRole('button', { name: 'Print the run' }).click();
+      await page.getByRole('button', { name: 'Print whole run' }).click();
       await expect(page.locator('html')).toHaveAttribute('data-printed', 'yes');
       await page.emulateMedia({ media: 'print', colorScheme });
       const strips = page.locator('svg.space-time:visible');
@@ -250,7 +252,7 @@ test('on a phone time runs downwards, a tap goes there, and the sentence stays',
 
 test('a model without messages shows its events', async ({ simulator }) => {
   await openSpaceTime(simulator, 'minikafka/shrink-recover-fence/10');
-  await expect(simulator.page.getByText('no messages travel')).toBeVisible();
+  await expect(simulator.page.getByText('there are no messages to draw')).toBeVisible();
   await expect(
     diagram(simulator)
       .getByRole('button', { name: /^High watermark 1/ })

@@ -9,21 +9,21 @@ function mark(simulator: SimulatorPage, name: RegExp): Locator {
   return simulator.stage.getByRole('button', { name }).first();
 }
 
-const facts = (simulator: SimulatorPage) => simulator.why.getByLabel('In detail');
+const facts = (simulator: SimulatorPage) => simulator.why.getByLabel('Details');
 
 test('every kind of mark can be inspected with the keyboard', async ({ simulator }) => {
   await simulator.open(BUSY);
   await simulator.inspect(mark(simulator, /^FetchReply from broker 1 to broker 2/));
   await expect(simulator.sentence).toContainText('1 record, HW 1');
   await simulator.stage.getByTestId('pin-3').press('Enter');
-  await expect(simulator.sentence).toContainText('waits at broker 1 for a record');
+  await expect(simulator.sentence).toContainText('is waiting for records on broker 1');
   await expect(facts(simulator)).toContainText('last fetched epoch');
   await mark(simulator, /^Produce request b/).press('Enter');
   await expect(facts(simulator)).toContainText('due');
   await simulator.inspect(mark(simulator, /^Broker 1, running/));
   await expect(facts(simulator)).toContainText('broker 2');
   await simulator.inspect(mark(simulator, /^The controller is running/));
-  await expect(simulator.sentence).toContainText('broker 1 as leader');
+  await expect(simulator.sentence).toContainText('broker 1 as the leader');
 });
 
 test('Down enters the metadata log, Up and Down move in it, and Escape leaves it', async ({
@@ -42,7 +42,7 @@ test('Down enters the metadata log, Up and Down move in it, and Escape leaves it
   await simulator.press('Escape');
   await expect(controller).toBeFocused();
   await mark(simulator, /^Metadata record 3/).press('Enter');
-  await expect(simulator.sentence).toContainText('Record 3 of the metadata log registers broker 1');
+  await expect(simulator.sentence).toContainText('Metadata record 3 registers broker 1');
 });
 
 test('Down enters a log at its newest record', async ({ simulator }) => {

@@ -14,7 +14,9 @@ function expectedPhrases(expected: Expectation): readonly RegExp[] {
   if (isr !== undefined) phrases.push(new RegExp(`In-sync replicas: ${isr.join(', ') || 'none'};`));
   if (leader !== undefined)
     phrases.push(
-      leader === null ? /No broker leads\./ : new RegExp(`Broker ${leader} leads in epoch`),
+      leader === null
+        ? /The partition has no leader\./
+        : new RegExp(`Broker ${leader} is the leader in epoch`),
     );
   if (highWatermark !== undefined) phrases.push(new RegExp(`High watermark ${highWatermark}\\.`));
   for (const [broker, end] of Object.entries(logEndOffset ?? {}))

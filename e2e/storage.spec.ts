@@ -189,7 +189,7 @@ test.describe('storage that does not work', () => {
       await simulator.resume();
       await simulator.press('End');
       await simulator.command('produce', { Records: 'unsaved', acks: '1' });
-      await expect(simulator.page.getByTestId('storage')).toContainText('no room');
+      await expect(simulator.page.getByTestId('storage')).toContainText('Browser storage is full');
       await simulator.press('End');
       await expect(simulator.sentence).toContainText('“unsaved”');
     }, 1);

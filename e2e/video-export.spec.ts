@@ -14,7 +14,7 @@ test.setTimeout(90_000);
 async function dialogAt(simulator: SimulatorPage, hash: string): Promise<Locator> {
   await simulator.open(hash);
   await simulator.page.keyboard.press('v');
-  const dialog = simulator.page.getByRole('dialog', { name: 'Export a video' });
+  const dialog = simulator.page.getByRole('dialog', { name: 'Export video' });
   await expect(dialog.getByRole('button', { name: 'Export' })).toBeVisible();
   return dialog;
 }
@@ -147,7 +147,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   await dialog.getByLabel('Speed').selectOption('4');
   const planned = (await dialog.getByTestId('export-plan').textContent()) ?? '';
   await dialog.getByRole('button', { name: 'Export' }).click();
-  const save = dialog.getByRole('link', { name: 'Save the film' });
+  const save = dialog.getByRole('link', { name: 'Save video' });
   await expect(save).toBeFocused({ timeout: 40_000 });
   const at = 1.9;
   const { size, duration, png } = await played(page, at);
@@ -165,7 +165,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const download = page.waitForEvent('download');
   await save.click();
   expect((await download).suggestedFilename()).toBe('shrink-recover-fence-8-9.webm');
-  await expect(dialog.getByRole('link', { name: 'Save the captions' })).toBeVisible();
+  await expect(dialog.getByRole('link', { name: 'Save captions' })).toBeVisible();
   await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
   // The caption is the page's sentence for this frame.
   expect(told[0]?.text.length).toBeGreaterThan(20);
@@ -207,7 +207,7 @@ test('a browser without an encoder says so, and makes a GIF', async ({ simulator
   await dialog.getByRole('radio', { name: 'GIF' }).check();
   await choose(dialog, '360', 9, 9);
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.getByRole('link', { name: 'Save the GIF' })).toBeVisible({ timeout: 20_000 });
+  await expect(dialog.getByRole('link', { name: 'Save GIF' })).toBeVisible({ timeout: 20_000 });
   const gif = await page.evaluate(async () => {
     const address = document.querySelector('dialog img')?.getAttribute('src') ?? '';
     const image = new Image();
@@ -221,10 +221,10 @@ test('a browser without an encoder says so, and makes a GIF', async ({ simulator
 test('an invalid export is rejected with the reason', async ({ simulator, page }) => {
   const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
   await choose(dialog, '360', 9, 3);
-  await expect(dialog.getByTestId('export-plan')).toContainText('the first one first');
+  await expect(dialog.getByTestId('export-plan')).toContainText('the smaller one first');
   await expect(dialog.getByRole('button', { name: 'Export' })).toBeDisabled();
   await dialog.getByRole('radio', { name: 'GIF' }).check();
-  await dialog.getByRole('radio', { name: 'the whole run' }).check();
-  await expect(dialog.getByTestId('export-plan')).toContainText('A GIF has at most 1 min');
+  await dialog.getByRole('radio', { name: 'Whole run' }).check();
+  await expect(dialog.getByTestId('export-plan')).toContainText('A GIF can be at most 1 min');
   expect(await violations(page)).toEqual([]);
 });

@@ -21,9 +21,9 @@ for (const height of [844, 664]) {
     await page.setViewportSize({ width: 390, height });
     await simulator.open(ASKED);
     await expect(page.getByTestId('spoken')).toContainText(
-      /goes on where it stopped.*What does broker 1 answer/s,
+      /Broker 1 resumes.*How will broker 1 respond/s,
     );
-    await expect(simulator.captionText).toContainText('goes on where it stopped');
+    await expect(simulator.captionText).toContainText('Broker 1 resumes');
     const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
     await expect(choice).toBeInViewport({ ratio: 1 });
     const stage = await boxOf(simulator.stage);
@@ -94,7 +94,7 @@ test('a click outside a message dismisses it', async ({ simulator, page }) => {
   await simulator.open(ASKED);
   await simulator.more('Branch here');
   const message = page.locator('[role="status"][data-testid="message"]');
-  await message.getByText('A branch starts').click();
+  await message.getByText('Started a branch').click();
   await expect(message).not.toBeEmpty();
   await simulator.tab('Notes');
   await expect(message).toBeEmpty();
@@ -128,11 +128,11 @@ test('describe has two lines, which scroll or wrap in the panel', async ({ simul
   await simulator.tab('Client');
   const lines = page.getByTestId('describe');
   expect(await cutOff(lines)).toBe(0);
-  await page.getByLabel('Wrap the lines').uncheck();
+  await page.getByLabel('Wrap lines').uncheck();
   expect(await lines.evaluate((node) => node.clientHeight)).toBeLessThan(60);
   expect(await cutOff(page.getByRole('tabpanel'))).toBe(0);
   await lines.press('ArrowLeft');
-  await page.getByLabel('Wrap the lines').check();
+  await page.getByLabel('Wrap lines').check();
   expect(await cutOff(lines)).toBe(0);
   expect(await simulator.frame()).toBe(76);
 });

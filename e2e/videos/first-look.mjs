@@ -58,7 +58,7 @@ export default {
     await tour.say('The space-time view has a line for each node and an arrow for each message.');
     await tour.press('s');
     await tour.say(
-      'Press the question mark for all keys, or open Scenarios for the other lessons.',
+      'Press the question mark for all keys, or open the library for the other scenarios.',
     );
   },
 };

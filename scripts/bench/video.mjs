@@ -13,9 +13,9 @@ export async function measureExport(context, url) {
   await page.waitForSelector('[data-idle="true"]');
   await page.keyboard.press('v');
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('radio', { name: /^the beat/ }).check();
+  await dialog.getByRole('radio', { name: /^Step “/ }).check();
   await dialog.getByLabel('Size').selectOption('1080');
-  const save = dialog.getByRole('link', { name: 'Save the film' });
+  const save = dialog.getByRole('link', { name: 'Save video' });
   const before = startedBytes();
   const stopWatching = watchMemory(startedBytes);
   const started = performance.now();
