@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOfCode } from '../src/app/features/playlists/link-code';
+import { textOfCode } from '../src/files/link-code';
 import { scenarios } from '../src/lessons/catalogue';
 import {
   problemOf,

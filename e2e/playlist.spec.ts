@@ -111,11 +111,11 @@ test('a damaged file is rejected with the field and the reason, and nothing is l
   await page.getByRole('link', { name: 'All playlists' }).click();
   const file = { name: 'talk.json', mimeType: 'application/json' };
   for (const [damaged, said] of [
-    [text.replace('"healthy"', '7'), /items\[3\]\.beat: .*a string/],
-    [text.slice(0, -20), 'file: is not valid JSON'],
+    [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
+    [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
     [
-      text.replace('playlist/1', 'playlist/3'),
-      'not “isrscope-playlist/3”; open the playlist in a newer version',
+      text.replace('playlist/1', 'playlist/9'),
+      '“isrscope-playlist/9” needs a newer version of isrscope',
     ],
   ] as const) {
     await page.getByLabel('Open a playlist file').setInputFiles({

@@ -194,7 +194,7 @@ test('a run is saved as a file and opened again; a damaged file names the field'
     ),
   });
   await expect(simulator.page.getByTestId('failure')).toContainText(
-    'config (the settings): is missing.',
+    'Cannot open bad.json (line 1, column 1): the field “commands” is missing.',
   );
 });
 

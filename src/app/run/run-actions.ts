@@ -1,7 +1,7 @@
 import type { Source } from '../../files/read-file';
 import type { UiContext } from '../ui/context';
 import type { Player } from './player.svelte';
-import { deleteRun, exportRun, importFile } from './run-files';
+import { deleteRun, exportRun } from './run-files';
 import type { Session } from './session.svelte';
 
 /** What the user does with whole runs. Every action that replaces the open run stops playback first. */
@@ -34,13 +34,6 @@ export class RunActions {
   /** Null exports the open run. */
   readonly exportRun = (runId: string | null): void => {
     void exportRun(this.session, runId);
-  };
-
-  readonly importFile = (file: File): void => {
-    this.player.stop();
-    void importFile(this.session, file).then((isOpen) => {
-      if (isOpen) this.onopen?.();
-    });
   };
 
   /** Imports the text of a run file, and resolves with whether it opened. */

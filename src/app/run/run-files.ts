@@ -1,7 +1,5 @@
-import { RUN_FILE_BYTES_MAX } from '../../core/limits';
 import type { RunInfo } from '../../worker/protocol';
 import type { Session } from './session.svelte';
-import { run as t } from './messages/run';
 
 /** Downloads a run as a file; null means the open run. */
 export async function exportRun(session: Session, runId: string | null): Promise<void> {
@@ -12,20 +10,6 @@ export async function exportRun(session: Session, runId: string | null): Promise
     });
     saveFile(name, text);
   });
-}
-
-/** Imports a run file. A file that is too large or is not a run file is rejected with the reason. */
-export async function importFile(session: Session, file: File): Promise<boolean> {
-  let isOpen = false;
-  await session.attempt(async () => {
-    if (file.size > RUN_FILE_BYTES_MAX) {
-      const reason = t().fileTooLarge(file.name, file.size, RUN_FILE_BYTES_MAX);
-      session.failure = { kind: 'input', field: 'file', reason, advice: t().nothingWasChanged };
-      return;
-    }
-    isOpen = await session.open({ type: 'importRun', text: await file.text() });
-  });
-  return isOpen;
 }
 
 /** Deletes a user's run. If it is the open run, the session leaves it first. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import type { PlaylistPosition } from '../features/present/window-messages';
   import { startSimulator } from '../run/worker-client';
   import { setRunContext } from '../run/context';
@@ -80,6 +81,12 @@
     presentation.start(from);
   }
 
+  /** A dialog or a presentation would hide the opened file, or its error. */
+  function makeWayForFile(): void {
+    dialogs.close();
+    presentation.stop();
+  }
+
   function escape(): void {
     performKeyAction(app, { do: 'escape' });
   }
@@ -122,6 +129,7 @@
     </ChunkOutlet>
   {:else if router.content !== null}
     {@const route = router.content}
+    {#if session.failure?.sentence !== undefined}<Banners {updates} />{/if}
     <ChunkOutlet chunk={contentPage}>
       {#snippet children({ default: ContentPage })}
         <ContentPage {router} {route} onpresent={presentPlaylist} />
@@ -145,6 +153,7 @@
       {/snippet}
     </ChunkOutlet>
   {/if}
+  {#if windowKind === 'audience'}<DropAndPaste onopen={makeWayForFile} />{/if}
   <ToastMessage />
   <LiveRegion silent={router.content !== null} />
 </div>

@@ -16,10 +16,10 @@
 {#if failure !== null}
   <div class="banner bad" role="alert" data-testid="failure">
     <p>
-      {#if failure.field !== null}
+      {#if failure.field !== null && failure.sentence === undefined}
         {@const words = fieldName(failure.field)}
         <code>{failure.field}</code>{words === null ? ': ' : ` (${words}): `}
-      {/if}{sentence(failure.reason)}
+      {/if}{failure.sentence ?? sentence(failure.reason)}
       {failure.advice}
     </p>
     {#if rescued !== null}

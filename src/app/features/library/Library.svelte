@@ -2,7 +2,6 @@
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import { open } from '../open-files/open';
   import TalkList from '../playlists/TalkList.svelte';
   import type { PlaylistPosition } from '../present/window-messages';
   import { libraryEntries } from './entries.svelte';
@@ -106,7 +105,6 @@
           runs={catalogue.runs}
           openId={run?.runId ?? null}
           onrun={runs.openRun}
-          onimport={(file: File) => void open([file], context)}
           onexport={runs.exportRun}
           ondelete={(runId: string) => {
             dialogs.open({ kind: 'confirm-delete', runId });

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { library as t } from './messages/library';
   import type { RunSummary } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { ACCEPTED_FILES, openFiles } from '../open-files/open';
   import ListSection from '../../ui/ListSection.svelte';
   import ListRow from '../../ui/ListRow.svelte';
 
@@ -8,17 +10,16 @@
     runs,
     openId,
     onrun,
-    onimport,
     onexport,
     ondelete,
   }: {
     runs: readonly RunSummary[];
     openId: string | null;
     onrun: (runId: string) => void;
-    onimport: (file: File) => void;
     onexport: (runId: string) => void;
     ondelete: (runId: string) => void;
   } = $props();
+  const context = getRunContext();
 </script>
 
 <ListSection title={t().myRuns} count={String(runs.length)} open>
@@ -62,10 +63,9 @@
     <span>{t().openRunFile}</span>
     <input
       type="file"
-      accept=".json,application/json"
+      accept={ACCEPTED_FILES}
       onchange={(event) => {
-        const file = event.currentTarget.files?.[0];
-        if (file !== undefined) onimport(file);
+        void openFiles([...(event.currentTarget.files ?? [])], context);
         event.currentTarget.value = '';
       }}
     />

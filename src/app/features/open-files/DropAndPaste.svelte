@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import { openFiles as t } from './messages/open-files';
-  import { open } from './open';
+  import { openFiles } from './open';
 
   /** Opens what is dropped anywhere on the page, or pasted outside a text field. */
   const { onopen }: { onopen: () => void } = $props();
@@ -20,7 +20,7 @@
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void open(files, context, onopen);
+    void openFiles(files, context, onopen);
   }
 
   function paste({ target, clipboardData }: ClipboardEvent): void {
@@ -30,7 +30,11 @@
     )
       return;
     const files = [...clipboardData.files].filter(({ type }) => !type.startsWith('image/'));
-    void open(files.length > 0 ? files : [clipboardData.getData('text/plain')], context, onopen);
+    void openFiles(
+      files.length > 0 ? files : [clipboardData.getData('text/plain')],
+      context,
+      onopen,
+    );
   }
 </script>
 

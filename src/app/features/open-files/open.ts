@@ -5,7 +5,7 @@ import { openFiles as t } from './messages/open-files';
 export const ACCEPTED_FILES = '.json,.jsonc,.txt,application/json';
 
 /** Opens files or pasted text of any kind. Every entry point calls this; it loads the reader on first use. */
-export async function open(
+export async function openFiles(
   inputs: readonly (File | string)[],
   context: RunContext,
   beforeOpen: () => void = () => undefined,
@@ -13,5 +13,11 @@ export async function open(
   const reader = await import('./open-input').catch(() => null);
   if (reader !== null) await reader.openInputs(inputs, context, beforeOpen);
   else
-    context.session.failure = { kind: 'not-found', field: null, reason: t().notLoaded, advice: '' };
+    context.session.failure = {
+      kind: 'not-found',
+      field: null,
+      reason: t().notLoaded,
+      sentence: t().notLoaded,
+      advice: '',
+    };
 }

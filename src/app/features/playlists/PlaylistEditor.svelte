@@ -9,7 +9,7 @@
   import { copyToClipboard } from '../../ui/clipboard';
   import { titled, withItems } from './edit';
   import { lengthText } from './labels';
-  import { linkCode } from './link-code';
+  import { linkCode } from '../../../files/link-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '../../run/run-files';
   import PlaylistAdd from './PlaylistAdd.svelte';

@@ -1,12 +1,10 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import { PLAYLIST_BYTES_MAX } from './limits';
-  import { isLinkCode } from './link-code';
-  import { savedPlaylist, playlistStore, type SavedPlaylist } from './store.svelte';
+  import { isLinkCode } from '../../../files/link-code';
+  import { ACCEPTED_FILES, openFiles } from '../open-files/open';
+  import { playlistStore, type SavedPlaylist } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import { saveFile } from '../../run/run-files';
-  import { open as openFiles } from '../open-files/open';
-  import { FORMAT_WITH_LESSONS } from './playlist-file';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
@@ -24,31 +22,12 @@
     /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
   const context = getRunContext();
-  const { session } = context;
-  const { catalogue } = $derived(session);
+  const { catalogue } = $derived(context.session);
   const open = $derived(id === null ? null : playlistStore.find(id));
   const talk = $derived(readyMadeTalks().find((each) => each.id === id));
-  /** Why the last file was not opened. */
-  let refused = $state<string | null>(null);
 
   function goTo(next: string): void {
     location.hash = `#/playlists/${next}`;
-  }
-
-  async function openFile(file: File): Promise<void> {
-    refused = null;
-    if (file.size > PLAYLIST_BYTES_MAX) {
-      refused = t().fileTooLarge(file.name, file.size, PLAYLIST_BYTES_MAX);
-      return;
-    }
-    const text = await file.text();
-    if (text.includes(`"${FORMAT_WITH_LESSONS}"`)) {
-      await openFiles([file], context);
-      return;
-    }
-    const { playlist, problem } = savedPlaylist('', text);
-    if (playlist !== null) goTo(playlistStore.add(playlist));
-    else if (problem !== null) refused = t().fileInvalid(file.name, problemText(problem));
   }
 
   /** A name that tells them apart, until they have their own. */
@@ -90,9 +69,6 @@
   <p>
     {t().introduction}
   </p>
-  {#if refused !== null}
-    <p class="bad" role="alert">{refused}</p>
-  {/if}
   <ul>
     {#each playlistStore.kept as kept (kept.id)}
       <li>
@@ -131,10 +107,9 @@
       {t().openFile}
       <input
         type="file"
-        accept=".json,application/json"
+        accept={ACCEPTED_FILES}
         onchange={(event) => {
-          const file = event.currentTarget.files?.[0];
-          if (file !== undefined) void openFile(file);
+          void openFiles([...(event.currentTarget.files ?? [])], context);
           event.currentTarget.value = '';
         }}
       />

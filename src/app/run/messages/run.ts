@@ -16,7 +16,4 @@ export const run = messages('run', {
   noMessagesInFlight: (model: Value) =>
     `${model} has no messages in flight, because every call completes immediately.`,
   onlyBackgroundTraffic: 'Only background traffic is scheduled for the next minute.',
-  fileTooLarge: (name: Value, size: Value, limit: Value) =>
-    `${name} is too large (${size} bytes). Choose a run file of at most ${limit} bytes.`,
-  nothingWasChanged: 'Nothing was changed.',
 });

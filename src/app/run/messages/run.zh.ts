@@ -14,6 +14,4 @@ export const run: Translation<typeof english> = {
   noRun: '没有打开的运行。',
   noMessagesInFlight: (title) => `${title} 中没有在途的东西：它的每次调用都立即完成。`,
   onlyBackgroundTraffic: '一分钟之内只有后台流量。',
-  fileTooLarge: (name, size, max) => `${name} 有 ${size} 字节，最多读取 ${max} 字节。`,
-  nothingWasChanged: '什么都没有改变。',
 };

@@ -49,10 +49,6 @@ export const playlist = messages('playlist', {
   notePlaceholder: 'Speaker note. Leave it empty to use the step’s caption.',
   emptyPlaylist: 'This playlist has no steps yet. Add some below.',
 
-  fileTooLarge: (name: Value, size: Value, max: Value) =>
-    `${name} has ${size} bytes, and the limit is ${max}. Nothing was changed.`,
-  fileInvalid: (name: Value, problem: Value) =>
-    `${name} cannot be opened. ${problem}. Nothing was changed.`,
   newTitle: (number: Value) => `Playlist ${number}`,
   loading: 'Loading…',
   notFound: (id: Value) =>
@@ -78,8 +74,4 @@ export const playlist = messages('playlist', {
   saveInBrowser: 'Save in this browser',
 
   problem: (field: Value, reason: Value) => `${field}: ${reason}`,
-  wrongPrefix: (found: Value, expected: Value) => `starts with “${found}” instead of “${expected}”`,
-  cannotDecompress: 'is incomplete or damaged, and cannot be decompressed',
-  invalidCharacters: 'contains invalid characters or is incomplete',
-  decompressedTooLarge: (max: Value) => `decompresses to more than ${max} bytes`,
 });

@@ -47,9 +47,6 @@ export const playlist: Translation<typeof english> = {
   notePlaceholder: '讲者备注。留空则使用这一步的解说。',
   emptyPlaylist: '这个播放列表还没有步骤。请在下面添加。',
 
-  fileTooLarge: (name, size, max) =>
-    `${name} 有 ${size} 字节，上限是 ${max} 字节。没有做任何更改。`,
-  fileInvalid: (name, problem) => `无法打开 ${name}。${problem}。没有做任何更改。`,
   newTitle: (number) => `播放列表 ${number}`,
   loading: '正在加载…',
   notFound: (id) => `这个浏览器里没有播放列表“${id}”：它已被删除，或是在另一个浏览器里创建的。`,
@@ -72,8 +69,4 @@ export const playlist: Translation<typeof english> = {
   saveInBrowser: '保存到这个浏览器',
 
   problem: (field, reason) => `${field}：${reason}`,
-  wrongPrefix: (found, expected) => `以“${found}”开头，而不是“${expected}”`,
-  cannotDecompress: '不完整或已损坏，无法解压',
-  invalidCharacters: '含有无效字符或不完整',
-  decompressedTooLarge: (max) => `解压后超过 ${max} 字节`,
 };

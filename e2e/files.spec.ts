@@ -1,0 +1,68 @@
+import type { Page } from '@playwright/test';
+import { PLAYLIST, TYPED_RUN } from '../src/files/testing/samples';
+import { expect, test } from './simulator-page';
+
+/** Dispatches a drag event that carries one file. */
+async function drag(page: Page, type: string, name: string, content: Buffer) {
+  await page.evaluate(
+    (given) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(given.bytes)], given.name));
+      document.body.dispatchEvent(
+        new DragEvent(given.type, { dataTransfer, bubbles: true, cancelable: true }),
+      );
+    },
+    { type, name, bytes: [...content] },
+  );
+}
+
+/** Firefox ignores the `clipboardData` given to an event's constructor, so it is defined afterwards. */
+async function paste(page: Page, selector: string, text: string) {
+  await page
+    .locator(selector)
+    .first()
+    .evaluate((target, pasted) => {
+      const value = new DataTransfer();
+      value.setData('text/plain', pasted);
+      const event = new Event('paste', { bubbles: true });
+      target.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value }));
+    }, text);
+}
+
+test('any kind of file opens by drop, paste and either picker', async ({ simulator }) => {
+  const { page } = simulator;
+  await simulator.open('#/kafka/slow-follower');
+  const run = Buffer.from(`\ufeff${TYPED_RUN}`, 'utf16le');
+  const hint = page.getByText('Drop a run, a lesson or a playlist to open it');
+  await drag(page, 'dragenter', 'dropped.json', run);
+  await expect(hint).toBeVisible();
+  await drag(page, 'drop', 'dropped.json', run);
+  await expect(hint).toBeHidden();
+  await expect(simulator.title).toContainText('dropped');
+
+  await paste(page, 'body', TYPED_RUN.replace('"ms"', '"mss"'));
+  await expect(page.getByTestId('failure')).toContainText(
+    /Cannot open the pasted text \(line 6, column 31\).*You may mean “ms”/,
+  );
+  await paste(page, 'body', TYPED_RUN);
+  await expect(simulator.title).toContainText('Untitled run');
+
+  await simulator.library();
+  await paste(
+    page,
+    'input[type="search"]',
+    TYPED_RUN.replace('"config"', '"title": "Typed", "config"'),
+  );
+  const file = { mimeType: 'application/json', name: 'picked.json' };
+  await page
+    .getByLabel('Open a run file')
+    .setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
+  await page.getByRole('link', { name: 'All playlists' }).click();
+  await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
+  await page.getByLabel('Open a playlist file').setInputFiles({ ...file, buffer: run });
+  await expect(simulator.title).toContainText('picked');
+
+  // The text that was pasted into the search field opened nothing.
+  await simulator.library();
+  await expect(page.getByRole('button', { name: /^Save .* as a file/ })).toHaveCount(3);
+});

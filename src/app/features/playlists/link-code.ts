@@ -1,1 +1,0 @@
-export { isLinkCode, linkCode, textOfCode } from '../../../files/link-code';
