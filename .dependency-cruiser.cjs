@@ -40,7 +40,7 @@ const TABLE = [
     self: '^src/models/$1/',
     may: [src('core', 'i18n', 'lessons')],
   },
-  { name: 'model-table', path: '^src/models/[^/]+$', may: [src('core', 'engine', 'models')] },
+  { name: 'model-table', path: '^src/models/[^/]+$', may: [...BASE, src('engine', 'models')] },
   { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
   {
     name: 'files',
