@@ -118,6 +118,10 @@ function linesOf(
   const right = (line: Line): Text => ({ ...left(line), x: x + width, anchor: 'end' });
   const wrapped = (line: Line): Line[] => {
     const place = { room: width, font: fontOf(line) };
+    if (/^\w+Exception$/.test(line.text)) {
+      const parts = wrapWords(line.text.split(/(?=[A-Z])/), place);
+      return parts.map((text) => ({ ...line, text: text.replaceAll(' ', '') }));
+    }
     const isErrorName = /^[A-Z_]+$/.test(line.text);
     const parts = isErrorName
       ? wrapError(line.text, place)

@@ -1,4 +1,4 @@
-/** What the producer's and the consumer's cards say. */
+/** What the producer's and the consumer's cards say about hand-made requests. */
 import type { Internal } from '../../../../core/internals';
 import type { RecordValue } from '../../../../core/log';
 import { brokerOf, type TrackedProduce } from '../../../../core/view';
@@ -9,7 +9,7 @@ import type { CardContent, Row } from './cards';
 import type { Line, Tone } from './labels';
 import { seconds } from './replicas';
 
-function valuesText(values: readonly RecordValue[]): string {
+export function valuesText(values: readonly RecordValue[]): string {
   return values
     .slice(0, 12)
     .map((value) => value ?? 'null')

@@ -5,6 +5,7 @@ import { processStates } from '../../../../models/common/messages/process-state'
 import type { FrameData } from '../../../../worker/protocol';
 import { descriptions as t } from '../messages/descriptions';
 import { stage } from '../messages/stage';
+import { describeApplications } from './applications';
 import type { Line } from './labels';
 import { epochKnownBy, isDown, roleOf, type Broker, type View } from './replicas';
 
@@ -24,6 +25,7 @@ export function describeFrame({ view, sentence }: FrameData): string {
     describeIsr(view),
     t().highWatermark(view.partition.highWatermark),
     t().logEnds(series(ends)),
+    ...describeApplications(view),
   ]);
 }
 
@@ -36,6 +38,9 @@ export function describeBroker(view: View, broker: Broker, details: readonly Lin
     ...(isDown(broker) ? [] : [stage()[roleOf(view, broker)].toLowerCase()]),
     view.partition.isr.includes(brokerId) ? t().inIsr : t().notInIsr,
     ...(epoch === null || isDown(broker) ? [] : [stage().epoch(epoch)]),
+    ...(broker.logStartOffset === undefined ? [] : [t().logStart(broker.logStartOffset)]),
+    ...(view.partition.adding?.includes(brokerId) === true ? [t().beingAdded] : []),
+    ...(view.partition.removing?.includes(brokerId) === true ? [t().beingRemoved] : []),
     t().offsets(log.endOffset, highWatermark),
   ];
   return paragraph([series(facts), ...details.map(({ text }) => text)].map(ended));

@@ -47,7 +47,7 @@ export interface Traffic {
 
 /** Heartbeats and metadata are drawn only with their internals. */
 function isDrawn({ kind, saying }: MessageView, internals: readonly Internal[]): boolean {
-  if (kind === 'Metadata') return internals.includes('metadataLog');
+  if (kind.includes('Metadata')) return internals.includes('metadataLog');
   return (saying.says !== 'alive' && saying.says !== 'ok') || internals.includes('sessions');
 }
 
@@ -68,12 +68,15 @@ export function tripOf(message: MessageView, view: View): Trip {
   const owner = view.brokers.find(({ brokerId }) =>
     isFetchReply || from === 'client' ? brokerId === to : brokerId === from,
   );
+  const isProducers =
+    kind.startsWith('Produce') ||
+    view.clients?.producers.some(({ name }) => name === message.client) === true;
   const named = 'offset' in saying && saying.says !== 'diverging' ? saying.offset : null;
   return {
     from,
     to,
     offset: named ?? records[0]?.offset ?? owner?.log.endOffset ?? 0,
-    client: kind.startsWith('Produce') ? 'producer' : 'consumer',
+    client: isProducers ? 'producer' : 'consumer',
     fromPin: saying.says === 'reply',
   };
 }
@@ -110,7 +113,9 @@ export function isBounce({ rejection, lost, message }: Flight, { ledger }: Frame
   if (message.kind !== 'ProduceReply') return true;
   const produce = ledger.promises.findLast(
     ({ values, broker }) =>
-      values[0] === message.records[0]?.value && (broker ?? message.from) === message.from,
+      message.client === undefined &&
+      values[0] === message.records[0]?.value &&
+      (broker ?? message.from) === message.from,
   );
   return produce?.batch === undefined && !/TIMED_OUT|AFTER_APPEND/.test(rejection.error);
 }

@@ -36,6 +36,8 @@ interface LogCell extends Cell {
   readonly offset: Offset;
   /** Removed in this frame. */
   readonly truncated: boolean;
+  /** Below the log start offset. */
+  readonly deleted: boolean;
   readonly description: string;
 }
 
@@ -95,6 +97,7 @@ export function laneMark(given: {
       epoch: leaderEpoch,
       startsEpoch: records[index - 1]?.leaderEpoch !== leaderEpoch,
       truncated,
+      deleted: offset < (broker.logStartOffset ?? 0),
       description: describeRecord(record, broker, truncated),
     };
   });
@@ -146,7 +149,8 @@ export function cellText(
 function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): string {
   const { value, offset, leaderEpoch } = record;
   const below = offset < broker.highWatermark ? d().belowHighWatermark : d().aboveHighWatermark;
-  const state = truncated ? d().justTruncated : below;
+  const kept = offset < (broker.logStartOffset ?? 0) ? d().deleted : below;
+  const state = truncated ? d().justTruncated : kept;
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 

@@ -19,6 +19,8 @@ export interface LinkMark {
   readonly arrow: Arrow;
   readonly ends: readonly Point[];
   readonly middle: Point;
+  /** Where its words go, if `middle` can be beside the lane of a broker that has nothing to do with it. */
+  readonly anchor?: Point;
   readonly words: string;
   readonly description: string;
 }
@@ -68,6 +70,12 @@ function stateOf({ state }: LinkView): LinkMark['state'] {
 export function linkMarks({ links, partition }: View, layout: StageLayout): readonly LinkMark[] {
   const rank = (end: EndPoint): number =>
     laneOf(layout, end)?.index ?? (end === 'client' ? -1 : layout.lanes.length);
+  // The end with more faulty links is the one that is cut off; of two equal ends, the follower.
+  const blame = (end: EndPoint): number =>
+    laneOf(layout, end) === undefined
+      ? -1
+      : links.filter(({ from, to }) => from === end || to === end).length +
+        (end === partition.leader ? 0 : 0.5);
   const faults = links.flatMap((link): LinkMark[] => {
     const { from, to, delayMs } = link;
     const back = links.find((other) => other.from === to && other.to === from);
@@ -85,8 +93,12 @@ export function linkMarks({ links, partition }: View, layout: StageLayout): read
           ? t().disconnected
           : t().messagesHeld;
     const sentence = oneWay ? t().oneWayLink : t().link;
+    const passesALane =
+      ![from, to].includes('client') &&
+      ([from, to].includes('controller') || Math.abs(rank(from) - rank(to)) > 1);
     return [
       {
+        ...(passesALane && { anchor: curve[blame(from) > blame(to) ? 0 : 3] }),
         ...drawn(curve, back === undefined || !oneWay ? 0.5 : 0.25),
         key: `${from} ${to}`,
         from,
@@ -127,7 +139,7 @@ export function linkLabels(links: readonly LinkMark[]): readonly LabelRequest[] 
       ({ words }, index) =>
         words !== '' && links.findIndex((each) => each.words === words) === index,
     )
-    .map(({ key, state, words, middle, description }) => {
+    .map(({ key, state, words, middle, anchor = middle, description }) => {
       const tone = state === 'cut' ? 'bad' : 'warn';
       return {
         key: `link ${key}`,
@@ -136,10 +148,10 @@ export function linkLabels(links: readonly LinkMark[]): readonly LabelRequest[] 
         tone,
         look: 'note',
         tooltip: description,
-        x: middle.x - 16,
+        x: anchor.x - 16,
         align: 1,
-        rows: [0, -20, 20].map((by) => middle.y + by),
-        within: { min: middle.x - 260, max: middle.x + 260 },
+        rows: [0, -20, 20].map((by) => anchor.y + by),
+        within: { min: anchor.x - 260, max: anchor.x + 260 },
         optional: true,
       };
     });

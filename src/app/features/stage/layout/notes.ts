@@ -214,7 +214,7 @@ function changeNotes(frame: FrameData): readonly Note[] {
   return notes;
 }
 
-/** What is the case for a while: pending ISR changes, diverging logs, lost records. */
+/** What is the case for a while: pending ISR changes, reassignments, log starts, diverging logs, lost records. */
 function stateNotes(frame: FrameData, changed: readonly Note[]): readonly Note[] {
   const { view, divergences, ledger } = frame;
   const notes: Note[] = [];
@@ -226,7 +226,20 @@ function stateNotes(frame: FrameData, changed: readonly Note[]): readonly Note[]
     const wordings = [[first, second], [series([first, second])], [first], [t()[`${change}Word`]]];
     notes.push({ brokerId, testId: 'isr-pending', tone: 'warn', wordings });
   }
+  for (const change of ['adding', 'removing'] as const) {
+    const words = t()[`${change}Replica`];
+    const wordings = [[words, t().byReassignment], [words], [t()[`${change}Word`]]];
+    for (const brokerId of view.partition[change] ?? [])
+      notes.push({ brokerId, testId: 'reassignment', tone: 'accent', wordings, optional: true });
+  }
   const leader = brokerOf(view, view.partition.leader);
+  for (const { brokerId, logStartOffset: above = 0 } of view.brokers) {
+    // Followers that agree with the leader need no words of their own.
+    if (above === 0 || (brokerId !== leader?.brokerId && above === leader?.logStartOffset))
+      continue;
+    const wordings = [[t().logStart(above)]];
+    notes.push({ brokerId, testId: 'log-start', tone: 'ink2', wordings, above, optional: true });
+  }
   for (const { brokerId, log } of view.brokers) {
     if (leader === undefined || brokerId === leader.brokerId) continue;
     const lost = ledger.promises

@@ -9,6 +9,7 @@ import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
 import { grow, phase, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
+import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { boundaryX, columnsOf, type Columns } from './columns';
@@ -107,8 +108,8 @@ function cardsOf(frame: FrameData, layout: StageLayout): readonly Card[] {
   const { internals, controller, stacked } = layout;
   if (!layout.hasCards) return [];
   const clients = [
-    listCard(producerContent(frame, internals), layout.producer),
-    listCard(consumerContent(frame), layout.consumer),
+    listCard(withProducers(producerContent(frame, internals), frame.view), layout.producer),
+    listCard(withConsumers(consumerContent(frame), frame.view), layout.consumer),
   ];
   if (controller === null) return clients;
   const content = controllerContent(frame.view, internals);

@@ -98,7 +98,7 @@
             box={cell.box}
             tabindex={-1}
           >
-            <Cell {cell} solid={cell.offset < highWatermark} />
+            <Cell {cell} solid={cell.offset < highWatermark} deleted={cell.deleted} />
           </Selectable>
         {/if}
       {/each}

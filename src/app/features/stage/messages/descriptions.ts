@@ -19,6 +19,10 @@ export const descriptions = messages('descriptions', {
     `Record ${value} at offset ${offset} of broker ${broker}, epoch ${epoch}, ${state}.`,
   belowHighWatermark: 'below its high watermark',
   aboveHighWatermark: 'not below its high watermark',
+  deleted: 'deleted, below the log start offset',
+  logStart: (offset: number) => `log start offset ${offset}`,
+  beingAdded: 'being added by a reassignment',
+  beingRemoved: 'being removed by a reassignment',
   justTruncated: 'truncated',
   leaderWatermark: (offset: number) => `High watermark ${offset}: records below it are committed.`,
   replicaWatermark: (broker: number, offset: number) =>

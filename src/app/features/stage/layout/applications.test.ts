@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import type { ClientConfig } from '../../../../core/clients-view';
+import type { Command } from '../../../../core/command';
+import type { FrameData } from '../../../../worker/protocol';
+import { describeFrame } from './describe';
+import { framesOf, momentAt, pictureOf } from './testing/pictures';
+
+function run(config: ClientConfig, ...commands: Command[]) {
+  return framesOf('slow-follower', {
+    commands: [
+      { type: 'configureProducer', client: 'p', config, intervalMs: 1000 },
+      {
+        type: 'configureConsumer',
+        client: 'c',
+        config: { 'auto.offset.reset': 'earliest' },
+        polling: true,
+      },
+      { type: 'advanceClock', ms: 3500 },
+      ...commands,
+    ],
+  });
+}
+
+function cardAt(frames: readonly FrameData[], name: string, frame = frames.at(-1)): string {
+  const card = pictureOf(momentAt(frames, (each) => each === frame)).cards.find(
+    (each) => each.name === name,
+  );
+  return [...(card?.heading ?? []), ...(card?.rows.flatMap(({ texts }) => texts) ?? [])]
+    .map(({ text }) => text)
+    .join('|');
+}
+
+test('the cards show the rate, the last records and what was read', async () => {
+  const frames = await run({});
+  expect(cardAt(frames, 'producer')).toContain('1 record every 1 s|a|✓ acknowledged|b|');
+  expect(cardAt(frames, 'consumer')).toMatch(/Last read\|. . .\|Next offset\|[34]$/);
+  expect(describeFrame(frames.at(-1)!)).toMatch(/Record a: ✓ acknowledged\..* Next offset: [34]\./);
+});
+
+test('records travel, and metadata requests are not drawn', async () => {
+  const frames = await run({});
+  const flights = frames.flatMap((frame) =>
+    [0.3, 0.6, 1].flatMap((at) => pictureOf(momentAt(frames, (one) => one === frame, at)).flights),
+  );
+  expect(flights.some(({ cargo }) => cargo?.text === 'b' && cargo.epoch === null)).toBe(true);
+  expect(flights.some(({ cargo }) => cargo?.text === 'b' && cargo.committed)).toBe(true);
+  expect(flights.filter(({ description }) => description.includes('Metadata'))).toEqual([]);
+});
+
+test('a timeout shows the exception and the broker error that it hides', async () => {
+  const frames = await run(
+    { 'request.timeout.ms': 2000, 'delivery.timeout.ms': 4000 },
+    { type: 'crash', node: 2 },
+    { type: 'crash', node: 3 },
+    { type: 'advanceClock', ms: 25_000 },
+  );
+  expect(cardAt(frames, 'producer').replaceAll('_|', '_')).toContain(
+    '✗ failed|TimeoutException|Hidden error:|NOT_ENOUGH_REPLICAS',
+  );
+});

@@ -1,0 +1,159 @@
+/** What the cards say about a run's producers and consumers: what their applications see. */
+import type {
+  ConsumerClientView,
+  ProducedRecordView,
+  ProducerClientView,
+} from '../../../../core/clients-view';
+import { paragraph } from '../../../../i18n/words';
+import { applications as t } from '../messages/applications';
+import { cards } from '../messages/cards';
+import type { CardContent, Row } from './cards';
+import { plainRow, valuesText } from './clients';
+import type { Line, Tone } from './labels';
+import { seconds, type View } from './replicas';
+
+const RECORD_ROWS = 5;
+const VALUES_READ = 3;
+
+function stateOf({ state, retries, offset }: ProducedRecordView): Line {
+  const line = (text: string, tone: Tone): Line => ({ text, tone, bold: true });
+  if (state === 'lost') return line(cards().lost, 'bad');
+  if (state === 'failed') return line(t().failed, 'bad');
+  if (state === 'retrying' || state === 'blocked') return line(t()[state], 'warn');
+  if (state !== 'acknowledged') return line(t()[state], 'ink2');
+  // With acks=0, the callback reports success without any response.
+  if (offset === -1) return line(t().sent, 'ink2');
+  return line(retries > 0 ? t().afterRetries(retries) : cards().acknowledged, 'ok');
+}
+
+/** The error that a retry or a timeout keeps from the application. */
+function hiddenError({ state, exception, brokerError }: ProducedRecordView): string | null {
+  return state === 'retrying' || exception === 'TimeoutException' ? brokerError : null;
+}
+
+function describeRecord(record: ProducedRecordView): string {
+  const hidden = hiddenError(record);
+  return paragraph([
+    t().record(valuesText([record.value]), stateOf(record).text),
+    ...(record.exception === null ? [] : [t().gets(record.exception)]),
+    ...(hidden === null ? [] : [t().hides(hidden)]),
+  ]);
+}
+
+function rateOf({ intervalMs }: ProducerClientView): string {
+  return intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs));
+}
+
+/** The records to show, the most important first, and the one among them whose errors are shown. */
+function recordsOf(producers: readonly ProducerClientView[]): {
+  records: readonly ProducedRecordView[];
+  troubled: ProducedRecordView | undefined;
+} {
+  const newest = producers.flatMap(({ records }) => records).sort((a, b) => b.id - a.id);
+  const [troubled] = producers.flatMap(({ records, lastFailure, oldestPending }) => {
+    // A failure stays until it has scrolled out and writes succeed again.
+    const hasRecovered = records.some(({ state }) => state === 'acknowledged');
+    if (lastFailure !== null && (!hasRecovered || records.some(({ id }) => id === lastFailure.id)))
+      return [lastFailure];
+    return oldestPending?.state === 'retrying' ? [oldestPending] : [];
+  });
+  const lost = newest.filter(({ state }) => state === 'lost').slice(0, 2);
+  const all = [...(troubled === undefined ? [] : [troubled]), ...lost, ...newest];
+  const records = all.filter(({ id }, index) => all.findIndex((one) => one.id === id) === index);
+  return { records: records.slice(0, RECORD_ROWS), troubled };
+}
+
+function describeProducers(producers: readonly ProducerClientView[]): string {
+  const { records } = recordsOf(producers);
+  return paragraph([
+    ...producers.map((one) => t().producerSummary(one.name, rateOf(one), one.pending)),
+    ...records.toSorted((a, b) => a.id - b.id).map(describeRecord),
+  ]);
+}
+
+/** The producer's card. Of the card for hand-made requests, the newest request stays. */
+export function withProducers(handMade: CardContent, { clients }: View): CardContent {
+  const { producers = [] } = clients ?? {};
+  const [first] = producers;
+  if (first === undefined) return handMade;
+  const { records, troubled } = recordsOf(producers);
+  const rowsOf = (record: ProducedRecordView): Row[] => {
+    const error = (text: string | null, tone: Tone): Line[] =>
+      text === null || record !== troubled ? [] : [{ text, tone }];
+    const tooltip = describeRecord(record);
+    const notes = error(hiddenError(record), 'warn');
+    return [
+      {
+        key: `record-${record.id}`,
+        name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
+        value: stateOf(record),
+        notes: error(record.exception, 'bad'),
+        tooltip,
+      },
+      ...(notes.length === 0 ? [] : [{ ...plainRow('hidden', t().hiddenError), notes, tooltip }]),
+    ];
+  };
+  const request = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);
+  const byPriority = [
+    ...records.slice(0, 1).flatMap(rowsOf),
+    ...request,
+    ...records.slice(1).flatMap(rowsOf),
+  ];
+  return {
+    ...handMade,
+    subtitle: producers.length === 1 ? { text: rateOf(first), tone: 'ink2' } : null,
+    description: describeProducers(producers),
+    ...(records.length > 0 && {
+      rows: [...request, ...records.toSorted((a, b) => a.id - b.id).flatMap(rowsOf)],
+      priority: byPriority.map(({ key }) => key),
+    }),
+  };
+}
+
+function lastRead({ records }: ConsumerClientView): string {
+  return valuesText(records.slice(-VALUES_READ).map(({ value }) => value)) || cards().nothing;
+}
+
+function describeConsumer(consumer: ConsumerClientView): string {
+  const { name, position, exception } = consumer;
+  return paragraph([
+    t().consumerSummary(name, lastRead(consumer), position ?? t().unknown),
+    ...(exception === null ? [] : [t().gets(exception)]),
+  ]);
+}
+
+/** The consumer's card. Of the card for hand-made requests, a response that has just arrived stays. */
+export function withConsumers(handMade: CardContent, { clients }: View): CardContent {
+  const { consumers = [] } = clients ?? {};
+  if (consumers.length === 0) return handMade;
+  const rows = consumers.flatMap((consumer, index): Row[] => {
+    const { name, position, exception } = consumer;
+    const suffix = index === 0 ? '' : `-${name}`;
+    const row = (key: string, text: string, value: string | number): Row =>
+      plainRow(key + suffix, consumers.length === 1 ? text : cards().field(name, text), value);
+    const failure = (text: string): Row => ({
+      key: `exception${suffix}`,
+      name: { text, tone: 'bad' },
+      tooltip: t().gets(text),
+    });
+    return [
+      ...(exception === null ? [] : [failure(exception)]),
+      row('last-read', cards().lastRead, lastRead(consumer)),
+      row('next-offset', t().nextOffset, position ?? t().unknown),
+    ];
+  });
+  return {
+    ...handMade,
+    description: paragraph(consumers.map(describeConsumer)),
+    rows: [...handMade.rows.filter(({ key }) => key === 'read'), ...rows],
+  };
+}
+
+/** Sentences about the producers and consumers; none if the run has none. */
+export function describeApplications({ clients }: View): readonly string[] {
+  const { producers = [], consumers = [] } = clients ?? {};
+  return [
+    ...(producers.length === 0 ? [] : [describeProducers(producers)]),
+    ...consumers.map(describeConsumer),
+  ];
+}

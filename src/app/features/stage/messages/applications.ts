@@ -1,0 +1,24 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The cards of a run’s producers and consumers. */
+export const applications = messages('applications', {
+  rate: (seconds: string) => `1 record every ${seconds} s`,
+  onCommand: 'sends on command',
+  blocked: 'send() blocks',
+  queued: 'queued',
+  sending: 'sending',
+  retrying: 'retrying',
+  sent: 'sent, acks=0',
+  afterRetries: (count: number) => `✓ after ${count} ${count === 1 ? 'retry' : 'retries'}`,
+  failed: '✗ failed',
+  hiddenError: 'Hidden error:',
+  nextOffset: 'Next offset',
+  unknown: 'unknown',
+  record: (value: string, state: string) => `Record ${value}: ${state}.`,
+  gets: (exception: string) => `The application gets ${exception}.`,
+  hides: (error: string) => `The application does not see the last attempt’s error, ${error}.`,
+  producerSummary: (name: string, rate: string, pending: number) =>
+    `Producer ${name}: ${rate}. Records without an outcome: ${pending}.`,
+  consumerSummary: (name: string, values: string, offset: Value) =>
+    `Consumer ${name}. Last read: ${values}. Next offset: ${offset}.`,
+});

@@ -1,0 +1,24 @@
+import type { applications as english } from './applications';
+import type { Translation } from '../../../../i18n/messages';
+
+/** Chinese of applications.ts. */
+export const applications: Translation<typeof english> = {
+  rate: (seconds) => `每 ${seconds} s 一条记录`,
+  onCommand: '按命令发送',
+  blocked: 'send() 阻塞',
+  queued: '排队中',
+  sending: '发送中',
+  retrying: '重试中',
+  sent: '已发送，acks=0',
+  afterRetries: (count) => `✓ 重试 ${count} 次后`,
+  failed: '✗ 失败',
+  hiddenError: '被掩盖的错误：',
+  nextOffset: '下一偏移量',
+  unknown: '未知',
+  record: (value, state) => `记录 ${value}：${state}。`,
+  gets: (exception) => `应用收到 ${exception}。`,
+  hides: (error) => `应用看不到最后一次尝试的错误 ${error}。`,
+  producerSummary: (name, rate, pending) => `生产者 ${name}：${rate}。尚无结果的记录：${pending}。`,
+  consumerSummary: (name, values, offset) =>
+    `消费者 ${name}。上次读到：${values}。下一偏移量：${offset}。`,
+};
