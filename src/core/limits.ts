@@ -50,3 +50,6 @@ export const CLIENT_RECORDS_SHOWN = 8;
 export const SETTING_LENGTH_MAX = 80;
 /** Shortest interval at which a producer sends by itself. */
 export const SEND_INTERVAL_MIN_MS = 50;
+
+/** How long the clock runs at most while it waits for a condition, unless the user says otherwise, in virtual ms. */
+export const RUN_LIMIT_MS = 60_000;

@@ -80,8 +80,6 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   assertWellFormed(state: State): void;
   /** What an event says, in one sentence; `before` and `after` are the cluster around it. */
   readonly sentenceOf: (event: SimulationEvent, before: ClusterView, after: ClusterView) => string;
-  /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
-  explain(state: State, selection: Selection): Explanation | null;
 }
 
 /** Input that cannot be accepted: names the field and the reason, and loses nothing. */

@@ -3,7 +3,7 @@ import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
 import type { History } from '../core/history';
 import type { FrameIndex, Ms } from '../core/ids';
-import type { Explanation, Model } from '../core/model';
+import type { Explanation, Model, Selection } from '../core/model';
 import type { Journey } from './journeys';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
@@ -19,10 +19,18 @@ export interface TimelineModel<
   readonly markOf: (rows: Rows, frame: FrameIndex) => Mark;
   /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
   readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
-  /** Only with the `network` capability. */
-  readonly messages?: MessageExplainer;
+  /** Loads what Why needs, which a lesson's first frame does not. */
+  loadExplainer(): Promise<Explainer<State>>;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
   readonly impliedMessages?: (step: readonly Frame[]) => readonly ImpliedMessage[];
+}
+
+/** A model's answers to Why. */
+export interface Explainer<State> {
+  /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
+  explain(state: State, selection: Selection): Explanation | null;
+  /** Only with the `network` capability. */
+  readonly messages?: MessageExplainer;
 }
 
 /** A frame whose cause is wanted. */

@@ -37,8 +37,6 @@ export interface TrackHandle {
   readonly commands: readonly Command[];
   readonly stepStarts: readonly FrameIndex[];
   readonly rows: Rows;
-  /** Null for a model without a network. */
-  readonly messages: MessageExplainer | null;
   readonly breaks: readonly Violation[];
   readonly frameCount: number;
   /** What stands after the last frame. */
@@ -57,8 +55,8 @@ export interface TrackHandle {
   perform(command: Command): void;
   /** Makes the last step, which must be a live one, longer or shorter. Costs the difference, not the whole step. */
   replaceLive(command: Command): void;
-  /** Why the selected thing is as it is after a frame. */
-  explain(frame: FrameIndex, selection: Selection): Explanation | null;
+  /** The same track with the model's answers to Why, which are loaded on first use. */
+  explained(): Promise<ExplainedTrack>;
   /** The frame that made this one happen, or null when its own command did. */
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
@@ -69,6 +67,13 @@ export interface TrackHandle {
   preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `step`, as a track of its own. */
   upTo(step: StepNumber): TrackHandle;
+}
+
+export interface ExplainedTrack extends TrackHandle {
+  /** Null for a model without a network. */
+  readonly messages: MessageExplainer | null;
+  /** Why the selected thing is as it is after a frame. */
+  explain(frame: FrameIndex, selection: Selection): Explanation | null;
 }
 
 /** An event that would happen and the views around it. */
@@ -106,7 +111,6 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     commands: track.commands,
     stepStarts: track.stepStarts,
     rows: track.rows,
-    messages: model.messages ?? null,
     breaks: track.breaks,
     get frameCount() {
       return frameCount(track);
@@ -121,7 +125,10 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     impliedMessages(frame) {
       const range = simultaneousWith(track, frame);
       if (implied.from !== range.from) {
-        implied = { from: range.from, messages: model.impliedMessages?.(cache.between(range)) ?? [] };
+        implied = {
+          from: range.from,
+          messages: model.impliedMessages?.(cache.between(range)) ?? [],
+        };
       }
       return implied.messages;
     },
@@ -139,7 +146,15 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
         implied = { from: -1, messages: [] };
       }
     },
-    explain: (frame, selection) => model.explain(stateAfter(frame), selection),
+    async explained() {
+      const explainer = await model.loadExplainer();
+      // Inherits instead of copying, so that `frameCount` and `end` keep following the track.
+      return Object.assign(Object.create(this) as TrackHandle, {
+        messages: explainer.messages ?? null,
+        explain: (frame: FrameIndex, selection: Selection) =>
+          explainer.explain(stateAfter(frame), selection),
+      });
+    },
     causeOf({ index, step, event }) {
       const { rows, stepStarts } = track;
       return model.causeOf(rows, { index, event, stepStart: stepStarts[step] ?? 0, stepStarts });

@@ -7,7 +7,7 @@ import { validate } from '../input/validate';
 import { modelOf, MODELS } from '../models';
 import { commandList } from '../models/command-schema';
 import { typeOf } from '../models/common/command-definition';
-import { RUN_LIMIT_MS } from '../models/kafka/commands/time';
+import { RUN_LIMIT_MS } from '../core/limits';
 import { isObject, type Fields } from './json';
 import { files as t } from './messages/files';
 import { booleanOf, normalize } from './normalize';

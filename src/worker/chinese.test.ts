@@ -9,7 +9,7 @@ import { openTrack } from '../models/load';
 import { loadLanguage } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
 import type { Frame } from '../engine/track';
-import type { TrackHandle } from '../engine/track-handle';
+import type { ExplainedTrack } from '../engine/track-handle';
 import { explainSelection } from './explain-selection';
 import type { Answer } from './protocol';
 
@@ -72,7 +72,7 @@ function textsOf({ sentence, why, notes, facts = [] }: Answer): readonly string[
 /** Frames between two of which everything is explained. */
 const EVERY = 17;
 
-function* told(track: TrackHandle): Generator<string> {
+function* told(track: ExplainedTrack): Generator<string> {
   yield* track.invariants.map(({ claim }) => claim);
   yield* track.breaks.map(({ finding }) => finding);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
@@ -96,7 +96,7 @@ async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for (const text of told(track)) if (englishIn(text).length > 0) found.add(text);
+  for (const text of told(await track.explained())) if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

@@ -5,9 +5,8 @@ import { overviewOf } from '../engine/overview';
 import { transitionTo } from '../engine/playback/transition-to';
 import { spaceTimeOf } from '../engine/space-time';
 import type { TrackHandle } from '../engine/track-handle';
-import { explainSelection } from './explain-selection';
 import { frameData, frameSentence } from './frame-data';
-import { wrongInput } from './rejection';
+import { Rejection, wrongInput } from './rejection';
 
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
@@ -84,11 +83,21 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
 }
 
 /** Why the selected thing is in its state at a frame. */
-export function explainResponse(
+export async function explainResponse(
   track: TrackHandle,
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
-  const answer = explainSelection(track, checkFrame(track, frame, 'frame'), selection);
+  const index = checkFrame(track, frame, 'frame');
+  const [{ explainSelection }, explained] = await Promise.all([
+    import('./explain-selection'),
+    track.explained(),
+  ]).catch(() => {
+    throw new Rejection({ kind: 'not-found', field: 'selection' }, (t) => ({
+      reason: t.explanationsNotLoaded,
+      advice: t.checkConnection,
+    }));
+  });
+  const answer = explainSelection(explained, index, selection);
   return { type: 'explained', answer } as const;
 }
 

@@ -5,8 +5,6 @@ import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
 import { olderRules } from './defaults';
-import { explain } from './explain';
-import { messageExplainer } from './explain/message-journey';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
@@ -41,10 +39,9 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   view,
   assertWellFormed,
   sentenceOf: sentenceOf,
-  explain,
+  loadExplainer: () => import('./explain/explainer'),
   markOf,
   causeOf,
-  messages: messageExplainer,
 };
 
 export default kafka;

@@ -8,7 +8,6 @@ import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
 import { evolve } from './evolve';
-import { explain } from './explain';
 import { history, type MiniKafkaHistory } from './history';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
@@ -59,7 +58,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   view,
   assertWellFormed,
   sentenceOf,
-  explain,
+  loadExplainer: () => import('./explain'),
   markOf,
   causeOf,
   impliedMessages,

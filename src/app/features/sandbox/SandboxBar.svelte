@@ -9,7 +9,7 @@
   import { callItem, commandItem, formItem, type MenuItem } from './menu';
   import { sandboxBar as t } from './messages/sandbox-bar';
   import OutcomeLine from './OutcomeLine.svelte';
-  import { RUN_LIMIT_MS } from '../../../models/kafka/commands/time';
+  import { RUN_LIMIT_MS } from '../../../core/limits';
 
   /** The controls of one's own run that belong to nothing on the stage. */
   const { run }: { run: RunInfo } = $props();

@@ -1,13 +1,10 @@
 import * as v from 'valibot';
-import { CLUSTER_STEP_MS_MAX, TIMER_NAME_MAX } from '../../../core/limits';
+import { CLUSTER_STEP_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '../../../core/limits';
 import { milliseconds, nodeNamed } from '../../../i18n/words';
 import * as common from '../../common/commands';
 import { duration, nodeId, signed, text, whole } from '../../../input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
-
-/** How long runUntil waits unless it is told otherwise, in virtual ms. */
-export const RUN_LIMIT_MS = 60_000;
 
 const runCondition = v.variant('kind', [
   v.strictObject({ kind: v.literal('time'), atMs: signed }),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../core/command';
+import { explain } from '../../explain';
 import { kafka } from '../../model';
 import { clock, produce, Run } from '../../testing/play';
 
@@ -12,7 +13,7 @@ const consumer = (reset: string, more = {}): Command => ({
 const seek = (offset: number): Command => ({ type: 'seek', client: 'c', offset });
 const withRecords = () => new Run().then(produce('all', 'a', 'b', 'c'), clock(100));
 const viewOf = (run: Run) => kafka.view(run.state).clients?.consumers[0];
-const why = (run: Run) => kafka.explain(run.state, { kind: 'client', role: 'consumer' });
+const why = (run: Run) => explain(run.state, { kind: 'client', role: 'consumer' });
 
 describe('a consumer', () => {
   it('without a position or a reset policy throws once, and goes on after a seek', () => {

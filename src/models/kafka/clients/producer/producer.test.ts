@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientConfig } from '../../../../core/clients-view';
 import type { Command } from '../../../../core/command';
+import { explain } from '../../explain';
 import { kafka } from '../../model';
 import { clock, Run } from '../../testing/play';
 
@@ -14,7 +15,7 @@ const configure = (config: ClientConfig): Command => ({
 const withProducer = (config: ClientConfig = {}, minIsr = 1) =>
   new Run({ minIsr }).then(configure(config), clock(50));
 const clientsOf = (run: Run) => kafka.view(run.state).clients;
-const why = (run: Run) => kafka.explain(run.state, { kind: 'client', role: 'producer' });
+const why = (run: Run) => explain(run.state, { kind: 'client', role: 'producer' });
 const belowMinIsr: readonly Command[] = [{ type: 'shutdown', broker: 3 }, clock(3_000)];
 const restart: readonly Command[] = [{ type: 'start', node: 3 }, clock(8_000)];
 
