@@ -28,7 +28,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Fast leader changes leave divergence even with epochs',
+      title: 'Logs diverge after rapid leader changes, even with leader epochs',
       href: 'https://github.com/apache/kafka/pull/4882',
     },
     { of: 'recording', run: 'named/unknown-epoch' },

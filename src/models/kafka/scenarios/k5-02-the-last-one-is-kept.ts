@@ -27,7 +27,7 @@ export const scenario = defineScenario({
     { of: 'recording', run: 'named/shutdown-all-no-elr' },
     {
       of: 'case',
-      title: 'The follower was already out',
+      title: 'The follower had already left the ISR',
       href: 'https://github.com/confluentinc/librdkafka/issues/1812',
     },
   ],

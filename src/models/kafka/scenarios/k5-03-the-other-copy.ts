@@ -34,7 +34,7 @@ export const scenario = defineScenario({
     },
     {
       of: 'case',
-      title: 'A lost unflushed suffix',
+      title: 'Unflushed records are lost after a crash',
       href: 'https://jack-vanlightly.com/blog/2023/4/24/why-apache-kafka-doesnt-need-fsync-to-be-safe',
     },
     { of: 'recording', run: 'named/lost-log-leader-crash-elr' },

@@ -29,12 +29,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Failing disk: shrink to the leader, then the leader dies',
+      title: 'A failing disk shrinks the ISR to the leader, which then crashes',
       href: 'https://issues.apache.org/jira/browse/KAFKA-12241',
     },
     {
       of: 'case',
-      title: 'A sick leader throws everyone else out',
+      title: 'An unhealthy leader removes every follower from the ISR',
       href: 'https://issues.apache.org/jira/browse/KAFKA-8733',
     },
     { of: 'recording', run: 'named/elr-at-fencing' },

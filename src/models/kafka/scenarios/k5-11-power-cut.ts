@@ -29,12 +29,12 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Power cut, first broker up becomes leader',
+      title: 'After a power failure, the first broker to start becomes the leader',
       href: 'https://issues.apache.org/jira/browse/KAFKA-3919',
     },
     {
       of: 'case',
-      title: 'A lost unflushed suffix',
+      title: 'Unflushed records are lost after a crash',
       href: 'https://www.redpanda.com/blog/why-fsync-is-needed-for-data-safety-in-kafka-or-non-byzantine-protocols',
     },
     { of: 'recording', run: 'named/last-known-leader-dead' },

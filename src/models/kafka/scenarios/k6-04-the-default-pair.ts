@@ -27,7 +27,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'A producer default changed: what acks was this?',
+      title: 'The producer’s default for acks changed',
       href: 'https://github.com/confluentinc/librdkafka/pull/2132',
     },
     {

@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'An error after the append, and duplicates',
+      title: 'An error after the append causes duplicates',
       href: 'https://kafka-options-explorer.conduktor.io/exception/NotEnoughReplicasAfterAppendException/',
     },
     { of: 'recording', run: 'named/leader-crash' },

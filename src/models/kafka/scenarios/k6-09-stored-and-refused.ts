@@ -29,7 +29,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Fenced by mistake: heartbeats late, broker alive',
+      title: 'Late heartbeats get a running broker fenced',
       href: 'https://github.com/apache/kafka/pull/12856',
     },
     { of: 'recording', run: 'named/idempotence-below-min' },

@@ -27,7 +27,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'The fsync debate: a suffix that was never flushed',
+      title: 'The debate about fsync and unflushed records',
       href: 'https://jack-vanlightly.com/blog/2023/4/24/why-apache-kafka-doesnt-need-fsync-to-be-safe',
     },
     { of: 'recording', run: 'named/elr-unclean-restart' },

@@ -25,7 +25,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Acknowledged and invisible below min.insync.replicas',
+      title: 'Acknowledged records stay invisible below min.insync.replicas',
       href: 'https://forum.confluent.io/t/can-a-kafka-consumer-read-messages-immediately-when-acks-0-before-the-leader-syncs-with-followers/37210',
     },
     { of: 'recording', run: 'named/healthy' },

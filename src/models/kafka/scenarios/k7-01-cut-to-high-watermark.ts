@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Cutting to the own high watermark loses an acknowledged record',
+      title: 'Truncating to the high watermark loses an acknowledged record',
       href: 'https://github.com/apache/kafka/pull/2743',
     },
     { of: 'recording', run: 'generations/0.10.2.2/committed-lost-by-hw-truncation' },

@@ -25,7 +25,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Back in the ISR before the new leader has recovered its high watermark',
+      title: 'A follower rejoins the ISR before the new leader recovers its high watermark',
       href: 'https://github.com/apache/kafka/pull/5557',
     },
     { of: 'proposal', id: 'KAFKA-7128' },

@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Fetches of an old epoch move the new leader’s high watermark',
+      title: 'Fetches from an old epoch advance the new leader’s high watermark',
       href: 'https://github.com/apache/kafka/pull/5661',
     },
     { of: 'proposal', id: 'KIP-320' },

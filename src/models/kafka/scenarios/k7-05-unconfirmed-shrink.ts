@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Why the leader must count the ISR it only asked for',
+      title: 'Why the leader must use the maximal ISR',
       href: 'https://github.com/apache/kafka/pull/9100',
     },
     { of: 'proposal', id: 'KIP-497' },

@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Fenced or leaving brokers must not enter the ISR',
+      title: 'Brokers that are fenced or shutting down must not join the ISR',
       href: 'https://github.com/apache/kafka/pull/12181',
     },
     { of: 'proposal', id: 'KIP-841' },

@@ -27,7 +27,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'A broker that came back between request and decision',
+      title: 'A broker restarts while an AlterPartition request is in flight',
       href: 'https://github.com/apache/kafka/pull/13408',
     },
     { of: 'proposal', id: 'KIP-903' },

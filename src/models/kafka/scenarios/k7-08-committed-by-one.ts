@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   sources: [
     {
       of: 'case',
-      title: 'Acknowledged and invisible below min.insync.replicas',
+      title: 'Acknowledged records stay invisible below min.insync.replicas',
       href: 'https://github.com/apache/kafka/pull/14594',
     },
     { of: 'recording', run: 'generations/3.6.2/below-min' },
