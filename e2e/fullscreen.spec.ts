@@ -39,7 +39,7 @@ test('presenting enters and leaves full screen', async ({ simulator }) => {
   // Leave full screen and enter it again during the presentation.
   await page.keyboard.press('f');
   await expect.poll(() => isFull(page)).toBe(false);
-  await expect(currentStep(page)).toHaveText('append');
+  await expect(currentStep(page)).toHaveText('The leader appends “one”');
   await page.keyboard.press('f');
   await expect.poll(() => isFull(page)).toBe(true);
   await page.keyboard.press('p');

@@ -99,7 +99,7 @@ test('Next is the one primary button, and plays the lesson instead of leaving it
   await expect(page.getByTestId('sandbox-bar')).toBeHidden();
   await expect(page.locator('button.primary')).toHaveText(/^Next/);
   await page.locator('button.primary').click();
-  await expect(simulator.captionText).toContainText('from broker 3 to broker 1');
+  await expect(simulator.captionText).toContainText('from broker 3 to the leader');
   await expect(page).toHaveURL(/slow-follower\/\d+$/);
   await simulator.caption.getByRole('button', { name: 'Back' }).click();
   await expect.poll(() => simulator.frame()).toBe(from);
@@ -183,6 +183,7 @@ test('an exercise’s task takes the caption’s place until it is left', async 
   page,
 }) => {
   await simulator.open('#/library');
+  await page.getByRole('link', { name: /^Open the chapter/ }).click();
   await page.getByRole('button', { name: 'not solved yet' }).first().click();
   await page.getByRole('button', { name: 'Open the scenario' }).click();
   await expect(simulator.stage).toBeVisible();

@@ -58,7 +58,7 @@ test('at 200 % the presenter’s window is one column that scrolls', async ({ si
   await present(simulator, '#/minikafka/shrink-recover-fence/append');
   const { page } = await openPresenterWindow(simulator);
   await page.setViewportSize({ width: 640, height: 360 });
-  await expect(page.getByTestId('beat-number')).toHaveText('beat 2 of 7');
+  await expect(page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
   const main = page.getByTestId('presenter');
   const sizes = await main.evaluate((node) => [node.scrollWidth, node.clientWidth]);
   expect(sizes[0]).toBe(sizes[1]);

@@ -112,7 +112,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
       [3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
     expect(told.chapters).toBeGreaterThanOrEqual(1);
-    await page.getByRole('button', { name: 'start' }).click();
+    await page.getByRole('button', { name: 'Both replicas are in sync' }).click();
     await expect
       .poll(() => page.evaluate(() => document.querySelector('video')?.paused))
       .toBe(false);

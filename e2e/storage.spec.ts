@@ -159,7 +159,9 @@ test.describe('storage that does not work', () => {
       await route.fulfill({ response, body: refuse + (await response.text()) });
     });
     await simulator.open(EXPERIMENT);
-    await expect(simulator.page.getByTestId('storage')).toContainText(/memory/);
+    await expect(simulator.page.getByTestId('storage')).toContainText(
+      /storage is unavailable.*lost when you close the tab/,
+    );
     await simulator.command('produce', { Records: 'y', acks: '1' });
     await simulator.press('End');
     await expect(simulator.sentence).toContainText('“y”');

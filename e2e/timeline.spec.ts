@@ -70,7 +70,7 @@ test('nothing beyond an unanswered question is shown, from frame 0 on', async ({
 }) => {
   await simulator.open('#/minikafka/shrink-recover-fence/0');
   const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
-  const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Shrink' });
+  const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Broker 2 leaves the ISR' });
   await expect(page.getByTestId('timeline-hidden')).toBeVisible();
   await expect(outOfSync.or(shrink)).toHaveCount(0);
   await simulator.press('Shift+ArrowRight');
@@ -94,19 +94,21 @@ test('a step is reached by its label, or by its tick if the label has no room', 
   const { timeline } = simulator;
   await simulator.open('#/kafka/slow-follower/granted');
   const frame = await simulator.frame();
-  await expect(timeline).toHaveAttribute('aria-valuetext', /, step granted$/);
+  await expect(timeline).toHaveAttribute('aria-valuetext', /, step Controller shrinks the ISR$/);
   await simulator.press('End');
   const steps = page.getByTestId('timeline-step');
-  await expect(steps.filter({ hasText: 'Granted' })).toHaveCount(0);
+  await expect(steps.filter({ hasText: 'Controller shrinks the ISR' })).toHaveCount(0);
   const box = await boxOf(timeline);
   const x = box.x + (box.width * (frame + 0.5)) / ((await simulator.frame()) + 1);
   await page.mouse.move(x, box.bottom - 31);
-  await expect(page.getByTestId('timeline-tooltip')).toHaveText(`Granted (frame ${frame})`);
+  await expect(page.getByTestId('timeline-tooltip')).toHaveText(
+    `Controller shrinks the ISR (frame ${frame})`,
+  );
   await page.mouse.click(x, box.bottom - 31);
   await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
-  const healthy = await boxOf(steps.filter({ hasText: 'Healthy' }));
+  const healthy = await boxOf(steps.filter({ hasText: '“a” is committed' }));
   await page.mouse.click(healthy.x + 50, healthy.y + 8);
-  await expect(timeline).toHaveAttribute('aria-valuetext', /, step healthy$/);
+  await expect(timeline).toHaveAttribute('aria-valuetext', /, step “a” is committed$/);
 });
 
 test('the speed list follows the keys, and the clock names the pace while playing', async ({
@@ -160,7 +162,7 @@ test('the playhead and the focus ring cross no words', async ({ simulator, page,
   for (const [frame, words] of [
     [2, 'leader, epoch 0'],
     [19, 'paused'],
-    [25, 'Start'],
+    [25, 'Broker 1 is the leader'],
   ] as const) {
     await simulator.open(`#/kafka/frozen-leader/${frame}`);
     const { x, y, width } = await boxOf(timelineOf(page).getByText(words).last());

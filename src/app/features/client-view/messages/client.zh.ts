@@ -12,12 +12,12 @@ export const client: Translation<typeof english> = {
     `以 broker ${asked} 已应用的元数据日志为准。Leader epoch ${leaderEpoch}；离线副本（响应中有，但工具不打印）：${value}。略去：TopicId，以及模型中没有的设置。`,
   consumerHeading: '消费者会读到',
   consumerRequests: (offset, leaderEpoch) =>
-    `消费者发送 offset ${offset} 处的 Fetch 和查询最新 offset 的 ListOffsets，两者都带上这份元数据中的 leader epoch ${leaderEpoch}。`,
+    `消费者发送偏移量 ${offset} 处的 Fetch 和查询最新偏移量的 ListOffsets，两者都带上这份元数据中的 leader epoch ${leaderEpoch}。`,
   consumerTableCaption: '此刻各 broker 会怎样响应消费者',
   brokerColumn: 'broker',
   readableColumn: '可读末端',
   fetch: 'Fetch',
-  latestOffsetColumn: '最新 offset',
+  latestOffsetColumn: '最新偏移量',
   leaderRow: (broker) => `${broker}（当前 leader）`,
   readableOfLogEnd: (readableEnd, logEnd) => `${readableEnd} / ${logEnd}`,
   hiddenStateHeading: '没有工具会显示的',
@@ -49,7 +49,7 @@ export const client: Translation<typeof english> = {
   uncommittedTitle: '高水位之上的尾部',
   uncommittedButAcknowledged: (count) => `尽管如此，下面有 ${count} 个请求已被确认。`,
   uncommittedRecords: (count, leader, highWatermark) =>
-    `Broker ${leader} 从 offset ${highWatermark} 起有 ${count} 条未提交的记录。消费者读不到它们，也没有工具统计它们。`,
+    `Broker ${leader} 从偏移量 ${highWatermark} 起有 ${count} 条未提交的记录。消费者读不到它们，也没有工具统计它们。`,
   replicaWatermark: (brokerId, highWatermark) => `broker ${brokerId}：${highWatermark}`,
   replicaWatermarksTitle: '各副本的高水位',
   replicaWatermarks: (value) => `没有对应的 MBean，而且各不相同：${value}。`,
@@ -67,7 +67,7 @@ export const client: Translation<typeof english> = {
   divergedLogsTitle: '不一致的日志',
   divergedLogs: (one, other, offset) =>
     `broker ${one} 和 ${other} 在偏移量 ${offset} 处的记录不同：从它们的日志末端看不出来。`,
-  acknowledgedAtOffset: (offset) => `已确认，offset ${offset}`,
+  acknowledgedAtOffset: (offset) => `已确认，偏移量 ${offset}`,
   noResponseExpected: 'acks=0：不会有响应',
   connectionClosed: 'acks=0：没有响应，broker 关闭连接',
   connectionLost: '没有响应：连接断了',
@@ -83,11 +83,11 @@ export const client: Translation<typeof english> = {
   refreshesAndRetries: '生产者刷新元数据后重试该批次。',
   failsBatch: '生产者将该批次标记为失败。',
   writtenDespiteError: (offset) =>
-    `尽管出错，记录仍已写入 offset ${offset}。高水位越过它之后即可读取，除非之后的 leader 没有这条记录。`,
+    `尽管出错，记录仍已写入偏移量 ${offset}。高水位越过它之后即可读取，除非之后的 leader 没有这条记录。`,
   rejectedBeforeAppend: '这个请求没有写入：追加之前就被拒绝。',
   writtenByDeposedLeader: (offset) =>
-    `已被取代的 leader 把记录写入了 offset ${offset}。只有新 leader 也有这条记录，它才会保留。`,
-  fencedAfterAppend: (offset) => `记录已写入 offset ${offset}，请求在追加之后被隔离。`,
+    `已被取代的 leader 把记录写入了偏移量 ${offset}。只有新 leader 也有这条记录，它才会保留。`,
+  fencedAfterAppend: (offset) => `记录已写入偏移量 ${offset}，请求在追加之后被隔离。`,
   writtenByFirstAttempt: '先前已由第一次尝试写入。',
   written: '已写入。',
   acknowledgedButLost: '写入并确认过，却不在最新 leader 的日志里。',
@@ -97,11 +97,11 @@ export const client: Translation<typeof english> = {
   storedOn: (baseOffset, logs) => `这个值在 ${logs} 的日志中位于偏移量 ${baseOffset}。`,
   itsSessionLastsForMore: (duration) => `它的会话将在 ${duration} 后过期。`,
   consumerRequestsWithoutEpoch: (offset) =>
-    `消费者发送 offset ${offset} 处的 Fetch 和查询最新 offset 的 ListOffsets。它没有元数据，因此不带 leader epoch。`,
+    `消费者发送偏移量 ${offset} 处的 Fetch 和查询最新偏移量的 ListOffsets。它没有元数据，因此不带 leader epoch。`,
   deposedWithoutSuccessor: (broker, staleEpoch, leaderEpoch) =>
     `Broker ${broker} 仍以为自己是 epoch ${staleEpoch} 的 leader，但分区在 epoch ${leaderEpoch} 没有 leader。`,
   pausedButUnfenced: (broker) =>
     `Broker ${broker} 已暂停，但 controller 尚未隔离它，所以它仍显示为存活。`,
   stillInIsr: '它仍在 ISR 中。',
-  acknowledgedAsDuplicate: (offset) => `作为重复请求确认，offset ${offset}`,
+  acknowledgedAsDuplicate: (offset) => `作为重复请求确认，偏移量 ${offset}`,
 };
