@@ -13,12 +13,14 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
   const { catalogue } = await session.request({ type: 'catalogue' });
   const known = run.scenarioId === null ? null : scenarioOf(catalogue, run.scenarioId);
   const own = { id: known?.id ?? 'run', number: '', title: run.title, summary: '' };
-  const { sentences } = await session.request({
-    type: 'sentences',
-    from: 0,
-    to: run.frames,
-  });
-  const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
+  const sentences = await allPages(
+    run.frames,
+    async (range) => (await session.request({ type: 'sentences', ...range })).sentences,
+  );
+  const durations = await allPages(
+    run.frames,
+    async (range) => (await session.request({ type: 'durations', ...range })).durations,
+  );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   const takeaway = run.isOwn ? undefined : run.conclusion?.takeaway;
   return {
@@ -31,4 +33,18 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     questions: run.questions,
     faults: overview.marks.filter(({ mark }) => FAULT_MARKS.has(mark)).map(({ frame }) => frame),
   };
+}
+
+/** One item per frame. The worker limits the size of a response, so a long run takes several requests. */
+async function allPages<Item>(
+  frames: number,
+  request: (range: { from: number; to: number }) => Promise<readonly Item[]>,
+): Promise<readonly Item[]> {
+  const items: Item[] = [];
+  while (items.length < frames) {
+    const page = await request({ from: items.length, to: frames });
+    if (page.length === 0) break;
+    items.push(...page);
+  }
+  return items;
 }
