@@ -5,6 +5,7 @@ import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
 import { silentBrokers } from './controller';
 import { followersOf, lagMsOf, type View } from './replicas';
+import { withLastTruncation } from './truncation';
 
 /** How often a countdown on the stage moves on while the clock fast-forwards to a frame. */
 const COUNTDOWN_STEPS = 40;
@@ -13,7 +14,9 @@ const COUNTDOWN_STEPS = 40;
  * The time to show on countdowns while the clock runs from `before` to `frame`. It moves in steps, because each new
  * time means a new still, and it stays put if nothing counts down.
  */
-export function countdownMs({ before, frame }: Moment, { nowMs, change }: Motion): Ms | null {
+export function countdownMs(moment: Moment, { nowMs, change }: Motion): Ms | null {
+  const { before, frame } = moment;
+  if (withLastTruncation(moment) !== null) return null;
   if (before === null || change > 0 || nowMs - before.view.nowMs < 100) return null;
   const { view } = frame;
   const isCounting =

@@ -299,3 +299,35 @@ test('a long log shows its end, tells similar values apart, and has a mini-map',
   ]);
   expect(firstAround(miniMap, centerOf(miniMap.thumb).x)).toBe(columns.first);
 });
+
+test('a step that truncates ends with the removed records in view', async () => {
+  const frames = await framesOf('log-truncation');
+  const { step } = momentAt(frames, is('LogTruncated')).frame;
+  const last = frames.findLast((frame) => frame.step === step)!;
+  const showsRemoved = (index: number) =>
+    pictureOf(momentAt(frames, (frame) => frame.index === index)).lanes.some(({ cells }) =>
+      cells.some(({ truncated }) => truncated),
+    );
+  expect(last.event.type).toBe('ClockAdvanced');
+  expect([last.index, last.index + 1].map(showsRemoved)).toEqual([true, false]);
+});
+
+test('a link’s label is not in the lane of a broker that it only passes', async () => {
+  const frames = await framesOf('follower-leaves-the-isr');
+  const picture = pictureOf(momentAt(frames, ({ view }) => view.links.length > 0));
+  const label = picture.labels.find(({ testId }) => testId === 'link-label')!;
+  expect(centerOf(label.box).y).toBeGreaterThan(bottomOf(picture.lanes[1]!.box));
+});
+
+test('records below the log start are deleted, and a reassignment marks its replicas', () => {
+  const last = slowFollower.at(-1)!;
+  const view = {
+    ...last.view,
+    brokers: last.view.brokers.map((broker) => ({ ...broker, logStartOffset: 1 })),
+    partition: { ...last.view.partition, adding: [3], removing: [2] },
+  };
+  const picture = pictureOf({ before: null, frame: { ...last, view }, progress: 1 });
+  expect(picture.lanes[0]?.cells.slice(0, 2).map(({ deleted }) => deleted)).toEqual([true, false]);
+  expect(notesOf(picture, 'log-start')).toEqual(['Log start 1']);
+  expect(notesOf(picture, 'reassignment').join()).toMatch(/^Adding.*Removing/);
+});

@@ -24,7 +24,7 @@ import { miniMapOf, type MiniMap } from './mini-map';
 import { isrLabel, lagLabels, minIsrLabel, noteLabels } from './notes';
 import { rejectionMarks, type RejectionMark } from './rejections';
 import { pendingChanges } from './replicas';
-
+import { withLastTruncation } from './truncation';
 import { labelPadding, pinsOf, watermarksOf, type Pin, type Watermark } from './watermarks';
 
 export interface Still {
@@ -153,8 +153,9 @@ function formerWatermark(
 }
 
 /** The frame whose state is drawn: the one before, until the change begins. */
-export function shownFrame({ before, frame }: Moment, { change }: Motion): FrameData {
-  return change > 0 || before === null ? frame : before;
+export function shownFrame(moment: Moment, { change }: Motion): FrameData {
+  const { before, frame } = moment;
+  return change > 0 || before === null ? (withLastTruncation(moment) ?? frame) : before;
 }
 
 export interface Moving {
