@@ -167,13 +167,13 @@ test('Back returns from the library to the same frame, also after another scenar
   await expect.poll(() => simulator.frame()).toBe(39);
 });
 
-test('Sandbox starts free play once, and reopens it afterwards', async ({ simulator, page }) => {
+test('a run that was started in the sandbox reopens at its URL', async ({ simulator, page }) => {
   await simulator.open(LESSON);
   await simulator.sandbox();
   await simulator.command('produce', { Records: 'mine', acks: '1' });
   const address = page.url();
   await simulator.open(LESSON);
-  await simulator.sandbox();
+  await simulator.open(new URL(address).hash);
   await expect(page).toHaveURL(address);
   await expect(simulator.stage).toContainText('mine');
 });

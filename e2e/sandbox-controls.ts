@@ -29,7 +29,7 @@ export async function newKafkaSandbox(simulator: SimulatorPage): Promise<void> {
   await simulator.open('#/kafka/dead-follower/start');
   await simulator.press('b');
   await simulator.page.getByTestId('sandbox-bar').getByRole('button', { name: 'More' }).click();
-  await menuItem(simulator, 'New Apache Kafka sandbox').click();
+  await menuItem(simulator, 'New empty Apache Kafka run').click();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await simulator.idle();
 }

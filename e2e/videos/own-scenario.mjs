@@ -29,6 +29,8 @@ export default {
 
     await tour.chapter('The sandbox');
     await click(page.getByRole('navigation'), 'Sandbox');
+    await tour.click(bar.getByRole('button', { name: /^More/ }), '“More”');
+    await choose('New empty Apache Kafka run');
     await tour.say('Three empty replicas are in the ISR. Nothing happens until you run the clock.');
 
     await tour.chapter('A record');

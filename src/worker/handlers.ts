@@ -1,5 +1,7 @@
 import type { Command } from '../core/command';
+import type { Experiment } from '../core/experiment';
 import type { FrameIndex } from '../core/ids';
+import type { ScoreCount } from '../core/scoreboard';
 import type { TrackHandle } from '../engine/track-handle';
 import { loadLanguageAndLessons } from '../lessons/load-language';
 import { isLessonCode } from '../input/lesson-code';
@@ -22,6 +24,7 @@ import {
   sentencesResponse,
   spaceTimeResponse,
 } from './queries';
+import type * as sandboxRequests from './sandbox-requests';
 import { scenarioNotLoaded } from './scenarios';
 import type { WorkerContext } from './worker-context';
 
@@ -133,6 +136,25 @@ export const handlers = {
   advanceLive: queued(advanceLive),
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
+
+  /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
+  experiment: opening(
+    async (context, params: OfRun & { experiment: Experiment; after: FrameIndex }) =>
+      await (await loadSandboxRequests()).runExperiment(context, params),
+  ),
+
+  /** The moments behind a count of the scoreboard. */
+  scoreMoments: query(async (track, params: { count: ScoreCount; upTo: FrameIndex }) =>
+    (await loadSandboxRequests()).scoreMoments(track, params),
+  ),
+
+  /** Stores an ephemeral run, so that another window can open it. */
+  keepRun: opening(async ({ runs }, { runId, frame }: OfRun & { frame: FrameIndex }) => {
+    const active = runs.get(runId);
+    active.open.playhead = checkFrame(active.open.track, frame, 'frame');
+    await runs.keep(active);
+    return active;
+  }),
 
   undo: opening(({ loader, runs }, { runId }: OfRun) => loader.undo(runs.get(runId))),
 
@@ -248,6 +270,12 @@ function aboutLessons<Params, Response>(
 
 function loadLessonRequests(): Promise<typeof lessonRequests> {
   return import('./lessons/requests').catch(() => {
+    throw scenarioNotLoaded();
+  });
+}
+
+function loadSandboxRequests(): Promise<typeof sandboxRequests> {
+  return import('./sandbox-requests').catch(() => {
     throw scenarioNotLoaded();
   });
 }

@@ -1,4 +1,5 @@
 import type { Command, CommandType } from '../../core/command';
+import type { Experiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
 import { run as t } from './messages/run';
@@ -88,6 +89,14 @@ export class Commands {
     if (ms === null || command.type === 'advanceClock' || command.type === 'runUntil') return;
     this.enqueue(async () => {
       if (this.session.failure === null) await this.performAndReplay({ type: 'advanceClock', ms });
+    });
+  };
+
+  /** Gives the commands of an experiment at the moment shown, and plays them. */
+  readonly runExperiment = (experiment: Experiment): void => {
+    this.enqueue(async () => {
+      const after = this.session.index;
+      if (await this.session.open({ type: 'experiment', experiment, after })) this.player.playOn();
     });
   };
 

@@ -14,6 +14,8 @@ import { ViewSetting } from './view-setting.svelte';
 
 /** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
 export interface RunContext {
+  /** The worker, for a second session beside this one. */
+  readonly simulator: Simulator;
   readonly session: Session;
   readonly player: Player;
   readonly commands: Commands;
@@ -55,6 +57,7 @@ export function createRunContext(options: RunOptions): RunContext {
     ui.toast.show(text, action);
   };
   return {
+    simulator,
     session,
     player,
     narrative,

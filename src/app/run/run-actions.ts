@@ -31,6 +31,30 @@ export class RunActions {
     void this.session.create(...run);
   };
 
+  /** Creates a run and runs its clock. Resolves with whether it was created. */
+  readonly startLive = async (...run: Parameters<Session['create']>): Promise<boolean> => {
+    this.leave();
+    const isOpen = await this.session.create(...run);
+    if (isOpen) this.player.goLive();
+    return isOpen;
+  };
+
+  /** Shows the end of a run that another session has open, which may close it afterwards. */
+  readonly takeOver = async (runId: string): Promise<boolean> => {
+    this.player.stop();
+    if (!(await this.session.open({ type: 'openRun', runId, frame: null }))) return false;
+    await this.session.seek(this.session.lastFrame);
+    this.onopen?.();
+    return true;
+  };
+
+  /** Stores the open run if it is ephemeral. */
+  readonly keep = async (): Promise<void> => {
+    this.player.stop();
+    await this.session.settled();
+    await this.session.open({ type: 'keepRun', frame: this.session.index });
+  };
+
   /** Null exports the open run. */
   readonly exportRun = (runId: string | null): void => {
     void exportRun(this.session, runId);

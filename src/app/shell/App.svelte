@@ -52,7 +52,13 @@
     void started.finally(() => updates.start());
   });
   $effect(() => {
-    if (session.run?.isOwn === true && !presentation.active) requestPersistentStorage();
+    const { isOwn = false, isEphemeral = false } = session.run ?? {};
+    if (isOwn && !isEphemeral && !presentation.active) requestPersistentStorage();
+  });
+  // The presenter's window has its own worker, which can only open a stored run.
+  const mustKeepRun = $derived(presentation.active && session.run?.isEphemeral === true);
+  $effect(() => {
+    if (mustKeepRun) untrack(() => void app.run.runs.keep());
   });
   $effect(() => {
     document.documentElement.dataset['theme'] = theme.current;

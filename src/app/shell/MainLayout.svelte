@@ -6,6 +6,7 @@
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
+  import { isLiveSandbox } from '../features/sandbox/new-sandbox';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
   import RunTimeline from '../features/timeline/RunTimeline.svelte';
@@ -15,7 +16,7 @@
   import { common } from '../ui/messages/common';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { firstFrameSettled, lessonEditor, tools } from './chunks';
+  import { firstFrameSettled, lessonEditor, liveBar, tools } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -105,7 +106,15 @@
 
 {#snippet sandbox()}
   {#if tools.module !== null && run?.isOwn === true && ending.part === null}
-    <div class="sandbox"><tools.module.SandboxBar {run} /></div>
+    <div class="sandbox">
+      {#if isLiveSandbox(run)}
+        <ChunkOutlet chunk={liveBar}>
+          {#snippet children({ default: LiveBar })}<LiveBar {run} />{/snippet}
+        </ChunkOutlet>
+      {:else}
+        <tools.module.SandboxBar {run} />
+      {/if}
+    </div>
   {/if}
 {/snippet}
 

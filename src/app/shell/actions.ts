@@ -1,6 +1,5 @@
 import { paragraph } from '../../i18n/words';
-import { modelOf } from '../../models/index';
-import { sandboxBar } from '../features/sandbox/messages/sandbox-bar';
+import { isLiveSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
@@ -27,7 +26,7 @@ export async function share(
   hash: string,
 ): Promise<void> {
   // Other browsers do not have the user's own runs, so only a scenario can be embedded.
-  const isOwn = session.run?.isOwn ?? true;
+  const { isOwn = true, isEphemeral = false } = session.run ?? {};
   const url = new URL(hash, location.href).href;
   const copied = await copyToClipboard(url);
   const embed = (): void => {
@@ -35,26 +34,24 @@ export async function share(
     dialogs.open({ kind: 'embed' });
   };
   notify(
-    paragraph([copied ? t().linkCopied : t().copyLink(url), ...(isOwn ? [t().linkIsLocal] : [])]),
+    paragraph([
+      copied ? t().linkCopied : t().copyLink(url),
+      ...(isOwn && !isEphemeral ? [t().linkIsLocal] : []),
+    ]),
     isOwn ? null : { label: t().embed, run: embed },
   );
 }
 
-/** Opens the user's newest run that started empty, or starts one with the Kafka model. */
-export async function openSandbox({ session, runs }: RunContext): Promise<void> {
-  // The home page has not loaded the list of runs.
-  if (session.catalogue === null) await session.refreshCatalogue();
-  const { run, catalogue } = session;
-  if (catalogue === null) return;
-  const newest = catalogue.runs.find(
-    ({ scenarioId, problem }) => scenarioId === null && problem === null,
-  );
-  if (run?.scenarioId === null) runs.openRun(run.runId, session.index);
-  else if (newest !== undefined) runs.openRun(newest.runId);
-  else {
-    const { id, name, defaultConfig } = modelOf('kafka');
-    runs.create(id, defaultConfig, { scenarioId: null, title: sandboxBar().newRunTitle(name) });
+/** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */
+export async function openSandbox({ session, player, commands, runs }: RunContext): Promise<void> {
+  const { run } = session;
+  if (run !== null && isLiveSandbox(run)) {
+    if (await runs.takeOver(run.runId)) player.goLive();
+  } else {
+    const { modelId, config, title } = newSandbox();
+    await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }
+  if (commands.staysPaused) player.stop();
 }
 
 export function openVideoExport({ session, player }: RunContext, { dialogs }: UiContext): void {

@@ -28,6 +28,8 @@ export const sitePages: Partial<
 
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
 
+export const liveBar = new Chunk(() => import('../features/sandbox/live/LiveBar.svelte'));
+
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
 /**

@@ -19,7 +19,8 @@ export function routeFailure(
   run: RunInfo | null,
   rejected: Failure | null,
 ): Failure | null {
-  if (run === null || route.kind === 'none' || route.kind === 'learn') return null;
+  if (run === null || route.kind === 'none' || route.kind === 'learn' || route.kind === 'sandbox')
+    return null;
   const advice = t().openedInstead(run.title);
   if (route.kind === 'wrong') {
     return { kind: 'input', field: t().urlPart(route.field), reason: `${route.reason}.`, advice };

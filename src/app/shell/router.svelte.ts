@@ -3,6 +3,7 @@ import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
 import { formatContentRoute, HOME, type ContentRoute } from '../ui/routes/content-route';
 import { frameHash, parseRoute, requestOf, splitView, type Route } from '../ui/routes/route';
+import { openSandbox } from './actions';
 import { routeFailure } from './route-error';
 
 /** Opens what a URL hash names, and derives the hash of what is on screen. */
@@ -21,7 +22,7 @@ export class Router {
   );
 
   constructor(
-    private readonly run: Pick<RunContext, 'session' | 'player' | 'view'>,
+    private readonly run: RunContext,
     private readonly ui: UiContext,
   ) {}
 
@@ -36,7 +37,8 @@ export class Router {
     this.run.view.current = view;
     if (hasHome || route.kind !== 'none') this.content = contentOf(route);
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
-    if (this.content === null) await session.start(requestOf(route) ?? { type: 'openLast' });
+    if (route.kind === 'sandbox') await openSandbox(this.run);
+    else if (this.content === null) await session.start(requestOf(route) ?? { type: 'openLast' });
     else await this.loadForContent();
     this.explainError(route);
   }
@@ -52,6 +54,7 @@ export class Router {
     this.ui.dialogs.close();
     this.ui.toast.dismiss();
     if (this.content !== null) return this.loadForContent();
+    if (route.kind === 'sandbox') return openSandbox(this.run);
     // On the way back from a content page, the run is still as it was left.
     if (hash === this.runHash) return;
     const { session } = this.run;

@@ -36,6 +36,8 @@ export const rejections = messages('rejections', {
     `The saved run differs from its replay at ${field}: the saved value is ${stored}, but the replay gives ${replayed}. ${KEPT}`,
   liveIsNoCommand: 'is only for stored runs. Press Play to run the clock live',
   cannotRunLive: 'This run cannot be continued',
+  experimentNotPossible: 'This experiment cannot run on the cluster as it is now',
+  repairCluster: 'Restart and reconnect the brokers, wait until writes succeed, and try again.',
   branchFirst: 'Start a branch, then press Play.',
   nothing: 'nothing',
   savedByAnotherTab:

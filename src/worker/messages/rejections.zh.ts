@@ -33,6 +33,8 @@ export const rejections: Translation<typeof english> = {
     `保存的运行与重放的在 ${field} 处不同：保存的是 ${stored}，重放的是 ${replayed}。${KEPT}`,
   liveIsNoCommand: '仅用于已保存的运行。请按“播放”让时钟实时运行',
   cannotRunLive: '这次运行无法继续',
+  experimentNotPossible: '集群当前的状态无法进行这个实验',
+  repairCluster: '请重启并重新连接各个 broker，等写入恢复后再试。',
   branchFirst: '请先创建分支，再按“播放”。',
   nothing: '无',
   savedByAnotherTab:

@@ -1,14 +1,5 @@
 <script lang="ts" module>
   import { Session } from '../../run/session.svelte';
-  import { startSimulator, type SimulatorClient } from '../../run/worker-client';
-
-  let simulator: SimulatorClient | undefined;
-
-  /** A worker that stores nothing, shared by all visits to the home page. */
-  function sharedSimulator(): SimulatorClient {
-    simulator ??= startSimulator(false);
-    return simulator;
-  }
 
   /** The catalogue would load every scenario, and nothing here reads it. */
   class SessionWithoutCatalogue extends Session {
@@ -22,41 +13,62 @@
   import { onMount, untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
+  import type { Selection } from '../../../core/model';
+  import { getRunContext } from '../../run/context';
   import { Player } from '../../run/player.svelte';
   import { common } from '../../ui/messages/common';
   import { observeSize } from '../../ui/observe-size';
+  import { newSandbox } from '../sandbox/new-sandbox';
   import { stageColumns } from '../stage/layout/columns';
   import { phoneStageHeight } from '../stage/layout/layout';
   import Stage from '../stage/Stage.svelte';
   import { home as t } from './messages/home';
 
-  const SCENARIO = 'how-a-record-is-committed';
-  /** What is shown with reduced motion. */
-  const STILL_STEP = 'tracked';
+  /** With reduced motion, the cluster stands still after this long, when it has a few records. */
+  const STILL_MS = 7_000;
 
-  const session = new SessionWithoutCatalogue(sharedSimulator());
+  const page = getRunContext();
+  const session = new SessionWithoutCatalogue(page.simulator);
   const player = new Player(session, { reducedMotion: () => false, asks: () => false });
   const phone = new MediaQuery('width < 700px');
   let size = $state.raw({ width: 0, height: 0 });
   let paused = $state(false);
-  const plays = $derived(session.run !== null && !paused && !prefersReducedMotion.current);
+  let isLeaving = $state(false);
+  const plays = $derived(
+    player.canGoLive && !paused && !isLeaving && !prefersReducedMotion.current,
+  );
 
   onMount(() => {
-    const at = prefersReducedMotion.current ? STILL_STEP : 0;
-    void session.open({ type: 'openScenario', scenarioId: SCENARIO, at });
+    void open();
     return () => {
       player.stop();
       void session.close();
     };
   });
 
-  /** Starts playback whenever it has ended, and pauses it in place. */
+  async function open(): Promise<void> {
+    const { modelId, config, title } = newSandbox();
+    await session.create(modelId, config, { scenarioId: null, title, ephemeral: true });
+    if (session.run === null || !prefersReducedMotion.current) return;
+    await session.advanceLive(session.run.live.endMs + STILL_MS);
+    await session.seek(session.lastFrame);
+  }
+
   function controlPlayback(): void {
-    if (plays === player.playing || session.failure !== null) return;
-    untrack(() => {
-      player.seek(plays && session.wanted >= session.lastFrame ? 0 : session.wanted);
-      if (plays) player.playToFrame(session.lastFrame);
-    });
+    if (plays !== player.playing && session.failure === null) untrack(player.toggle);
+  }
+
+  /** Continues this very run in the sandbox, where a broker that was clicked crashes. */
+  async function act(selection: Selection): Promise<void> {
+    if (isLeaving || session.run === null) return;
+    const { runId } = session.run;
+    isLeaving = true;
+    player.stop();
+    await session.settled();
+    if (!(await page.runs.takeOver(runId))) isLeaving = false;
+    else if (selection.kind === 'broker')
+      page.commands.perform({ type: 'crash', node: selection.broker });
+    else page.player.goLive();
   }
 
   function resized(next: typeof size): void {
@@ -68,7 +80,6 @@
 <figure data-testid="home-cluster" {@attach controlPlayback}>
   <div
     class="stage"
-    inert
     style:height={phone.current ? `${phoneStageHeight(3, [])}px` : null}
     {@attach observeSize(resized)}
   >
@@ -78,7 +89,7 @@
         {...size}
         phone={phone.current}
         selection={{ kind: 'frame' }}
-        onselect={() => undefined}
+        onselect={(selection: Selection) => void act(selection)}
       />
     {/if}
   </div>

@@ -10,7 +10,7 @@
   /** What a menu item will do, or why it is unavailable. With `onrun` it has a button that runs the command. */
   const { item, onrun }: { item: MenuItem; onrun: (() => void) | null } = $props();
   const { session, player, commands } = getRunContext();
-  const { action, unavailable } = $derived(item);
+  const { action, unavailable, description } = $derived(item);
   // In live play the item is rebuilt at every frame. Its preview is made once, so that it stays readable.
   const commandText = $derived(
     action.kind === 'command' && unavailable === undefined ? JSON.stringify(action.command) : null,
@@ -43,6 +43,8 @@
       <button type="button" class="primary" onclick={onrun}>{sandbox().run}</button>
     {/if}
   </div>
+{:else if description !== undefined}
+  <p>{description}</p>
 {:else if action.kind === 'form'}
   <p>{t().opensForm}</p>
 {/if}

@@ -1,18 +1,28 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { capitalized } from '../../../i18n/words';
   import { commandName, modelOf } from '../../../models';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { quickCommands } from './command-groups';
-  import CommandMenu from './CommandMenu.svelte';
-  import { callItem, commandItem, formItem, type MenuItem } from './menu';
+  import { callItem, commandItem, formItem, submenu, type MenuItem } from './menu';
+  import MenuButton from './MenuButton.svelte';
   import { sandboxBar as t } from './messages/sandbox-bar';
   import OutcomeLine from './OutcomeLine.svelte';
   import { RUN_LIMIT_MS } from '../../../core/limits';
 
+  interface Props {
+    readonly run: RunInfo;
+    /** Replaces the buttons that produce and run the clock, which move to the More menu. */
+    readonly actions?: Snippet;
+    /** Replaces the line about the last command. */
+    readonly status?: Snippet;
+    /** Adds an item that starts the same cluster anew. */
+    readonly onrestart?: () => void;
+  }
   /** The controls of one's own run that belong to nothing on the stage. */
-  const { run }: { run: RunInfo } = $props();
+  const { run, actions, status, onrestart }: Props = $props();
   const { session, commands, runs } = getRunContext();
 
   /** With a network, a command only sends a message, and its result appears when the clock runs. */
@@ -20,7 +30,6 @@
   const hint = $derived(
     commands.continues ? (hasNetwork ? t().clockHint : t().actHint) : t().branchHint,
   );
-  let opened = $state.raw<{ menu: 'runMenu' | 'more'; anchor: DOMRect } | null>(null);
 
   function clockItems(): readonly MenuItem[] {
     const conditions = [
@@ -42,8 +51,9 @@
   }
 
   function moreItems(): readonly MenuItem[] {
-    const hasButton = ['produce', 'fetchFollowers', 'advanceClock'];
+    const hasButton = actions === undefined ? ['produce', 'fetchFollowers', 'advanceClock'] : [];
     return [
+      ...(actions === undefined ? [] : [submenu(t().runMenu, clockItems())]),
       ...quickCommands(run.modelId)
         .filter((type) => !hasButton.includes(type))
         .map((type) => {
@@ -53,6 +63,7 @@
       callItem(t().allCommands, () => {
         commands.choose(null);
       }),
+      ...(onrestart === undefined ? [] : [callItem(t().startFresh, onrestart)]),
       ...(session.catalogue?.models ?? []).map(({ id, name }) =>
         callItem(t().newRun(name), () => {
           const title = t().newRunTitle(name);
@@ -72,19 +83,6 @@
   >
 {/snippet}
 
-{#snippet menuButton(menu: 'runMenu' | 'more')}
-  <button
-    type="button"
-    aria-haspopup="menu"
-    aria-expanded={opened?.menu === menu}
-    onclick={({ currentTarget }) => {
-      // Safari does not focus a button that is clicked, and the menu returns the focus to where it was.
-      currentTarget.focus();
-      opened = { menu, anchor: currentTarget.getBoundingClientRect() };
-    }}>{t()[menu]} <span aria-hidden="true">▾</span></button
-  >
-{/snippet}
-
 {#snippet historyButton(which: 'undo' | 'redo', keys: string)}
   {@const name = run[which]}
   {@const label = name === null ? t()[which] : t()[`${which}Command`](name)}
@@ -100,8 +98,10 @@
 {/snippet}
 
 <section aria-label={t().sandbox} data-testid="sandbox-bar" tabindex="-1" {@attach keepFocus}>
-  {@render formButton(t().produce, 'produce')}
-  {#if hasNetwork}
+  {#if actions !== undefined}
+    {@render actions()}
+  {:else if hasNetwork}
+    {@render formButton(t().produce, 'produce')}
     <button
       type="button"
       class="primary"
@@ -110,28 +110,17 @@
         commands.runClock(1_000);
       }}>{t().runOneSecond}</button
     >
-    {@render menuButton('runMenu')}
+    <MenuButton label={t().runMenu} title={t().runMenu} items={clockItems} />
   {:else}
+    {@render formButton(t().produce, 'produce')}
     {@render formButton(t().fetchRound, 'fetchFollowers')}
     {@render formButton(t().advanceClock, 'advanceClock')}
   {/if}
   {@render historyButton('undo', 'Ctrl+Z')}
   {@render historyButton('redo', 'Ctrl+Shift+Z')}
-  {@render menuButton('more')}
-  <OutcomeLine {hint} />
+  <MenuButton label={t().more} title={t().more} items={moreItems} />
+  {#if status === undefined}<OutcomeLine {hint} />{:else}{@render status()}{/if}
 </section>
-
-{#if opened !== null}
-  <CommandMenu
-    title={t()[opened.menu]}
-    items={opened.menu === 'more' ? moreItems() : clockItems()}
-    anchor={opened.anchor}
-    beside={false}
-    onclose={() => {
-      opened = null;
-    }}
-  />
-{/if}
 
 <style>
   section {
@@ -144,7 +133,7 @@
     font-size: 14px;
     white-space: nowrap;
   }
-  button:last-of-type {
+  section > :global(button:last-of-type) {
     margin-right: 8px;
   }
   [aria-disabled='true'] {

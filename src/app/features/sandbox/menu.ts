@@ -24,6 +24,8 @@ export type MenuAction =
 export interface MenuItem {
   readonly label: string;
   readonly action: MenuAction;
+  /** What the item does, where no command can be previewed. */
+  readonly description?: string;
   /** Why the item cannot be chosen now. It stays in the menu, so that the others keep their places. */
   readonly unavailable?: string | undefined;
 }
@@ -77,7 +79,7 @@ export function callItem(label: string, call: () => void): MenuItem {
   return { label, action: { kind: 'call', call } };
 }
 
-function submenu(label: string, items: readonly MenuItem[]): MenuItem {
+export function submenu(label: string, items: readonly MenuItem[]): MenuItem {
   return { label, action: { kind: 'submenu', items } };
 }
 

@@ -13,6 +13,7 @@ export type View = 'stage' | 'space-time';
  */
 export type Route =
   | { readonly kind: 'none' }
+  | { readonly kind: 'sandbox' }
   | {
       readonly kind: 'scenario';
       readonly modelId: string;
@@ -22,6 +23,9 @@ export type Route =
   | { readonly kind: 'learn'; readonly place: ContentRoute }
   | { readonly kind: 'run'; readonly runId: string; readonly frame: number | null }
   | { readonly kind: 'wrong'; readonly field: string; readonly reason: string };
+
+/** Opens a new cluster. It stays the hash of that run until the run is stored. */
+export const SANDBOX_HASH = '#/sandbox';
 
 const FRAME = /^\d{1,9}$/;
 const NAME = /^[\w@.-]{1,120}$/;
@@ -34,6 +38,7 @@ function placeOf(text: string): number | string {
 export function parseRoute(hash: string): Route {
   const text = hash.replace(/^#?\/?/, '');
   if (text === '') return { kind: 'none' };
+  if (/^sandbox\/?$/.test(text)) return { kind: 'sandbox' };
   if (text.startsWith('library?')) {
     const query = new URLSearchParams(text.slice(text.indexOf('?'))).get('q') ?? '';
     return { kind: 'learn', place: { page: 'library', id: null, at: null, query } };
@@ -98,10 +103,11 @@ export function withView(place: string, view: View): string {
 /** The hash that names a frame of a run in a view. */
 export function frameHash(run: RunInfo, frame: number | null, view: View): string {
   const { modelId, scenarioId, runId, isOwn } = run;
+  if (run.isEphemeral) return withView(SANDBOX_HASH, view);
   return withView(formatRoute({ modelId, scenarioId, runId, ownRun: isOwn, frame }), view);
 }
 
-/** The request that opens a route, or null if the route is invalid. */
+/** The request that opens a route, or null if the route is invalid or names no existing run. */
 export function requestOf(link: Route): OpeningRequest | null {
   switch (link.kind) {
     case 'none':
@@ -111,6 +117,7 @@ export function requestOf(link: Route): OpeningRequest | null {
       return { type: 'openScenario', scenarioId: link.scenarioId, at: link.at };
     case 'run':
       return { type: 'openRun', runId: link.runId, frame: link.frame };
+    case 'sandbox':
     case 'wrong':
       return null;
     default:

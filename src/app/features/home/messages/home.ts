@@ -9,7 +9,7 @@ export const home = messages('home', {
   resume: 'Continue where you left off',
   atStep: (step: Value, count: Value, name: Value) => `Step ${step} of ${count}: ${name}`,
   atFrame: (frame: Value, last: Value) => `Frame ${frame} of ${last}`,
-  clusterCaption: 'Two followers copy each record from the leader.',
+  clusterCaption: 'This is a live cluster. Click a broker to crash it.',
   pause: 'Pause',
   play: 'Play',
   courseHeading: 'The course',

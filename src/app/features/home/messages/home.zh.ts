@@ -9,7 +9,7 @@ export const home: Translation<typeof english> = {
   resume: '从上次离开的地方继续',
   atStep: (step, count, name) => `第 ${step} / ${count} 步：${name}`,
   atFrame: (frame, last) => `第 ${frame} / ${last} 帧`,
-  clusterCaption: '两个 follower 从 leader 复制每一条记录。',
+  clusterCaption: '这是一个实时运行的集群。点击一个 broker 让它崩溃。',
   pause: '暂停',
   play: '播放',
   courseHeading: '课程',

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import CommandMenu from './CommandMenu.svelte';
+  import type { MenuItem } from './menu';
+
+  interface Props {
+    readonly label: string;
+    readonly title: string;
+    /** Called only while the menu is open. */
+    readonly items: () => readonly MenuItem[];
+    readonly isPrimary?: boolean;
+  }
+  const { label, title, items, isPrimary = false }: Props = $props();
+  let anchor = $state.raw<DOMRect | null>(null);
+</script>
+
+<button
+  type="button"
+  class:primary={isPrimary}
+  aria-haspopup="menu"
+  aria-expanded={anchor !== null}
+  onclick={({ currentTarget }) => {
+    // Safari does not focus a button that is clicked, and the menu returns the focus to where it was.
+    currentTarget.focus();
+    anchor = currentTarget.getBoundingClientRect();
+  }}>{label} <span aria-hidden="true">▾</span></button
+>
+{#if anchor !== null}
+  <CommandMenu
+    {title}
+    items={items()}
+    {anchor}
+    beside={false}
+    onclose={() => {
+      anchor = null;
+    }}
+  />
+{/if}
+
+<style>
+  button {
+    font-size: 14px;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,82 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ClientConfig } from '../../../../core/clients-view';
+  import { problemText, type Resolved } from '../../../../models/kafka/commands/client-settings';
+  import BreakableName from '../../../ui/BreakableName.svelte';
+  import { liveSandbox as t } from '../messages/live-sandbox';
+
+  interface Props {
+    readonly client: { readonly config: ClientConfig; readonly settings: ClientConfig };
+    readonly resolve: (config: ClientConfig) => Resolved<ClientConfig>;
+    readonly onapply: (config: ClientConfig) => void;
+  }
+  /** An empty input leaves a setting unset. That matters: Kafka rejects some conflicts only between explicit values. */
+  const { client, resolve, onapply }: Props = $props();
+  const id = $props.id();
+
+  const typed = $state(
+    untrack(() =>
+      Object.fromEntries(Object.keys(client.settings).map((name) => [name, String(client.config[name] ?? '')])),
+    ),
+  );
+  const config = $derived(
+    Object.fromEntries(Object.entries(typed).flatMap(([name, text]) => (text.trim() === '' ? [] : [[name, text.trim()] as const]))),
+  );
+  const resolved = $derived(resolve(config));
+  const problem = $derived('problem' in resolved ? resolved.problem : null);
+  const effective = $derived('settings' in resolved ? resolved.settings : client.settings);
+</script>
+
+<form
+  onsubmit={(event) => {
+    event.preventDefault();
+    if (problem === null) onapply(config);
+    else event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+  }}
+>
+  <p>{t().clientSettingsNote}</p>
+  {#each Object.keys(typed) as name (name)}
+    {@const isWrong = problem?.setting === name}
+    <label>
+      <span><BreakableName text={name} /></span>
+      <input
+        type="text"
+        autocapitalize="off"
+        spellcheck="false"
+        maxlength="20"
+        placeholder={String(effective[name] ?? '')}
+        aria-invalid={isWrong}
+        aria-describedby={isWrong ? id : undefined}
+        bind:value={typed[name]}
+      />
+    </label>
+    {#if isWrong && problem !== null}<p {id} class="problem" role="alert">{problemText(problem)}</p>{/if}
+  {/each}
+  <button type="submit" class="primary">{t().applySettings}</button>
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: 6px;
+  }
+  label {
+    display: grid;
+    grid-template-columns: 1fr 120px;
+    align-items: center;
+    gap: 8px;
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  .problem {
+    color: var(--bad);
+  }
+  ::placeholder {
+    color: var(--ink2);
+    font-style: italic;
+  }
+</style>

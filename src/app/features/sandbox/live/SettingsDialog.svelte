@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ClusterConfig } from '../../../../core/model';
+  import type { ClusterView } from '../../../../core/view';
+  import { resolveConsumerSettings, resolveProducerSettings } from '../../../../models/kafka/commands/client-settings';
+  import type { RunInfo } from '../../../../worker/protocol';
+  import { getRunContext } from '../../../run/context';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';
+  import ConfigPanel from '../../configuration/ConfigPanel.svelte';
+  import { liveSandbox as t } from '../messages/live-sandbox';
+  import ClientSettings from './ClientSettings.svelte';
+  import { currentConfig } from './settings';
+
+  /** Every setting of the clients and the cluster, under Kafka's names. */
+  const { run, view, onclose }: { run: RunInfo; view: ClusterView<unknown>; onclose: () => void } = $props();
+  const { session, commands, runs, clearInputFailure } = getRunContext();
+
+  // The cluster keeps running behind the dialog, which must not reset what is being typed.
+  const { modelId, config, producer, consumer } = untrack(() => ({
+    modelId: run.modelId,
+    config: currentConfig(run, view),
+    producer: view.clients?.producers[0],
+    consumer: view.clients?.consumers[0],
+  }));
+  const parts = [
+    ...(producer === undefined ? [] : (['producer'] as const)),
+    ...(consumer === undefined ? [] : (['consumer'] as const)),
+    'cluster' as const,
+  ];
+  let part = $state(parts[0] ?? 'cluster');
+
+  async function start(next: ClusterConfig, scenarioId: string | null, title: string): Promise<void> {
+    if (await runs.startLive(modelId, next, { scenarioId, title })) onclose();
+  }
+</script>
+
+<Dialog title={t().settings} {onclose}>
+  {#if parts.length > 1}
+    <SegmentedSwitch
+      label={t().settings}
+      options={parts.map((value) => ({ value, name: t()[value] }))}
+      bind:value={part}
+    />
+  {/if}
+  {#if producer !== undefined}
+    <div hidden={part !== 'producer'}>
+      <ClientSettings
+        client={producer}
+        resolve={resolveProducerSettings}
+        onapply={(next) => {
+          commands.perform({ type: 'configureProducer', client: producer.name, config: next });
+          onclose();
+        }}
+      />
+    </div>
+  {/if}
+  {#if consumer !== undefined}
+    <div hidden={part !== 'consumer'}>
+      <ClientSettings
+        client={consumer}
+        resolve={resolveConsumerSettings}
+        onapply={(next) => {
+          commands.perform({ type: 'configureConsumer', client: consumer.name, config: next });
+          onclose();
+        }}
+      />
+    </div>
+  {/if}
+  <div hidden={part !== 'cluster'}>
+    <ConfigPanel
+      {modelId}
+      {config}
+      scenarioId={null}
+      title={run.title}
+      problem={session.failure?.field?.startsWith('config') === true ? session.failure : null}
+      onedit={clearInputFailure}
+      oncreate={(...created) => void start(...created)}
+    />
+  </div>
+</Dialog>
+
+<style>
+  div {
+    margin-top: 12px;
+  }
+</style>

@@ -1,0 +1,167 @@
+import type { Command } from '../../../../core/command';
+import type { ClusterConfig } from '../../../../core/model';
+import type { ClusterView } from '../../../../core/view';
+import { modelOf } from '../../../../models';
+import type { FieldValues } from '../../../../models/common/command-definition';
+import { liveSandbox as t } from '../messages/live-sandbox';
+import { newSandbox } from '../new-sandbox';
+
+type View = ClusterView<unknown>;
+
+/** A cluster to start. */
+export interface Cluster {
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+}
+
+/** One button of the settings bar. */
+export interface Setting {
+  readonly id: 'version' | 'replicas' | 'minIsr' | 'acks' | 'unclean' | 'rate';
+  readonly label: string;
+  /** The heading of its menu. */
+  readonly title: string;
+  readonly choices: readonly {
+    readonly label: string;
+    readonly isCurrent: boolean;
+    /** A command where Kafka can change the setting while it runs, and otherwise a new cluster. */
+    readonly change: Command | (() => Cluster);
+  }[];
+}
+
+const REPLICA_COUNTS = [1, 2, 3, 4, 5, 6];
+const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
+export const ACKS = ['all', '1', '0'];
+
+/** The configuration that starts a new cluster with the settings that are in effect now. */
+export function currentConfig({ modelId, config }: Cluster, view: View, changes: FieldValues = {}): ClusterConfig {
+  const { configForm } = modelOf(modelId);
+  const parsed = configForm.parse(
+    {
+      ...Object.fromEntries(configForm.fields(config).map(({ name, start }) => [name, start])),
+      minInsyncReplicas: String(view.settings.minInsyncReplicas),
+      'kafka.uncleanLeaderElection': String(view.controller?.uncleanLeaderElection ?? false),
+      ...changes,
+    },
+    config,
+  );
+  const cluster = 'config' in parsed ? parsed.config : config;
+  if (view.clients === undefined) return cluster;
+  const { producers, consumers } = view.clients;
+  const clients = {
+    producers: producers.map(({ name, config, intervalMs }) => ({ client: name, config, intervalMs })),
+    consumers: consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
+  };
+  return { ...cluster, clients };
+}
+
+/** The settings bar of a run at one frame. */
+export function settingsOf(run: Cluster, view: View): readonly Setting[] {
+  const restart = (changes: FieldValues) => (): Cluster => ({
+    modelId: run.modelId,
+    config: currentConfig(run, view, changes),
+  });
+  const replicas = view.partition.replicas.length;
+  const { minInsyncReplicas } = view.settings;
+  const { controller } = view;
+  return [
+    versionSetting(run, restart),
+    {
+      id: 'replicas',
+      label: t().replicas(replicas),
+      title: t().startsNewCluster,
+      choices: REPLICA_COUNTS.map((count) => ({
+        label: t().replicas(count),
+        isCurrent: count === replicas,
+        change: restart({
+          brokers: REPLICA_COUNTS.slice(0, count).join(),
+          minInsyncReplicas: String(Math.min(count, minInsyncReplicas)),
+          'kafka.metadataMs': '',
+          'kafka.replicas': '',
+        }),
+      })),
+    },
+    {
+      id: 'minIsr',
+      label: `min.insync.replicas=${minInsyncReplicas}`,
+      title: controller === null ? t().startsNewCluster : t().changesTopic,
+      choices: REPLICA_COUNTS.slice(0, replicas).map((value) => ({
+        label: `min.insync.replicas=${value}`,
+        isCurrent: value === minInsyncReplicas,
+        change:
+          controller === null
+            ? restart({ minInsyncReplicas: String(value) })
+            : { type: 'alterConfig', name: 'min.insync.replicas', value },
+      })),
+    },
+    ...(controller === null ? [] : [uncleanSetting(controller.uncleanLeaderElection)]),
+    ...producerSettings(view),
+  ];
+}
+
+function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => Cluster): Setting {
+  const versionField = ({ modelId, config }: Cluster) =>
+    modelOf(modelId).configForm.fields(config).find(({ name }) => name === 'generation');
+  const field = versionField(run);
+  const mini = { label: modelOf('minikafka').name, isCurrent: field === undefined, change: () => newSandbox('minikafka') };
+  const versions =
+    field === undefined
+      ? [{ label: `Kafka ${versionField(newSandbox())?.start ?? ''}`, isCurrent: false, change: () => newSandbox() }]
+      : field.choices.map(({ value, label }) => ({
+          label: label === value ? `Kafka ${value}` : label,
+          isCurrent: value === field.start,
+          change: restart({ generation: value, 'kafka.behaviour.eligibleLeaderReplicas': '' }),
+        }));
+  const choices = [...versions, mini];
+  const label = (choices.find(({ isCurrent }) => isCurrent) ?? mini).label;
+  return { id: 'version', label, title: t().startsNewCluster, choices };
+}
+
+function uncleanSetting(isOn: boolean): Setting {
+  const labelOf = (on: boolean): string => (on ? t().uncleanOn : t().uncleanOff);
+  return {
+    id: 'unclean',
+    label: labelOf(isOn),
+    title: 'unclean.leader.election.enable',
+    choices: [false, true].map((on) => ({
+      label: labelOf(on),
+      isCurrent: on === isOn,
+      change: { type: 'alterConfig', name: 'unclean.leader.election.enable', value: Number(on) },
+    })),
+  };
+}
+
+function producerSettings(view: View): readonly Setting[] {
+  const producer = view.clients?.producers[0];
+  if (producer === undefined) return [];
+  const command = { type: 'configureProducer', client: producer.name } as const;
+  const current = String(producer.settings['acks']);
+  return [
+    {
+      id: 'acks',
+      label: `acks=${current}`,
+      title: t().changesProducer,
+      choices: ACKS.map((acks) => ({
+        label: `acks=${acks}`,
+        isCurrent: acks === current,
+        change: { ...command, config: { ...producer.config, acks } },
+      })),
+    },
+    {
+      id: 'rate',
+      label: rateText(producer.intervalMs),
+      title: t().changesProducer,
+      choices: SEND_INTERVALS_MS.map((intervalMs) => ({
+        label: rateText(intervalMs),
+        isCurrent: intervalMs === producer.intervalMs,
+        change: { ...command, intervalMs },
+      })),
+    },
+  ];
+}
+
+function rateText(intervalMs: number): string {
+  if (intervalMs === 0) return t().producerStopped;
+  return intervalMs >= 1_000
+    ? t().recordEvery(intervalMs / 1_000)
+    : t().recordsPerSecond(Math.round(1_000 / intervalMs));
+}

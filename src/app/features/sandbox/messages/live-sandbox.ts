@@ -1,0 +1,63 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The settings, experiments and scoreboard of the sandbox. */
+export const liveSandbox = messages('live-sandbox', {
+  settings: 'Settings',
+  allSettings: 'All settings…',
+  startsNewCluster: 'Starts a new cluster',
+  changesTopic: 'Changes the running topic',
+  changesProducer: 'Changes the running producer',
+  currentChoice: (choice: Value) => `${choice} (current)`,
+  replicas: (count: number) => (count === 1 ? '1 replica' : `${count} replicas`),
+  uncleanOn: 'Unclean election on',
+  uncleanOff: 'Unclean election off',
+  producerStopped: 'No writes',
+  recordEvery: (seconds: Value) => `1 record every ${seconds} s`,
+  recordsPerSecond: (count: Value) => `${count} records per second`,
+  producer: 'Producer',
+  consumer: 'Consumer',
+  cluster: 'Cluster',
+  clientSettingsNote: 'Leave a setting empty to use Kafka’s default, shown in italics.',
+  applySettings: 'Apply',
+  experiments: 'Experiments',
+  worstMomentCrash: 'Crash at the worst moment',
+  worstMomentCrashDescription:
+    'The leader crashes after it appends the next record, and before any follower receives it. Try it with acks=1 and with acks=all.',
+  isolatedLeader: 'Isolate the leader',
+  isolatedLeaderDescription:
+    'Only clients can reach the leader. It is reconnected shortly after the controller has removed it as leader.',
+  slowFollower: 'Slow down a follower',
+  slowFollowerDescription:
+    'For 12 s, fetch responses take 2 s to reach one follower. Writes with acks=all wait for it while it is in the ISR.',
+  lostDisk: 'Lose the leader’s disk',
+  lostDiskDescription: 'The leader crashes, and restarts with an empty log after the failover.',
+  rollingRestart: 'Rolling restart',
+  rollingRestartDescription:
+    'Each broker in turn shuts down cleanly, restarts and rejoins the ISR.',
+  needsLeader: 'This needs a running leader.',
+  needsFollower: 'This needs a follower in the ISR.',
+  needsWrites: 'This needs a producer that is writing. Choose a rate first.',
+  needsFullIsr: 'This needs every replica to be running and in the ISR.',
+  replayWith: 'Replay with…',
+  replayTitle: 'The same faults, side by side',
+  anotherSetting: 'Another setting or version…',
+  scoreboard: 'Scoreboard',
+  acknowledged: 'Acknowledged',
+  acknowledgedMeaning:
+    'Records that the application was told are written, including any that were lost later.',
+  failed: 'Failed',
+  failedMeaning:
+    'Records for which the application got an exception. They may still be in the log.',
+  lost: 'Lost',
+  lostMeaning: 'Records that were acknowledged but are missing from the newest leader’s log.',
+  duplicated: 'Duplicated',
+  duplicatedMeaning: 'Records that are in the leader’s log more than once.',
+  reordered: 'Reordered',
+  reorderedMeaning: 'Records that are in the leader’s log after a record that was sent later.',
+  outages: 'Time without writes',
+  outagesMeaning: 'The total of all waits for an acknowledgement that took longer than 1 s.',
+  noMoments: 'This has not happened so far.',
+  chooseMoment: 'Choose a moment to go there.',
+  earlierMoments: 'To see earlier moments, go to the oldest one and open this list again.',
+  runIsFull: 'This run has reached its maximum length. You can still replay it.',
+});
