@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { COURSE } from '../../lessons/course';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { openSandbox, share } from './actions';
@@ -19,11 +20,12 @@
   const page = $derived(router.content?.page ?? null);
   const showsRun = $derived(page === null);
   const inSandbox = $derived(showsRun && run?.scenarioId === null);
-  const title = $derived(
-    run === null
-      ? ''
-      : `${run.scenarioNumber === null ? '' : `${run.scenarioNumber} · `}${run.title}`,
-  );
+  const title = $derived.by(() => {
+    if (run === null) return '';
+    if (run.scenarioNumber === null) return run.title;
+    const isLesson = COURSE.some((id) => id === run.scenarioId);
+    return `${isLesson ? t().lessonNumber(run.scenarioNumber) : run.scenarioNumber} · ${run.title}`;
+  });
 
   const runActions = $derived([
     { name: t().share, perform: () => void share(context, ui, router.hash ?? '') },

@@ -1,6 +1,8 @@
 import { paragraph } from '../../i18n/words';
 import { isLiveSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
+import { portableScenarioId } from '../run/portable-scenario';
+import type { Session } from '../run/session.svelte';
 import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
@@ -27,7 +29,7 @@ export async function share(
 ): Promise<void> {
   // Other browsers do not have the user's own runs, so only a scenario can be embedded.
   const { isOwn = true, isEphemeral = false } = session.run ?? {};
-  const url = new URL(hash, location.href).href;
+  const url = new URL(isOwn ? hash : await portableHash(session, hash), location.href).href;
   const copied = await copyToClipboard(url);
   const embed = (): void => {
     toast.dismiss();
@@ -40,6 +42,13 @@ export async function share(
     ]),
     isOwn ? null : { label: t().embed, run: embed },
   );
+}
+
+/** A scenario's hash that works in any browser: a lesson that the user wrote travels inside it. */
+async function portableHash(session: Session, hash: string): Promise<string> {
+  const id = session.run?.scenarioId ?? null;
+  if (id === null) return hash;
+  return hash.replace(`/${id}/`, `/${await portableScenarioId(session, id)}/`);
 }
 
 /** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { EmbedMessage } from '../../features/embed/host-message';
 import { loadLanguage } from '../../../i18n/load';
 import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
@@ -204,6 +204,8 @@ describe('what the host says', () => {
     const frame = embedded();
     await frame.embedding.start();
     for (let more = 0; more < 40; more += 1) await frame.session.perform({ type: 'refreshIsr' });
+    // The commands made it the user's own run, which would go on live. An embedded scenario starts over.
+    vi.spyOn(frame.player, 'canGoLive', 'get').mockReturnValue(false);
     frame.held.add('frames');
     await frame.session.seek(frame.session.lastFrame);
     expect(frame.session.index).toBe(frame.session.lastFrame);

@@ -41,6 +41,7 @@ export const shell = messages('shell', {
   linkIsLocal: 'The link works only in this browser. To share the run, save it as a file.',
   linkCopied: 'The link to this frame was copied.',
   copyLink: (url: string) => `Copy this link: ${url}`,
+  lessonNumber: (number: string) => `Lesson ${number}`,
   backTo: (title: string) => `Back to ${title}`,
   whyTab: 'Why',
   nextTab: 'Upcoming',

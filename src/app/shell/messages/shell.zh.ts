@@ -39,6 +39,7 @@ export const shell: Translation<typeof english> = {
   linkIsLocal: '这个链接只能在这个浏览器里打开。要分享运行，请把它存为文件。',
   linkCopied: '已复制这一帧的链接。',
   copyLink: (url) => `请复制这个链接：${url}`,
+  lessonNumber: (number) => `第 ${number} 课`,
   backTo: (title) => `回到 ${title}`,
   whyTab: '原因',
   nextTab: '接下来',
