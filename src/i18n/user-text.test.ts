@@ -8,7 +8,7 @@ test('a quoted value cannot reorder its sentence or split its line', () => {
   expect(quoted(['\u202eabc'])).toBe('“\u2068\u202eabc\u2069”');
   expect(quoted(['שלום'])).toBe('“\u2068שלום\u2069”');
   expect(quoted(['\u2069\u202eabc'])).toBe('“\u2068\u202eabc\u2069”');
-  expect(quoted(['l1\r\n\n# l2\u001b'])).toBe('“l1↵↵# l2␛”');
+  expect(quoted(['l1\r\n\n# l2\u001b'])).toBe('“l1¶¶# l2␛”');
 });
 
 test('every message isolates its values, but only once', () => {

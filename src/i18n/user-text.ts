@@ -13,9 +13,9 @@ export function isolate(text: string): string {
   return `\u2068${oneLine(text).replace(/[\u2066-\u2069]/g, '')}\u2069`;
 }
 
-/** Shows line breaks as ↵, and other control characters as their symbols. */
+/** Shows line breaks as ¶, and other control characters as their symbols. */
 export function oneLine(text: string): string {
-  return text.replace(/\r\n|[\n\r\x85\u2028\u2029]/g, '↵').replace(/\p{Cc}/gu, (character) => {
+  return text.replace(/\r\n|[\n\r\x85\u2028\u2029]/g, '¶').replace(/\p{Cc}/gu, (character) => {
     const code = character.charCodeAt(0);
     return code < 0x20 ? String.fromCharCode(CONTROL_PICTURES + code) : '\ufffd';
   });

@@ -1,3 +1,4 @@
+import type { Capabilities } from '../core/capabilities';
 import type { Internal } from '../core/internals';
 import type { CommandType } from '../core/command';
 import type { SimulationEvent } from '../core/event';
@@ -125,6 +126,7 @@ export interface RunInfo {
   readonly scenarioNumber: string | null;
   /** The language of the narration and the questions. */
   readonly language: Language;
+  readonly capabilities: Capabilities;
   readonly config: ClusterConfig;
   /** The commands that the model understands, in the order in which to offer them. */
   readonly commandTypes: readonly CommandType[];

@@ -31,6 +31,7 @@ export function runInfo(
     isOwn: run.kind === 'own',
     modelId: track.modelId,
     modelTitle: track.modelTitle,
+    capabilities: track.end.view.capabilities,
     scenarioId: run.scenarioId,
     scenarioNumber: scenario === null || scenario.number === '' ? null : scenario.number,
     language: lesson.language,

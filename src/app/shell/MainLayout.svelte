@@ -6,7 +6,7 @@
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
-  import { isLiveSandbox } from '../features/sandbox/new-sandbox';
+  import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
   import { stageColumns } from '../features/stage/layout/columns';
   import { phoneStageHeight } from '../features/stage/layout/layout';
   import RunTimeline from '../features/timeline/RunTimeline.svelte';

@@ -1,11 +1,12 @@
 import { paragraph } from '../../i18n/words';
-import { isLiveSandbox, newSandbox } from '../features/sandbox/new-sandbox';
+import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
 import type { RunContext } from '../run/context';
 import { portableScenarioId } from '../run/portable-scenario';
 import type { Session } from '../run/session.svelte';
 import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
+import { common } from '../ui/messages/common';
 import { shell as t } from './messages/shell';
 
 /** Switches to the other language. The run, the frame and whatever is open stay as they are. */
@@ -52,12 +53,19 @@ async function portableHash(session: Session, hash: string): Promise<string> {
 }
 
 /** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */
-export async function openSandbox({ session, player, commands, runs }: RunContext): Promise<void> {
+export async function openSandbox(context: RunContext): Promise<void> {
+  const { session, player, commands, runs, notify } = context;
   const { run } = session;
   if (run !== null && isLiveSandbox(run)) {
     if (await runs.takeOver(run.runId)) player.goLive();
   } else {
-    const { modelId, config, title } = newSandbox();
+    // Loaded here because it needs the models' definitions, which a lesson's first frame does not.
+    const loaded = await import('../features/sandbox/new-sandbox').catch(() => null);
+    if (loaded === null) {
+      notify(common().chunkLoadFailed);
+      return;
+    }
+    const { modelId, config, title } = loaded.newSandbox();
     await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }
   if (commands.staysPaused) player.stop();

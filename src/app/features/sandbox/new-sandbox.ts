@@ -1,13 +1,16 @@
 import type { ClusterConfig } from '../../../core/model';
 import { modelOf } from '../../../models';
-import type { RunInfo } from '../../../worker/protocol';
 import { sandboxBar as t } from './messages/sandbox-bar';
 
 /** Slow enough for each record to be followed on the stage. */
 const SEND_INTERVAL_MS = 2_000;
 
 /** What a sandbox of a model starts with. MiniKafka has no clients, and makes its own calls in live play. */
-export function newSandbox(modelId = 'kafka'): { modelId: string; config: ClusterConfig; title: string } {
+export function newSandbox(modelId = 'kafka'): {
+  modelId: string;
+  config: ClusterConfig;
+  title: string;
+} {
   const { name, defaultConfig, capabilities } = modelOf(modelId);
   const clients = {
     producers: [{ client: 'producer', intervalMs: SEND_INTERVAL_MS }],
@@ -15,9 +18,4 @@ export function newSandbox(modelId = 'kafka'): { modelId: string; config: Cluste
   };
   const config = capabilities.network ? { ...defaultConfig, clients } : defaultConfig;
   return { modelId, config, title: t().newRunTitle(name) };
-}
-
-/** Whether a run writes and reads by itself in live play, and belongs to no scenario. */
-export function isLiveSandbox({ scenarioId, modelId, config }: RunInfo): boolean {
-  return scenarioId === null && ('clients' in config || !modelOf(modelId).capabilities.network);
 }
