@@ -168,9 +168,11 @@ test('Back returns from the library to the same frame, also after another scenar
 });
 
 test('a run that was started in the sandbox reopens at its URL', async ({ simulator, page }) => {
+  await simulator.stayPausedAfterActions();
   await simulator.open(LESSON);
   await simulator.sandbox();
   await simulator.command('produce', { Records: 'mine', acks: '1' });
+  await expect(page).toHaveURL(new RegExp(`/${await simulator.frame()}$`));
   const address = page.url();
   await simulator.open(LESSON);
   await simulator.open(new URL(address).hash);

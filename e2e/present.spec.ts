@@ -99,7 +99,7 @@ test('a question takes the caption’s place and the next press answers it', asy
   const before = await page.getByTestId('stage').boundingBox();
   await page.keyboard.press('PageDown');
   const question = page.getByTestId('room-question');
-  await expect(question).toContainText('What is the answer?');
+  await expect(question).toContainText('What happens to the request?');
   expect(await page.getByTestId('stage').boundingBox()).toEqual(before);
   const box = await question.boundingBox();
   expect(box?.y).toBeCloseTo(520, -1);

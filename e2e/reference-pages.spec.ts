@@ -40,7 +40,7 @@ test.describe('reference pages', () => {
       expect(new URL(simulator.page.url()).hash).toBe(hash);
       await simulator.page.goBack();
       await simulator.idle();
-      await expect(simulator.title).toContainText('A follower falls behind');
+      await expect(simulator.title).toContainText('A lagging follower is removed');
       expect(await simulator.frame()).toBe(frame);
     });
   }
@@ -53,7 +53,7 @@ test.describe('reference pages', () => {
     );
     await simulator.page.goBack();
     await simulator.idle();
-    await expect(simulator.title).toContainText('A follower falls behind');
+    await expect(simulator.title).toContainText('A lagging follower is removed');
   });
 
   test('arrow keys do not move the run behind them', async ({ simulator }) => {
@@ -76,7 +76,7 @@ test.describe('reference pages', () => {
     await simulator.open('#/kips/nothing');
     await expect(simulator.page.getByRole('alert')).toContainText('there is no “nothing”');
     await simulator.page.getByRole('link', { name: 'All changes' }).click();
-    await expect(simulator.page.getByTestId('kips')).toContainText('What real clusters did');
+    await expect(simulator.page.getByTestId('kips')).toContainText('Observed on real clusters');
   });
 });
 
@@ -140,10 +140,12 @@ test('a question’s link opens its step, and Back returns to the question', asy
   const article = page
     .getByRole('article')
     .filter({ hasText: 'How do the brokers find out about the change?' });
-  const link = article.getByRole('link', { name: 'A follower falls behind, at “answered”' });
+  const link = article.getByRole('link', {
+    name: 'A lagging follower is removed from the ISR, step “High watermark jumps to 3”',
+  });
   await link.click();
   await simulator.idle();
-  await expect(simulator.title).toContainText('A follower falls behind');
+  await expect(simulator.title).toContainText('A lagging follower is removed');
   await expect(simulator.captionText).toContainText('The controller’s response arrives');
   await page.goBack();
   await expect(link).toBeFocused();

@@ -138,7 +138,7 @@ export const scenario = defineScenario({
         text: 'The leader sends AlterPartition to remove broker 3 from the ISR. Broker 3 has lagged for 14 s, and the limit is 10 s. Until the controller confirms, the high watermark still waits for broker 3.',
       },
       question: {
-        ask: 'The leader is about to ask the controller to remove broker 3 from the ISR. What will the high watermark be right after it sends the request?',
+        ask: 'The leader will now propose removing broker 3 from the ISR. What is the high watermark right after it sends AlterPartition?',
         corrects: 'M24',
         about: { of: 'highWatermark' },
         choices: [
