@@ -31,7 +31,7 @@ export default {
     await click(page.getByRole('navigation'), 'Sandbox');
     await tour.click(bar.getByRole('button', { name: /^More/ }), '“More”');
     await choose('New empty Apache Kafka run');
-    await tour.say('Three empty replicas are in the ISR. Nothing happens until you run the clock.');
+    await tour.say('Three empty replicas are in the ISR. The clock is paused.');
 
     await tour.chapter('A record');
     await produce('a');

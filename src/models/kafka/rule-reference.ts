@@ -84,7 +84,7 @@ export const kafkaRules = {
         sources: ['DelayedProduce.tryComplete', 'Partition.checkEnoughReplicasReachOffset'],
       },
       'PR-9': {
-        name: 'Timeout below the minimum ISR',
+        name: 'Timeout while under min ISR',
         statement:
           'Since Kafka 3.7, the high watermark does not advance below min.insync.replicas, so a waiting request times out unless the ISR recovers. NOT_ENOUGH_REPLICAS_AFTER_APPEND then needs a race between broker threads, which the model does not have. Before 3.7, that error was the usual outcome.',
         sources: ['Partition.maybeIncrementLeaderHW', 'KAFKA-15583'],

@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/rules.md:
 // - PR-4 An append wakes waiting requests (ReplicaManager.addCompletePurgatoryAction)
 // - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
-// - PR-9 Timeout below the minimum ISR (Partition.maybeIncrementLeaderHW)
+// - PR-9 Timeout while under min ISR (Partition.maybeIncrementLeaderHW)
 // - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)

@@ -32,7 +32,7 @@ export const metrics = messages('metrics', {
   isrExpandsHelp:
     'Counts an expansion when the leader handles the controller’s response while the expansion is still pending. It misses changes whose metadata record arrives first.',
   failedIsrUpdatesHelp:
-    'Counts failed AlterPartition attempts, including each retry, and proposals that were not sent because another was in flight. A response that arrives after the metadata record is not counted.',
+    'Counts failed AlterPartition attempts, including each retry, and ISR changes that were not sent because another was in flight. A response is not counted if the leader has already applied the metadata update for that change.',
   underReplicatedPartitionsHelp:
     'Partitions led by this broker whose committed ISR is smaller than the replica set. A pending expansion does not count yet.',
   underMinIsrPartitionsHelp:

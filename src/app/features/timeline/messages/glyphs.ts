@@ -36,7 +36,7 @@ export const glyphs = messages('glyphs', {
   closed: 'the cluster closes',
   open: 'the cluster opens',
   read: 'a consumer reads',
-  producer: 'a producer registers',
+  producer: 'a producer gets its ID and epoch',
   fetch: 'a follower fetches',
   isrKept: 'the ISR does not change',
   clock: 'time passes',
