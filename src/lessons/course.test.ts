@@ -21,8 +21,6 @@ const act = (
   type: 'pause' | 'resume' | 'crash' | 'start' | 'disconnect' | 'reconnect',
   node: number,
 ): Command => ({ type, node });
-const withSequence = (sequence: number) =>
-  produce('all', { values: ['c'], producer: { producerId: 7, producerEpoch: 0, sequence } });
 
 /** For each challenge, attempts that solve it and plausible attempts that do not. The first solution follows the hint. */
 const ATTEMPTS: Record<(typeof COURSE)[number], { right: Command[][]; wrong: Command[][] }> = {
@@ -100,8 +98,8 @@ const ATTEMPTS: Record<(typeof COURSE)[number], { right: Command[][]; wrong: Com
     wrong: [[{ type: 'electLeader', election: 'unclean' }, act('start', 1), act('start', 2)]],
   },
   'retries-and-idempotence': {
-    right: [[withSequence(1)]],
-    wrong: [[produce('all', { values: ['c'] })], [withSequence(2)]],
+    right: [[act('crash', 1)], [{ type: 'shutdown', broker: 1 }]],
+    wrong: [[act('crash', 2)], [act('pause', 3), act('crash', 1)]],
   },
 };
 

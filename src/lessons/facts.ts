@@ -1,6 +1,9 @@
+import type { ScoreCount } from '../core/scoreboard';
 import { brokerOf, type ClusterView, type ProduceStatus } from '../core/view';
 import {
   answerOf,
+  callbackOf,
+  logStartOffsetOf,
   outcomeOf,
   produceRequestOf,
   readValuesOf,
@@ -32,6 +35,7 @@ export function factsOf(
     { field: 'outcome', expected: expect.outcome, got: outcomeOf(frames) },
     { field: 'readValues', expected: expect.readValues, got: readValuesOf(frames) },
     ...brokerFacts(expect, view),
+    ...clientFacts(expect, view),
     ...each(
       'promises',
       expect.promises,
@@ -76,6 +80,7 @@ function partitionFacts(expect: Expectation, view: ClusterView): readonly Fact[]
 function brokerFacts(expect: Expectation, view: ClusterView): readonly Fact[] {
   const broker = (id: string) => brokerOf(view, Number(id));
   return [
+    ...each('logStartOffset', expect.logStartOffset, (id) => logStartOffsetOf(view, Number(id))),
     ...each('logEndOffset', expect.logEndOffset, (id) => broker(id)?.log.endOffset),
     ...each('highWatermarks', expect.highWatermarks, (id) => broker(id)?.highWatermark),
     ...each('values', expect.values, (id) => valuesOf(view, Number(id))),
@@ -83,6 +88,16 @@ function brokerFacts(expect: Expectation, view: ClusterView): readonly Fact[] {
       { field: `beliefs.${id}.leader`, expected: leader, got: broker(id)?.believes?.leader },
       { field: `beliefs.${id}.isr`, expected: isr, got: broker(id)?.internals?.isr },
     ]),
+  ];
+}
+
+function clientFacts(expect: Expectation, view: ClusterView): readonly Fact[] {
+  const { clients } = view;
+  const consumer = (client: string) => clients?.consumers.find(({ name }) => name === client);
+  return [
+    ...each('callbacks', expect.callbacks, (value) => callbackOf(view, value)),
+    ...each('scoreboard', expect.scoreboard, (count) => clients?.scoreboard[count as ScoreCount]),
+    ...each('positions', expect.positions, (client) => consumer(client)?.position),
   ];
 }
 

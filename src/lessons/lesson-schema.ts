@@ -4,6 +4,7 @@ import type { SimulationEvent } from '../core/event';
 import { INTERNALS } from '../core/internals';
 import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '../core/limits';
 import type { ClusterConfig } from '../core/model';
+import { SCORE_COUNTS } from '../core/scoreboard';
 import { brokerId, brokerList, list, recordValue, signed, text, whole } from '../input/schemas';
 import type { Schema } from '../input/validate';
 import { MODELS } from '../models';
@@ -68,10 +69,11 @@ const probe = v.variant('of', [
     ]),
   }),
   v.strictObject({
-    of: v.picklist(['replicaHighWatermark', 'logEndOffset', 'values']),
+    of: v.picklist(['replicaHighWatermark', 'logStartOffset', 'logEndOffset', 'values']),
     broker: brokerId,
   }),
   v.strictObject({ of: v.picklist(['request', 'answer', 'offset']), sentAt: label }),
+  v.strictObject({ of: v.picklist(['callback', 'callbackOffset']), value: text(VALUE_LENGTH_MAX) }),
   v.strictObject({
     of: v.literal('error'),
     in: v.picklist(['AlterPartitionAnswered', 'FetchAnswered']),
@@ -100,6 +102,10 @@ const expectation = v.strictObject({
   requests: optional(v.record(label, v.picklist([...PRODUCE_STATUSES, ...ERROR_CODES]))),
   offsets: optional(v.record(label, v.nullable(signed))),
   answers: optional(v.record(label, probeValue)),
+  callbacks: optional(v.record(text(VALUE_LENGTH_MAX), name)),
+  scoreboard: optional(v.record(v.picklist(SCORE_COUNTS), whole(0))),
+  positions: optional(v.record(name, v.nullable(signed))),
+  logStartOffset: optional(byBroker(signed)),
   partitionEpoch: optional(signed),
   elr: optional(brokerList),
   lastKnownLeader: optional(v.nullable(brokerId)),

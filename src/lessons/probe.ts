@@ -1,3 +1,4 @@
+import type { ProducedRecordView } from '../core/clients-view';
 import type { EventType, SimulationEvent } from '../core/event';
 import type { BrokerId, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
@@ -45,6 +46,8 @@ export function probeStep(
       return view.partition.partitionEpoch ?? -1;
     case 'elr':
       return view.partition.eligibleLeaderReplicas ?? [];
+    case 'logStartOffset':
+      return logStartOffsetOf(view, probe.broker);
     case 'logEndOffset':
       return brokerOf(view, probe.broker)?.log.endOffset ?? -1;
     case 'outcome':
@@ -63,6 +66,10 @@ export function probeStep(
       return replyOnItsWay(view);
     case 'offset':
       return produceRequestOf(last.after, stepOf(probe.sentAt))?.baseOffset ?? 'none';
+    case 'callback':
+      return callbackOf(view, probe.value);
+    case 'callbackOffset':
+      return producedRecordOf(view, probe.value)?.offset ?? 'none';
     case 'values':
       return valuesOf(view, probe.broker).map((value) => value ?? 'null');
     case 'readValues':
@@ -87,9 +94,33 @@ function replyOnItsWay({ messages }: ClusterView): string {
 /** Values that consumers were given, in order. */
 export function readValuesOf(frames: readonly LessonFrame[]): readonly RecordValue[] {
   return frames.flatMap(({ event }) => {
-    if (event.type === 'RecordsRead') return event.records.map(({ value }) => value);
+    if (event.type === 'RecordsRead' || event.type === 'RecordsPolled') {
+      return event.records.map(({ value }) => value);
+    }
     return event.type === 'ClientAnswered' && event.api === 'Fetch' ? event.values : [];
   });
+}
+
+/**
+ * What the application's callback got for the record with this value: `acknowledged`, even if the record was lost
+ * later, the name of an exception, or `pending`. `none` if the record is not among a producer's newest.
+ */
+export function callbackOf(view: ClusterView, value: string): string {
+  const record = producedRecordOf(view, value);
+  if (record === undefined) return 'none';
+  return record.exception ?? (record.offset === null ? 'pending' : 'acknowledged');
+}
+
+function producedRecordOf({ clients }: ClusterView, value: string): ProducedRecordView | undefined {
+  return clients?.producers
+    .flatMap(({ records }) => records)
+    .findLast((record) => record.value === value);
+}
+
+/** The first offset that a broker still has; -1 for a broker that is not there. */
+export function logStartOffsetOf(view: ClusterView, broker: BrokerId): number {
+  const found = brokerOf(view, broker);
+  return found === undefined ? -1 : (found.logStartOffset ?? 0);
 }
 
 /** How the produce request of a step stands: its error, else its promise's status; null where there is none. */

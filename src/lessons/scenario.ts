@@ -5,6 +5,7 @@ import type { ErrorCode } from '../core/error-codes';
 import type { Internal } from '../core/internals';
 import type { RecordValue } from '../core/log';
 import type { ClusterConfig } from '../core/model';
+import type { ScoreCount } from '../core/scoreboard';
 import type { ProduceStatus } from '../core/view';
 import type { MisconceptionId } from './misconceptions';
 import type { Situation } from './situations';
@@ -20,9 +21,9 @@ export const CHAPTERS = [
   'Leader failover',
   'Losing every in-sync replica',
   'Producer guarantees',
-  'Clients, reassignment and retention',
   'Bugs fixed in earlier Kafka releases',
   'Counterexamples found by random testing',
+  'Clients, reassignment and retention',
   'My lessons',
 ] as const;
 
@@ -35,7 +36,7 @@ export type Level = 'beginner' | 'intermediate' | 'advanced';
 export type Source =
   /** A real incident, with the report that is linked. */
   | { readonly of: 'case'; readonly title: string; readonly href: string }
-  /** A run of a real cluster that the oracle replays, for example `named/lag-idle`. */
+  /** A run of a real cluster that the oracle replays, for example `named/lag-idle` or `clients/acks1-loss`. */
   | { readonly of: 'recording'; readonly run: string }
   /** A Kafka improvement proposal or issue, for example `KIP-966` or `KAFKA-19522`. */
   | { readonly of: 'proposal'; readonly id: string };
@@ -176,7 +177,13 @@ export type Probe<Label extends string = string> =
   | { readonly of: 'offset'; readonly sentAt: Label }
   /** The whole log of a broker, as values. */
   | { readonly of: 'values'; readonly broker: BrokerId }
-  /** Values that the step's read returned, or that a consumer was answered during the step. */
+  /** What the application's callback got for the record with this value: see `callbackOf`. */
+  | { readonly of: 'callback'; readonly value: string }
+  /** The offset in that callback; `none` without an acknowledgement. */
+  | { readonly of: 'callbackOffset'; readonly value: string }
+  /** The first offset that a broker still has. */
+  | { readonly of: 'logStartOffset'; readonly broker: BrokerId }
+  /** Values that reads and polls returned during the step. */
   | { readonly of: 'readValues' };
 
 /** A probed value: a set of brokers, an offset, a broker, an outcome or a list of values. */
@@ -209,7 +216,7 @@ export interface Expectation<Label extends string = string> {
   readonly values?: Readonly<Record<BrokerId, readonly RecordValue[]>>;
   /** How the beat's own command ended: an error name, `acknowledged`, `waiting` or `done`. */
   readonly outcome?: ErrorCode | 'acknowledged' | 'waiting' | 'done';
-  /** Values that the beat's read returned. */
+  /** Values that reads and polls returned during the beat. */
   readonly readValues?: readonly RecordValue[];
   /** How many promises have these statuses. */
   readonly promises?: Partial<Readonly<Record<ProduceStatus, number>>>;
@@ -219,6 +226,12 @@ export interface Expectation<Label extends string = string> {
   readonly offsets?: Partial<Readonly<Record<Label, Offset | null>>>;
   /** What clients were told during the beat, by the beat that sent the request. */
   readonly answers?: Partial<Readonly<Record<Label, ProbeValue>>>;
+  /** What the application's callbacks got, by record value: see `callbackOf`. */
+  readonly callbacks?: Readonly<Record<string, string>>;
+  readonly scoreboard?: Partial<Readonly<Record<ScoreCount, number>>>;
+  /** The next offset that each consumer reads, by its name; null: it has no position. */
+  readonly positions?: Readonly<Record<string, Offset | null>>;
+  readonly logStartOffset?: Readonly<Record<BrokerId, Offset>>;
   readonly partitionEpoch?: number;
   readonly elr?: readonly BrokerId[];
   /** Null: there is none. */

@@ -174,14 +174,19 @@ describe('the chapters', () => {
   });
 
   it('name valid sources, situations and misconceptions', () => {
-    const recorded = listRecordings(recordingsFolder('kafka')).map(({ name }) => name);
+    const recorded = [
+      ...listRecordings(recordingsFolder('kafka')).map(({ name }) => name.replace(/\.jsonl$/, '')),
+      ...listRecordings(recordingsFolder('kafka-clients'), '.json').map(
+        ({ name }) => `clients/${name.replace(/\.json$/, '')}`,
+      ),
+    ];
     const sources = scenarios.flatMap((scenario) => scenario.sources ?? []);
     for (const source of sources) {
       if (source.of === 'case') {
         expect(source.title).not.toBe('');
         expect(new URL(source.href).protocol).toBe('https:');
       } else if (source.of === 'recording') {
-        expect(recorded).toContain(`${source.run}.jsonl`);
+        expect(recorded).toContain(source.run);
       } else expect(source.id).toMatch(/^(KIP|KAFKA)-\d+$/);
     }
     for (const covered of scenarios.flatMap(({ covers }) => covers ?? [])) {

@@ -1,7 +1,9 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../scenario-config';
 
-/** Lesson 10. Each retry is a produce command of its own. */
+const timeout = { 'request.timeout.ms': 2_000 };
+
+/** Lesson 10. Broker 3 resumes during the producer’s backoff, so each record is retried exactly once. */
 export const scenario = defineScenario({
   id: 'retries-and-idempotence',
   number: '10',
@@ -19,9 +21,21 @@ export const scenario = defineScenario({
     'KIP-98',
   ],
   modelId: 'kafka',
-  sources: [{ of: 'proposal', id: 'KAFKA-4817' }],
+  sources: [
+    { of: 'proposal', id: 'KAFKA-4817' },
+    { of: 'recording', run: 'clients/timeout-duplicates' },
+    { of: 'recording', run: 'clients/timeout-idempotent' },
+  ],
   internals: ['producerState'],
-  config: kafkaCluster(),
+  config: {
+    ...kafkaCluster(),
+    clients: {
+      producers: [{ client: 'producer', config: { ...timeout, 'enable.idempotence': false } }],
+      consumers: [
+        { client: 'consumer', config: { 'auto.offset.reset': 'earliest' }, polling: false },
+      ],
+    },
+  },
   opensAt: 'start',
   start: {
     label: 'start',
@@ -30,13 +44,13 @@ export const scenario = defineScenario({
   },
   steps: [
     { command: { type: 'pause', node: 3 } },
-    { command: { type: 'produce', acks: 'all', values: ['a'], timeoutMs: 2_000 } },
+    { command: { type: 'send', client: 'producer', value: 'a' } },
     {
-      command: { type: 'advanceClock', ms: 2_004 },
+      command: { type: 'advanceClock', ms: 2_020 },
       beat: {
         label: 'timeout',
         name: 'The request times out',
-        text: 'Broker 3 pauses, and the acks=all request for “a” fails with REQUEST_TIMED_OUT. This producer’s request.timeout.ms is 2 s. The error does not remove “a” from the leader’s log.',
+        text: 'Broker 3 pauses, and the acks=all request for “a” times out. This producer’s request.timeout.ms is 2 s. The timeout does not remove “a” from the leader’s log.',
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -45,12 +59,11 @@ export const scenario = defineScenario({
       beat: {
         label: 'committed',
         name: 'It is committed anyway',
-        text: 'Broker 3 resumes, and “a” is committed after all. The producer cannot know that. It saw only an error, so it has to send “a” again.',
+        text: 'Broker 3 resumes, and “a” is committed after all. The producer cannot know that. It saw only a timeout, so it will retry by itself after a backoff of 100 ms.',
       },
     },
-    { command: { type: 'produce', acks: 'all', values: ['a'] } },
     {
-      command: { type: 'advanceClock', ms: 9 },
+      command: { type: 'advanceClock', ms: 120 },
       beat: {
         label: 'duplicate',
         name: 'The retry is a duplicate',
@@ -66,25 +79,24 @@ export const scenario = defineScenario({
         ],
       },
     },
-    { command: { type: 'pause', node: 3 } },
     {
       command: {
-        type: 'produce',
-        acks: 'all',
-        values: ['b'],
-        timeoutMs: 2_000,
-        producer: { producerId: 7, producerEpoch: 0, sequence: 0 },
+        type: 'configureProducer',
+        client: 'producer',
+        config: { ...timeout, 'enable.idempotence': true },
       },
     },
+    { command: { type: 'pause', node: 3 } },
+    { command: { type: 'send', client: 'producer', value: 'b' } },
     {
-      command: { type: 'advanceClock', ms: 9 },
+      command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'idempotent',
         name: 'Idempotence is turned on',
-        text: 'Now the producer is idempotent: it labels each batch with a producer ID and sequence number. “b” comes from producer 7 with sequence 0. Both numbers are stored in the log and replicated with the record. Broker 3 has paused again.',
+        text: 'Now the producer is idempotent: it labels each batch with a producer ID and sequence number. “b” has sequence 0. Both numbers are stored in the log and replicated with the record. Broker 3 has paused again.',
       },
     },
-    { command: { type: 'advanceClock', ms: 1_995 } },
+    { command: { type: 'advanceClock', ms: 1_990 } },
     { command: { type: 'resume', node: 3 } },
     {
       command: { type: 'advanceClock', ms: 9 },
@@ -95,44 +107,29 @@ export const scenario = defineScenario({
       },
     },
     {
-      command: {
-        type: 'produce',
-        acks: 'all',
-        values: ['b'],
-        producer: { producerId: 7, producerEpoch: 0, sequence: 0 },
-      },
-    },
-    {
-      command: { type: 'advanceClock', ms: 9 },
+      command: { type: 'advanceClock', ms: 120 },
       beat: {
         label: 'recognized',
         name: 'The retry is recognized',
-        text: 'The leader recognizes the retry and acknowledges it without appending anything. It has already stored sequence 0 from producer 7, so it responds with the original offset, 2.',
+        text: 'The leader recognizes the retry and acknowledges it without appending anything. It has already stored sequence 0 from this producer, so it responds with the original offset, 2.',
       },
       question: {
-        ask: 'The producer sends “b” again, with sequence 0. What response does it get?',
-        about: { of: 'produceResponse' },
+        ask: 'The producer sends “b” again, with sequence 0. What does the application’s callback get?',
+        about: { of: 'callback', value: 'b' },
         choices: [
           { answer: 'acknowledged' },
           {
-            answer: 'OUT_OF_ORDER_SEQUENCE_NUMBER',
-            ifOnly: 'the producer had skipped a sequence number instead of repeating one',
+            answer: 'OutOfOrderSequenceException',
+            ifOnly: 'the leader treated a repeated sequence number as an error',
           },
         ],
       },
     },
+    { command: { type: 'send', client: 'producer', value: 'c' } },
+    { command: { type: 'advanceClock', ms: 20 } },
+    { command: { type: 'poll', client: 'consumer' } },
     {
-      command: {
-        type: 'produce',
-        acks: 'all',
-        values: ['c'],
-        producer: { producerId: 7, producerEpoch: 0, sequence: 1 },
-      },
-    },
-    { command: { type: 'advanceClock', ms: 9 } },
-    { command: { type: 'read', offset: 0, max: 0 } },
-    {
-      command: { type: 'advanceClock', ms: 4 },
+      command: { type: 'advanceClock', ms: 30 },
       beat: {
         label: 'read',
         name: 'Only “a” is duplicated',
@@ -144,14 +141,15 @@ export const scenario = defineScenario({
     takeaway:
       'A timeout does not mean that the write failed. Keep idempotence on, so that the leader can recognize a retry and store the record only once.',
     challenge: {
-      task: 'Send “c” again as a retry, so that the leader acknowledges it without storing a duplicate.',
-      hint: 'Click the producer and choose “Produce with options…”. Send “c” with producer ID 7, producer epoch 0 and first sequence 1.',
+      task: 'The producer is about to retry “b”. Make broker 2 the leader first, and see whether it recognizes the retry.',
+      hint: 'Click broker 1 and crash it. The producer keeps retrying until it finds the new leader.',
       success:
-        'The leader had already stored sequence 1 from producer 7, so it acknowledged the retry and appended nothing.',
-      waitMs: 20,
-      goal: [{ of: 'event', event: { type: 'ProduceAcknowledged', duplicate: true } }],
+        'Broker 2 had replicated the producer ID and sequence number along with “b”, so it acknowledged the retry and appended nothing.',
+      from: 'again',
+      waitMs: 12_000,
+      goal: [{ of: 'event', event: { type: 'RecordAcknowledged', duplicate: true, broker: 2 } }],
     },
-    related: ['one-copy', 'sequence-numbers', 'timed-out-and-read'],
+    related: ['duplicates-after-timeout', 'reordered-by-retry', 'sequence-numbers'],
   },
   checks: [
     {
@@ -159,14 +157,20 @@ export const scenario = defineScenario({
       expect: {
         highWatermark: 0,
         values: { '1': ['a'] },
-        promises: { acknowledged: 0, pending: 0 },
+        callbacks: { a: 'pending' },
       },
     },
-    { after: 'committed', expect: { highWatermark: 1 } },
-    { after: 'duplicate', expect: { values: { '1': ['a', 'a'] } } },
+    { after: 'committed', expect: { highWatermark: 1, callbacks: { a: 'pending' } } },
+    { after: 'duplicate', expect: { values: { '1': ['a', 'a'] }, scoreboard: { duplicated: 1 } } },
     { after: 'idempotent', expect: { highWatermark: 2, logEndOffset: { '1': 3, '3': 2 } } },
-    { after: 'again', expect: { highWatermark: 3, promises: { acknowledged: 1, pending: 0 } } },
-    { after: 'recognized', expect: { values: { '1': ['a', 'a', 'b'] } } },
+    {
+      after: 'again',
+      expect: { highWatermark: 3, callbacks: { a: 'acknowledged', b: 'pending' } },
+    },
+    {
+      after: 'recognized',
+      expect: { values: { '1': ['a', 'a', 'b'] }, scoreboard: { acknowledged: 2, duplicated: 1 } },
+    },
     { after: 'read', expect: { readValues: ['a', 'a', 'b', 'c'] } },
   ],
   breaks: [],

@@ -140,7 +140,7 @@ export const talks = messages('talks', {
   retriesStart:
     'We have told producers to retry several times today. The last part is about what a retry costs, and why you should leave idempotence turned on.',
   retriesTimeout:
-    'Point at the error on the producer, and then at the record in the log. A timeout means that the outcome is unknown, not that the write failed.',
+    'Point at the pending retry on the producer, and then at the record in the log. A timeout means that the outcome is unknown, not that the write failed.',
   retriesCommitted:
     'We can see that the write succeeded, but the producer cannot. If it gives up, it may lose a record. If it retries, it may write one twice.',
   retriesDuplicate:

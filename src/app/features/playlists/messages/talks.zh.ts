@@ -132,7 +132,8 @@ export const talks: Translation<typeof english> = {
     '很多人以为 broker 回来，记录也就回来了。如果需要抢救它，请在重启那个 broker 之前先复制日志目录。',
   retriesStart:
     '今天我们好几次让生产者去重试。最后一部分讲重试的代价，以及为什么应该让幂等性保持开启。',
-  retriesTimeout: '先指生产者上的错误，再指日志里的那条记录。超时意味着结果未知，而不是写入失败。',
+  retriesTimeout:
+    '先指生产者上等待重试的记录，再指日志里的那条记录。超时意味着结果未知，而不是写入失败。',
   retriesCommitted:
     '我们看得到写入成功了，生产者却看不到。放弃，可能丢一条记录；重试，可能把它写两次。',
   retriesDuplicate:

@@ -12,11 +12,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     timeout: {
       name: '请求超时',
-      text: 'broker 3 暂停了，“a”的 acks=all 请求以 REQUEST_TIMED_OUT 失败。这个生产者的 request.timeout.ms 是 2 秒。报错并不会把“a”从 leader 的日志里删掉。',
+      text: 'broker 3 暂停了，“a”的 acks=all 请求超时了。这个生产者的 request.timeout.ms 是 2 秒。超时并不会把“a”从 leader 的日志里删掉。',
     },
     committed: {
       name: '记录还是提交了',
-      text: 'broker 3 恢复运行，“a”最终还是提交了。生产者无从得知，它只看到了一个错误，所以只能把“a”再发一次。',
+      text: 'broker 3 恢复运行，“a”最终还是提交了。生产者无从得知，它只看到了超时，所以会在退避 100 毫秒后自动重试。',
     },
     duplicate: {
       name: '重试造成重复',
@@ -28,7 +28,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     idempotent: {
       name: '开启幂等性',
-      text: '现在生产者开启了幂等性：每个批次都标有生产者 ID 和序列号。“b”来自生产者 7，序列号是 0。这两个数字写在日志里，随记录一起复制。broker 3 又暂停了。',
+      text: '现在生产者开启了幂等性：每个批次都标有生产者 ID 和序列号。“b”的序列号是 0。这两个数字写在日志里，随记录一起复制。broker 3 又暂停了。',
     },
     again: {
       name: '再次超时',
@@ -36,10 +36,10 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     recognized: {
       name: '重试被识别',
-      text: 'leader 认出这是重试，直接确认而不再追加。生产者 7 的序列号 0 已经保存过，所以它返回原来的偏移量 2。',
+      text: 'leader 认出这是重试，直接确认而不再追加。这个生产者的序列号 0 已经保存过，所以它返回原来的偏移量 2。',
       question: {
-        ask: '生产者再次发送“b”，序列号仍是 0。它会收到什么响应？',
-        ifOnly: [null, '生产者跳过了一个序列号，而不是重复了一个'],
+        ask: '生产者再次发送“b”，序列号仍是 0。应用的回调会得到什么？',
+        ifOnly: [null, 'leader 把重复的序列号当作错误'],
       },
     },
     read: {
@@ -49,8 +49,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway: '超时并不代表写入失败。请保持幂等性开启，这样 leader 才能认出重试，只保存一份记录。',
-    task: '以重试的方式再发一次“c”，让 leader 确认它，却不保存重复的记录。',
-    hint: '点击生产者，选择“自定义发送…”。以生产者 ID 7、生产者 epoch 0、起始序列号 1 发送“c”。',
-    success: 'leader 已经保存过生产者 7 的序列号 1，所以它确认了这次重试，没有追加任何记录。',
+    task: '生产者马上要重试“b”。先让 broker 2 成为 leader，看看它能否认出这次重试。',
+    hint: '点击 broker 1，让它崩溃。生产者会不断重试，直到找到新的 leader。',
+    success:
+      'broker 2 复制“b”时也复制了生产者 ID 和序列号，所以它确认了这次重试，没有追加任何记录。',
   },
 };
