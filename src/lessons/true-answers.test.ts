@@ -41,7 +41,7 @@ it('an election or a fencing that is announced comes at that very moment', () =>
       const [, leaving] = /Broker (\d) is being fenced/.exec(said) ?? [];
       const fences = images.some((image) => registrationOf(image, Number(leaving))?.fenced);
       expect
-        .soft(elects || !said.includes('can be elected now'), `${scenario.id}/${frame}`)
+        .soft(elects || !said.includes('can now be elected'), `${scenario.id}/${frame}`)
         .toBe(true);
       expect.soft(fences || leaving === undefined, `${scenario.id}/${frame} fences`).toBe(true);
     }
@@ -50,28 +50,36 @@ it('an election or a fencing that is announced comes at that very moment', () =>
 
 describe('why, where the usual answer would be false', () => {
   it.each<[string, string, Selection]>([
-    ['K1.1', 'from offset 0; its log ends at 1 by now', HW],
-    ['K1.1', 'Broker 2 is in the ISR: it was caught up 61 ms ago, at most 30,000 ms.', broker(2)],
-    ['K1.1', 'the request is answered now', { kind: 'request', request: 1 }],
-    ['K2.1', 'outside the registered ISR, but leader 1 has not heard', broker(3)],
-    ['K2.1', 'in the registered ISR, but leader 1 has not heard', broker(3)],
-    ['K2.1', 'the leader takes it for fenced still', broker(3)],
-    ['K2.2', 'without one it gives up in 12,020 ms', broker(3)],
-    ['K2.4', 'The controller does not run', broker(3)],
-    ['K3.7', 'does not fetch: it is stopping', broker(1)],
-    ['K4.1', 'it takes no write', ISR],
-    ['K4.1', 'counts as caught up at the start of this term', broker(3)],
-    ['K4.5', 'checkpoint on disk: more may be committed', HW],
-    ['K4.8', 'Broker 1 answers no consumer now', HW],
-    ['K4.8', 'answered only after the broker resumes', broker(2)],
-    ['K5.3', 'a replica can be elected now', ISR],
+    ['K1.1', 'The follower’s log now ends at offset 1.', HW],
+    [
+      'K1.1',
+      'Broker 2 is in the ISR because it was caught up 61 ms ago, within the limit of 30,000 ms.',
+      broker(2),
+    ],
+    ['K1.1', 'so the request can complete', { kind: 'request', request: 1 }],
+    [
+      'K2.1',
+      'removed broker 3 from the ISR, but the leader, broker 1, does not know yet',
+      broker(3),
+    ],
+    ['K2.1', 'added broker 3 to the ISR, but the leader, broker 1, does not know yet', broker(3)],
+    ['K2.1', 'the leader’s metadata still shows it as fenced', broker(3)],
+    ['K2.2', 'The fetch times out in 12,020 ms', broker(3)],
+    ['K2.4', 'the controller is not running', broker(3)],
+    ['K3.7', 'is not fetching because it is shutting down', broker(1)],
+    ['K4.1', 'so it accepts no writes', ISR],
+    ['K4.1', 'counts as caught up when this leader epoch began', broker(3)],
+    ['K4.5', 'checkpoint file, so more records may be committed', HW],
+    ['K4.8', 'Broker 1 is not serving consumers right now', HW],
+    ['K4.8', 'responds only after the broker resumes', broker(2)],
+    ['K5.3', 'a replica can now be elected', ISR],
     ['K5.3', 'is being fenced', ISR],
-    ['K5.8', 'What the next leader lacks is lost', broker(1)],
-    ['K7.5', 'counts with it at once', ISR],
-    ['K7.5', 'counts without it as soon as it asks', broker(3)],
-    ['K7.8', 'may lack what a too small ISR has committed', ISR],
-    ['K7.12', 'the high watermark moves on', ISR],
-    ['K8.2', 'Its fetch has no answer: the leader is paused', broker(1)],
+    ['K5.8', 'Records that the next leader does not have will be lost', broker(1)],
+    ['K7.5', 'uses it without waiting for confirmation', ISR],
+    ['K7.5', 'stops waiting for the follower as soon as it proposes', broker(3)],
+    ['K7.8', 'may be missing records committed while the ISR was below', ISR],
+    ['K7.12', 'the high watermark still advances', ISR],
+    ['K8.2', 'Its fetch gets no response because the leader is paused', broker(1)],
   ])('%s: %s', (number, words, selection) => {
     expect(saidIn(number, selection)).toContain(words);
   });
