@@ -12,7 +12,8 @@ import { plainRow, valuesText } from './clients';
 import type { Line, Tone } from './labels';
 import { seconds, type View } from './replicas';
 
-const RECORD_ROWS = 5;
+/** Errors take the room of two records. */
+const RECORD_ROWS = { plain: 5, withErrors: 3 };
 const VALUES_READ = 3;
 
 function stateOf({ state, retries, offset }: ProducedRecordView): Line {
@@ -57,10 +58,11 @@ function recordsOf(producers: readonly ProducerClientView[]): {
       return [lastFailure];
     return oldestPending?.state === 'retrying' ? [oldestPending] : [];
   });
-  const lost = newest.filter(({ state }) => state === 'lost').slice(0, 2);
+  const count = troubled === undefined ? RECORD_ROWS.plain : RECORD_ROWS.withErrors;
+  const lost = newest.filter(({ state }) => state === 'lost').slice(0, Math.floor(count / 2));
   const all = [...(troubled === undefined ? [] : [troubled]), ...lost, ...newest];
   const records = all.filter(({ id }, index) => all.findIndex((one) => one.id === id) === index);
-  return { records: records.slice(0, RECORD_ROWS), troubled };
+  return { records: records.slice(0, count), troubled };
 }
 
 function describeProducers(producers: readonly ProducerClientView[]): string {

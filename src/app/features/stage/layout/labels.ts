@@ -94,6 +94,8 @@ export interface LabelRequest extends Omit<Label, 'box' | 'lines'> {
 const ROW_COST = 20;
 const WORDING_COST = 160;
 const OVERLAP_COST = 1000;
+/** A label on another label makes both unreadable, which is worse than covering anything else. */
+const LABEL_OVERLAP_COST = 50 * OVERLAP_COST;
 
 /**
  * Places labels in order, each as near to its preferred spot as it can be without covering an obstacle or an earlier
@@ -102,10 +104,12 @@ const OVERLAP_COST = 1000;
 export function placeLabels(
   requests: readonly LabelRequest[],
   area: { width: number; height: number; obstacles: readonly Box[]; padding: number },
+  earlier: readonly Box[] = [],
 ): readonly Label[] {
-  const taken = [...area.obstacles];
+  const taken = [...area.obstacles, ...earlier];
   return requests.flatMap((request) => {
     const { wordings, x, align = 0, rows, within, ...label } = request;
+    const labels = taken.slice(area.obstacles.length);
     let best = { cost: Infinity, covered: 0, label: [] as Label[] };
     wordings.forEach((lines, wording) => {
       const size = labelSize(lines, { padding: area.padding, hasRing: label.ring !== undefined });
@@ -124,7 +128,12 @@ export function placeLabels(
           const inner = grow(box, -0.5);
           const clipped = Math.max(0, limits.min - max) * size.height;
           const covered = near.reduce((sum, other) => sum + overlapArea(inner, other), clipped);
-          const cost = baseCost + Math.abs(box.x - wanted) + covered * OVERLAP_COST;
+          const onLabels = labels.reduce((sum, other) => sum + overlapArea(inner, other), 0);
+          const cost =
+            baseCost +
+            Math.abs(box.x - wanted) +
+            covered * OVERLAP_COST +
+            onLabels * LABEL_OVERLAP_COST;
           if (cost < best.cost) best = { cost, covered, label: [{ ...label, box, lines }] };
         }
       });

@@ -335,6 +335,7 @@ export function rejectionMarks(
 ): readonly RejectionMark[] {
   const { layout, view } = traffic;
   const taken = [...obstacles];
+  const placed: Box[] = [];
   const byReason = groups(
     rejectionsOf(traffic).map((rejected) => ({ rejected, ...collisionOf(rejected, traffic) })),
     ({ rejected, bar }) =>
@@ -356,8 +357,8 @@ export function rejectionMarks(
       { ...nearest.spots[1], x: (others.at(-1) ?? nearest).spots[1].x },
     ] as const;
     const area = { ...layout, obstacles: taken, padding: labelPadding(layout) + 2 };
-    const labels = placeLabels(labelRequests(nearest.rejected, spots, view), area);
-    taken.push(...labels.map(({ box }) => box));
+    const labels = placeLabels(labelRequests(nearest.rejected, spots, view), area, placed);
+    placed.push(...labels.map(({ box }) => box));
     return {
       receiver: nearest.rejected.receiver,
       messageId: nearest.rejected.messageId,
