@@ -32,7 +32,9 @@
     {nextStep === null ? t().nothing : `${navigation.at + 2} ${nextStep.name}`}
   {/snippet}
   {#snippet aside()}<span>{navigation.next?.asks ? t().afterTheQuestion : ''}</span>{/snippet}
-  <div class="body">
+  <!-- A pane that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="body" tabindex="0">
     {#if nextStep === null}
       <p>{t().lastStep}</p>
     {:else}

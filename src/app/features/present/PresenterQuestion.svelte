@@ -19,7 +19,9 @@
 <PresenterPane label={t().question}>
   {#snippet head()}{t().questionPosition(number, total)}{/snippet}
   {#snippet aside()}<span>{state}</span>{/snippet}
-  <div class="body">
+  <!-- A pane that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="body" tabindex="0">
     <p class="ask">{question.ask}</p>
     <ol>
       {#each question.choices as choice, index (index)}
