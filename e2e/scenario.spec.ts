@@ -147,9 +147,11 @@ test('a URL with a step label opens that step’s frame', async ({ simulator }) 
   expect(await simulator.frame()).toBe(9);
 });
 
-test('an invalid URL says what is wrong and opens the first scenario', async ({ simulator }) => {
-  for (const [hash, reason] of [
-    ['#/minikafka/no-such-lesson/3', 'no-such-lesson'],
+test('an invalid URL says what is wrong and opens the first or the last scenario', async ({
+  simulator,
+}) => {
+  for (const [hash, reason, title = 'ISR shrink, recovery and fencing in MiniKafka'] of [
+    ['#/minikafka/no-such-lesson/3', 'no-such-lesson', 'Leader and followers'],
     [`${EXPERIMENT}/999`, '999'],
     [`${EXPERIMENT}/no-beat`, 'no-beat'],
     ['#/run/nobody/3', 'nobody'],
@@ -160,7 +162,7 @@ test('an invalid URL says what is wrong and opens the first scenario', async ({ 
     await simulator.page.goto('about:blank');
     await simulator.open(hash);
     await expect(simulator.page.getByTestId('failure')).toContainText(reason);
-    await expect(simulator.title).toContainText('ISR shrink, recovery and fencing in MiniKafka');
+    await expect(simulator.title).toContainText(title);
   }
 });
 
