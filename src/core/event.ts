@@ -136,6 +136,8 @@ export interface OffsetRange {
 /** Records from `to` up to `from` were truncated from a log (both exclusive ends: from is the old LEO, to the new). */
 export interface LogTruncated {
   readonly type: 'LogTruncated';
+  /** The replica's high watermark, if it truncated below it. A Kafka broker logs a warning then. */
+  readonly belowHighWatermark?: Offset;
   readonly broker: BrokerId;
   readonly from: Offset;
   readonly to: Offset;

@@ -136,6 +136,8 @@ export interface BrokerInternals {
   readonly proposal: ProposalView | null;
   /** The ISR that its high watermark waits for while it leads. */
   readonly maximalIsr: readonly BrokerId[];
+  /** Present if this broker does not cap min.insync.replicas at the number of replicas, as before Kafka 3.7. */
+  readonly uncappedMinIsr?: true;
   readonly followers: readonly FollowerView[];
   /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
   readonly parked: readonly ParkedFetchView[];

@@ -110,7 +110,9 @@ describe('the comparisons', () => {
       for (const rule of Object.keys(after.behaviour) as (keyof KafkaBehaviour)[]) {
         if (before.behaviour[rule] === after.behaviour[rule]) continue;
         expect(GENERATIONS[newer][rule], rule).toBe(after.behaviour[rule]);
-        expect(GENERATIONS[older][rule], rule).toBe(before.behaviour[rule]);
+        // No release applied an ISR shrink before it was confirmed.
+        const earlier = rule === 'maximalIsr' ? true : before.behaviour[rule];
+        expect(GENERATIONS[older][rule], rule).toBe(earlier);
       }
     }
   });

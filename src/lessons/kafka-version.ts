@@ -12,9 +12,9 @@ export interface KafkaVersion {
 export function kafkaVersionOf({ modelId, config }: Scenario): KafkaVersion | null {
   if (modelId !== 'kafka') return null;
   const behaviour = ('kafka' in config ? config.kafka.behaviour : undefined) ?? KAFKA_4_4;
-  const rules = Object.keys(KAFKA_4_4) as (keyof typeof KAFKA_4_4)[];
+  const rules = Object.keys(GENERATIONS['0.10']) as (keyof typeof KAFKA_4_4)[];
   const release = GENERATION_NAMES.find((name) =>
-    rules.every((rule) => GENERATIONS[name][rule] === behaviour[rule]),
+    rules.every((rule) => (GENERATIONS[name][rule] ?? false) === (behaviour[rule] ?? false)),
   );
   return release === undefined
     ? { release: '4.4', olderRules: olderRules(behaviour) }

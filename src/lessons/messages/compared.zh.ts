@@ -78,6 +78,7 @@ export const compared: Readonly<Record<string, string>> = {
   'old epoch': '旧 epoch',
   own: '自己的',
   'own LEO': '自己的 LEO',
+  'truncation offset': '截断位置',
   'own end of that epoch': '自己这个 epoch 的末端',
   'own epoch': '自己的 epoch',
   'the broker is running': 'broker 正在运行',

@@ -29,9 +29,16 @@ export const configForm: ConfigForm<KafkaConfig> = {
     const common = parseCommonFields(values, base);
     if ('problem' in common) return common;
     const own = parseSettings(values, { brokers: common.config.brokers, before: settingsOf(base) });
-    return 'problem' in own ? own : { config: { ...common.config, kafka: own.kafka } };
+    if ('problem' in own) return own;
+    return { config: { ...common.config, kafka: atRestIfReordered(own.kafka, settingsOf(base)) } };
   },
 };
+
+/** A changed assignment or metadata delay can make a follower learn of the topic before the leader does. */
+function atRestIfReordered(settings: KafkaSettings, before: KafkaSettings): KafkaSettings {
+  const order = ({ replicas, metadataMs }: KafkaSettings) => JSON.stringify([replicas, metadataMs]);
+  return order(settings) === order(before) ? settings : { ...settings, startAtRest: true };
+}
 
 /** Settings that are one whole number: field, label, hint. */
 const numberFields = () =>
@@ -72,7 +79,10 @@ function isUsual(behaviour: KafkaBehaviour, generation: string | null): boolean 
 /** The name of the version in which Kafka behaved so; null for a mixture. The ELR is a setting of its own. */
 function generationOf(behaviour: KafkaBehaviour): string | null {
   const key = (one: KafkaBehaviour): string =>
-    JSON.stringify(Object.entries({ ...one, eligibleLeaderReplicas: false }).sort());
+    Object.entries({ ...one, eligibleLeaderReplicas: false })
+      .flatMap(([name, isOn]) => (isOn ? [name] : []))
+      .sort()
+      .join();
   const known = Object.entries(GENERATIONS).find(([, one]) => key(one) === key(behaviour));
   return known?.[0] ?? null;
 }
@@ -106,6 +116,10 @@ function settingsFields(
     toggle('uncleanLeaderElection', 'unclean.leader.election.enable', {
       on: config.uncleanLeaderElection,
       hint: t().uncleanElectionHint,
+    }),
+    toggle('autoLeaderRebalance', 'auto.leader.rebalance.enable', {
+      on: config.autoLeaderRebalance ?? false,
+      hint: t().autoRebalanceHint,
     }),
     {
       name: 'generation',
@@ -173,10 +187,13 @@ function parseSettings(
   const chosen = Object.entries(GENERATIONS).find(([name]) => name === values['generation']);
   const version = chosen?.[1] ?? behaviour;
   const sameBrokers = replicas.every((id) => brokers.includes(id));
+  const rebalanced = before.autoLeaderRebalance ?? false;
+  const autoLeaderRebalance = isOn('autoLeaderRebalance', rebalanced);
   return {
     kafka: {
       ...before,
       ...numbers,
+      ...(autoLeaderRebalance === rebalanced ? {} : { autoLeaderRebalance }),
       metadataMs: delays.numbers,
       replicas: sameBrokers && replicas.length === brokers.length ? replicas : brokers,
       uncleanLeaderElection: isOn('uncleanLeaderElection', before.uncleanLeaderElection),

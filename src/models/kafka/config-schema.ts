@@ -39,6 +39,10 @@ const behaviour = v.strictObject({
   epochEntryAtElection: v.boolean(),
   /** A removal from the ISR by the controller begins a new leader epoch (before KAFKA-15021). */
   epochBumpOnShrink: v.boolean(),
+  /** A leader does not cap min.insync.replicas at the number of replicas (before 3.7). Off when absent. */
+  uncappedMinIsr: v.exactOptional(v.boolean()),
+  /** A new leader reports its high watermark as the latest offset even if it may be stale (before KIP-207). Off when absent. */
+  staleLatestOffset: v.exactOptional(v.boolean()),
 });
 
 /** Kafka's settings under Kafka's names, and the model's delays for what Kafka leaves to machine and network. Times are ms. */
@@ -46,6 +50,10 @@ const settings = v.strictObject({
   /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
   replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
   uncleanLeaderElection: v.boolean(),
+  /** auto.leader.rebalance.enable (OP-3). Off when absent. */
+  autoLeaderRebalance: v.exactOptional(v.boolean()),
+  /** The leader learns of the new topic before its followers, so that none is backing off in the first frame. Off when absent. */
+  startAtRest: v.exactOptional(v.boolean()),
   replicaFetchWaitMaxMs: interval,
   replicaFetchBackoffMs: interval,
   replicaSocketTimeoutMs: interval,

@@ -8,6 +8,7 @@ import { checkInitialClients, configureConsumer, configureProducer } from './cli
 import { runClients } from './clients/run';
 import { checkConfig } from './config';
 import { settingsOf } from './defaults';
+import { firstRebalance } from './rules/leader-rebalance';
 import { createPartition, publish } from './rules/controller';
 import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './rules/process';
 import { RULES } from './rule-catalogue';
@@ -77,6 +78,7 @@ export function create(config: KafkaConfig): KafkaState {
       })),
       sessionCheckMs: nowMs + Math.max(1, Math.floor(settings.brokerSessionTimeoutMs / 8)),
       uncleanElectionMs: nowMs + 300_000,
+      ...firstRebalance(settings, nowMs),
       meters: NO_CONTROLLER_METERS,
     },
     brokers: ids.map((brokerId, index) => freshBroker(config, settings, { brokerId, index })),
@@ -123,6 +125,26 @@ function freshBroker(
   };
 }
 
+/** The topic's metadata arrives within this time, so that the first long poll ends before the first frame. */
+const FIRST_METADATA_MS = 70;
+
+/**
+ * Delivers the new topic's metadata early, and to the leader first. A follower that fetched before the leader knew of
+ * the topic would still be backing off in the first frame.
+ */
+function informLeaderFirst(sim: Sim): void {
+  const { messages, controller } = sim.state;
+  const latestMs = sim.nowMs + FIRST_METADATA_MS;
+  const toLeader = messages.find(({ to }) => to === controller.image.partition?.leader);
+  const leaderMs = toLeader?.dueMs ?? sim.nowMs;
+  sim.update({
+    messages: messages.map((message) => ({
+      ...message,
+      dueMs: Math.min(latestMs, Math.max(leaderMs, message.dueMs ?? leaderMs)),
+    })),
+  });
+}
+
 /** Step 0: the topic is created, and everybody learns of it; the first frame shows the cluster at rest. */
 export function open(turn: StepContext<KafkaState>): void {
   const quiet: StepContext<KafkaState> = {
@@ -134,6 +156,7 @@ export function open(turn: StepContext<KafkaState>): void {
   const settling = new Sim(quiet);
   createPartition(settling);
   publish(settling);
+  if (turn.state.settings.startAtRest === true) informLeaderFirst(settling);
   const { producers = [], consumers = [] } = turn.state.config.clients ?? {};
   // The clients connect while the cluster settles, but nothing is sent before the first frame.
   for (const producer of producers) configureProducer(settling, { ...producer, intervalMs: 0 });

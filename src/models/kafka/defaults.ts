@@ -21,14 +21,17 @@ export const KAFKA_4_4: KafkaBehaviour = {
 
 /** How many rules a cluster has as an older version had them; 0 for Kafka 4.4 as it is. */
 export function olderRules(behaviour: KafkaBehaviour): number {
-  const names = Object.keys(KAFKA_4_4) as readonly (keyof KafkaBehaviour)[];
-  return names.filter((name) => behaviour[name] !== KAFKA_4_4[name]).length;
+  const names = Object.keys(behaviour) as readonly (keyof KafkaBehaviour)[];
+  return names.filter((name) => (behaviour[name] ?? false) !== (KAFKA_4_4[name] ?? false)).length;
 }
 
 /** Delays of the metadata to each broker: unequal, or late first fetches of a term would never occur (HW-7). */
 const METADATA_MS = [5, 9, 14, 20, 27, 35];
 
-/** Kafka's own defaults, with rounded delays measured on a real 4.4.0 cluster. */
+/**
+ * Kafka's own defaults, with rounded delays measured on a real 4.4.0 cluster. Scenarios and stored runs without
+ * settings depend on these values, so optional fields belong in {@link newRunSettings}.
+ */
 export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
   return {
     replicas: brokers,
@@ -50,6 +53,11 @@ export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
     showRoutine: false,
     behaviour: KAFKA_4_4,
   };
+}
+
+/** The settings that a new run starts with. */
+export function newRunSettings(brokers: readonly BrokerId[]): KafkaSettings {
+  return { ...kafkaDefaults(brokers), autoLeaderRebalance: true, startAtRest: true };
 }
 
 /** The Kafka settings of a configuration; where it has none, Kafka's defaults. */

@@ -3,7 +3,7 @@ import { CAPABILITIES } from './capabilities';
 import { COMMAND_GROUPS, type KafkaCommand } from './commands';
 import { configForm } from './config-form';
 import { configSchema, type KafkaConfig } from './config-schema';
-import { kafkaDefaults, settingsOf } from './defaults';
+import { newRunSettings, settingsOf } from './defaults';
 import type { KafkaEvent } from './events';
 import { KAFKA_METRICS } from './metrics/metrics';
 
@@ -29,7 +29,7 @@ export const kafkaDefinition: ModelDefinition<KafkaConfig> = {
     replicaLagTimeMaxMs: 30_000,
     // Creating the topic takes 600 ms, so the first frame shows 100,000 ms.
     startMs: 99_400,
-    kafka: kafkaDefaults([1, 2, 3]),
+    kafka: newRunSettings([1, 2, 3]),
   },
   backgroundTraffic: {
     isShown: (config) => settingsOf(config).showRoutine,

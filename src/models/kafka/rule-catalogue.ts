@@ -84,6 +84,7 @@ export const RULES = {
   unregister: 'RG-9',
   electPreferred: 'OP-1',
   electUnclean: 'OP-2',
+  preferredTimer: 'OP-3',
   uncleanTimer: 'OP-4',
   minIsrChange: 'OP-5',
   uncleanConfig: 'OP-6',

@@ -955,7 +955,7 @@ export const kafkaRules = {
       'OP-3': {
         name: 'Automatic leader rebalancing',
         statement:
-          'With auto.leader.rebalance.enable, Kafka tries a preferred election every five minutes by default. The model leaves this out.',
+          'With auto.leader.rebalance.enable, the controller tries a preferred election every five minutes for a partition that its first replica does not lead.',
         sources: ['ReplicationControlManager.maybeBalancePartitionLeaders'],
       },
       'OP-4': {

@@ -42,6 +42,8 @@ export interface ControllerState {
   readonly sessions: readonly Session[];
   readonly sessionCheckMs: Ms;
   readonly uncleanElectionMs: Ms;
+  /** The next periodic preferred election; absent without auto.leader.rebalance.enable. */
+  readonly preferredElectionMs?: Ms;
   readonly meters: ControllerMeters;
 }
 

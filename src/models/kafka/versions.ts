@@ -7,12 +7,15 @@ export const GENERATION_NAMES = ['0.10', '0.11', '2.0', '2.7', '3.6', '4.0', '4.
 /** Name of a generation: the version that it is. */
 export type GenerationName = (typeof GENERATION_NAMES)[number];
 
-/** No epochs at all: followers cut to their own high watermark, and what the leader proposes counts at once. */
+/**
+ * No leader epochs: followers truncate to their own high watermark. A leader applied an ISR shrink only after its
+ * ZooKeeper write had succeeded, which the maximal ISR reproduces.
+ */
 const KAFKA_0_10: KafkaBehaviour = {
   truncateByHighWatermark: true,
   epochInReply: false,
   fetchEpochCheck: false,
-  maximalIsr: false,
+  maximalIsr: true,
   brokerEpochCheck: false,
   eligibilityCheck: false,
   strictMinIsr: false,
@@ -23,6 +26,8 @@ const KAFKA_0_10: KafkaBehaviour = {
   uncleanElectionSetting: true,
   epochEntryAtElection: false,
   epochBumpOnShrink: true,
+  uncappedMinIsr: true,
+  staleLatestOffset: true,
 };
 
 /** KIP-101: followers ask where their epoch ended. The answer is an offset only. */
@@ -37,14 +42,14 @@ const KAFKA_2_0: KafkaBehaviour = {
 
 /**
  * KIP-320 (2.1): fetches carry the leader epoch. KAFKA-7128 (2.0.1): a follower joining the ISR must reach the start of
- * the epoch. KIP-497 (2.7): AlterIsr, and with it the maximal ISR. Its cluster still had ZooKeeper: what this
- * generation shows are its rules of replication, on the controller of today.
+ * the epoch. KIP-207 (2.2): a new leader responds with OFFSET_NOT_AVAILABLE. The cluster still had ZooKeeper, so this
+ * generation shows its replication rules on today's controller.
  */
 const KAFKA_2_7: KafkaBehaviour = {
   ...KAFKA_2_0,
   fetchEpochCheck: true,
   epochStartCheck: true,
-  maximalIsr: true,
+  staleLatestOffset: false,
 };
 
 /**
@@ -61,14 +66,14 @@ const KAFKA_3_6: KafkaBehaviour = {
 };
 
 /**
- * KAFKA-15583 (3.7): the high watermark does not advance below min.insync.replicas. KAFKA-18723 and 18991 (3.9.1, 4.0.1): stale fetch
+ * KAFKA-15583 (3.7): min.insync.replicas is capped at the number of replicas, and the high watermark does not advance
+ * below it. KAFKA-18723 and 18991 (3.9.1, 4.0.1): stale fetch
  * responses are rejected. KIP-966 is there and off, as in a new cluster of 4.0; its last known leader may be dead.
  */
 const KAFKA_4_0: KafkaBehaviour = {
-  ...KAFKA_3_6,
-  strictMinIsr: true,
-  staleFetchGuard: true,
-  uncleanElectionSetting: true,
+  ...KAFKA_4_4,
+  eligibleLeaderReplicas: false,
+  lastKnownLeaderAlive: false,
 };
 
 /**

@@ -84,7 +84,7 @@ const brokerViews = new Map<BrokerId, KnownView>();
 function brokerView(
   broker: BrokerState,
   remote: Remote | undefined,
-  counts: { maximal: boolean },
+  counts: { maximal: boolean; uncapped: boolean },
 ): BrokerView {
   const known = brokerViews.get(broker.brokerId);
   if (known?.broker === broker && known.remote === remote) return known.view;
@@ -113,6 +113,7 @@ function brokerView(
       isr: leading?.isr ?? NONE,
       proposal: proposal === null ? null : { change: proposal.change, isr: proposal.isr },
       maximalIsr: leading === null ? NONE : maximalIsr(leading, counts),
+      ...(counts.uncapped ? { uncappedMinIsr: true } : {}),
       followers: leading?.remotes.map(followerView) ?? NONE,
       parked: leading?.parked.map(parkedView) ?? NONE,
       minInsyncReplicas: broker.minInsyncReplicas,
@@ -246,6 +247,9 @@ function timerViewsOf(state: KafkaState): readonly TimerView[] {
   return timers;
 }
 
+/** Before 3.7, min.insync.replicas could exceed the number of replicas. */
+const UNCAPPED = { ...CAPABILITIES, cappedMinIsr: false };
+
 const SAVED = { leader: 0, leaderEpoch: 0, producerNames: NONE };
 
 /** The cluster as it can be drawn: what the controller registered, and what each broker holds and believes. */
@@ -255,11 +259,12 @@ export function view(state: KafkaState): ClusterView {
   const reader = readerOf(registration);
   const leader = state.brokers.find(({ brokerId }) => brokerId === registration.leader);
   const remotes = leader?.leading?.remotes;
-  const counts = { maximal: state.settings.behaviour.maximalIsr };
+  const { behaviour } = state.settings;
+  const counts = { maximal: behaviour.maximalIsr, uncapped: behaviour.uncappedMinIsr === true };
   const waiting = state.brokers.filter(({ leading }) => (leading?.waiters.length ?? 0) > 0);
   const cluster: ClusterView = {
     modelId: 'kafka',
-    capabilities: CAPABILITIES,
+    capabilities: counts.uncapped ? UNCAPPED : CAPABILITIES,
     nowMs: state.nowMs,
     open: state.open,
     settings: settingsView(state),

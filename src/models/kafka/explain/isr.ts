@@ -24,7 +24,7 @@ export function explainIsr(state: KafkaState, registration: Registration): Expla
   const min =
     leading === null
       ? effectiveMinIsr(state.controller.image.minInsyncReplicas, replicas.length)
-      : minIsrOf(broker);
+      : minIsrOf(state, broker);
   const known = leading?.isr ?? isr;
   const enough = compare('ISR size', known.length, '>=', 'min.insync.replicas', min);
   const { maximalIsr, strictMinIsr } = state.settings.behaviour;

@@ -22,6 +22,7 @@ export const kafkaConfig = messages('kafka-config', {
   timesGroup: 'Timeouts and intervals',
   delaysGroup: 'Delays',
   uncleanElectionHint: 'Allows electing a replica outside the ISR as a last resort.',
+  autoRebalanceHint: 'Moves leadership back to the preferred replica every 5 minutes.',
   versionLabel: 'Kafka version',
   versionHint: 'Uses the replication behavior of that version. The protocol is always that of 4.4.',
   mixedVersion: 'custom',

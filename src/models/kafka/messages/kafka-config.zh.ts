@@ -21,6 +21,7 @@ export const kafkaConfig: Translation<typeof english> = {
   timesGroup: '时间',
   delaysGroup: '延迟',
   uncleanElectionHint: '没有别的选择时，ISR 之外的 broker 能否当 leader。',
+  autoRebalanceHint: '每 5 分钟把 leader 交还给首选副本。',
   versionLabel: '行为等同于 Kafka',
   versionHint: '旧版本的不同之处。协议仍是 4.4 的。',
   mixedVersion: '混合',

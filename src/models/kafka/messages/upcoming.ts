@@ -22,6 +22,9 @@ export const upcoming = messages('upcoming', {
   sessionCheck: 'the controller checks for expired broker sessions',
   sessionCheckFences: (over: Value) =>
     `the controller checks for expired sessions and fences ${over}`,
+  preferred: 'the controller checks whether the preferred replica is the leader',
+  preferredExpected: (broker: Value) =>
+    `the controller is expected to move leadership back to broker ${broker}, the preferred replica`,
   unclean: 'the controller checks whether to run an unclean leader election',
   uncleanExpected: 'the controller is expected to run an unclean leader election',
 });

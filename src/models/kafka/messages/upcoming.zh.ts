@@ -17,6 +17,8 @@ export const upcoming: Translation<typeof english> = {
   checkpoint: (who, highWatermark) => `${who} 把高水位 ${highWatermark} 写入磁盘`,
   sessionCheck: 'controller 查找过期的会话',
   sessionCheckFences: (over) => `controller 查找过期的会话，并隔离 ${over}`,
+  preferred: 'controller 检查首选副本是否为 leader',
+  preferredExpected: (broker) => `controller 预计会把 leader 交还给首选副本 broker ${broker}`,
   unclean: 'controller 检查是否允许并需要 unclean 选举',
   uncleanExpected: 'controller 检查是否允许并需要 unclean 选举：照目前看是',
 };

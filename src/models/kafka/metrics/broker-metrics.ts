@@ -45,7 +45,9 @@ const replicas = ({ followers }: BrokerInternals): number => followers.length + 
 
 /** min.insync.replicas as this leader counts it (P.effectiveMinIsr). */
 const minimum = (internals: BrokerInternals): number =>
-  Math.min(internals.minInsyncReplicas, replicas(internals));
+  internals.uncappedMinIsr === true
+    ? internals.minInsyncReplicas
+    : Math.min(internals.minInsyncReplicas, replicas(internals));
 
 const one = (holds: boolean): number => (holds ? 1 : 0);
 const leads = ({ role }: BrokerInternals): boolean => role === 'leader';

@@ -121,6 +121,9 @@ export function clusterTruncatedSentence(event: LogTruncated, before: ClusterVie
   const { broker, from, to, cause } = event;
   const removed = removedValues(event.removed);
   const name = senderNamed(event, before);
+  if (event.belowHighWatermark !== undefined) {
+    return t().truncatedBelowHighWatermark(broker, from, to, event.belowHighWatermark, removed);
+  }
   switch (cause) {
     case 'divergence':
       return divergesEarlier(event, before)

@@ -51,6 +51,8 @@ export function upcomingSentence(
       return sessionSentence(dueMs, view);
     case 'uncleanElection':
       return uncleanSentence(view);
+    case 'preferredElection':
+      return preferredSentence(view);
     default:
       return quiet(`${who}: ${name}`);
   }
@@ -112,4 +114,14 @@ function uncleanSentence({ controller, partition }: AnyView): UpcomingSentence {
       partition.replicas.includes(brokerId) && !fenced && !shuttingDown,
   );
   return isNeeded && canLead ? loud(t().uncleanExpected) : quiet(t().unclean);
+}
+
+/** Leadership returns to the first replica if that replica is in the ISR (OP-3). */
+function preferredSentence({ partition }: AnyView): UpcomingSentence {
+  const [preferred] = partition.replicas;
+  return preferred !== undefined &&
+    preferred !== partition.leader &&
+    partition.isr.includes(preferred)
+    ? loud(t().preferredExpected(preferred))
+    : quiet(t().preferred);
 }

@@ -17,6 +17,7 @@ import { endOffsetFor } from './epoch-cache';
 import type { ClientRequestContent, ClientResponseContent } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
+import type { KafkaBehaviour } from '../config-schema';
 import type { Sim } from '../sim';
 import type { BrokerState } from '../state';
 
@@ -34,16 +35,17 @@ const NOTHING: Answer = {
 
 /** A broker serves a consumer or a tool. The response depends on the broker's own state, which can be stale. */
 export function serveClient(sim: Sim, brokerId: BrokerId, content: ClientRequestContent): void {
-  sim.send(brokerId, 'client', clientResponse(sim.broker(brokerId), content));
+  sim.send(brokerId, 'client', clientResponse(sim.broker(brokerId), content, sim.behaviour));
 }
 
 /** The response that a request would get now. */
 export function clientResponse(
   broker: BrokerState,
   content: ClientRequestContent,
+  behaviour: KafkaBehaviour,
 ): ClientResponseContent {
   const { request, api } = content;
-  const { answer, why } = answerOf(broker, content);
+  const { answer, why } = answerOf(broker, content, behaviour);
   const from = content.offset;
   const to = from + Math.min(answer.values.length, MESSAGE_RECORDS_SHOWN);
   return {
@@ -58,6 +60,7 @@ export function clientResponse(
 function answerOf(
   broker: BrokerState,
   content: ClientRequestContent,
+  behaviour: KafkaBehaviour,
 ): { answer: Answer; why: Why } {
   const { image, brokerId, replica, leading } = broker;
   if (image.partition === null) {
@@ -71,7 +74,7 @@ function answerOf(
   if (content.api === 'Fetch') return fetch(broker, content);
   if (leading === null) return refused('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
   if (content.api === 'OffsetForLeaderEpoch') return epochEnd(broker, content);
-  if (content.earliest !== true) return latest(broker);
+  if (content.earliest !== true) return latest(broker, behaviour);
   return { answer: { ...NOTHING, offset: 0 }, why: because(RULES.consumer) };
 }
 
@@ -114,13 +117,14 @@ function fetch(broker: BrokerState, content: ClientRequestContent): { answer: An
   };
 }
 
-/** FF-9: the latest offset is the high watermark, once it has reached the start of the leader's epoch. */
-function latest(broker: BrokerState): { answer: Answer; why: Why } {
+/** FF-9: the latest offset is the high watermark, once it has reached the start of the leader's epoch (KIP-207). */
+function latest(broker: BrokerState, behaviour: KafkaBehaviour): { answer: Answer; why: Why } {
   const { replica, leading } = broker;
   const { highWatermark, leaderEpoch } = replica;
   const start = leading?.epochStartOffset ?? 0;
   const known = compare('HW', highWatermark, '>=', 'start of the leader epoch', start);
-  if (!known.holds) return refused('OFFSET_NOT_AVAILABLE', because(RULES.consumer, known));
+  if (!known.holds && behaviour.staleLatestOffset !== true)
+    return refused('OFFSET_NOT_AVAILABLE', because(RULES.consumer, known));
   const answer = { ...NOTHING, offset: highWatermark, leaderEpoch };
   return { answer, why: because(RULES.consumer, known) };
 }

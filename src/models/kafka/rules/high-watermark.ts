@@ -34,8 +34,9 @@ export function isCaughtUp(remote: Remote, leaderEnd: number, nowMs: Ms, lagMs: 
   return remote.logEndOffset === leaderEnd || nowMs - remote.lastCaughtUpMs <= lagMs;
 }
 
-/** The leader's effective min.insync.replicas: its own setting, capped at the number of replicas. */
-export function minIsrOf(broker: BrokerState): number {
+/** The leader's effective min.insync.replicas: its own setting, capped at the number of replicas since 3.7. */
+export function minIsrOf({ settings }: KafkaState, broker: BrokerState): number {
+  if (settings.behaviour.uncappedMinIsr === true) return broker.minInsyncReplicas;
   return effectiveMinIsr(broker.minInsyncReplicas, (broker.leading?.remotes.length ?? 0) + 1);
 }
 
@@ -60,7 +61,7 @@ export function highWatermarkFinding(
     target = Math.min(target, remote.logEndOffset);
   }
   const size = leading.isr.length;
-  const gate = compare('ISR size', size, '>=', 'min.insync.replicas', minIsrOf(leader));
+  const gate = compare('ISR size', size, '>=', 'min.insync.replicas', minIsrOf(state, leader));
   return { gate, target, counted };
 }
 

@@ -21,6 +21,7 @@ import { truncateEpochs } from './epoch-cache';
 import { fetchLost } from './follower-fetch';
 import { producersOf } from './idempotence';
 import type { Message } from '../protocol';
+import { firstRebalance } from './leader-rebalance';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
@@ -238,6 +239,7 @@ function startController(sim: Sim): void {
   sim.updateController({
     process: 'running',
     meters: NO_CONTROLLER_METERS,
+    ...firstRebalance(sim.state.settings, sim.nowMs),
     sessionCheckMs: sim.nowMs + Math.max(1, Math.floor(brokerSessionTimeoutMs / 8)),
     sessions: unfenced.map(({ brokerId, brokerEpoch }) => {
       const known = sessions.find((session) => session.brokerId === brokerId);

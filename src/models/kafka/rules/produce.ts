@@ -65,7 +65,7 @@ export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceConte
       leading.isr.length,
       '>=',
       'min.insync.replicas',
-      minIsrOf(sim.broker(brokerId)),
+      minIsrOf(sim.state, sim.broker(brokerId)),
     );
     if (!enough.holds) {
       refuse(sim, brokerId, content, 'NOT_ENOUGH_REPLICAS', because(RULES.minIsr, enough));

@@ -26,7 +26,13 @@ export function completeProduces(sim: Sim, leaderId: BrokerId): void {
   const waiters = leading.waiters.filter(({ requiredOffset }) => highWatermark < requiredOffset);
   sim.updateLeading(leaderId, { waiters });
   const members = maximalIsr(leading, { maximal: sim.behaviour.maximalIsr });
-  const enough = compare('ISR size', members.length, '>=', 'min.insync.replicas', minIsrOf(leader));
+  const enough = compare(
+    'ISR size',
+    members.length,
+    '>=',
+    'min.insync.replicas',
+    minIsrOf(sim.state, leader),
+  );
   for (const waiter of done) {
     const covered = compare('HW', highWatermark, '>=', 'end of the batch', waiter.requiredOffset);
     reply(sim, leaderId, waiter, {

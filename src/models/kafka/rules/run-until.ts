@@ -99,6 +99,7 @@ const PERIODIC: ReadonlySet<TimerName> = new Set([
   'checkpoint',
   'sessionCheck',
   'uncleanElection',
+  'preferredElection',
 ]);
 
 /**

@@ -7,6 +7,7 @@ import { retryAlterPartition } from './alter-partition';
 import { fetchLost, fetchTimeoutMs, sendFetch } from './follower-fetch';
 import { checkSessions, checkUncleanElection, sendHeartbeat } from './heartbeat';
 import { checkIsr } from './isr-shrink';
+import { rebalanceLeader } from './leader-rebalance';
 import { maybeAskUnfence } from './lifecycle';
 import { expireParkedFetches, expireProduces } from './purgatory';
 import { sendRegistration } from './registration';
@@ -30,7 +31,8 @@ export type TimerName =
   | 'isrCheck'
   | 'checkpoint'
   | 'sessionCheck'
-  | 'uncleanElection';
+  | 'uncleanElection'
+  | 'preferredElection';
 
 /** A timer that runs. */
 export interface Timer {
@@ -78,6 +80,7 @@ export function visitTimers(
   if (controller.process === 'running' || (frozen && controller.process === 'paused')) {
     visit('controller', 'sessionCheck', controller.sessionCheckMs);
     visit('controller', 'uncleanElection', controller.uncleanElectionMs);
+    visit('controller', 'preferredElection', controller.preferredElectionMs ?? null);
   }
   for (const broker of state.brokers) {
     if (broker.process === 'running' || (frozen && broker.process === 'paused')) {
@@ -103,6 +106,7 @@ export function timersOf(state: KafkaState): readonly Timer[] {
 export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): void {
   if (node === 'controller') {
     if (name === 'sessionCheck') checkSessions(sim);
+    else if (name === 'preferredElection') rebalanceLeader(sim);
     else checkUncleanElection(sim, UNCLEAN_ELECTION_INTERVAL_MS);
     return;
   }
@@ -152,7 +156,9 @@ export function setTimer(sim: Sim, node: NodeId, name: string, dueMs: Ms): boole
   if (node === 'controller') {
     if (name === 'sessionCheck') sim.updateController({ sessionCheckMs: dueMs });
     else if (name === 'uncleanElection') sim.updateController({ uncleanElectionMs: dueMs });
-    else return false;
+    else if (name === 'preferredElection' && sim.state.settings.autoLeaderRebalance === true) {
+      sim.updateController({ preferredElectionMs: dueMs });
+    } else return false;
     return true;
   }
   const { timers, fetcher, leading } = sim.broker(node);

@@ -53,7 +53,7 @@ function boundaryAt(log: Log, offset: Offset): Offset {
 
 /**
  * TR-5: truncates a replica's log, leader epoch cache, producer state and high watermark to `offset`. Emits an event
- * only if records were removed.
+ * only if records were removed, with a warning if they were below the high watermark.
  */
 export function truncateReplica(
   sim: Sim,
@@ -72,5 +72,14 @@ export function truncateReplica(
   const log = truncateTo(disk.log, to);
   sim.updateDisk(brokerId, { log, epochs, producers: producersOf(log) });
   sim.updateReplica(brokerId, { highWatermark: Math.min(replica.highWatermark, to) });
-  sim.emit({ type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed }, why);
+  const event = { type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed } as const;
+  const below = compare('truncation offset', to, '<', 'HW', replica.highWatermark);
+  // Losing records from a disk is not the broker's decision, so it logs no warning.
+  if (!below.holds || origin.cause === 'lostLog') sim.emit(event, why);
+  else {
+    sim.emit(
+      { ...event, belowHighWatermark: replica.highWatermark },
+      because(why.rule, ...why.compared, below),
+    );
+  }
 }

@@ -13,7 +13,7 @@ export function receiveConsumerRequest(
   broker: BrokerId,
   content: ClientRequestContent,
 ): void {
-  const response = clientResponse(sim.broker(broker), content);
+  const response = clientResponse(sim.broker(broker), content, sim.behaviour);
   if (hasNews(response)) {
     respond(sim, content, response);
     return;
@@ -28,7 +28,7 @@ export function completeParkedFetches(sim: Sim, alarm: Alarm): void {
     const { content, deadlineMs } = parked;
     const broker = sim.broker(parked.broker);
     if (broker.process === 'paused') continue;
-    const response = isAlive(broker) ? clientResponse(broker, content) : null;
+    const response = isAlive(broker) ? clientResponse(broker, content, sim.behaviour) : null;
     if (response !== null && !hasNews(response) && !alarm.isDue(deadlineMs)) continue;
     const parkedFetches = clientsOf(sim).parkedFetches.filter((other) => other !== parked);
     updateClients(sim, { parkedFetches });
