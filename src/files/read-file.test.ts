@@ -73,7 +73,10 @@ describe('defaults', () => {
     expect(await read(TYPED_RUN)).toMatchObject({
       title: 'mine',
       modelId: 'kafka',
-      config: { brokers: [1, 2, 3], kafka: { behaviour: GENERATIONS['3.6'] } },
+      config: {
+        brokers: [1, 2, 3],
+        kafka: { behaviour: GENERATIONS['3.6'], autoLeaderRebalance: true, startAtRest: true },
+      },
       commands: [
         { acks: 'all' },
         { ms: 1000 },

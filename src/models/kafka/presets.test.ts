@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../core/command';
 import type { BrokerId } from '../../core/ids';
 import { effectiveMinIsrOf } from '../../core/view';
-import { runOf } from '../../files/run-file';
 import { configForm } from './config-form';
 import type { KafkaSettings } from './config-schema';
 import { newRunSettings } from './defaults';
@@ -58,11 +57,9 @@ describe('OP-3: auto.leader.rebalance.enable', () => {
     expect(run.state.controller.preferredElectionMs).toBe(run.state.nowMs + 300_000);
   });
 
-  it('is on in a new run and in a file that only names a version', () => {
+  it('is on in a new run', () => {
     const on = { kafka: { autoLeaderRebalance: true, startAtRest: true } };
     expect(kafkaDefinition.defaultConfig).toMatchObject(on);
-    expect(runOf({ config: { kafka: '3.6' }, commands: [] }).config).toMatchObject(on);
-    expect(runOf({ config: kafkaCluster(), commands: [] }).config).toEqual(kafkaCluster());
   });
 
   it('stays absent in the form unless it is switched on', () => {
@@ -85,15 +82,15 @@ describe('TR-5: a truncation', () => {
     run.then({ type: 'start', node: 1 }, clock(15_000));
     const events = run.told('LogTruncated');
     expect(events).toMatchObject([{ broker: 1, from: 5, to: 2, belowHighWatermark: 5 }]);
-    expect(events[0].why.compared.at(-1)).toMatchObject({
+    expect(events[0]?.why.compared.at(-1)).toMatchObject({
       left: { value: 2 },
       operator: '<',
       right: { value: 5 },
       holds: true,
     });
-    expect(sentenceOf(events[0], view(run.state), view(run.state))).toContain(
-      'It logs a warning, because that is below its high watermark of 5.',
-    );
+    expect(
+      events.map((event) => sentenceOf(event, view(run.state), view(run.state))).join(),
+    ).toContain('It logs a warning, because that is below its high watermark of 5.');
   });
 
   it('of uncommitted records carries none', () => {
@@ -151,9 +148,9 @@ describe('the first frame of a new run', () => {
   it.each(orders.map((replicas) => ({ replicas })))('is at rest with $replicas', ({ replicas }) => {
     for (const delay of delays) {
       const run = newRun('4.4', { replicas, ...delay });
-      expect(run.broker(replicas[0]).leading?.parked).toHaveLength(2);
+      expect(run.broker(replicas[0] ?? 0).leading?.parked).toHaveLength(2);
       run.then(produce('all', 'a'), clock(8));
-      expect(run.broker(replicas[0]).replica.highWatermark).toBe(1);
+      expect(run.broker(replicas[0] ?? 0).replica.highWatermark).toBe(1);
     }
   });
 

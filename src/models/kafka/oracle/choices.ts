@@ -9,6 +9,8 @@ import { linesOf, type CommandLine, type Recording } from './recording';
 export interface ChoicePoint {
   readonly t: number;
   readonly options: readonly (readonly Nudge[])[];
+  /** The options in which a leader crashed after an acks=1 response and before any follower's fetch response left. */
+  readonly unsent?: readonly number[];
 }
 
 /** How long before a process stops its messages in flight can matter. */
@@ -96,7 +98,17 @@ function underWay(recording: Recording, stop: CommandLine): ChoicePoint {
         .filter((to) => to > from)
         .flatMap((to) => links.map((list) => list.flatMap((link) => hold(link, from, to + 2)))),
     ]);
-  return { t: stop.t, options: [[], ...options] };
+  const acknowledged = linesOf(recording, 'cmd').filter(
+    ({ t, do: what, acks }) => what === 'produce' && acks !== 'all' && requests.includes(t),
+  );
+  const unsent = (stop.do === 'crash' && stop.node === leader ? acknowledged : []).map(({ t }) =>
+    followers.flatMap((to) => keep({ from: leader, to }, t, endOfSilence(recording, stop))),
+  );
+  return {
+    t: stop.t,
+    options: [[], ...options, ...unsent],
+    unsent: unsent.map((_, index) => 1 + options.length + index),
+  };
 }
 
 /** Until when a stopped process sends nothing: until it resumes or, after a crash, until its end. */

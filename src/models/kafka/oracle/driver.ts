@@ -1,6 +1,6 @@
 import type { Command } from '../../../core/command';
 import type { SimulationEvent } from '../../../core/event';
-import type { Ms } from '../../../core/ids';
+import type { BrokerId, Ms } from '../../../core/ids';
 import type { ClusterConfig } from '../../../core/model';
 import { takeStep } from '../../../core/step';
 import { kafka } from '../model';
@@ -43,6 +43,15 @@ export class Driver {
   /** Runs a command now. Returns its step, which also identifies the request that it sent. */
   give(command: Command): number {
     return this.#take(command);
+  }
+
+  /** Sets the order in which the session check visits these brokers. Kafka leaves that order to a hash map. */
+  orderSessions(brokers: readonly BrokerId[]): void {
+    const { controller } = this.#state;
+    const sessions = controller.sessions.toSorted(
+      (one, other) => brokers.indexOf(one.brokerId) - brokers.indexOf(other.brokerId),
+    );
+    this.#state = { ...this.#state, controller: { ...controller, sessions } };
   }
 
   #take(command: Command | null): number {

@@ -1,4 +1,4 @@
-import { choicesOf } from './choices';
+import { choicesOf, type ChoicePoint } from './choices';
 import { commandOf } from './commands';
 import { compareOutcome, type Outcome, type RunDifference } from './compare';
 import { Driver } from './driver';
@@ -28,6 +28,7 @@ export function runRecording(recording: Recording, nudges: readonly Nudge[]): Ou
       const nudge = pending.shift();
       if (nudge === undefined) return;
       driver.runTo(nudge.t);
+      if (nudge.sessionOrder !== undefined) driver.orderSessions(nudge.sessionOrder);
       const command = nudge.command(driver);
       if (command !== null) driver.give(command);
     }
@@ -60,13 +61,36 @@ const TRIES_MAX = 400;
 export function replayRun(recording: Recording): RunDifference | null {
   const { nudges } = scheduleOf(recording);
   const choices = choicesOf(recording);
-  const taken = choices.map(() => 0);
-  const attempt = (options: readonly number[]): RunDifference | null => {
+  const attempt: Attempt = (options) => {
     const chosen = choices.flatMap(({ options: ways }, index) => ways[options[index] ?? 0] ?? []);
     return compareOutcome(recording, runRecording(recording, [...nudges, ...chosen]));
   };
-  const first = attempt(taken);
-  let difference = first;
+  const plain = choices.map(() => 0);
+  const first = attempt(plain);
+  if (first === null || findsSchedule(choices, attempt, { taken: plain, difference: first }))
+    return null;
+  // The search never revises a choice, so it can settle on one follower missing a response that all of them missed.
+  const isFound = choices.some(({ unsent = [] }, index) =>
+    unsent.some((option) => {
+      const taken = plain.with(index, option);
+      return findsSchedule(choices, attempt, { taken, difference: attempt(taken) });
+    }),
+  );
+  // Report the difference of the plain replay, because the alternatives only postponed it.
+  return isFound ? null : first;
+}
+
+/** Replays the run with one option for each choice. */
+type Attempt = (options: readonly number[]) => RunDifference | null;
+
+/** Whether the difference disappears by taking, one open choice at a time, the first option that postpones it. */
+function findsSchedule(
+  choices: readonly ChoicePoint[],
+  attempt: Attempt,
+  start: { taken: readonly number[]; difference: RunDifference | null },
+): boolean {
+  const taken = [...start.taken];
+  let { difference } = start;
   let tries = 1;
   for (let index = choices.length - 1; index >= 0 && difference !== null; index -= 1) {
     const choice = choices[index];
@@ -82,6 +106,5 @@ export function replayRun(recording: Recording): RunDifference | null {
       break;
     }
   }
-  // Report the difference of the plain replay, because the alternatives only postponed it.
-  return difference === null ? null : first;
+  return difference === null;
 }

@@ -99,14 +99,23 @@ export function controllerStarts(
 
 const STOPS = ['crash', 'pause', 'shutdown'];
 
+/** Fencings within this time of each other belong to one session check, which fences one broker after another. */
+const ONE_CHECK_MS = 50;
+
 /** When the controller's session check found a silent broker, and the broker's last heartbeat before it fell silent. */
 function fencings(recording: Recording): readonly Nudge[] {
   const { sessionTimeoutMs, heartbeatIntervalMs = 500 } = recording.head;
   const commands = linesOf(recording, 'cmd');
   const brokers = linesOf(recording, 'broker');
   return brokers.flatMap((line, index) => {
-    const { t, node, fenced, shuttingDown, registration } = line;
-    if (t < 0 || !fenced || shuttingDown) return [];
+    const { node, fenced, shuttingDown, registration } = line;
+    if (line.t < 0 || !fenced || shuttingDown) return [];
+    const together = brokers.filter((other, at) => {
+      const before = brokers.findLast((one, earlier) => earlier < at && one.node === other.node);
+      const isFencing = other.fenced && before?.fenced === false;
+      return isFencing && Math.abs(other.t - line.t) <= ONE_CHECK_MS;
+    });
+    const t = together[0]?.t ?? line.t;
     const known = brokers.findLast((other, at) => at < index && other.node === node);
     if (known === undefined || known.registration !== registration || known.fenced) return [];
     const stopped = commands.findLast(
@@ -126,9 +135,13 @@ function fencings(recording: Recording): readonly Nudge[] {
       'sessionCheck',
       Math.min(t, latest) - (expires - 1),
     );
-    if (contact !== silent) return [check];
-    if (contact < stopped.t - heartbeatIntervalMs - 50) return [];
+    const sessionOrder = together.map((other) => other.node);
+    const order =
+      together.length > 1 ? [{ t: expires - 1, sessionOrder, command: () => null }] : [];
+    if (contact !== silent) return [...order, check];
+    if (contact < stopped.t - heartbeatIntervalMs - 50) return order;
     return [
+      ...order,
       timer(contact - LINK_MS, node, 'heartbeat', 0),
       timer(contact + 1, node, 'heartbeat', stopped.t + 1 - (contact + 1)),
       check,
