@@ -90,7 +90,7 @@ describe('TR-5: a truncation', () => {
     });
     expect(
       events.map((event) => sentenceOf(event, view(run.state), view(run.state))).join(),
-    ).toContain('It logs a warning, because that is below its high watermark of 5.');
+    ).toContain('logs a warning: it truncated below its high watermark of 5.');
   });
 
   it('of uncommitted records carries none', () => {

@@ -54,14 +54,8 @@ export const replication = messages('replication', {
     `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where it diverges from the log of ${leader}. ${removed}.`,
   truncatedToHighWatermark: (broker: Value, from: Value, to: Value, removed: Value) =>
     `Broker ${broker} truncates its log from offset ${from} to ${to}, its own high watermark. ${removed}.`,
-  truncatedBelowHighWatermark: (
-    broker: Value,
-    from: Value,
-    to: Value,
-    highWatermark: Value,
-    removed: Value,
-  ) =>
-    `Broker ${broker} truncates its log from offset ${from} to ${to}. It logs a warning, because that is below its high watermark of ${highWatermark}. ${removed}.`,
+  withHighWatermarkWarning: (truncation: Value, highWatermark: Value) =>
+    `${truncation} The broker logs a warning: it truncated below its high watermark of ${highWatermark}.`,
   truncatedToLeaderEnd: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
     `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where the log of ${leader} ends. ${removed}.`,
   losesLog: (broker: Value, from: Value, removed: Value) =>

@@ -47,8 +47,8 @@ export const replication: Translation<typeof english> = {
     `broker ${broker} 把日志从 ${from} 截断到 ${to}，即与 ${leader} 的日志分叉之处：${removed}。`,
   truncatedToHighWatermark: (broker, from, to, removed) =>
     `broker ${broker} 把日志从 ${from} 截断到 ${to}，即自己的高水位：${removed}。`,
-  truncatedBelowHighWatermark: (broker, from, to, highWatermark, removed) =>
-    `broker ${broker} 把日志从 ${from} 截断到 ${to}，低于自己的高水位 ${highWatermark}，因此记录一条警告：${removed}。`,
+  withHighWatermarkWarning: (truncation, highWatermark) =>
+    `${truncation}该 broker 记录一条警告：截断位置低于其高水位 ${highWatermark}。`,
   truncatedToLeaderEnd: (broker, from, to, leader, removed) =>
     `broker ${broker} 把日志从 ${from} 截断到 ${to}，即 ${leader} 的日志末端：${removed}。`,
   losesLog: (broker, from, removed) =>

@@ -116,14 +116,19 @@ function divergesEarlier({ broker, leader, to }: LogTruncated, before: ClusterVi
   return own !== other;
 }
 
-/** Records that a broker of a cluster loses, and why. */
+/** Records that a broker of a cluster loses and why, with a warning if they were below its high watermark. */
 export function clusterTruncatedSentence(event: LogTruncated, before: ClusterView): string {
+  const sentence = truncatedSentence(event, before);
+  const { belowHighWatermark } = event;
+  return belowHighWatermark === undefined
+    ? sentence
+    : t().withHighWatermarkWarning(sentence, belowHighWatermark);
+}
+
+function truncatedSentence(event: LogTruncated, before: ClusterView): string {
   const { broker, from, to, cause } = event;
   const removed = removedValues(event.removed);
   const name = senderNamed(event, before);
-  if (event.belowHighWatermark !== undefined) {
-    return t().truncatedBelowHighWatermark(broker, from, to, event.belowHighWatermark, removed);
-  }
   switch (cause) {
     case 'divergence':
       return divergesEarlier(event, before)
