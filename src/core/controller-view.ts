@@ -12,6 +12,9 @@ export interface Registration {
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number;
   readonly recovering: boolean;
+  /** The replicas that a reassignment is adding and removing; each is absent if there are none. */
+  readonly adding?: readonly BrokerId[];
+  readonly removing?: readonly BrokerId[];
 }
 
 /** The controller and what it knows of each broker. */

@@ -67,6 +67,11 @@ export function isBatchBoundary(log: Log, offset: Offset): boolean {
   return above !== undefined && above.baseOffset === offset;
 }
 
+/** The nearest batch boundary at or below `offset`, or the end of the log. */
+export function boundaryAt(log: Log, offset: Offset): Offset {
+  return batchAt(log, offset)?.baseOffset ?? log.endOffset;
+}
+
 /** The log without its batches above `offset`, which must be a batch boundary (throws otherwise). */
 export function truncateTo(log: Log, offset: Offset): Log {
   if (offset === log.endOffset) return log;

@@ -27,7 +27,7 @@ export type MessageSummary =
   | { readonly says: 'readFrom'; readonly offset: Offset }
   /** A client's question: the API's name. */
   | { readonly says: 'ask'; readonly api: string }
-  | { readonly says: 'setting'; readonly name: string; readonly value: number }
+  | { readonly says: 'setting'; readonly name: string; readonly value: number | string }
   | { readonly says: 'unregister'; readonly broker: BrokerId }
   | { readonly says: PlainSaying };
 

@@ -117,7 +117,7 @@ export interface BrokerView<L = Log> {
   readonly leaderEpochStartOffset: Offset | null;
   /** Null where a model has no more to show than the fields above. */
   readonly internals: BrokerInternals | null;
-  /** The first offset that can be read; absent while it is 0. `log` still holds the deleted records below it. */
+  /** The first offset that can be read; absent until it first moves. `log` still holds the deleted records below it. */
   readonly logStartOffset?: number;
 }
 

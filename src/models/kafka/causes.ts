@@ -101,11 +101,27 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
       return event.node === 'controller' ? null : lastKind(rows, before, 'ConfigChanged');
     case 'ElectionAnswered':
       return event.error === null ? lastElection(rows, before) : null;
+    case 'ReplicaDeleted':
+      return lastKind(rows, before, 'PartitionChanged');
+    case 'LogStartAdvanced':
+      if (event.cause === 'retention') return lastKind(rows, before, 'ConfigChanged');
+      return event.cause === 'deleteRecords' ? null : leaderLogStart(rows, before);
+    case 'DeleteRecordsAnswered':
+      return event.error === null ? lastKind(rows, before, 'LogStartAdvanced') : null;
     case 'ClientAnswered':
       return clientCause(rows, event, before);
     default:
       return null;
   }
+}
+
+/** The newest frame in which a leader raised its log start offset. */
+function leaderLogStart(rows: Rows, before: FrameIndex): FrameIndex | null {
+  const { kinds, subjects, leaders } = rows;
+  return searchBack(
+    before,
+    (at) => kinds[at] === 'LogStartAdvanced' && subjects[at] === leaders[at],
+  );
 }
 
 /** The frame that sent a request. */
@@ -259,6 +275,8 @@ function partitionCause(
       return lastAbout(rows, broker, before, 'NodeChanged');
     case 'created':
     case 'unregistered':
+    case 'reassignment':
+    case 'reassignmentCancelled':
     case 'preferredElection':
     case 'uncleanElection':
       return null;

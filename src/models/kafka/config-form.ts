@@ -13,6 +13,7 @@ import {
 import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema';
 import { kafkaDefaults, settingsOf } from './defaults';
 import { kafkaConfig as t } from './messages/kafka-config';
+import { replicaCommands } from './messages/replica-commands';
 import { GENERATIONS } from './versions';
 
 export const configForm: ConfigForm<KafkaConfig> = {
@@ -113,6 +114,14 @@ function settingsFields(
     choices: [],
   }));
   return [
+    {
+      name: 'kafka.replicas',
+      label: replicaCommands().replicasLabel,
+      start: config.replicas.join() === brokers.join() ? '' : config.replicas.join(', '),
+      hint: replicaCommands().assignmentHint,
+      group: '',
+      choices: [],
+    },
     toggle('uncleanLeaderElection', 'unclean.leader.election.enable', {
       on: config.uncleanLeaderElection,
       hint: t().uncleanElectionHint,
@@ -179,14 +188,17 @@ function parseSettings(
       ? { numbers: kafkaDefaults(brokers).metadataMs }
       : parseNumbers('kafka.metadataMs', typed);
   if ('problem' in delays) return delays;
+  const assigned = (values['kafka.replicas'] ?? '').trim();
+  const replicas =
+    assigned === '' ? { numbers: brokers } : parseNumbers('kafka.replicas', assigned);
+  if ('problem' in replicas) return replicas;
   const isOn = (name: string, otherwise: boolean): boolean => {
     const value = values[`kafka.${name}`] ?? '';
     return value === '' ? otherwise : value === 'true';
   };
-  const { behaviour, replicas } = before;
+  const { behaviour } = before;
   const chosen = Object.entries(GENERATIONS).find(([name]) => name === values['generation']);
   const version = chosen?.[1] ?? behaviour;
-  const sameBrokers = replicas.every((id) => brokers.includes(id));
   const rebalanced = before.autoLeaderRebalance ?? false;
   const autoLeaderRebalance = isOn('autoLeaderRebalance', rebalanced);
   return {
@@ -195,7 +207,7 @@ function parseSettings(
       ...numbers,
       ...(autoLeaderRebalance === rebalanced ? {} : { autoLeaderRebalance }),
       metadataMs: delays.numbers,
-      replicas: sameBrokers && replicas.length === brokers.length ? replicas : brokers,
+      replicas: replicas.numbers,
       uncleanLeaderElection: isOn('uncleanLeaderElection', before.uncleanLeaderElection),
       showRoutine: isOn('showRoutine', before.showRoutine),
       behaviour: {

@@ -62,6 +62,8 @@ const settings = v.strictObject({
   brokerHeartbeatIntervalMs: interval,
   highWatermarkCheckpointIntervalMs: interval,
   requestTimeoutMs: time,
+  /** log.retention.check.interval.ms; five minutes if absent. */
+  retentionCheckIntervalMs: v.exactOptional(interval),
   /** From a request to the controller until its records are committed. */
   commitMs: time,
   /** One way over any link. */

@@ -60,6 +60,8 @@ export type PartitionChangeCause =
   | 'alterPartition'
   | 'preferredElection'
   | 'uncleanElection'
+  | 'reassignment'
+  | 'reassignmentCancelled'
   | 'minIsrChanged';
 
 /** The controller wrote a new registration of the partition. */

@@ -13,7 +13,12 @@ import { beginShutdown } from './rules/lifecycle';
 import { delayMessage, dropMessage, reportDelivery, setLink } from './rules/links';
 import { crash, loseCleanShutdownFile, loseLog, pause, resume, start } from './rules/process';
 import { isPast, runUntil } from './rules/run-until';
-import { sendProduce, sendToBroker, sendToController } from './rules/send-request';
+import {
+  sendDeleteRecords,
+  sendProduce,
+  sendToBroker,
+  sendToController,
+} from './rules/send-request';
 import { setTimer } from './rules/timers';
 import type { Sim } from './sim';
 
@@ -109,6 +114,17 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   electLeader(sim, { election }) {
     sendToController(sim, { kind: 'ElectLeaders', request: sim.step, election });
   },
+  reassign(sim, { replicas }) {
+    sendToController(sim, { kind: 'AlterPartitionReassignments', request: sim.step, replicas });
+  },
+  cancelReassignment(sim) {
+    sendToController(sim, {
+      kind: 'AlterPartitionReassignments',
+      request: sim.step,
+      replicas: null,
+    });
+  },
+  deleteRecords: sendDeleteRecords,
   unregisterBroker(sim, { broker }) {
     sendToController(sim, { kind: 'UnregisterBroker', broker });
   },

@@ -1,6 +1,7 @@
 import type { LinkState } from '../../core/view';
 import type { ClientEvent } from './clients/events';
 import type { RunCondition } from './commands/time';
+import type { ReplicaEvent } from './replica-events';
 import type { ControllerEvent } from './controller-events';
 import type {
   BrokerId,
@@ -23,6 +24,7 @@ export type KafkaEvent =
   | FollowerHighWatermarkMoved
   | FetchFailed
   | ControllerEvent
+  | ReplicaEvent
   | BecameLeader
   | BecameFollower
   | ConfigChanged

@@ -64,6 +64,13 @@ export function summaryOf(content: Content): MessageSummary {
       return { says: content.election };
     case 'ElectLeadersReply':
       return errorOr(content.error, { says: 'done' });
+    case 'AlterPartitionReassignments':
+      return { says: 'setting', name: 'replicas', value: content.replicas?.join(',') ?? 'null' };
+    case 'DeleteRecords':
+      return { says: 'setting', name: 'offset', value: content.before };
+    case 'AlterPartitionReassignmentsReply':
+    case 'DeleteRecordsReply':
+      return errorOr(content.answer.error, { says: 'done' });
     case 'UnregisterBroker':
       return { says: 'unregister', broker: content.broker };
     default:

@@ -8,6 +8,8 @@ export interface MetadataImage {
   /** Ascending by id. */
   readonly brokers: readonly BrokerRegistration[];
   readonly minInsyncReplicas: number;
+  /** The topic's retention.ms; -1 is no limit. Absent until it is set, and then nothing expires. */
+  readonly retentionMs?: number;
 }
 
 /** A broker as it is registered (CCM). The broker epoch is the offset of its registration record. */

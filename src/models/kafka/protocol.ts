@@ -3,9 +3,10 @@ import type { ClientAnswered, EpochEnd } from './events';
 import type { Acks } from '../../core/event';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
 import type { ErrorCode } from '../../core/error-codes';
-import type { Batch, LogRecord, ProducerStamp, RecordValue } from '../../core/log';
+import type { Batch, Log, LogRecord, ProducerStamp, RecordValue } from '../../core/log';
 import type { Registration } from '../../core/controller-view';
 import type { Why } from '../../core/why';
+import type { DeleteRecordsAnswered, ReassignmentAnswered } from './replica-events';
 import type { MetadataImage } from './metadata-image';
 
 /** Something on its way. `dueMs` null: held. A paused receiver takes it when it resumes. */
@@ -36,6 +37,7 @@ export type Content =
       readonly request: FetchRequest;
       readonly error: ErrorCode | null;
       readonly endOffset: Offset;
+      readonly deleted?: DeletedRecords | undefined;
     }
   | AlterPartitionContent
   | AlterPartitionResponseContent
@@ -61,7 +63,40 @@ export type Content =
       readonly error: ErrorCode | null;
       readonly why: Why;
     }
-  | { readonly kind: 'UnregisterBroker'; readonly broker: BrokerId };
+  | { readonly kind: 'UnregisterBroker'; readonly broker: BrokerId }
+  | ReassignmentContent
+  | {
+      readonly kind: 'AlterPartitionReassignmentsReply';
+      readonly answer: ReassignmentAnswered;
+      readonly why: Why;
+    }
+  | DeleteRecordsContent
+  | {
+      readonly kind: 'DeleteRecordsReply';
+      readonly answer: DeleteRecordsAnswered;
+      readonly why: Why;
+    };
+
+/** An operator's new replica list (RA-1), or null to cancel the reassignment in progress (RA-7). */
+export interface ReassignmentContent {
+  readonly kind: 'AlterPartitionReassignments';
+  readonly request: StepNumber;
+  readonly replicas: readonly BrokerId[] | null;
+}
+
+/** A request to delete the records below `before`; -1 is the high watermark (LS-2). */
+export interface DeleteRecordsContent {
+  readonly kind: 'DeleteRecords';
+  readonly request: StepNumber;
+  readonly before: Offset;
+}
+
+/** A leader's log start offset, in its responses to followers once it is above 0. */
+export interface DeletedRecords {
+  readonly logStartOffset: Offset;
+  /** Kafka sends no such thing. The model's logs begin at offset 0, so a follower fills its gap from this one. */
+  readonly log: Log;
+}
 
 /** A follower's fetch (FF-1). `id` pairs it with its reply. */
 export interface FetchRequest {
@@ -71,6 +106,8 @@ export interface FetchRequest {
   readonly fetchOffset: Offset;
   readonly leaderEpoch: LeaderEpoch;
   readonly lastFetchedEpoch: LeaderEpoch | null;
+  /** The follower's own; absent for 0. */
+  readonly logStartOffset?: Offset | undefined;
 }
 
 /** The answer (FF-15). Batches continue the fetch offset. */
@@ -79,6 +116,7 @@ export interface FetchResponse {
   readonly highWatermark: Offset;
   readonly batches: readonly Batch[];
   readonly diverging: EpochEnd | null;
+  readonly deleted?: DeletedRecords | undefined;
 }
 
 /** A producer's request (PR-1): it carries no leader epoch. */

@@ -1,5 +1,6 @@
 import type { RuleReference } from '../common/rule-reference.ts';
 import { clientRuleTopics } from './clients/rule-reference.ts';
+import { replicaRuleTopics } from './replica-rule-reference.ts';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/rules.md are
@@ -979,6 +980,7 @@ export const kafkaRules = {
         sources: ['ReplicationControlManager.generateLeaderAndIsrUpdates'],
       },
     },
+    ...replicaRuleTopics,
     'The simulation': {
       '0.4': {
         name: 'Commands, time and message delivery',

@@ -96,6 +96,18 @@ export interface Disk {
   readonly checkpointedHighWatermark: Offset | null;
   /** The broker epoch in the clean-shutdown file, or null where there is none. */
   readonly cleanShutdown: number | null;
+  /** Absent until the log start offset first moves. `log` still holds the deleted records, but nobody can read them. */
+  readonly logStart?: LogStart | undefined;
+  /** When a record was last appended, which decides whether the segment has expired (LS-7). */
+  readonly lastAppendMs?: Ms;
+}
+
+/** Where a replica's log starts (LS-1), and the two values from which a restart recovers that (LS-8). */
+export interface LogStart {
+  readonly offset: Offset;
+  readonly checkpointed: Offset;
+  /** The base offset of the log's only segment. */
+  readonly segmentOffset: Offset;
 }
 
 /** An entry of the leader epoch cache (LEC): both columns strictly increasing. */
@@ -136,6 +148,14 @@ export interface Leading {
   readonly remotes: readonly Remote[];
   readonly waiters: readonly Waiter[];
   readonly parked: readonly ParkedFetch[];
+  readonly deletions?: readonly Deletion[] | undefined;
+}
+
+/** A DeleteRecords request that waits for the followers (LS-3). */
+export interface Deletion {
+  readonly request: StepNumber;
+  readonly before: Offset;
+  readonly deadlineMs: Ms;
 }
 
 /** An ISR change in flight (ST-3): the set that was asked for, and whom it adds. */
@@ -157,6 +177,8 @@ export interface Remote {
   readonly brokerEpoch: number | null;
   /** Leader epoch of its last fetch, or null; moved on with the leader's where that stays (BL-2). */
   readonly leaderEpoch: LeaderEpoch | null;
+  /** The log start offset in its last fetch; absent for 0. */
+  readonly logStartOffset?: Offset | undefined;
 }
 
 /** An acks=all produce in the purgatory (DP). */
@@ -214,6 +236,8 @@ export interface BrokerTimers {
   readonly checkpointMs: Ms | null;
   readonly registerMs: Ms | null;
   readonly unfenceMs: Ms | null;
+  /** Absent until the broker learns that the topic sets retention.ms. */
+  readonly retentionCheckMs?: Ms;
 }
 
 /** The broker with this id; throws for an id that the cluster does not have, which is our bug. */
@@ -221,6 +245,11 @@ export function brokerState(state: KafkaState, brokerId: BrokerId): BrokerState 
   const found = state.brokers.find((broker) => broker.brokerId === brokerId);
   if (found === undefined) throw new Error(`there is no broker ${brokerId}`);
   return found;
+}
+
+/** The first offset of a replica that can be read. */
+export function logStartOf({ logStart }: Disk): Offset {
+  return logStart?.offset ?? 0;
 }
 
 /** Whether the broker's process exists: it may be paused. */

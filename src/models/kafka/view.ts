@@ -25,6 +25,7 @@ import {
   type ParkedFetch,
   type Remote,
 } from './state';
+import { assignmentOf } from './rules/assignment';
 import { visitTimers } from './rules/timers';
 import { CAPABILITIES } from './capabilities';
 
@@ -96,6 +97,7 @@ function brokerView(
     brokerId,
     state: process,
     log: disk.log,
+    ...(disk.logStart === undefined ? {} : { logStartOffset: disk.logStart.offset }),
     highWatermark,
     believes: leaderEpoch < 0 ? null : { leader, leaderEpoch },
     lastFetchMs: remote === undefined || remote.lastFetchMs === 0 ? null : remote.lastFetchMs,
@@ -193,7 +195,8 @@ function waiterViews({ brokerId, leading }: BrokerState): readonly WaiterView[] 
 
 /** The broker whose log answers reads: the leader, else the last known one, else the first that was assigned. */
 function readerOf({ leader, lastKnownLeader, elr, replicas }: Registration): BrokerId {
-  return leader ?? lastKnownLeader ?? elr[0] ?? replicas[0] ?? 0;
+  if (leader !== null) return leader;
+  return [lastKnownLeader, ...elr].find((broker) => broker !== null && replicas.includes(broker)) ?? replicas[0] ?? 0;
 }
 
 /** Whom a leader counts with, unless that is the ISR both for itself and for the controller. */
@@ -211,8 +214,7 @@ function uncertain(
 export function partitionView(registration: Registration, state: KafkaState): PartitionView {
   const reader = readerOf(registration);
   const broker = state.brokers.find(({ brokerId }) => brokerId === reader);
-  const { leader, leaderEpoch, partitionEpoch, isr, elr, lastKnownLeader, recovering, replicas } =
-    registration;
+  const { leader, leaderEpoch, partitionEpoch, isr, elr, lastKnownLeader, recovering } = registration;
   return {
     leader,
     leaderEpoch,
@@ -222,7 +224,7 @@ export function partitionView(registration: Registration, state: KafkaState): Pa
     eligibleLeaderReplicas: state.settings.behaviour.eligibleLeaderReplicas ? elr : null,
     lastKnownLeader,
     recovering,
-    replicas,
+    ...assignmentOf(registration),
     highWatermark: broker?.replica.highWatermark ?? 0,
   };
 }

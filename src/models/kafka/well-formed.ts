@@ -1,4 +1,4 @@
-import { sorted, sameSet, type BrokerState, type KafkaState } from './state';
+import { logStartOf, sorted, sameSet, type BrokerState, type KafkaState } from './state';
 
 /** Throws when a state could only come from a bug of ours: a malformed high watermark, registration or epoch cache. */
 export function assertWellFormed(state: KafkaState): void {
@@ -12,8 +12,9 @@ export function assertWellFormed(state: KafkaState): void {
     partition,
   );
   check(
-    [...isr, ...elr].every((member) => replicas.includes(member)),
-    'ISR and ELR hold replicas only',
+    // The ELR can keep replicas that a reassignment has removed (RA-9).
+    isr.every((member) => replicas.includes(member)),
+    'the ISR holds replicas only',
     partition,
   );
   check(!isr.some((member) => elr.includes(member)), 'ISR and ELR are disjoint', partition);
@@ -28,6 +29,7 @@ function assertBroker(broker: BrokerState): void {
     'the high watermark is inside the log',
     { broker: broker.brokerId, highWatermark: replica.highWatermark, endOffset },
   );
+  check(logStartOf(disk) <= replica.highWatermark, 'the log starts at or below the high watermark', disk.logStart);
   check(leading === null || fetcher === null, 'a broker leads or follows', broker.brokerId);
   disk.epochs.forEach((entry, index) => {
     const before = disk.epochs[index - 1];

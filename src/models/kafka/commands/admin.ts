@@ -1,31 +1,37 @@
 import * as v from 'valibot';
+import { BROKERS_MAX } from '../../../core/limits';
 import { parseWholeNumber } from '../../../input/whole-number';
 import { brokerInput } from '../../common/commands';
-import { brokerId, whole } from '../../../input/schemas';
+import { brokerId, brokerList, whole } from '../../../input/schemas';
 import { defineCommand, type FieldValues } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { replicaCommands } from '../messages/replica-commands';
 
 const MIN_ISR = 'min.insync.replicas';
+const RETENTION = 'retention.ms';
 const UNCLEAN_ELECTION = 'unclean.leader.election.enable';
 
-/** An administrator's requests to the controller. */
+/** An administrator's requests. */
 export const ADMIN_COMMANDS = [
   defineCommand({
     schema: v.pipe(
       v.strictObject({
         type: v.literal('alterConfig'),
-        name: v.picklist([MIN_ISR, UNCLEAN_ELECTION]),
-        /** 0 and 1 stand for false and true. */
-        value: whole(0),
+        name: v.picklist([MIN_ISR, UNCLEAN_ELECTION, RETENTION]),
+        /** 0 and 1 stand for false and true. A retention of -1 has no limit. */
+        value: whole(-1),
       }),
       v.forward(
-        v.check(({ name, value }) => (name === MIN_ISR ? value >= 1 : value <= 1)),
+        v.check(
+          ({ name, value }) =>
+            name === RETENTION || (name === MIN_ISR ? value >= 1 : value === 0 || value === 1),
+        ),
         ['value'],
       ),
     ),
     name: () => t().alterConfigName,
     describe: ({ name, value }) =>
-      t().alterConfig(name, String(name === MIN_ISR ? value : value !== 0)),
+      t().alterConfig(name, String(name === UNCLEAN_ELECTION ? value !== 0 : value)),
     form: () => ({
       name: { label: t().settingLabel, start: MIN_ISR },
       value: { label: t().valueLabel, start: 1, hint: t().valueHint, parse: parseSetting },
@@ -58,6 +64,46 @@ export const ADMIN_COMMANDS = [
     describe: ({ broker }) => t().unregisterBroker(broker),
     form: brokerInput,
   }),
+
+  defineCommand({
+    schema: v.strictObject({ type: v.literal('reassign'), replicas: brokerList }),
+    name: () => replicaCommands().reassignName,
+    describe: ({ replicas }) => replicaCommands().reassign(`[${replicas.join(', ')}]`),
+    form: ({ view }) => ({
+      replicas: {
+        label: replicaCommands().replicasLabel,
+        hint: replicaCommands().replicasHint,
+        start: view.brokers.map(({ brokerId: id }) => id).join(', '),
+        parse: parseReplicas,
+      },
+    }),
+  }),
+
+  defineCommand({
+    schema: v.strictObject({ type: v.literal('cancelReassignment') }),
+    name: () => replicaCommands().cancelName,
+    describe: () => replicaCommands().cancel,
+  }),
+
+  defineCommand({
+    schema: v.strictObject({
+      type: v.literal('deleteRecords'),
+      /** -1 is the high watermark. */
+      before: whole(-1),
+      /** Defaults to the leader. */
+      broker: v.exactOptional(brokerId),
+    }),
+    name: () => replicaCommands().deleteRecordsName,
+    describe: ({ before }) =>
+      before === -1 ? replicaCommands().deleteCommitted : replicaCommands().deleteRecords(before),
+    form: () => ({
+      before: {
+        label: replicaCommands().beforeLabel,
+        hint: replicaCommands().beforeHint,
+        start: -1,
+      },
+    }),
+  }),
 ] as const;
 
 function parseSetting(text: string, { name }: FieldValues): object | string {
@@ -65,6 +111,15 @@ function parseSetting(text: string, { name }: FieldValues): object | string {
     if (/^(true|1)$/i.test(text)) return { value: 1 };
     return /^(false|0)$/i.test(text) ? { value: 0 } : t().notABoolean(text);
   }
-  const value = parseWholeNumber(text, { min: 1 });
+  const value = parseWholeNumber(text, { min: name === RETENTION ? -1 : 1 });
   return typeof value === 'string' ? value : { value };
+}
+
+function parseReplicas(text: string): object | string {
+  const replicas = text
+    .split(/[\s,]+/)
+    .filter((word) => word !== '')
+    .map((word) => parseWholeNumber(word, { min: 0 }));
+  if (replicas.length > BROKERS_MAX) return replicaCommands().tooManyReplicas(BROKERS_MAX);
+  return replicas.find((replica) => typeof replica === 'string') ?? { replicas };
 }

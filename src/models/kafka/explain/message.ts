@@ -50,8 +50,14 @@ function whyOf(content: Content): Why {
     case 'FetchReply':
     case 'ProduceReply':
     case 'ClientReply':
+    case 'AlterPartitionReassignmentsReply':
+    case 'DeleteRecordsReply':
     case 'ElectLeadersReply':
       return content.why;
+    case 'AlterPartitionReassignments':
+      return because(content.replicas === null ? RULES.cancelReassignment : RULES.reassign);
+    case 'DeleteRecords':
+      return because(RULES.deleteRecords);
     case 'AlterPartition':
       return because(RULES.inFlight);
     case 'Metadata':
@@ -205,6 +211,14 @@ function carried(content: Content): readonly Fact[] {
       return [fact('election', word(content.election))];
     case 'ElectLeadersReply':
       return [fact('error', content.error)];
+    case 'AlterPartitionReassignments':
+      return [fact('target replicas', content.replicas?.join(', ') ?? null)];
+    case 'AlterPartitionReassignmentsReply':
+      return [fact('error', content.answer.error)];
+    case 'DeleteRecords':
+      return [fact('requested offset', content.before)];
+    case 'DeleteRecordsReply':
+      return errorOr(content.answer.error, [fact('low watermark', content.answer.lowWatermark)]);
     case 'UnregisterBroker':
       return [fact('broker', content.broker)];
     default:

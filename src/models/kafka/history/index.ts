@@ -55,6 +55,12 @@ function observeLostRecords(
   divergences: History['divergences'],
   event: SimulationEvent,
 ): History['divergences'] {
+  if (
+    event.type === 'ReplicaDeleted' ||
+    (event.type === 'LogStartAdvanced' && event.cause === 'behindLeader')
+  ) {
+    return afterTruncation(divergences, { broker: event.broker, to: 0 });
+  }
   if (event.type !== 'NodeChanged' || event.node === 'controller') return divergences;
   const to = event.change === 'logLost' ? 0 : event.lostFrom;
   return to === null ? divergences : afterTruncation(divergences, { broker: event.node, to });

@@ -2,7 +2,7 @@ import { invariantMessages } from '../../common/messages/invariants';
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import type { KafkaInvariant } from '../history';
 import { establishedLeader, brokerOf, type ClusterView } from '../../../core/view';
-import type { Registration } from '../../../core/controller-view';
+import type { PartitionChanged } from '../controller-events';
 import { braces } from '../../../i18n/words';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
@@ -81,15 +81,18 @@ export const epochsNeverFall: KafkaInvariant = {
   },
 };
 
-function shapeFinding(registration: Registration, view: ClusterView): string | null {
-  const { replicas, isr, elr, leader } = registration;
-  const known = (set: readonly number[]): boolean =>
-    sameSet(set, sorted(set)) && set.every((member) => replicas.includes(member));
-  if (!known(isr)) return t().brokenIsrSet(isr.join(','));
-  if (!known(elr)) return t().brokenElrSet(elr.join(','));
+function shapeFinding({ before, after }: PartitionChanged, view: ClusterView): string | null {
+  const { replicas, isr, elr, leader } = after;
+  const known = (set: readonly number[], allowed: readonly number[]): boolean =>
+    sameSet(set, sorted(set)) && set.every((member) => allowed.includes(member));
+  if (!known(isr, replicas)) return t().brokenIsrSet(isr.join(','));
+  // RA-9: removed replicas can enter the ELR and stay there, and the minimum is the one before the change.
+  const former = before ?? after;
+  if (!known(elr, [...replicas, ...former.replicas, ...(before?.elr ?? [])]))
+    return t().brokenElrSet(elr.join(','));
   const both = isr.find((member) => elr.includes(member));
   if (both !== undefined) return t().brokenInBoth(both);
-  const least = effectiveMinIsr(view.settings.minInsyncReplicas, replicas.length);
+  const least = effectiveMinIsr(view.settings.minInsyncReplicas, former.replicas.length);
   if (isr.length >= least && elr.length > 0) {
     return t().brokenElrLeft(isr.join(','), elr.join(','));
   }
@@ -118,7 +121,7 @@ export const registrationShape: KafkaInvariant = {
   source: 'KIP-841; ValidControllerIsrAndElr in Vanlightly/kafka-tlaplus',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
-      return shapeFinding(event.after, view) ?? fencedFinding(view);
+      return shapeFinding(event, view) ?? fencedFinding(view);
     }
     return event.type === 'BrokerRegistrationChanged' ? fencedFinding(view) : null;
   },

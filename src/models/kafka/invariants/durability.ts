@@ -114,7 +114,9 @@ export function isRunning(view: ClusterView, broker: BrokerId): boolean {
 
 /** Whoever could be elected cleanly. */
 export function electable({ partition }: ClusterView): readonly BrokerId[] {
-  return [...partition.isr, ...(partition.eligibleLeaderReplicas ?? [])];
+  const { isr, eligibleLeaderReplicas, replicas } = partition;
+  // A removed replica can stay in the ELR, but is never elected (RA-9).
+  return [...isr, ...(eligibleLeaderReplicas ?? []).filter((member) => replicas.includes(member))];
 }
 
 /** Members whose logs must be compared from which offset on; all others were compared before. */

@@ -65,8 +65,8 @@ export const highWatermarkNeedsMinIsr: KafkaInvariant = {
   check(_before, event, { view }) {
     const leader = advanced(event, view);
     if (!leader?.internals) return null;
-    const { isr, minInsyncReplicas } = leader.internals;
-    const least = effectiveMinIsr(minInsyncReplicas, view.partition.replicas.length);
+    const { isr, minInsyncReplicas, followers } = leader.internals;
+    const least = effectiveMinIsr(minInsyncReplicas, followers.length + 1);
     if (isr.length >= least) return null;
     return t().brokenMinIsr(leader.brokerId, leader.highWatermark, isr.length, least);
   },

@@ -117,9 +117,15 @@ function shapeFinding({ brokerId, internals, log }: BrokerView): string | null {
   return null;
 }
 
-function recordFinding({ brokerId, internals, log }: BrokerView, from: Offset): string | null {
+function recordFinding(
+  { brokerId, internals, log, logStartOffset }: BrokerView,
+  from: Offset,
+): string | null {
   const epochs = internals?.epochs ?? [];
+  // LS-5: the cache forgets the epochs of deleted records.
+  const cachedFrom = logStartOffset === undefined ? 0 : (epochs[0]?.startOffset ?? log.endOffset);
   for (const { batch } of batchesFrom(log, from)) {
+    if (batch.baseOffset < cachedFrom) continue;
     const entry = epochs.findLast(({ startOffset }) => startOffset <= batch.baseOffset);
     const inside = epochs.some(
       ({ startOffset }) => startOffset > batch.baseOffset && startOffset < batch.nextOffset,

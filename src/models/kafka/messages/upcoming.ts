@@ -19,6 +19,8 @@ export const upcoming = messages('upcoming', {
     `broker ${broker} runs its ISR check and is expected to propose removing ${out}`,
   checkpoint: (who: Value, highWatermark: Value) =>
     `${who} checkpoints its high watermark (${highWatermark}) to disk`,
+  retentionCheck: (who: Value) => `${who} checks whether its log segment has expired`,
+  deleteRecordsTimeout: (who: Value) => `${who} times out DeleteRecords if it is still waiting`,
   sessionCheck: 'the controller checks for expired broker sessions',
   sessionCheckFences: (over: Value) =>
     `the controller checks for expired sessions and fences ${over}`,

@@ -15,6 +15,8 @@ export const upcoming: Translation<typeof english> = {
   isrCheckNoChange: (broker) => `broker ${broker} 查找要移出 ISR 的 follower：照目前看没有`,
   isrCheck: (broker, out) => `broker ${broker} 查找要移出 ISR 的 follower：照目前看是 ${out}`,
   checkpoint: (who, highWatermark) => `${who} 把高水位 ${highWatermark} 写入磁盘`,
+  retentionCheck: (who) => `${who} 检查它的日志段是否过期`,
+  deleteRecordsTimeout: (who) => `若 DeleteRecords 那时仍在等待，${who} 让它超时`,
   sessionCheck: 'controller 查找过期的会话',
   sessionCheckFences: (over) => `controller 查找过期的会话，并隔离 ${over}`,
   preferred: 'controller 检查首选副本是否为 leader',

@@ -52,8 +52,12 @@ const minimum = (internals: BrokerInternals): number =>
 const one = (holds: boolean): number => (holds ? 1 : 0);
 const leads = ({ role }: BrokerInternals): boolean => role === 'leader';
 
+/** RA-3: replicas that are still being added do not count. */
+const replicationFactor = (internals: BrokerInternals): number =>
+  replicas(internals) - (internals.applied?.partition?.adding?.length ?? 0);
+
 const isUnderReplicated = (internals: BrokerInternals): boolean =>
-  replicas(internals) - internals.isr.length > 0;
+  replicationFactor(internals) - internals.isr.length > 0;
 const isUnderMin = (internals: BrokerInternals): boolean =>
   internals.isr.length < minimum(internals);
 const isAtMin = (internals: BrokerInternals): boolean =>
@@ -64,12 +68,15 @@ const log = (name: string, read: Read): BrokerMetric =>
     hosts(internals, broker) === 0 ? null : read(internals, broker),
   );
 
-/** Values that stand still in this model, beside those that one compares them with. */
+/** Values that stay at 0 in most runs. */
 const STILL: readonly BrokerMetric[] = [
   manager('name=OfflineReplicaCount', 'gauge', () => 0),
-  manager('name=ReassigningPartitions', 'gauge', () => 0),
+  manager('name=ReassigningPartitions', 'gauge', (internals) => {
+    const { adding, removing } = internals.applied?.partition ?? {};
+    return one(leads(internals) && (adding ?? removing) !== undefined);
+  }),
   partition('name=LastStableOffsetLag', () => 0),
-  log('name=LogStartOffset', () => 0),
+  log('name=LogStartOffset', (_, { logStartOffset = 0 }) => logStartOffset),
   bean(
     'kafka.server:type=DelayedFetchMetrics',
     'name=ExpiresPerSec,fetcherType=consumer',
@@ -94,7 +101,7 @@ const ISR: readonly BrokerMetric[] = [
   partition('name=UnderMinIsr', (internals) => one(isUnderMin(internals))),
   partition('name=AtMinIsr', (internals) => one(isAtMin(internals))),
   partition('name=InSyncReplicasCount', ({ isr }) => isr.length),
-  partition('name=ReplicasCount', replicas),
+  partition('name=ReplicasCount', replicationFactor),
   ...STILL,
 ];
 

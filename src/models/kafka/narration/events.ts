@@ -36,6 +36,7 @@ import {
 } from './replication';
 import { isClientEvent } from '../clients/marks';
 import { clientEventSentence } from './clients';
+import { replicaEventSentence } from './replicas';
 import { runEndedSentence } from './run-ended';
 import { braces, capitalized, nodeNamed, paragraph, roundedDuration } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
@@ -90,6 +91,11 @@ export function sentenceOf(
       return configSentence(event);
     case 'ElectionAnswered':
       return electionResponseSentence(event, before);
+    case 'ReassignmentAnswered':
+    case 'ReplicaDeleted':
+    case 'LogStartAdvanced':
+    case 'DeleteRecordsAnswered':
+      return replicaEventSentence(event);
     case 'LinkChanged':
       return linkSentence(event);
     case 'ConnectionChanged':

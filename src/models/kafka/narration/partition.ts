@@ -3,13 +3,16 @@ import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
 import { braces, brokersNamed, paragraph } from '../../../i18n/words';
+import { assignmentSentences } from './replicas';
 
 /** A change to the partition: its cause, what happened to the leader, and the new ISR and ELR. */
 export function partitionChangedSentence(event: PartitionChanged): string {
   const { cause, before, after } = event;
   if (before === null || cause === 'created') return createdSentence(after);
+  const isRequested = cause === 'reassignment' || cause === 'reassignmentCancelled';
   return paragraph([
-    causeSentence(cause, event.broker ?? '?', membership(before, after)),
+    ...(isRequested ? [] : [causeSentence(cause, event.broker ?? '?', membership(before, after))]),
+    ...assignmentSentences(event),
     ...leaderSentences(event, before),
     ...replicaSetSentences(before, after),
     ...(cause === 'alterPartition' ? [t().partitionEpochNow(after.partitionEpoch)] : []),
@@ -23,7 +26,7 @@ function createdSentence({ leader, leaderEpoch, isr, replicas }: Registration): 
 }
 
 function causeSentence(
-  cause: Exclude<PartitionChanged['cause'], 'created'>,
+  cause: Exclude<PartitionChanged['cause'], 'created' | 'reassignment' | 'reassignmentCancelled'>,
   broker: BrokerId | '?',
   { gone, joined }: ReturnType<typeof membership>,
 ): string {
@@ -88,7 +91,10 @@ function membership(
   after: Registration,
 ): { gone: readonly BrokerId[]; joined: readonly BrokerId[] } {
   return {
-    gone: before.isr.filter((broker) => !after.isr.includes(broker)),
+    // Replicas that a reassignment removes were not part of the leader's request.
+    gone: before.isr.filter(
+      (broker) => !after.isr.includes(broker) && after.replicas.includes(broker),
+    ),
     joined: after.isr.filter((broker) => !before.isr.includes(broker)),
   };
 }

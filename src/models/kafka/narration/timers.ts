@@ -47,6 +47,10 @@ export function upcomingSentence(
       return isrCheckSentence(broker, dueMs, view);
     case 'checkpoint':
       return quiet(t().checkpoint(who, broker?.highWatermark ?? '?'));
+    case 'retentionCheck':
+      return quiet(t().retentionCheck(who));
+    case 'deleteRecordsTimeout':
+      return loud(t().deleteRecordsTimeout(who));
     case 'sessionCheck':
       return sessionSentence(dueMs, view);
     case 'uncleanElection':

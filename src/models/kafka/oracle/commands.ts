@@ -78,7 +78,8 @@ function epoch<Name extends string>(
 }
 
 export function configCommand({ name, value }: Pick<CommandLine, 'name' | 'value'>): Command {
-  if (name === 'min.insync.replicas') return { type: 'alterConfig', name, value: Number(value) };
+  if (name === 'min.insync.replicas' || name === 'retention.ms')
+    return { type: 'alterConfig', name, value: Number(value) };
   if (name === 'unclean.leader.election.enable') {
     return { type: 'alterConfig', name, value: String(value) === 'true' ? 1 : 0 };
   }

@@ -7,6 +7,7 @@
 // - BL-3 A new leader keeps its log (Partition.makeLeader)
 // - BL-4 A new leader checks the high watermark (Partition.makeLeader)
 // - BL-5 No record marks an election (Partition.makeLeader)
+// - RA-3 Replicas during a reassignment (Partition.updateAssignmentAndIsr)
 // - TR-8 Leaders never truncate (Partition.makeLeader)
 
 import type { BrokerId } from '../../../core/ids';
@@ -17,7 +18,7 @@ import { tryAdvanceHighWatermark } from './high-watermark';
 import { completeProduces, wakeParkedFetches } from './purgatory';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
-import { sameSet, type BrokerState, type Leading, type Remote } from '../state';
+import { sameSet, sorted, type BrokerState, type Leading, type Remote } from '../state';
 
 /** BL-1 to BL-4: a broker applies metadata that names it as the leader. */
 export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registration): void {
@@ -53,6 +54,7 @@ function startEpoch(sim: Sim, brokerId: BrokerId, registration: Registration): v
     remotes,
     waiters: broker.leading?.waiters ?? [],
     parked: broker.leading?.parked ?? [],
+    deletions: broker.leading?.deletions,
   };
   if (sim.behaviour.epochEntryAtElection) {
     sim.updateDisk(brokerId, {
@@ -108,10 +110,20 @@ function learnRegistration(
   sim: Sim,
   brokerId: BrokerId,
   leading: Leading,
-  { isr, partitionEpoch }: Registration,
+  registration: Registration,
 ): void {
-  const { replica } = sim.broker(brokerId);
-  sim.updateLeading(brokerId, { isr, proposal: null });
+  const { isr, partitionEpoch, replicas } = registration;
+  const broker = sim.broker(brokerId);
+  const { replica } = broker;
+  // RA-3: replicas can be added within an epoch. Removing one starts a new epoch.
+  const remotes = sorted(replicas)
+    .filter((follower) => follower !== brokerId)
+    .map(
+      (follower) =>
+        leading.remotes.find((remote) => remote.brokerId === follower) ??
+        startRemote(sim, broker, follower, registration),
+    );
+  sim.updateLeading(brokerId, { isr, proposal: null, remotes });
   sim.updateReplica(brokerId, { partitionEpoch });
   if (sameSet(isr, leading.isr) && leading.proposal === null) {
     sim.routine(brokerId, 'metadataApplied', RULES.leaderLearns);

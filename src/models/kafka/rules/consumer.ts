@@ -19,7 +19,7 @@ import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import type { KafkaBehaviour } from '../config-schema';
 import type { Sim } from '../sim';
-import type { BrokerState } from '../state';
+import { logStartOf, type BrokerState } from '../state';
 
 type Answer = Omit<ClientAnswered, 'type' | 'request' | 'api' | 'broker'>;
 
@@ -75,7 +75,7 @@ function answerOf(
   if (leading === null) return refused('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
   if (content.api === 'OffsetForLeaderEpoch') return epochEnd(broker, content);
   if (content.earliest !== true) return latest(broker, behaviour);
-  return { answer: { ...NOTHING, offset: 0 }, why: because(RULES.consumer) };
+  return { answer: { ...NOTHING, offset: logStartOf(broker.disk) }, why: because(RULES.consumer) };
 }
 
 function refused(error: NonNullable<Answer['error']>, why: Why): { answer: Answer; why: Why } {
@@ -87,6 +87,9 @@ function fetch(broker: BrokerState, content: ClientRequestContent): { answer: An
   const { disk, replica } = broker;
   const { offset, max, lastFetchedEpoch } = content;
   const { highWatermark } = replica;
+  const kept = compare('fetch offset', offset, '>=', 'log start offset', logStartOf(disk));
+  if (!kept.holds && offset >= 0)
+    return refused('OFFSET_OUT_OF_RANGE', because(RULES.logStart, kept));
   if (lastFetchedEpoch !== null) {
     const end = endOffsetFor(disk.epochs, lastFetchedEpoch, disk.log.endOffset);
     if (end === null) return refused('OFFSET_OUT_OF_RANGE', because(RULES.fetchDivergence));

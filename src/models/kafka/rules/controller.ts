@@ -4,6 +4,7 @@
 // - EL-6 Unclean election without delay (PartitionChangeBuilder.electLeader)
 // - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
 // - FN-3 Fencing removes a broker from the ISR (ReplicationControlManager.handleBrokerFenced)
+// - RA-8 Minimum ISR during a reassignment (ReplicationControlManager.getTopicEffectiveMinIsr)
 // - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
 
 import type { PartitionChangeCause } from '../controller-events';
@@ -11,6 +12,7 @@ import type { BrokerId } from '../../../core/ids';
 import { METADATA_RECORDS_KEPT } from '../../../core/limits';
 import type { MetadataChange, MetadataRecord, Registration } from '../../../core/controller-view';
 import { because, type Why } from '../../../core/why';
+import { completionChecks, isReassigning } from './assignment';
 import { buildPartitionChange, type ChangeRequest } from './partition-change';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
@@ -92,7 +94,14 @@ export function changePartition(
   const before = registeredPartition(sim);
   const change = buildPartitionChange(before, { ...changeContext(sim), ...wish });
   if (change === null) return null;
-  writePartition(sim, change.after, { ...told, before, election: change.election });
+  const assignment = wish.assignment ?? before;
+  // During a reassignment, every change also decides whether it is complete.
+  const checks = isReassigning(assignment)
+    ? completionChecks(assignment, wish.targetIsr ?? before.isr)
+    : [];
+  const completes = checks.length > 0 && !isReassigning(change.after);
+  const why = completes ? because(RULES.reassignmentComplete, ...checks) : told.why;
+  writePartition(sim, change.after, { ...told, why, before, election: change.election });
   return change.after;
 }
 

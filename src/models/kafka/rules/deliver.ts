@@ -17,6 +17,8 @@ import { applyMetadata } from './metadata';
 import { serveAlterConfig, serveElectLeaders } from './operator';
 import { receiveProduceResponse, serveProduce } from './produce';
 import { handleRegistrationResponse, serveRegistration, serveUnregister } from './registration';
+import { serveDeleteRecords } from './delete-records';
+import { serveReassignment } from './reassignment';
 import { serveFetch } from './serve-fetch';
 import type { Sim } from '../sim';
 
@@ -32,7 +34,7 @@ export function deliver(sim: Sim, message: Message): void {
 
 function deliverToClient(sim: Sim, content: Message['content']): void {
   if (content.kind === 'ProduceReply') receiveProduceResponse(sim, content);
-  else if (content.kind === 'ClientReply') sim.emit(content.answer, content.why);
+  else if ('answer' in content) sim.emit(content.answer, content.why);
   else if (content.kind === 'ElectLeadersReply') {
     const { request, election, error, why } = content;
     sim.emit({ type: 'ElectionAnswered', request, election, error }, why);
@@ -55,6 +57,9 @@ function deliverToController(sim: Sim, content: Message['content']): void {
       return;
     case 'ElectLeaders':
       serveElectLeaders(sim, content);
+      return;
+    case 'AlterPartitionReassignments':
+      serveReassignment(sim, content);
       return;
     case 'UnregisterBroker':
       serveUnregister(sim, content.broker);
@@ -91,6 +96,9 @@ function deliverToBroker(sim: Sim, broker: number, { from, content }: Message): 
       return;
     case 'Metadata':
       applyMetadata(sim, broker, content.image);
+      return;
+    case 'DeleteRecords':
+      serveDeleteRecords(sim, broker, content);
       return;
     case 'ClientRequest':
       serveClient(sim, broker, content);

@@ -14,10 +14,11 @@
 
 import type { BrokerId } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
-import { batchesAbove, type Batch, type Log } from '../../../core/log';
+import { batchesAbove, boundaryAt, type Batch, type Log } from '../../../core/log';
 import { because, compare, compareKnown, type Comparison, type Why } from '../../../core/why';
 import { endOffsetFor } from './epoch-cache';
 import type { FetchResponse, FetchRequest } from '../protocol';
+import { deletedRecordsOf } from './log-start';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, type KafkaState } from '../state';
@@ -66,6 +67,9 @@ export function readForFollower(
   const { behaviour } = state.settings;
   if (image.partition === null)
     return failed('UNKNOWN_TOPIC_OR_PARTITION', because(RULES.notHosted));
+  if (!image.partition.replicas.includes(brokerId)) {
+    return failed('NOT_LEADER_OR_FOLLOWER', because(RULES.notHosted));
+  }
   if (behaviour.fetchEpochCheck) {
     const refusal = epochRejection(request.leaderEpoch, replica.leaderEpoch);
     if (refusal !== null) return failed(refusal.error, refusal.why);
@@ -73,6 +77,18 @@ export function readForFollower(
   if (leading === null) return failed('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
   if (!leading.remotes.some((remote) => remote.brokerId === request.follower)) {
     return failed('UNKNOWN_LEADER_EPOCH', because(RULES.fetchNotReplica));
+  }
+  const deleted = deletedRecordsOf(disk);
+  // A batch is copied whole, even if the log starts inside it.
+  if (deleted !== undefined && request.fetchOffset < boundaryAt(disk.log, deleted.logStartOffset)) {
+    const kept = compare(
+      'fetch offset',
+      request.fetchOffset,
+      '>=',
+      'log start offset',
+      deleted.logStartOffset,
+    );
+    return failed('OFFSET_OUT_OF_RANGE', because(RULES.behindLogStart, kept));
   }
   const compared: Comparison[] = [];
   if (request.lastFetchedEpoch !== null) {
@@ -89,7 +105,7 @@ export function readForFollower(
   if (!inLog.holds) return failed('OFFSET_OUT_OF_RANGE', because(RULES.fetchRange, inLog));
   const batches = readBatches(disk.log, request.fetchOffset, state.config.replicaFetchMaxBytes);
   return {
-    reply: { error: null, highWatermark: replica.highWatermark, batches, diverging: null },
+    reply: { error: null, highWatermark: replica.highWatermark, batches, diverging: null, deleted },
     urgent: batches.length > 0,
     why: because(RULES.fetchRead, ...compared, inLog),
   };

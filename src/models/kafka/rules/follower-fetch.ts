@@ -15,10 +15,16 @@ import { appendBatch, type Batch, type Log } from '../../../core/log';
 import { because, compare, type Why } from '../../../core/why';
 import { assignEpochsOf, newestEpochOf } from './epoch-cache';
 import { rememberBatch } from './idempotence';
+import {
+  deletedRecordsOf,
+  divergesBelowLogStart,
+  followLogStart,
+  restartAtLogStart,
+} from './log-start';
 import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import type { Sim } from '../sim';
-import type { FetchResponse, FetchRequest } from '../protocol';
+import type { Content, FetchResponse, FetchRequest } from '../protocol';
 import type { Disk, Fetcher } from '../state';
 import { truncateReplica, truncationPoint } from './truncation';
 
@@ -35,6 +41,7 @@ export function sendFetch(sim: Sim, brokerId: BrokerId): void {
     fetchOffset: disk.log.endOffset,
     leaderEpoch: fetcher.leaderEpoch,
     lastFetchedEpoch: fetcher.sendsEpoch ? newestEpochOf(disk.epochs) : null,
+    logStartOffset: disk.logStart?.offset,
   };
   const inFlight = { id, sentMs: sim.nowMs, to: fetcher.leader };
   sim.updateFetcher(brokerId, { dueMs: null, inFlight });
@@ -95,7 +102,14 @@ export function handleFetchResponse(
     (!staleFetchGuard || request.leaderEpoch === fetcher.leaderEpoch);
   const accepted = current && (answersMine || !staleFetchGuard);
   if (accepted && reply.error === null && reply.diverging === null) {
+    const { deleted } = reply;
+    if (deleted !== undefined && divergesBelowLogStart(disk, deleted)) {
+      sim.updateFetcher(brokerId, { inFlight: null, dueMs: sim.nowMs });
+      restartAtLogStart(sim, brokerId, deleted);
+      return;
+    }
     handleRecords(sim, brokerId, request, reply, sender);
+    if (deleted !== undefined) followLogStart(sim, brokerId, deleted);
     return;
   }
   if (answersMine) sim.updateFetcher(brokerId, { inFlight: null });
@@ -174,7 +188,8 @@ function handleRecords(
   const next = { ...fetcher, inFlight, dueMs: sim.nowMs, backoffMs: null, lag, ...onceOnly(sim) };
   sim.updateBroker(brokerId, {
     fetcher: next,
-    disk: batches.length === 0 ? disk : appended(disk, log, batches),
+    disk:
+      batches.length === 0 ? disk : { ...appended(disk, log, batches), lastAppendMs: sim.nowMs },
     replica: highWatermark === from ? replica : { ...replica, highWatermark },
   });
   const bound = compare('HW in the reply', reply.highWatermark, '<=', 'own LEO', log.endOffset);
@@ -240,14 +255,21 @@ export function serveReplicaListOffsets(sim: Sim, brokerId: BrokerId, request: F
   const refusal = epochRejection(request.leaderEpoch, replica.leaderEpoch);
   const error = refusal?.error ?? (leading === null ? 'NOT_LEADER_OR_FOLLOWER' : null);
   const { endOffset } = disk.log;
-  sim.send(brokerId, request.follower, { kind: 'ListOffsetsReply', request, error, endOffset });
+  const deleted = deletedRecordsOf(disk);
+  sim.send(brokerId, request.follower, {
+    kind: 'ListOffsetsReply',
+    request,
+    error,
+    endOffset,
+    deleted,
+  });
 }
 
-/** FF-13 after OFFSET_OUT_OF_RANGE: a follower with a longer log truncates to the leader's log end offset. */
+/** After OFFSET_OUT_OF_RANGE, a follower moves up to the leader's log start (LS-6) or back to its log end (FF-13). */
 export function handleReplicaListOffsetsResponse(
   sim: Sim,
   brokerId: BrokerId,
-  answer: { request: FetchRequest; error: ErrorCode | null; endOffset: number },
+  answer: Extract<Content, { kind: 'ListOffsetsReply' }>,
 ): void {
   const { fetcher, disk } = sim.broker(brokerId);
   if (fetcher?.inFlight?.id !== answer.request.id) return;
@@ -261,6 +283,10 @@ export function handleReplicaListOffsetsResponse(
     return;
   }
   fetchAgain(sim, brokerId, 0);
+  if (answer.deleted !== undefined && disk.log.endOffset < answer.deleted.logStartOffset) {
+    restartAtLogStart(sim, brokerId, answer.deleted);
+    return;
+  }
   const longer = compare('own LEO', disk.log.endOffset, '>', 'LEO of the leader', answer.endOffset);
   if (!longer.holds) return;
   truncateReplica(sim, brokerId, {

@@ -10,6 +10,8 @@ import { becomeFollower } from './become-follower';
 import { becomeLeader } from './become-leader';
 import { publishTo } from './controller';
 import { maybeAskUnfence } from './lifecycle';
+import { deleteReplica } from './reassignment';
+import { scheduleRetention } from './retention';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
@@ -22,12 +24,9 @@ export function applyMetadata(sim: Sim, brokerId: BrokerId, image: MetadataImage
   const { image: before, minInsyncReplicas } = sim.broker(brokerId);
   sim.updateBroker(brokerId, { image });
   const { partition } = image;
-  if (
-    partition !== null &&
-    partition !== before.partition &&
-    partition.replicas.includes(brokerId)
-  ) {
-    if (partition.leader === brokerId) becomeLeader(sim, brokerId, partition);
+  if (partition !== null && partition !== before.partition) {
+    if (!partition.replicas.includes(brokerId)) deleteReplica(sim, brokerId);
+    else if (partition.leader === brokerId) becomeLeader(sim, brokerId, partition);
     else becomeFollower(sim, brokerId, partition);
   }
   if (image.minInsyncReplicas !== minInsyncReplicas) {
@@ -43,6 +42,7 @@ export function applyMetadata(sim: Sim, brokerId: BrokerId, image: MetadataImage
       because(RULES.publish),
     );
   }
+  scheduleRetention(sim, brokerId);
   maybeAskUnfence(sim, brokerId);
   publishTo(sim, brokerId);
 }

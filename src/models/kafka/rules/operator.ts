@@ -18,11 +18,16 @@ import {
   registeredPartition,
   writePartition,
 } from './controller';
+import { changeRetention } from './retention';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 
 /** OP-5 and OP-6: the controller changes a topic setting. Setting the current value again writes nothing. */
 export function serveAlterConfig(sim: Sim, { name, value }: CommandOf<'alterConfig'>): void {
+  if (name === 'retention.ms') {
+    changeRetention(sim, value);
+    return;
+  }
   const { controller } = sim.state;
   if (name === 'unclean.leader.election.enable') {
     const from = controller.uncleanLeaderElection ? 1 : 0;

@@ -14,12 +14,15 @@
 // - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
 // - ELR-4 Last known leader (PartitionChangeBuilder.build)
 // - ELR-5 Electing the last known leader (PartitionChangeBuilder.electLeader)
+// - RA-5 Completing a reassignment (PartitionChangeBuilder.completeReassignmentIfNeeded)
+// - RA-9 Removed replicas in the ELR (PartitionChangeBuilder.maybePopulateTargetElr)
 // - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
 
 import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
 import { sameSet, sorted } from '../state';
+import { assignmentOf, completeIfReady, type Assignment } from './assignment';
 
 /** Which candidates an election may take (EL-3). */
 type ElectionKind = 'online' | 'unclean' | 'preferred';
@@ -28,6 +31,8 @@ type ElectionKind = 'online' | 'unclean' | 'preferred';
 export interface ChangeRequest {
   /** The new ISR before any election. Defaults to the registered ISR. */
   readonly targetIsr?: readonly BrokerId[];
+  /** The new assignment. Defaults to the registered one. */
+  readonly assignment?: Assignment;
   readonly election: ElectionKind;
   /** EL-2: whether a broker can be the leader at all. */
   readonly isAcceptable: (broker: BrokerId) => boolean;
@@ -56,17 +61,22 @@ interface Elected {
 }
 
 /**
- * EL-1: builds every change to a partition registration, and returns null if nothing changes. It computes the target
- * ELR (ELR-1), the election (EL-3), the final ISR and ELR, the last known leader (ELR-4), the recovery state and the
+ * EL-1: builds every change to a partition registration, and returns null if nothing changes. It completes a
+ * reassignment (RA-4), then computes the target ELR (ELR-1), the election (EL-3), the final ISR and ELR, the last known leader (ELR-4), the recovery state and the
  * epochs (CT-2), in that order.
  */
 export function buildPartitionChange(
   before: Registration,
   wish: ChangeRequest,
 ): PartitionChange | null {
-  let isr = sorted(wish.targetIsr ?? before.isr);
+  const target = completeIfReady(
+    wish.assignment ?? assignmentOf(before),
+    sorted(wish.targetIsr ?? before.isr),
+  );
+  const { replicas } = target.assignment;
+  let { isr } = target;
   let elr = targetElr(before, isr, wish);
-  const { leader, how } = elect(before, { isr, elr }, wish);
+  const { leader, how } = elect({ ...before, replicas }, { isr, elr }, wish);
   const changesLeader = leader !== before.leader;
   const unclean = changesLeader && (how === 'unclean' || how === 'lastKnown');
   if (changesLeader && leader !== null && (unclean || !isr.includes(leader))) {
@@ -76,9 +86,10 @@ export function buildPartitionChange(
   // EL-7: without ELR, the last member stays in the ISR although it is unavailable.
   if (isr.length === 0 && !wish.elrEnabled) ({ isr } = before);
   const shrinks = before.isr.some((member) => !isr.includes(member));
-  const newEpoch = changesLeader || (wish.bumpsEpoch === true && shrinks);
+  const removesReplica = before.replicas.some((replica) => !replicas.includes(replica));
+  const newEpoch = changesLeader || removesReplica || (wish.bumpsEpoch === true && shrinks);
   const after: Registration = {
-    replicas: before.replicas,
+    ...target.assignment,
     isr,
     elr,
     lastKnownLeader: lastKnown(before, { leader, changesLeader }, wish),
@@ -113,6 +124,7 @@ function elect(
     wish.elrEnabled && target.isr.length === 0 && target.elr.includes(broker);
   const isValid = (broker: BrokerId | null | undefined): broker is BrokerId =>
     typeof broker === 'number' &&
+    before.replicas.includes(broker) &&
     (target.isr.includes(broker) || fromElr(broker)) &&
     wish.isAcceptable(broker);
   const clean = (leader: BrokerId): Elected => ({ leader, how: fromElr(leader) ? 'elr' : 'isr' });
@@ -125,7 +137,11 @@ function elect(
   if (valid !== undefined) return clean(valid);
   const lastKnown = before.lastKnownLeader;
   const lastKnownCounts =
-    wish.elrEnabled && target.isr.length === 0 && target.elr.length === 0 && lastKnown !== null;
+    wish.elrEnabled &&
+    target.isr.length === 0 &&
+    target.elr.length === 0 &&
+    lastKnown !== null &&
+    before.replicas.includes(lastKnown);
   if (lastKnownCounts && (!wish.lastKnownLeaderAlive || wish.isAcceptable(lastKnown))) {
     return { leader: lastKnown, how: 'lastKnown' };
   }
@@ -150,6 +166,9 @@ function lastKnown(
 function sameRegistration(one: Registration, other: Registration): boolean {
   return (
     one.leader === other.leader &&
+    sameSet(one.replicas, other.replicas) &&
+    sameSet(one.adding ?? [], other.adding ?? []) &&
+    sameSet(one.removing ?? [], other.removing ?? []) &&
     sameSet(one.isr, other.isr) &&
     sameSet(one.elr, other.elr) &&
     one.lastKnownLeader === other.lastKnownLeader &&

@@ -20,12 +20,13 @@ import { publish } from './controller';
 import { truncateEpochs } from './epoch-cache';
 import { fetchLost } from './follower-fetch';
 import { producersOf } from './idempotence';
+import { checkpointLogStart, recoveredLogStart } from './log-start';
 import type { Message } from '../protocol';
 import { firstRebalance } from './leader-rebalance';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
-import type { BrokerState, BrokerTimers, Disk, ReplicaState } from '../state';
+import { logStartOf, type BrokerState, type BrokerTimers, type Disk, type ReplicaState } from '../state';
 import { truncateReplica } from './truncation';
 
 const NO_TIMERS: BrokerTimers = {
@@ -45,8 +46,9 @@ export const NO_IMAGE: MetadataImage = {
 };
 
 /** A replica's state after a start: only the checkpointed high watermark survives (TR-7). */
-export function freshReplica({ checkpointedHighWatermark, log }: Disk): ReplicaState {
-  const highWatermark = Math.min(checkpointedHighWatermark ?? 0, log.endOffset);
+export function freshReplica(disk: Disk): ReplicaState {
+  const checkpointed = Math.min(disk.checkpointedHighWatermark ?? 0, disk.log.endOffset);
+  const highWatermark = Math.max(checkpointed, logStartOf(disk));
   return { highWatermark, leader: null, leaderEpoch: -1, partitionEpoch: 0 };
 }
 
@@ -153,6 +155,7 @@ export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
     checkpointedHighWatermark: replica.highWatermark,
     cleanShutdown: brokerEpoch,
   });
+  checkpointLogStart(sim, brokerId);
   sim.updateBroker(brokerId, down(sim.broker(brokerId), 'stopped'));
   sim.emit(
     { type: 'NodeChanged', node: brokerId, change: 'stopped', lostFrom: null },
@@ -203,6 +206,7 @@ export function start(sim: Sim, command: CommandOf<'start'>): void {
   const { log, epochs, cleanShutdown } = broker.disk;
   const disk: Disk = {
     ...broker.disk,
+    ...recoveredLogStart(broker.disk),
     epochs: truncateEpochs(epochs, log.endOffset),
     producers: producersOf(log),
     cleanShutdown: null,

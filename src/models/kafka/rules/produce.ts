@@ -169,6 +169,7 @@ function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Ack
     log: appendBatch(disk.log, batch),
     epochs: assignEpoch(disk.epochs, { epoch: leaderEpoch, startOffset: baseOffset }),
     producers: rememberBatch(disk.producers, batch),
+    lastAppendMs: sim.nowMs,
   });
   sim.emit(
     { type: 'RecordsAppended', request, broker: brokerId, acks, batch, requestLeaderEpoch: null },

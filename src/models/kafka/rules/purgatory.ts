@@ -9,11 +9,12 @@
 import type { BrokerId } from '../../../core/ids';
 import type { ErrorCode } from '../../../core/error-codes';
 import { because, compare, type Why } from '../../../core/why';
+import { failDeletions } from './delete-records';
 import { respondToFetch, readForFollower } from './fetch-read';
 import { minIsrOf } from './high-watermark';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
-import { maximalIsr, type ParkedFetch, type Waiter } from '../state';
+import { maximalIsr, type Leading, type ParkedFetch, type Waiter } from '../state';
 
 /** PR-8: completes every waiting produce request whose batch is below the high watermark. */
 export function completeProduces(sim: Sim, leaderId: BrokerId): void {
@@ -48,7 +49,9 @@ function reply(
   waiter: Waiter,
   { error, why }: { error: ErrorCode | null; why: Why },
 ): void {
-  const { leader, leaderEpoch } = sim.broker(brokerId).replica;
+  const { replica, image } = sim.broker(brokerId);
+  // A removed replica knows the leader only from its metadata.
+  const { leader, leaderEpoch } = replica.leaderEpoch < 0 ? (image.partition ?? replica) : replica;
   const moved = error === 'NOT_LEADER_OR_FOLLOWER';
   sim.send(brokerId, 'client', {
     kind: 'ProduceReply',
@@ -96,12 +99,13 @@ export function expireProduces(sim: Sim, leaderId: BrokerId): void {
 export function failPurgatory(
   sim: Sim,
   brokerId: BrokerId,
-  waiting: { waiters: readonly Waiter[]; parked: readonly ParkedFetch[] },
+  waiting: Pick<Leading, 'waiters' | 'parked' | 'deletions'>,
 ): void {
   const why = because(RULES.leadershipLost);
   for (const waiter of waiting.waiters) {
     reply(sim, brokerId, waiter, { error: 'NOT_LEADER_OR_FOLLOWER', why });
   }
+  failDeletions(sim, brokerId, waiting.deletions ?? []);
   for (const { request } of waiting.parked) {
     respondToFetch(sim, brokerId, request, readForFollower(sim.state, brokerId, request));
   }

@@ -97,6 +97,7 @@ const PERIODIC: ReadonlySet<TimerName> = new Set([
   'heartbeat',
   'isrCheck',
   'checkpoint',
+  'retentionCheck',
   'sessionCheck',
   'uncleanElection',
   'preferredElection',

@@ -66,6 +66,13 @@ export function sendToBroker(
   sent(sim, to, question.api);
 }
 
+export function sendDeleteRecords(sim: Sim, { type, before, broker }: CommandOf<'deleteRecords'>): void {
+  const to = broker ?? defaultBroker(sim);
+  if (!isKnown(sim, type, to)) return;
+  sim.send('client', to, { kind: 'DeleteRecords', request: sim.step, before });
+  sent(sim, to, 'DeleteRecords');
+}
+
 export function sendToController(sim: Sim, content: Parameters<Sim['send']>[2]): void {
   sim.send('client', 'controller', content);
   sent(sim, 'controller', content.kind);

@@ -8,6 +8,7 @@
 
 import type { BrokerId } from '../../../core/ids';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
+import { completeDeletions } from './delete-records';
 import { respondToFetch, failed, readForFollower } from './fetch-read';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import { maybeExpandIsr } from './isr-expand';
@@ -87,6 +88,7 @@ function updateFollower(sim: Sim, leaderId: BrokerId, request: FetchRequest): vo
       because(RULES.caughtUp, ...compared),
     );
   }
+  completeDeletions(sim, leaderId);
   maybeExpandIsr(sim, leaderId, request.follower);
   if (moved && tryAdvanceHighWatermark(sim, leaderId)) {
     completeProduces(sim, leaderId);
@@ -121,6 +123,7 @@ function caughtUp(
     lastCaughtUpMs,
     brokerEpoch,
     leaderEpoch,
+    logStartOffset: request.logStartOffset,
   };
   // Before a follower's first fetch, there is no earlier log end offset to compare with.
   const isDecided = atEnd.holds || before.lastFetchLeaderLogEndOffset < 0;

@@ -11,6 +11,9 @@ import { rebalanceLeader } from './leader-rebalance';
 import { maybeAskUnfence } from './lifecycle';
 import { expireParkedFetches, expireProduces } from './purgatory';
 import { sendRegistration } from './registration';
+import { completeDeletions } from './delete-records';
+import { checkpointLogStartIfDue } from './log-start';
+import { checkRetention } from './retention';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { BrokerState, KafkaState } from '../state';
@@ -30,6 +33,8 @@ export type TimerName =
   | 'alterPartitionRetry'
   | 'isrCheck'
   | 'checkpoint'
+  | 'retentionCheck'
+  | 'deleteRecordsTimeout'
   | 'sessionCheck'
   | 'uncleanElection'
   | 'preferredElection';
@@ -65,6 +70,8 @@ function visitBroker(
   visit(brokerId, 'alterPartitionRetry', alter?.retryMs ?? null);
   visit(brokerId, 'isrCheck', timers.isrCheckMs);
   visit(brokerId, 'checkpoint', timers.checkpointMs);
+  visit(brokerId, 'retentionCheck', timers.retentionCheckMs ?? null);
+  visit(brokerId, 'deleteRecordsTimeout', soonest(leading?.deletions));
 }
 
 /**
@@ -139,10 +146,17 @@ export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): vo
     case 'isrCheck':
       checkIsr(sim, node);
       return;
+    case 'retentionCheck':
+      checkRetention(sim, node);
+      return;
+    case 'deleteRecordsTimeout':
+      completeDeletions(sim, node);
+      return;
     case 'checkpoint': {
       const { highWatermark } = sim.broker(node).replica;
       const period = sim.state.settings.highWatermarkCheckpointIntervalMs;
       sim.updateDisk(node, { checkpointedHighWatermark: highWatermark });
+      checkpointLogStartIfDue(sim, node, period);
       sim.updateTimers(node, { checkpointMs: sim.nowMs + period });
       sim.routine(node, 'checkpointWritten', RULES.crashLog);
       return;

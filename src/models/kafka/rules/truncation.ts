@@ -7,11 +7,11 @@
 import type { EpochEnd } from '../events';
 import type { LogTruncated } from '../../../core/event';
 import type { BrokerId, Offset } from '../../../core/ids';
-import { at } from '../../../core/vector';
-import { batchIndexAbove, recordsBetween, truncateTo, type Log } from '../../../core/log';
+import { boundaryAt, recordsBetween, truncateTo } from '../../../core/log';
 import { because, compare, type Comparison, type Why } from '../../../core/why';
 import { endOffsetFor, truncateEpochs } from './epoch-cache';
 import { producersOf } from './idempotence';
+import { logStartAtMost } from './log-start';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { BrokerState } from '../state';
@@ -45,12 +45,6 @@ export function truncationPoint(broker: BrokerState, diverging: EpochEnd): Trunc
   return point(own.endOffset);
 }
 
-/** The nearest batch boundary at or below `offset`, because batches are removed whole. */
-function boundaryAt(log: Log, offset: Offset): Offset {
-  if (offset >= log.endOffset) return log.endOffset;
-  return at(log.batches, batchIndexAbove(log, offset))?.baseOffset ?? log.endOffset;
-}
-
 /**
  * TR-5: truncates a replica's log, leader epoch cache, producer state and high watermark to `offset`. Emits an event
  * only if records were removed, with a warning if they were below the high watermark.
@@ -70,7 +64,7 @@ export function truncateReplica(
   }
   const removed = recordsBetween(disk.log, { from: to, to: from });
   const log = truncateTo(disk.log, to);
-  sim.updateDisk(brokerId, { log, epochs, producers: producersOf(log) });
+  sim.updateDisk(brokerId, { log, epochs, producers: producersOf(log), ...logStartAtMost(disk, to) });
   sim.updateReplica(brokerId, { highWatermark: Math.min(replica.highWatermark, to) });
   const event = { type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed } as const;
   const below = compare('truncation offset', to, '<', 'HW', replica.highWatermark);

@@ -1,7 +1,7 @@
 import type { Registration } from '../../../../core/controller-view';
 import type { SimulationEvent } from '../../../../core/event';
 import { batchAt, recordsBetween } from '../../../../core/log';
-import type { BrokerState, KafkaState } from '../../state';
+import { logStartOf, type BrokerState, type KafkaState } from '../../state';
 import type { TimedEvent } from '../driver';
 
 /* The model's state and events, in the format of the recordings. */
@@ -33,8 +33,8 @@ export function partitionState(registration: Registration): Readonly<Record<stri
     lastKnownElr: lastKnownLeader === null ? [] : [lastKnownLeader],
     recovering,
     replicas,
-    adding: [],
-    removing: [],
+    adding: registration.adding ?? [],
+    removing: registration.removing ?? [],
   };
 }
 
@@ -51,17 +51,40 @@ export function callbacksOf(events: readonly TimedEvent[]): Readonly<Record<stri
   );
 }
 
-function nodeState({ brokerId, process, disk, replica }: BrokerState, state: KafkaState): object {
+/** A broker that is not running still has the directory that it had, whatever the assignment is now. */
+function hasLog(
+  { brokerId, process, image }: BrokerState,
+  state: KafkaState,
+  events: readonly TimedEvent[],
+): boolean {
+  if (process === 'running' && image.partition !== null)
+    return image.partition.replicas.includes(brokerId);
+  const last = events.findLast(
+    ({ event }) =>
+      (event.type === 'BecameLeader' ||
+        event.type === 'BecameFollower' ||
+        event.type === 'ReplicaDeleted') &&
+      event.broker === brokerId,
+  );
+  return last === undefined
+    ? state.settings.replicas.includes(brokerId)
+    : last.event.type !== 'ReplicaDeleted';
+}
+
+function nodeState(broker: BrokerState, state: KafkaState, events: readonly TimedEvent[]): object {
+  const { process, disk, replica } = broker;
   const status = process === 'running' ? 'up' : process === 'paused' ? 'paused' : 'down';
-  if (!registrationOf(state).replicas.includes(brokerId)) return { state: status, hasLog: false };
+  if (!hasLog(broker, state, events)) return { state: status, hasLog: false };
   const { log, epochs } = disk;
+  // Only a running broker reports its log start offset. The files of the others are read whole.
+  const from = status === 'up' ? logStartOf(disk) : (disk.logStart?.segmentOffset ?? 0);
   return {
     state: status,
     hasLog: true,
-    ...(status === 'up' ? { logStart: 0, hw: replica.highWatermark } : {}),
+    ...(status === 'up' ? { logStart: from, hw: replica.highWatermark } : {}),
     leo: log.endOffset,
     epochCache: epochs.map(({ epoch, startOffset }) => [epoch, startOffset]),
-    records: recordsBetween(log, { from: 0, to: log.endOffset }).map(
+    records: recordsBetween(log, { from, to: log.endOffset }).map(
       ({ offset, leaderEpoch, value }) => {
         const stamp = batchAt(log, offset)?.producer;
         return [offset, leaderEpoch, value, stamp?.producerEpoch ?? -1, stamp?.sequence ?? -1];
@@ -79,7 +102,7 @@ export function checkResult(state: KafkaState, events: readonly TimedEvent[]): o
       .map(({ value }) => String(value))
       .filter((value) => !Object.hasOwn(callbacks, value)),
     nodes: Object.fromEntries(
-      state.brokers.map((broker) => [broker.brokerId, nodeState(broker, state)]),
+      state.brokers.map((broker) => [broker.brokerId, nodeState(broker, state, events)]),
     ),
   };
 }

@@ -15,6 +15,8 @@ const Step = v.looseObject({
   node: v.optional(v.number()),
   type: v.optional(v.picklist(['preferred', 'unclean'])),
   name: v.optional(v.string()),
+  replicas: v.optional(numbers),
+  before: v.optional(v.number()),
   result: v.optional(v.unknown()),
 });
 
@@ -45,6 +47,7 @@ const Recording = v.object({
     replicaLagTimeMaxMs: v.number(),
     replicaFetchWaitMaxMs: v.number(),
     highWatermarkCheckpointIntervalMs: v.number(),
+    retentionCheckIntervalMs: v.optional(v.number(), 300_000),
   }),
   topic: v.object({
     replicas: numbers,

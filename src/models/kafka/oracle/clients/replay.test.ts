@@ -7,7 +7,6 @@ import { replayClientRun } from './replay';
 
 const files = listRecordings(recordingsFolder('kafka-clients'), '.json');
 const textOf = (run: string) => files.find(({ name }) => name === `${run}.json`)?.read() ?? '';
-const UNSUPPORTED_STEP = /"(reassign|cancelReassignment|deleteRecords|retention\.\w+)"/;
 
 /** Replays a recording after changing it. */
 function replay(run: string, change: (recording: ReturnType<typeof JSON.parse>) => void) {
@@ -17,21 +16,19 @@ function replay(run: string, change: (recording: ReturnType<typeof JSON.parse>) 
 }
 
 describe('the recordings of Kafka’s clients', () => {
-  const supported = files.filter(({ read }) => !UNSUPPORTED_STEP.test(read()));
-
   it('are all there', () => {
-    expect([files.length, supported.length]).toEqual([13, 8]);
+    expect(files).toHaveLength(13);
   });
 
-  it.each(supported)('$name replays without a difference', ({ read }) => {
+  it.each(files)('$name replays without a difference', ({ read }) => {
     expect(replayClientRun(parseClientRecording(read()))).toBeNull();
   });
 
   it('are counted by the command line, which fails unless all are equal', () => {
     const lines: string[] = [];
     const code = main(['kafka-clients'], (line) => lines.push(line));
-    expect(lines.at(-1)).toBe(`13 runs, ${supported.length} equal`);
-    expect(code).toBe(supported.length === 13 ? 0 : 1);
+    expect(lines.at(-1)).toBe('13 runs, 13 equal');
+    expect(code).toBe(0);
   });
 });
 

@@ -26,6 +26,7 @@ function configOf({ kafka, cluster, topic }: ClientRecording): KafkaConfig {
       brokerSessionTimeoutMs: cluster.sessionTimeoutMs,
       brokerHeartbeatIntervalMs: cluster.heartbeatIntervalMs,
       highWatermarkCheckpointIntervalMs: cluster.highWatermarkCheckpointIntervalMs,
+      retentionCheckIntervalMs: cluster.retentionCheckIntervalMs,
       // The recordings were made on one machine.
       linkMs: 1,
       commitMs: 20,

@@ -6,6 +6,7 @@ import { registrationOf as brokerRegistration } from '../../metadata-image';
 import { brokerState } from '../../state';
 import { configCommand } from '../commands';
 import type { Driver } from '../driver';
+import { alterReassignment, deleteRecords } from './admin';
 import { firstDifference } from './difference';
 import { callbacksOf, checkResult, eventsOf, partitionState, registrationOf } from './observe';
 import type { Step } from './recording';
@@ -60,6 +61,10 @@ const STEPS: Readonly<Record<string, StepRunner>> = {
     waitUntil(driver, 'the election', () => eventsOf(events(), 'ElectionAnswered').length > 0);
     return { error: eventsOf(events(), 'ElectionAnswered')[0]?.error ?? 'NONE' };
   },
+  reassign: (driver, step) =>
+    alterReassignment(driver, { type: 'reassign', replicas: field(step, 'replicas') }),
+  cancelReassignment: (driver) => alterReassignment(driver, { type: 'cancelReassignment' }),
+  deleteRecords: (driver, step) => deleteRecords(driver, field(step, 'before')),
   config(driver, step) {
     const setting = { name: field(step, 'name'), value: String(field(step, 'value')) };
     give(driver, configCommand(setting));

@@ -1,0 +1,19 @@
+import type { Translation } from '../../../i18n/messages';
+import type { replicaCommands as english } from './replica-commands';
+
+/** Chinese of replica-commands.ts. */
+export const replicaCommands: Translation<typeof english> = {
+  reassignName: '重新分配副本',
+  reassign: (replicas) => `把分区重新分配到副本 ${replicas}。`,
+  replicasLabel: '副本',
+  replicasHint: 'broker id 列表，首选 leader 排在最前。',
+  assignmentHint: 'broker id 列表，首选 leader 排在最前。留空则使用全部 broker。',
+  tooManyReplicas: (most) => `最多指定 ${most} 个 broker。`,
+  cancelName: '取消重新分配',
+  cancel: '取消正在进行的重新分配。',
+  deleteRecordsName: '删除记录',
+  deleteRecords: (offset) => `删除偏移量 ${offset} 之前的记录。`,
+  deleteCommitted: '删除高水位以下的所有记录。',
+  beforeLabel: '此偏移量之前',
+  beforeHint: '填 -1 表示高水位。',
+};

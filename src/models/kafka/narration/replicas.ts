@@ -1,0 +1,59 @@
+import type { BrokerId } from '../../../core/ids';
+import { brokersNamed } from '../../../i18n/words';
+import type { PartitionChanged } from '../controller-events';
+import { replicaEvents as t } from '../messages/replica-events';
+import type { DeleteRecordsAnswered, ReassignmentAnswered, ReplicaEvent } from '../replica-events';
+import { isReassigning, without } from '../rules/assignment';
+
+function listed(replicas: readonly BrokerId[]): string {
+  return `[${replicas.join(', ')}]`;
+}
+
+export function replicaEventSentence(event: ReplicaEvent): string {
+  switch (event.type) {
+    case 'ReassignmentAnswered':
+      return reassignmentResponseSentence(event);
+    case 'ReplicaDeleted':
+      return t().replicaDeleted(event.broker);
+    case 'LogStartAdvanced':
+      return t()[event.cause](event.broker, event.to);
+    case 'DeleteRecordsAnswered':
+      return deletionResponseSentence(event);
+    default:
+      return event satisfies never;
+  }
+}
+
+/** What a partition change did to the assignment; nothing if it did not touch it. */
+export function assignmentSentences({ cause, before, after }: PartitionChanged): readonly string[] {
+  const target = without(after.replicas, after.removing);
+  if (cause === 'reassignmentCancelled') return [t().cancelled(listed(target))];
+  if (cause !== 'reassignment') {
+    const completes = before !== null && isReassigning(before) && !isReassigning(after);
+    return completes ? [t().completed(listed(target))] : [];
+  }
+  if (!isReassigning(after)) return [t().reassigned(listed(target))];
+  const { adding = [], removing = [], isr } = after;
+  const missing = without(removing.length > adding.length ? target : adding, isr);
+  return [
+    t().started(listed(target)),
+    ...(missing.length > 0 ? [t().waitsFor(brokersNamed(missing))] : []),
+  ];
+}
+
+function reassignmentResponseSentence({ replicas, error }: ReassignmentAnswered): string {
+  if (replicas !== null) return (error === null ? t().accepted : t().invalid)(listed(replicas));
+  if (error === null) return t().cancellationAccepted;
+  return error === 'NO_REASSIGNMENT_IN_PROGRESS' ? t().nothingToCancel : t().cancellationUnclean;
+}
+
+function deletionResponseSentence({
+  broker,
+  before,
+  error,
+  lowWatermark,
+}: DeleteRecordsAnswered): string {
+  if (error === null) return t().recordsDeleted(lowWatermark ?? before);
+  if (error === 'OFFSET_OUT_OF_RANGE') return t().deletionAboveHighWatermark(before);
+  return error === 'REQUEST_TIMED_OUT' ? t().deletionTimedOut : t().deletionFailed(broker, error);
+}

@@ -1,0 +1,93 @@
+// Rules in this file, stated in docs/rules.md:
+// - LS-2 Deleting records (Partition.deleteRecordsOnLeader)
+// - LS-3 Low watermark (Partition.lowWatermarkIfLeader)
+
+import type { ErrorCode } from '../../../core/error-codes';
+import type { BrokerId, Offset } from '../../../core/ids';
+import { because, compare, type Why } from '../../../core/why';
+import { registrationOf } from '../metadata-image';
+import type { DeleteRecordsContent } from '../protocol';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+import { logStartOf, type BrokerState, type Deletion } from '../state';
+import { advanceLogStart } from './log-start';
+
+/** LS-2: the leader raises its log start offset at once, and then waits for the followers. */
+export function serveDeleteRecords(
+  sim: Sim,
+  brokerId: BrokerId,
+  content: DeleteRecordsContent,
+): void {
+  const { leading, replica } = sim.broker(brokerId);
+  if (leading === null) {
+    respond(sim, brokerId, content, 'NOT_LEADER_OR_FOLLOWER', because(RULES.deleteRecords));
+    return;
+  }
+  const before = content.before === -1 ? replica.highWatermark : content.before;
+  const committed = compare('requested offset', before, '<=', 'HW', replica.highWatermark);
+  const why = because(RULES.deleteRecords, committed);
+  if (!committed.holds) {
+    respond(sim, brokerId, content, 'OFFSET_OUT_OF_RANGE', why);
+    return;
+  }
+  const deadlineMs = sim.nowMs + sim.state.settings.requestTimeoutMs;
+  const deletion = { request: content.request, before, deadlineMs };
+  sim.updateLeading(brokerId, { deletions: [...(leading.deletions ?? []), deletion] });
+  advanceLogStart(sim, brokerId, { to: before, cause: 'deleteRecords', why });
+  completeDeletions(sim, brokerId);
+}
+
+/** LS-3: the lowest log start offset of the leader and of its followers on unfenced brokers. */
+function lowWatermarkOf({ disk, leading, image }: BrokerState): Offset {
+  const followers = (leading?.remotes ?? [])
+    .filter(({ brokerId }) => registrationOf(image, brokerId)?.fenced === false)
+    .map(({ logStartOffset = 0 }) => logStartOffset);
+  return Math.min(logStartOf(disk), ...followers);
+}
+
+/** LS-3: responds to the waiting requests that the low watermark has reached or that have timed out. */
+export function completeDeletions(sim: Sim, leaderId: BrokerId): void {
+  const leader = sim.broker(leaderId);
+  const waiting = leader.leading?.deletions;
+  if (waiting === undefined || waiting.length === 0) return;
+  const lowWatermark = lowWatermarkOf(leader);
+  const deletions: Deletion[] = [];
+  for (const deletion of waiting) {
+    const reached = compare(
+      'low watermark',
+      lowWatermark,
+      '>=',
+      'requested offset',
+      deletion.before,
+    );
+    const why = because(RULES.lowWatermark, reached);
+    if (reached.holds) respond(sim, leaderId, deletion, lowWatermark, why);
+    else if (deletion.deadlineMs <= sim.nowMs)
+      respond(sim, leaderId, deletion, 'REQUEST_TIMED_OUT', why);
+    else deletions.push(deletion);
+  }
+  sim.updateLeading(leaderId, { deletions });
+}
+
+/** Fails the requests that were waiting at a broker that is no longer the leader. */
+export function failDeletions(sim: Sim, brokerId: BrokerId, deletions: readonly Deletion[]): void {
+  for (const deletion of deletions) {
+    respond(sim, brokerId, deletion, 'NOT_LEADER_OR_FOLLOWER', because(RULES.lowWatermark));
+  }
+}
+
+/** `result` is the low watermark or an error. */
+function respond(
+  sim: Sim,
+  broker: BrokerId,
+  { request, before }: Pick<Deletion, 'request' | 'before'>,
+  result: Offset | ErrorCode,
+  why: Why,
+): void {
+  const outcome =
+    typeof result === 'number'
+      ? { error: null, lowWatermark: result }
+      : { error: result, lowWatermark: null };
+  const answer = { type: 'DeleteRecordsAnswered', request, broker, before, ...outcome } as const;
+  sim.send(broker, 'client', { kind: 'DeleteRecordsReply', answer, why });
+}

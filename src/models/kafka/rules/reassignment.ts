@@ -1,0 +1,91 @@
+// Rules in this file, stated in docs/rules.md:
+// - RA-1 Requesting a reassignment (ReplicationControlManager.alterPartitionReassignments)
+// - RA-6 A removed replica deletes its log (ReplicaManager.applyDelta)
+// - RA-7 Cancelling a reassignment (PartitionReassignmentRevert)
+
+import type { ErrorCode } from '../../../core/error-codes';
+import type { BrokerId } from '../../../core/ids';
+import { emptyLog } from '../../../core/log';
+import { because, compare, type Why } from '../../../core/why';
+import { registrationOf } from '../metadata-image';
+import type { ReassignmentContent } from '../protocol';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+import type { Disk } from '../state';
+import { completionChecks, isReassigning, movingTo, without } from './assignment';
+import { changePartition, heedsUncleanSetting, publish, registeredPartition } from './controller';
+import { freshReplica } from './process';
+import { failPurgatory } from './purgatory';
+
+interface Result {
+  readonly error: ErrorCode | null;
+  readonly why: Why;
+}
+
+/** The controller starts or cancels a reassignment. It responds without waiting for the new replicas. */
+export function serveReassignment(sim: Sim, { request, replicas }: ReassignmentContent): void {
+  const { error, why } = replicas === null ? cancel(sim) : reassign(sim, replicas);
+  const answer = { type: 'ReassignmentAnswered', request, replicas, error } as const;
+  const reply = { kind: 'AlterPartitionReassignmentsReply', answer, why } as const;
+  sim.send('controller', 'client', reply, sim.state.controller.committedMs);
+  publish(sim);
+}
+
+/** RA-1: the target must name at least one broker, each of them registered and named once. */
+function reassign(sim: Sim, target: readonly BrokerId[]): Result {
+  const { image } = sim.state.controller;
+  const registered = new Set(target.filter((broker) => registrationOf(image, broker) !== undefined));
+  const checks = [
+    compare('target replicas', target.length, '>=', 'one copy', 1),
+    compare('distinct registered brokers', registered.size, '=', 'target replicas', target.length),
+  ];
+  const why = because(RULES.reassign, ...checks);
+  if (!checks.every(({ holds }) => holds)) return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
+  const before = registeredPartition(sim);
+  const assignment = movingTo(before, target);
+  const waitsFor = isReassigning(assignment) ? completionChecks(assignment, before.isr) : [];
+  changePartition(
+    sim,
+    { assignment, election: 'online' },
+    { cause: 'reassignment', broker: null, why: because(RULES.reassignmentStart, ...waitsFor) },
+  );
+  return { error: null, why };
+}
+
+/** RA-7: drops the replicas that were being added. */
+function cancel(sim: Sim): Result {
+  const before = registeredPartition(sim);
+  const { adding = [], removing = [] } = before;
+  if (!isReassigning(before)) {
+    const moving = compare('replicas being added or removed', adding.length + removing.length, '>=', 'one copy', 1);
+    return { error: 'NO_REASSIGNMENT_IN_PROGRESS', why: because(RULES.cancelReassignment, moving) };
+  }
+  const replicas = without(before.replicas, adding);
+  const isr = without(before.isr, adding);
+  const hasIsr = compare('ISR size', isr.length, '>=', 'one copy', 1);
+  const why = because(RULES.cancelReassignment, hasIsr);
+  if (!hasIsr.holds && !heedsUncleanSetting(sim)) return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
+  changePartition(
+    sim,
+    { assignment: { replicas }, targetIsr: hasIsr.holds ? isr : replicas.slice(0, 1) },
+    { cause: 'reassignmentCancelled', broker: null, why },
+  );
+  return { error: null, why };
+}
+
+/** RA-6: a broker that the metadata does not list as a replica deletes its log, if it has one. */
+export function deleteReplica(sim: Sim, brokerId: BrokerId): void {
+  const { disk, replica, leading } = sim.broker(brokerId);
+  const { endOffset } = disk.log;
+  if (replica.leaderEpoch < 0 && endOffset === 0 && disk.epochs.length === 0) return;
+  const empty: Disk = {
+    log: emptyLog(),
+    epochs: [],
+    producers: [],
+    checkpointedHighWatermark: null,
+    cleanShutdown: disk.cleanShutdown,
+  };
+  sim.updateBroker(brokerId, { disk: empty, replica: freshReplica(empty), leading: null, fetcher: null });
+  sim.emit({ type: 'ReplicaDeleted', broker: brokerId, endOffset }, because(RULES.removedReplica));
+  if (leading !== null) failPurgatory(sim, brokerId, leading);
+}

@@ -1,0 +1,53 @@
+// Rules in this file, stated in docs/rules.md:
+// - LS-7 Retention (UnifiedLog.deleteOldSegments)
+
+import type { BrokerId, Ms } from '../../../core/ids';
+import { because, compare } from '../../../core/why';
+import { RULES } from '../rule-catalogue';
+import type { Sim } from '../sim';
+import { commit, publish } from './controller';
+import { advanceLogStart } from './log-start';
+
+const DEFAULT_RETENTION_MS = 604_800_000;
+const DEFAULT_CHECK_INTERVAL_MS = 300_000;
+
+/** The controller changes the topic's retention.ms. */
+export function changeRetention(sim: Sim, value: number): void {
+  const { retentionMs } = sim.state.controller.image;
+  if (retentionMs === value) return;
+  const name = 'retention.ms';
+  commit(sim, { retentionMs: value }, { kind: 'config', name, value });
+  sim.emit(
+    { type: 'ConfigChanged', name, from: retentionMs ?? DEFAULT_RETENTION_MS, to: value, node: 'controller' },
+    because(RULES.retention),
+  );
+  publish(sim);
+}
+
+function nextCheckMs(sim: Sim): Ms {
+  return sim.nowMs + (sim.state.settings.retentionCheckIntervalMs ?? DEFAULT_CHECK_INTERVAL_MS);
+}
+
+/** Starts a broker's periodic check once its metadata has a retention.ms. */
+export function scheduleRetention(sim: Sim, brokerId: BrokerId): void {
+  const { image, timers } = sim.broker(brokerId);
+  if (image.retentionMs === undefined || timers.retentionCheckMs !== undefined) return;
+  sim.updateTimers(brokerId, { retentionCheckMs: nextCheckMs(sim) });
+}
+
+/** LS-7: deletes a replica's only segment if its newest record has expired and all of it is committed. */
+export function checkRetention(sim: Sim, brokerId: BrokerId): void {
+  sim.updateTimers(brokerId, { retentionCheckMs: nextCheckMs(sim) });
+  const { disk, replica, image } = sim.broker(brokerId);
+  const { retentionMs = -1 } = image;
+  if (retentionMs < 0 || disk.lastAppendMs === undefined) return;
+  const { endOffset } = disk.log;
+  const expired = compare('age of the newest record', sim.nowMs - disk.lastAppendMs, '>', 'retention.ms', retentionMs);
+  const committed = compare('HW', replica.highWatermark, '>=', 'LEO', endOffset);
+  if (!expired.holds || !committed.holds) return;
+  const why = because(RULES.retention, expired, committed);
+  advanceLogStart(sim, brokerId, { to: endOffset, cause: 'retention', why });
+  const { logStart } = sim.broker(brokerId).disk;
+  if (logStart === undefined || logStart.segmentOffset === endOffset) return;
+  sim.updateDisk(brokerId, { logStart: { ...logStart, segmentOffset: endOffset } });
+}
