@@ -42,7 +42,7 @@ test('Down enters the metadata log, Up and Down move in it, and Escape leaves it
   await simulator.press('Escape');
   await expect(controller).toBeFocused();
   await mark(simulator, /^Metadata record 3/).press('Enter');
-  await expect(simulator.sentence).toContainText('Metadata record 3 registers broker 1');
+  await expect(simulator.sentence).toContainText('Metadata record 3 specifies broker 1 as leader');
 });
 
 test('Down enters a log at its newest record', async ({ simulator }) => {

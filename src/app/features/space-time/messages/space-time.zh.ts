@@ -44,5 +44,5 @@ export const spaceTime: Translation<typeof english> = {
     `broker ${one} 和 ${other} 的日志在偏移量 ${offset} 处不同`,
   acknowledgedThenLost: (acknowledgement) => `${acknowledgement}，已丢失`,
   noResponse: '无响应',
-  acknowledgedAt: (offset) => `✓ 位于 offset ${offset}`,
+  acknowledgedAt: (offset) => `✓ 位于偏移量 ${offset}`,
 };
