@@ -3,6 +3,7 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 
 const PAGES = [
   ['#/kips', 'What each KIP changed'],
+  ['#/versus', 'MiniKafka versus Kafka'],
   ['#/questions', 'Questions'],
   ['#/fidelity', 'How accurate is this?'],
 ] as const;
@@ -14,13 +15,6 @@ async function read(simulator: SimulatorPage, hash: string): Promise<void> {
   await expect(simulator.page.getByRole('heading', { level: 1 })).toBeVisible();
   await expect(simulator.page.locator('main').getByRole('link').first()).toBeVisible();
   await simulator.idle();
-}
-
-/** Both sides of a comparison. */
-function sides(simulator: SimulatorPage) {
-  const stages = simulator.page.getByTestId('compared');
-  const sentences = stages.getByTestId('sentence');
-  return { stages, before: sentences.nth(0), after: sentences.nth(1) };
 }
 
 test.describe('reference pages', () => {
@@ -74,61 +68,11 @@ test.describe('reference pages', () => {
 
   test('an unknown comparison in the URL is explained', async ({ simulator }) => {
     await simulator.open('#/kips/nothing');
-    await expect(simulator.page.getByRole('alert')).toContainText('there is no “nothing”');
+    await expect(simulator.page.getByRole('alert')).toContainText(
+      'There is no comparison “nothing”',
+    );
     await simulator.page.getByRole('link', { name: 'All changes' }).click();
     await expect(simulator.page.getByTestId('kips')).toContainText('Observed on real clusters');
-  });
-});
-
-test.describe('a comparison', () => {
-  test('opens where the runs diverge, with both stages', async ({ simulator }) => {
-    const { page } = simulator;
-    await read(simulator, '#/kips');
-    const link = page.getByRole('link', { name: 'A record that all three replicas had is lost' });
-    await link.click();
-    const { stages, before, after } = sides(simulator);
-    await expect(stages).toHaveCount(2);
-    await expect(before).toContainText('Broker 3 cuts its log from 2 to 1');
-    await expect(after).toContainText('Broker 3 learns that broker 2 leads');
-    await expect(stages.nth(0).locator('svg.stage')).toContainText('Truncated');
-    await expect(page.getByTestId('instant')).toContainText('here they part');
-    const differing = page.getByTestId('facts').locator('tr.differs');
-    await expect(differing).toHaveCount(1);
-    await expect(differing).toContainText('Log of broker 3');
-    await page.goBack();
-    await expect(link).toBeFocused();
-  });
-
-  test('steps and scrubs both runs together, and can be shared by its URL', async ({
-    simulator,
-  }) => {
-    const { page } = simulator;
-    await read(simulator, '#/kips/lost-record');
-    const { before, after } = sides(simulator);
-    await simulator.press('ArrowLeft');
-    await expect(page.getByTestId('instant')).toContainText('still the same');
-    await expect(page.getByTestId('facts').locator('tr.differs')).toHaveCount(0);
-    expect(await before.textContent()).toBe(await after.textContent());
-    await simulator.press('End');
-    await expect(page.getByTestId('facts')).toContainText('“m1” acks=all: acknowledged and lost');
-    const { hash } = new URL(page.url());
-    expect(hash).toMatch(/^#\/kips\/lost-record\/\d+$/);
-    const told = await before.textContent();
-    await read(simulator, hash);
-    await expect(before).toHaveText(told ?? '');
-    await page.getByRole('slider').fill('0');
-    await expect(page.getByTestId('instant')).toContainText('1 of ');
-    await page.getByRole('button', { name: 'Where they part' }).click();
-    await expect(page.getByTestId('instant')).toContainText('here they part');
-  });
-
-  test('says so if the runs never diverge', async ({ simulator }) => {
-    await read(simulator, '#/kips/paused-leader');
-    await expect(simulator.page.getByTestId('instant')).toContainText('they never part');
-    const rows = simulator.page.getByTestId('facts').getByRole('row');
-    await expect(rows.filter({ hasText: 'Producers' })).toContainText(
-      '“x0” acks=1: acknowledged and lost',
-    );
   });
 });
 
@@ -182,7 +126,7 @@ test('on a phone nothing is cut off sideways, and both stages are there', async 
       );
     expect(small, hash).toEqual([]);
   }
-  await expect(sides(simulator).stages).toHaveCount(2);
+  await expect(page.getByTestId('compared')).toHaveCount(2);
   await simulator.open('#/kafka/slow-follower/proposed');
   await simulator.more('Questions');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');

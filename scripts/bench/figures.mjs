@@ -5,6 +5,8 @@ import { act } from './sampler.mjs';
 import { openWindow } from './windows.mjs';
 
 const SCENARIO = '#/kafka/slow-follower/0';
+/** The same scenario on both sides, so that both stages move in every frame. */
+const SIDE_BY_SIDE = '#/compare/slow-follower~slow-follower/0';
 
 /** A repeatable sequence of fractions that covers 0 to 1 evenly, with a long jump between neighbours. */
 const scattered = (round) => ((round + 1) * 0.618_033_988_75) % 1;
@@ -16,6 +18,8 @@ export class Figures {
   figures = [];
   /** Each has a `name`, a `unit`, and `values` for the short and the long run of the first build. */
   growth = [];
+  /** The playback frames of one run and of two runs side by side. Other builds may have no such page. */
+  oneAndTwo = null;
 
   constructor(context, sampler, builds) {
     this.context = context;
@@ -27,13 +31,14 @@ export class Figures {
   async measureAll(runFiles, lengths) {
     await this.installOffline();
     await this.playback();
+    if (this.urls.length === 1) await this.sideBySide();
     const kafkaRuns = await this.longRuns('Kafka', runFiles.kafka, lengths);
     await this.longRuns('MiniKafka', runFiles.miniKafka, lengths);
     await this.dragging(kafkaRuns, lengths[1]);
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
     await this.openingScenarios();
     await this.firstVisit();
-    return { figures: this.figures, growth: this.growth };
+    return { figures: this.figures, growth: this.growth, sideBySide: this.oneAndTwo };
   }
 
   /** Gets the first visit's download for offline use out of the way. */
@@ -61,6 +66,16 @@ export class Figures {
         { name: `Playback frame, ${subject}`, continuous: true, baseline, samples: tagged() },
         { name: `Step to the next event, ${subject}`, baseline, samples: tagged('first') },
       );
+    });
+  }
+
+  async sideBySide() {
+    console.error('Measuring two runs side by side');
+    const [url] = this.urls;
+    await this.withPages([url + SCENARIO, url + SIDE_BY_SIDE], async (pages) => {
+      const tasks = pages.map((page) => (key) => act(page, 'playFrame', key));
+      const { samples } = await this.sampler.alternate(tasks, { rounds: 40 });
+      this.oneAndTwo = samples.map((list) => list.filter(({ tag }) => tag === undefined));
     });
   }
 
@@ -176,7 +191,7 @@ export class Figures {
     for (const url of urls) {
       const page = await openWindow(this.context);
       await page.goto(url);
-      await page.getByTestId('stage').waitFor();
+      await page.locator('svg.stage').first().waitFor();
       await idle(page);
       pages.push(page);
     }

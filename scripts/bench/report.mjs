@@ -3,13 +3,14 @@
 /** With fewer samples, the 95th percentile would only be the maximum. */
 const P95_SAMPLES_MIN = 40;
 
-export function report({ figures, growth, models, lengths }) {
+export function report({ figures, growth, models, lengths, sideBySide }) {
   const discrete = figures.filter(({ continuous }) => !continuous);
   const modelGrowth = models.map(({ name, times }) => ({ name, unit: 'ms', values: times }));
   return [
     ratioTable('Main-thread CPU time', 'cpu', figures),
     ratioTable('Elapsed time until painted', 'elapsed', discrete),
     growthTable([...modelGrowth, ...growth], lengths),
+    sideBySideTable(sideBySide),
   ].join('\n\n');
 }
 
@@ -64,6 +65,14 @@ function ratioTable(title, field, figures) {
   return table(
     [title, 'Median', 'p95'],
     [['Baseline: 100 plain SVG texts', ...baselineCells], ...rows],
+  );
+}
+
+export function sideBySideTable(samples) {
+  const [one, two] = samples.map((list) => median(list.map(({ cpu }) => cpu)));
+  return table(
+    ['Main-thread CPU time (median)', 'One run', 'Two runs', 'Factor (at most 2.2×)'],
+    [['Playback frame', `${number(one)} ms`, `${number(two)} ms`, `${(two / one).toFixed(2)}×`]],
   );
 }
 

@@ -38,6 +38,9 @@ export async function openStage(site, { width, height, theme }) {
       await page.waitForSelector('[data-idle="true"]');
       return script;
     },
+    /** Opens a comparison by its URL hash, and returns its script. */
+    openComparison: (hash) =>
+      page.evaluate((name) => window.isrscopeFilm.openComparison(name), hash),
     /** A video frame as a PNG in base64. Throws what the page throws. */
     picture: async (shown) => {
       await page.evaluate((wanted) => window.isrscopeFilm.show(wanted), shown);

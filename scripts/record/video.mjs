@@ -22,14 +22,21 @@ export async function recordScenarios(site, options, signal) {
     const catalogue = await stage.catalogue();
     const order = scenariosOf(catalogue, { scenarios: [], model: null });
     const { runs = [] } = options;
+    const scenarios = options.scenarios.filter((name) => !isComparison(name));
+    const others = [...runs, ...options.scenarios.filter(isComparison)];
     // Without any name, all scenarios are recorded.
-    const hasOnlyRuns = runs.length > 0 && options.scenarios.length === 0 && !options.course;
-    const wanted = [...(hasOnlyRuns ? [] : scenariosOf(catalogue, options)), ...runs];
+    const hasNoScenarios = others.length > 0 && scenarios.length === 0 && !options.course;
+    const wanted = [
+      ...(hasNoScenarios ? [] : scenariosOf(catalogue, { ...options, scenarios })),
+      ...others,
+    ];
     for (const [at, subject] of wanted.entries()) {
-      const id = subject.id ?? subject;
+      const script = await (isComparison(subject)
+        ? stage.openComparison(subject)
+        : stage.open(subject));
+      const id = subject.id ?? script.scenario.id;
       const place = wanted.length === 1 ? '' : ` (${at + 1} of ${wanted.length})`;
       const name = `${id}${place}`;
-      const script = await stage.open(subject);
       const { entry, work } = await filmOne({
         site,
         stage,
@@ -48,6 +55,11 @@ export async function recordScenarios(site, options, signal) {
   } finally {
     await stage.close().catch(() => undefined);
   }
+}
+
+/** A comparison is named by its URL hash, such as `kips/lost-record`. */
+function isComparison(name) {
+  return typeof name === 'string' && /^(#\/)?(kips|versus|compare)\//.test(name);
 }
 
 /** A lesson of the course has a plain number, such as 4. Other scenarios are numbered by chapter, such as K2.1. */

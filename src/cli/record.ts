@@ -2,11 +2,15 @@ import { fileNameOf } from '../i18n/file-name';
 import { playablesOf } from './sources';
 import type { Context, RunToRecord, Subcommand } from './subcommand';
 
+/** The end of a comparison's URL. A file in a folder of the same name has an extension that no comparison has. */
+const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
+
 export const subcommand: Subcommand = {
   async help({ installation }) {
     const { OPTIONS_HELP } = await installation.loadRecorder();
     return `Records a video of each scenario, run file or lesson file, and of each scenario in a playlist. Without a name, it records all
-scenarios. It needs Playwright, and Chrome, Edge or Chromium.
+scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
+It needs Playwright, and Chrome, Edge or Chromium.
 
 ${OPTIONS_HELP}`;
   },
@@ -22,6 +26,10 @@ async function resolveNames(names: readonly string[], context: Context) {
   const resolved: (string | RunToRecord)[] = [];
   const taken = new Set<string>();
   for (const name of names) {
+    if (COMPARISON.test(name)) {
+      resolved.push(name);
+      continue;
+    }
     for (const playable of await playablesOf(name, context)) {
       if ('scenario' in playable) {
         resolved.push(playable.scenario.id);

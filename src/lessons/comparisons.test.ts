@@ -4,7 +4,8 @@ import { listRecordings, recordingsFolder } from '../cli/recordings';
 import type { KafkaBehaviour } from '../models/kafka/config-schema';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
 import { kafka } from '../models/kafka/model';
-import { firstDifferenceOf, RunFacts } from '../engine/first-difference';
+import { alignByTime } from '../engine/comparison/axis';
+import { findDifferences } from '../engine/comparison/differences';
 import type { Frame } from '../engine/track';
 import { openTrackOf } from '../engine/track-handle';
 import { configOfSide, timed, type Comparison, type Side } from './comparison';
@@ -16,11 +17,12 @@ import { scenarios } from './catalogue';
 function run(comparison: Comparison, side: Pick<Side, 'behaviour'>) {
   const track = openTrackOf(kafka, configOfSide(comparison, side));
   for (const command of comparison.commands) track.perform(command);
-  return { facts: new RunFacts(track), broken: track.breaks.map(({ invariant }) => invariant) };
+  const frames = track.frames({ from: 0, to: track.frameCount });
+  return { track, frames, broken: track.breaks.map(({ invariant }) => invariant) };
 }
 
 /** What is expected of a side and is not so after the last command. */
-function wrong({ expect: expected }: Side, { frames }: { frames: readonly Frame[] }) {
+function wrong({ expect: expected }: Side, frames: readonly Frame[]) {
   const last = frames.at(-1)?.step;
   const ofStep = frames.filter(({ step }) => step === last);
   return factsOf(expected, ofStep, Number).filter(
@@ -38,24 +40,25 @@ function comparison(id: string): Comparison {
 function generationsLike(id: string, side: 'before' | 'after'): readonly GenerationName[] {
   const one = comparison(id);
   return GENERATION_NAMES.filter((name) => {
-    const { facts } = run(one, { behaviour: GENERATIONS[name] });
-    return wrong(one[side], facts).length === 0;
+    const { frames } = run(one, { behaviour: GENERATIONS[name] });
+    return wrong(one[side], frames).length === 0;
   });
 }
 
 describe.each(comparisons.map((one) => [one.id, one] as const))('comparison %s', (_id, one) => {
   const before = run(one, one.before);
   const after = run(one, one.after);
-  const parting = firstDifferenceOf(before.facts, after.facts);
+  const tracks = [before.track, after.track] as const;
+  const { stops } = findDifferences(tracks, alignByTime(tracks));
 
   it('ends on both sides as it says', () => {
-    expect(wrong(one.before, before.facts)).toEqual([]);
-    expect(wrong(one.after, after.facts)).toEqual([]);
+    expect(wrong(one.before, before.frames)).toEqual([]);
+    expect(wrong(one.after, after.frames)).toEqual([]);
   });
 
-  it('parts, unless it says that no version is different', () => {
-    if (one.since === null) expect(parting.parts).toBeNull();
-    else expect(parting.parts).toBeGreaterThan(0);
+  it('diverges, unless it says that no version is different', () => {
+    if (one.since === null) expect(stops).toEqual([]);
+    else expect(stops[0]?.at).toBeGreaterThan(0);
   });
 
   it('has short texts in standard terms', () => {
@@ -156,8 +159,10 @@ describe('what real clusters did', () => {
   it('an epoch without records is unknown to its leader before 2.0.1, and ends at its log end after', () => {
     const one = comparison('epoch-before-its-records');
     const told = (side: Side) => {
-      const { facts } = run(one, side);
-      return facts.at(facts.frames.length - 1).find(({ name }) => name === 'Consumers')?.lines;
+      const { track, frames } = run(one, side);
+      return frames
+        .filter(({ event }) => event.type === 'ClientAnswered')
+        .map(({ event, before, after }) => track.sentenceOf(event, before.view, after.view));
     };
     expect(told(one.before)).toEqual(['Broker 2 does not know where that leader epoch ends.']);
     expect(told(one.after)).toEqual([

@@ -1,103 +1,103 @@
-import {
-  configOfSide,
-  type Comparison,
-  type ComparisonSummary,
-  type Side,
-} from '../lessons/comparison';
+import { mapPair, positionAt, type Pair } from '../engine/comparison/axis';
+import { findDifferences } from '../engine/comparison/differences';
+import { transitionTo } from '../engine/playback/transition-to';
+import type { Comparison, ComparisonSummary } from '../lessons/comparison';
 import { comparisons, recordedComparisons } from '../lessons/comparisons';
-import { openTrack } from '../models/load';
-import { firstDifferenceOf, RunFacts, type FirstDifference } from '../engine/first-difference';
-import type { TrackHandle } from '../engine/track-handle';
+import { comparedRuns, type ComparedRuns } from './compared-runs';
 import { frameData } from './frame-data';
-import type { Compared, ComparedFrame } from './protocol';
+import type {
+  ComparedFramesParams,
+  ComparedInstant,
+  ComparisonInfo,
+  ComparisonSource,
+} from './protocol';
 import { columnsOf } from './queries';
-import { wrongInput } from './rejection';
-import type { Scenarios } from './scenarios';
+import type { WorkerContext } from './worker-context';
 
-/** Both runs of a comparison, computed once. */
-interface Runs {
-  readonly comparison: Comparison;
-  readonly before: Run;
-  readonly after: Run;
-  readonly parting: FirstDifference;
-}
+/** Instants per response. */
+const INSTANTS_MAX = 200;
 
-interface Run {
-  readonly track: TrackHandle;
-  readonly facts: RunFacts;
-}
-
-/** Answers what is asked about comparisons. The runs of the newest one are kept: one steps through them. */
+/** Handles the requests about comparisons. It keeps the runs of the newest one, which the user steps through. */
 export class ComparisonRunner {
-  private runs: Runs | null = null;
+  private current: { readonly key: string; readonly runs: ComparedRuns } | null = null;
 
-  constructor(private readonly scenarios: Scenarios) {}
+  constructor(private readonly context: WorkerContext) {}
 
-  /** All comparisons, as a list shows them. */
+  /** The comparisons of the KIP page. */
   list() {
     return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
   }
 
-  /** One instant. Rejects with a Refusal for an unknown comparison or an instant that it does not have. */
-  async compare({ id, at, columns }: { id: string; at: number | null; columns: number }) {
-    if (this.runs?.comparison.id !== id) this.runs = await runsOf(id);
-    const compared = comparedAt(this.runs, at, columnsOf(columns));
-    const { internals = [] } = (await this.scenarios.find(compared.comparison.scenarioId)) ?? {};
-    return { type: 'compared', compared: { ...compared, internals } } as const;
+  /** Always replays, because a run or the language may have changed. */
+  async open(source: ComparisonSource) {
+    this.current = null;
+    const runs = await this.runsOf(source);
+    const { title, tracks, instants, names, outcomes, steps = [], internals, kip } = runs;
+    const { stops, opensAt } = findDifferences(tracks, instants, runs.focus);
+    const comparison: ComparisonInfo = {
+      title,
+      sides: mapPair(tracks, ({ rows, end }, side) => ({
+        name: names[side],
+        isProduct: /^(Mini)?Kafka( [\d.]+)?$/.test(names[side]) && names[0] !== names[1],
+        brokers: rows.brokers,
+        outcome: outcomes?.[side] ?? null,
+        scoreboard: end.view.clients?.scoreboard ?? null,
+      })),
+      instants: instants.length,
+      opensAt,
+      differences: stops,
+      steps,
+      internals,
+      kip: kip === undefined ? null : summaryOf(kip),
+    };
+    return { type: 'comparison', comparison } as const;
   }
-}
 
-function comparedAt(
-  runs: Runs,
-  wanted: number | null,
-  columns: number,
-): Omit<Compared, 'internals'> {
-  const { comparison, before, after, parting } = runs;
-  const { instants, parts, opensAt } = parting;
-  const at = wanted ?? opensAt;
-  const instant = instants[at];
-  if (instant === undefined) {
-    const last = instants.length - 1;
-    throw wrongInput('at', (t) => t.notAnInstant(String(at), last));
+  /** A range of instants, and the frames that each run needs to draw them and the motion into them. */
+  async frames({ source, from, to, columns }: ComparedFramesParams) {
+    const { tracks, instants: all } = await this.runsOf(source);
+    const first = Math.max(0, Math.floor(from));
+    const start = Math.max(0, first - 1);
+    const placed = all
+      .slice(start, Math.min(to, first + INSTANTS_MAX))
+      .map(({ frames, elapsedMs }) => ({
+        elapsedMs,
+        positions: mapPair(tracks, (track, side) => positionAt(track, frames[side], elapsedMs)),
+      }));
+    const durationOf = (before: Pair<number>, after: Pair<number>): number =>
+      Math.max(
+        ...mapPair(tracks, (track, side) => {
+          const share = after[side] - before[side];
+          return share === 0
+            ? 0
+            : share * transitionTo(track, track.frame(Math.ceil(after[side]))).durationMs;
+        }),
+      );
+    const instants = placed
+      .map((instant, offset): ComparedInstant => ({
+        ...instant,
+        index: start + offset,
+        durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
+      }))
+      .slice(first - start);
+    const window = { columns: columnsOf(columns) };
+    const frames = mapPair(tracks, (track, side) => {
+      const positions = instants.map((instant) => instant.positions[side]);
+      const range = {
+        from: Math.floor(positions[0] ?? 0) - 1,
+        to: Math.ceil(positions.at(-1) ?? -1) + 1,
+      };
+      return track.frames(range).map((frame) => frameData(track, frame, window));
+    });
+    return { type: 'comparedFrames', instants, frames } as const;
   }
-  const told = after.facts.at(instant.other);
-  return {
-    comparison: summaryOf(comparison),
-    instants: instants.length,
-    at,
-    parts,
-    nowMs: instant.nowMs - (instants[0]?.nowMs ?? 0),
-    before: frameOf(before, instant.one, columns),
-    after: frameOf(after, instant.other, columns),
-    facts: before.facts.at(instant.one).map(({ name, lines }, place) => ({
-      name,
-      before: lines,
-      after: told[place]?.lines ?? [],
-    })),
-  };
-}
 
-function frameOf({ track, facts }: Run, index: number, columns: number): ComparedFrame {
-  const [previous, frame] = [facts.frames[index - 1], facts.frames[index]];
-  if (frame === undefined) throw new RangeError(`no frame ${index}`);
-  return {
-    previous: previous === undefined ? null : frameData(track, previous, { columns }),
-    frame: frameData(track, frame, { columns }),
-  };
-}
-
-async function runsOf(id: string): Promise<Runs> {
-  const comparison = comparisons.find((one) => one.id === id);
-  if (comparison === undefined) throw wrongInput('comparison', (t) => t.thereIsNo(id));
-  const before = await runOf(comparison, comparison.before);
-  const after = await runOf(comparison, comparison.after);
-  return { comparison, before, after, parting: firstDifferenceOf(before.facts, after.facts) };
-}
-
-async function runOf(comparison: Comparison, side: Side): Promise<Run> {
-  const track = await openTrack('kafka', configOfSide(comparison, side));
-  for (const command of comparison.commands) track.perform(command);
-  return { track, facts: new RunFacts(track) };
+  private async runsOf(source: ComparisonSource): Promise<ComparedRuns> {
+    const key = JSON.stringify(source);
+    if (this.current?.key !== key)
+      this.current = { key, runs: await comparedRuns(this.context, source) };
+    return this.current.runs;
+  }
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {

@@ -93,7 +93,7 @@ export async function replayedRun(
  * A run's commands in a form that happens at the same cluster times under any configuration. Waiting for a condition
  * becomes waiting for as long as it took. Commands about one message are left out, since its id would name another.
  */
-function timedCommands(track: TrackHandle): readonly Command[] {
+export function timedCommands(track: TrackHandle): readonly Command[] {
   const endOf = (step: number): number => track.rows.nowMs[track.lastFrameOf(step)] ?? 0;
   return track.commands.flatMap((command, index): Command[] => {
     if (command.type === 'runUntil') {

@@ -13,7 +13,7 @@ import type * as lessonRequests from './lessons/requests';
 import { advanceLive, skipAheadResponse, trimLive } from './live-play';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
-import type { Opened } from './protocol';
+import type { ComparedFramesParams, ComparisonSource, Opened } from './protocol';
 import {
   checkFrame,
   durationsResponse,
@@ -220,9 +220,14 @@ export const handlers = {
   /** Lists the comparisons: the same commands before and after a change to Kafka. */
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
 
-  /** One instant of a comparison; null selects the instant at which its runs diverge. */
-  compare: queued(async (context, params: { id: string; at: number | null; columns: number }) =>
-    (await context.loadComparisons()).compare(params),
+  /** Runs both sides of a comparison, and describes them and their differences. Nothing is stored. */
+  openComparison: queued(async (context, { source }: { source: ComparisonSource }) =>
+    (await context.loadComparisons()).open(source),
+  ),
+
+  /** Instants of a comparison, with the frames of both runs. */
+  comparedFrames: queued(async (context, params: ComparedFramesParams) =>
+    (await context.loadComparisons()).frames(params),
   ),
 };
 

@@ -6,7 +6,6 @@ import type { History } from '../core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../core/ids';
 import type { ClusterConfig, Explanation } from '../core/model';
 import type { ClusterView, LogWindow } from '../core/view';
-import type { ComparisonSummary } from '../lessons/comparison';
 import type { GradedQuestion } from '../lessons/grading';
 import type { Source } from '../lessons/scenario';
 import type { ConclusionTexts } from '../i18n/lesson-texts';
@@ -287,35 +286,6 @@ export interface FrameData {
 /** An explanation for Why, with the frame that caused it, if there is one. */
 export interface Answer extends Explanation {
   readonly cause: { readonly frame: FrameIndex; readonly sentence: string } | null;
-}
-
-/** Two runs of the same commands at one instant of their common virtual time. */
-export interface Compared {
-  readonly comparison: ComparisonSummary;
-  /** The number of instants, the index of this one, and the first at which the runs differ (null if none). */
-  readonly instants: number;
-  readonly at: number;
-  readonly parts: number | null;
-  readonly nowMs: Ms;
-  readonly before: ComparedFrame;
-  readonly after: ComparedFrame;
-  /** The internals of the scenario that tells the same story; none if there is no such scenario. */
-  readonly internals: readonly Internal[];
-  /** Leader, ISR, high watermark, logs and responses of both runs, as lines of text. */
-  readonly facts: readonly ComparedFact[];
-}
-
-/** What one of the runs shows: its last frame that is not later, and the one before that. */
-export interface ComparedFrame {
-  readonly previous: FrameData | null;
-  readonly frame: FrameData;
-}
-
-/** One fact of both runs; they differ when the lines do. */
-export interface ComparedFact {
-  readonly name: string;
-  readonly before: readonly string[];
-  readonly after: readonly string[];
 }
 
 /** A line of the Events list. */

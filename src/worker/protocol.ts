@@ -2,6 +2,7 @@ import type { FrameIndex } from '../core/ids';
 import type { handlers } from './handlers';
 import type { RunInfo } from './protocol-data';
 
+export type * from './protocol-comparison';
 export type * from './protocol-data';
 
 /**

@@ -86,9 +86,7 @@ export class Simulation {
 
   /** Comparisons have their own routes and import a dozen scenarios, which would break the first frame's size budget. */
   private async loadComparisons(): Promise<ComparisonRunner> {
-    this.comparisons ??= new (await import('./comparison-runner')).ComparisonRunner(
-      this.context.scenarios,
-    );
+    this.comparisons ??= new (await import('./comparison-runner')).ComparisonRunner(this.context);
     return this.comparisons;
   }
 

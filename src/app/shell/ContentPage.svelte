@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import Comparison from '../features/compare/Comparison.svelte';
+  import { sourceOf } from '../features/compare/source';
   import Glossary from '../features/glossary/Glossary.svelte';
   import Playlists from '../features/playlists/Playlists.svelte';
   import type { PlaylistPosition } from '../features/present/window-messages';
@@ -8,6 +9,7 @@
   import Kips from '../features/reference/Kips.svelte';
   import Questions from '../features/reference/Questions.svelte';
   import Rules from '../features/reference/Rules.svelte';
+  import Versus from '../features/reference/Versus.svelte';
   import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
@@ -24,6 +26,7 @@
   }
   const PAGES: Partial<Record<ContentRoute['page'], Component<PageProps> | Component>> = {
     kips: Kips,
+    versus: Versus,
     questions: Questions,
     glossary: Glossary,
     transcript: TranscriptPage,
@@ -48,9 +51,11 @@
   const name = $derived(route.page);
   const id = $derived(route.id);
   const Content = $derived(PAGES[name]);
+  const source = $derived(sourceOf({ page: name, id }));
+  let presenting = $state(false);
 </script>
 
-<header>
+<header inert={presenting} class:comparison={source !== null}>
   <a class="back" href={router.runHash ?? '#/'} aria-label={t().backTo(backTitle)}>
     <span aria-hidden="true">‹</span>
     <span class="run">{backTitle}</span>
@@ -78,12 +83,17 @@
     >
   </span>
 </header>
-{#key name === 'kips' ? `kips ${id ?? ''}` : name}
-  <main data-testid={name} {@attach keepScrollPosition({ page: name, id })}>
-    {#if name === 'kips' && id !== null}
+{#key source ?? name}
+  <main
+    data-testid={name}
+    class:comparison={source !== null}
+    {@attach keepScrollPosition({ page: name, id })}
+  >
+    {#if source !== null}
       <Comparison
         {route}
-        {id}
+        {source}
+        bind:presenting
         onroute={(next: ContentRoute) => {
           router.content = next;
         }}
@@ -151,7 +161,12 @@
     overflow-y: auto;
     padding: 14px 24px 48px;
   }
-  main > :global(:not(.wide)) {
+  main.comparison {
+    padding: 0;
+    /* Keeps a focused element clear of the comparison's sticky controls. */
+    scroll-padding-bottom: 180px;
+  }
+  main:not(.comparison) > :global(*) {
     max-width: 1040px;
     margin-inline: auto;
   }
@@ -222,9 +237,9 @@
       line-height: 1.25;
       text-align: center;
     }
-    /* The longest title. */
-    nav a:first-child {
-      grid-column: span 2;
+    /* Two stacked stages need the room. */
+    .comparison nav {
+      display: none;
     }
     main {
       padding: 14px 14px 40px;

@@ -2,6 +2,7 @@
   import { shellDialogs as t } from './messages/shell-dialogs';
   import { common } from '../ui/messages/common';
   import type { Command } from '../../core/command';
+  import CompareDialog from '../features/compare/CompareDialog.svelte';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
@@ -12,7 +13,7 @@
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
-  import { videoExport } from '../features/video/export/chunk';
+  import { videoExport, type VideoExport } from '../features/video/export/chunk';
 
   interface Props {
     readonly exercise: ActiveExercise;
@@ -20,7 +21,7 @@
     readonly ontour: (() => void) | null;
   }
   const { exercise: activeExercise, ontour }: Props = $props();
-  const { session, commands, runs } = getRunContext();
+  const { session, commands, runs, narrative } = getRunContext();
   const { dialogs } = getUiContext();
   const dialog = $derived(dialogs.current);
   const exercise = $derived(
@@ -53,8 +54,8 @@
 {:else if dialog?.kind === 'export' && session.run !== null}
   {@const { run } = session}
   <ChunkOutlet chunk={videoExport}>
-    {#snippet children({ default: ExportDialog })}
-      <ExportDialog {run} onclose={dialogs.close} />
+    {#snippet children({ ExportDialog, runSubject }: VideoExport)}
+      <ExportDialog subject={runSubject(session, run, narrative.step)} onclose={dialogs.close} />
     {/snippet}
     {#snippet failed()}
       <Dialog title={t().exportVideoTitle} onclose={dialogs.close}>
@@ -64,6 +65,8 @@
       </Dialog>
     {/snippet}
   </ChunkOutlet>
+{:else if dialog?.kind === 'compare' && session.run !== null}
+  <CompareDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}
   <EmbedDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}

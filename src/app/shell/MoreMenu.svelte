@@ -42,6 +42,7 @@
     },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
     { name: t().branchHere, key: 'b', perform: commands.branch },
+    { name: t().compareWith, perform: dialogs.open.bind(null, { kind: 'compare' }) },
     { name: editActionName(context.session.run), perform: () => void startEditing(context) },
     { name: t().exportVideo, key: 'v', perform: openVideoExport.bind(null, context, ui) },
     { name: common().legend, perform: dialogs.open.bind(null, { kind: 'marks' }) },

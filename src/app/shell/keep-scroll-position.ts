@@ -10,6 +10,8 @@ interface Left {
 
 /** Where each page was left, for as long as the document lives. */
 const left = new Map<string, Left>();
+/** Pages whose id names a comparison instead of an element. */
+const COMPARISONS: ReadonlySet<string> = new Set(['kips', 'versus', 'compare']);
 /** How long a page may take to become as high as it was. */
 const GROW_MS = 10_000;
 
@@ -35,7 +37,7 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
       if (wanted === null) return false;
       wanted.focus({ preventScroll: known !== undefined });
       if (known !== undefined) scroller.scrollTop = known.top;
-      else if (place.page !== 'kips' && place.id !== null) wanted.scrollIntoView();
+      else if (!COMPARISONS.has(place.page) && place.id !== null) wanted.scrollIntoView();
       return true;
     };
     const watcher = new MutationObserver(() => {
@@ -66,6 +68,6 @@ function targetIn(
   link: string | null,
 ): HTMLElement | null {
   if (link !== null) return scroller.querySelector(`a[href="${CSS.escape(link)}"]`);
-  if (page !== 'kips' && id !== null) return document.getElementById(id);
+  if (!COMPARISONS.has(page) && id !== null) return document.getElementById(id);
   return scroller.querySelector('h1');
 }

@@ -6,6 +6,7 @@ export type DialogRequest =
   /** Exports a video of the open run. */
   | { readonly kind: 'export' }
   | { readonly kind: 'embed' }
+  | { readonly kind: 'compare' }
   /** A null `type` lists the commands. `values` fill the form, by field name. */
   | {
       readonly kind: 'command';

@@ -55,7 +55,6 @@ export const rejections = messages('rejections', {
   notANumber: (value: Value) => `${value} is not a number`,
   openNow: 'this run is open, so open another run before deleting it',
   ofAScenario: 'a built-in scenario cannot be deleted',
-  notAnInstant: (at: Value, last: Value) => `${at} is not a position between 0 and ${last}`,
   holdsCommands: (commands: Value, expected: Value) =>
     `has ${commands} commands instead of ${expected}`,
   newerVersion: (version: Value, known: Value) => `version ${version} is newer than ${known}`,
@@ -70,5 +69,4 @@ export const rejections = messages('rejections', {
   unknownRequest: (type: Value) => `the worker does not support ${type} requests`,
   noId: 'the request has no ID, so its response cannot be matched',
   reload: 'Reload the page.',
-  thereIsNo: (id: Value) => `there is no “${id}”`,
 });

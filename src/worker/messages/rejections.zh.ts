@@ -52,7 +52,6 @@ export const rejections: Translation<typeof english> = {
   notANumber: (value) => `${value} 不是数字`,
   openNow: '这次运行正打开着；请先打开另一个，再删除它',
   ofAScenario: '场景的运行不能删除',
-  notAnInstant: (at, last) => `${at} 不是 0 到 ${last} 之间的时刻`,
   holdsCommands: (commands, expected) => `有 ${commands} 条命令，应为 ${expected} 条`,
   newerVersion: (version, known) => `版本 ${version} 比 ${known} 新`,
   notOfThisKey: (runId) => `“${runId}”不是这个键的运行`,
@@ -65,5 +64,4 @@ export const rejections: Translation<typeof english> = {
   unknownRequest: (type) => `这个后台线程不认识请求 ${type}`,
   noId: '消息没有 id，无法对应它的应答',
   reload: '请重新加载页面。',
-  thereIsNo: (id) => `没有“${id}”`,
 };

@@ -15,7 +15,7 @@
   ] as const;
 </script>
 
-<p>{t().differencesIntro}</p>
+<p>{t().differencesIntro} <a href="#/versus">{t().versusLink}</a></p>
 <table>
   <thead>
     <tr>
@@ -39,6 +39,9 @@
   p {
     margin: 8px 0;
     line-height: 1.5;
+  }
+  a {
+    color: var(--accent);
   }
   table {
     width: 100%;

@@ -1,91 +1,79 @@
 <script lang="ts">
   import type { Internal } from '../../../core/internals';
-  import { captionText } from '../caption/layout/caption-text';
-  import type { ComparedFrame } from '../../../worker/protocol';
+  import type { Difference } from '../../../engine/comparison/difference';
   import type { Moment } from '../../run/moment';
-  import { stageColumns } from '../stage/layout/columns';
-  import { phoneStageHeight } from '../stage/layout/layout';
+  import { stageLayout } from '../stage/layout/layout';
   import Stage from '../stage/Stage.svelte';
+  import { differenceBoxes } from './layout/marks';
 
-  /** One of two runs: its stage, to look at only, and its sentence. */
-  const {
-    frames,
-    title,
-    internals,
-    onfit,
-  }: {
-    frames: ComparedFrame;
-    title: string;
-    internals: readonly Internal[];
-    onfit: (columns: number) => void;
-  } = $props();
-  const moment: Moment = $derived({ before: frames.previous, frame: frames.frame, progress: 1 });
-  const brokers = $derived(frames.frame.view.brokers.map(({ brokerId }) => brokerId));
-  const height = $derived(phoneStageHeight(brokers.length, internals));
-  const { sentence } = $derived(frames.frame);
-  const { headline } = $derived(captionText(sentence));
-  let width = $state(0);
-
-  function resized(next: number): void {
-    width = next;
-    onfit(stageColumns({ width, height, brokers, phone: true }));
+  /** The stage of one of two runs, with a ring around what differs. Nothing on it can be selected. */
+  interface Props {
+    readonly moment: Moment;
+    readonly width: number;
+    readonly height: number;
+    readonly scale: number;
+    readonly internals: readonly Internal[];
+    readonly difference: Difference | null;
   }
+  const { moment, width, height, scale, internals, difference }: Props = $props();
+  const NOTHING = { kind: 'frame' } as const;
+
+  const marks = $derived.by(() => {
+    if (difference === null) return null;
+    // A run that is partway to its next frame still shows the state before it.
+    const frame = moment.progress < 1 ? (moment.before ?? moment.frame) : moment.frame;
+    const brokers = frame.view.brokers.map(({ brokerId }) => brokerId);
+    const hasController = frame.view.capabilities.controller;
+    const layout = stageLayout({ width, height, scale, brokers, hasController, internals });
+    return { layout, boxes: differenceBoxes(difference, { frame, layout }) };
+  });
 </script>
 
-<figure data-testid="compared">
-  <figcaption>
-    <h2>{title}</h2>
-    <p class="sentence" data-testid="sentence">
-      <b>{headline}</b>{sentence.slice(headline.length)}
-    </p>
-  </figcaption>
-  <!-- The table below says what the picture shows; nothing in it can be chosen. -->
-  <div class="stage" inert style:height={`${height}px`} bind:clientWidth={null, resized}>
-    {#if width > 0}
-      <Stage
-        {moment}
-        {width}
-        {height}
-        phone
-        {internals}
-        selection={{ kind: 'frame' }}
-        onselect={() => undefined}
-      />
-    {/if}
-  </div>
-</figure>
+<div inert>
+  <Stage
+    {moment}
+    {width}
+    {height}
+    {scale}
+    {internals}
+    selection={NOTHING}
+    onselect={() => undefined}
+  />
+  {#if marks !== null}
+    <svg {width} {height} viewBox="0 0 {marks.layout.width} {marks.layout.height}">
+      {#each marks.boxes as box, index (index)}
+        <g data-testid="difference-mark">
+          <rect {...box} rx="10" />
+          <g transform="translate({box.x + box.width} {box.y + box.height})">
+            <circle r="10" />
+            <path d="M-5 -2.2h10M-5 2.2h10M2.6 -6l-5.2 12" />
+          </g>
+        </g>
+      {/each}
+    </svg>
+  {/if}
+</div>
 
 <style>
-  figure {
-    margin: 0;
-    min-width: 0;
-    display: flex;
-    flex-direction: column;
-    background: var(--bg);
-    border: 1px solid var(--line2);
-    border-radius: 10px;
-    overflow: hidden;
+  div {
+    position: relative;
   }
-  figcaption {
-    padding: 8px 14px;
-    background: var(--surface);
-    border-bottom: 1px solid var(--line);
-    flex: 1;
+  svg {
+    position: absolute;
+    inset: 0;
+    overflow: visible;
   }
-  h2 {
-    margin: 0;
-    font: 700 13px var(--mono);
-    color: var(--ink2);
+  rect {
+    fill: none;
+    stroke: var(--e3);
+    stroke-width: 3.5;
   }
-  .sentence {
-    margin: 2px 0 0;
-    color: var(--ink2);
-    font-size: 15px;
-    line-height: 1.35;
-    min-height: 2.7em;
+  circle {
+    fill: var(--e3);
   }
-  b {
-    color: var(--ink);
-    font-weight: 600;
+  path {
+    stroke: var(--surface);
+    stroke-width: 1.8;
+    stroke-linecap: round;
   }
 </style>

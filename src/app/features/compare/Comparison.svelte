@@ -1,166 +1,225 @@
 <script lang="ts">
+  import { onMount, tick, untrack } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
   import { foreign } from '../../../i18n/format';
-  import { compare as t } from './messages/compare';
-  import { untrack } from 'svelte';
-  import type { ContentRoute } from '../../ui/routes/content-route';
-  import { actionOf } from '../../ui/keys';
-  import { ComparedRuns } from './compared-runs.svelte';
-  import Changes from '../reference/Changes.svelte';
-  import ComparedFacts from './ComparedFacts.svelte';
-  import ComparedStage from './ComparedStage.svelte';
-  import InstantSlider from './InstantSlider.svelte';
-  import { scenarioLink } from '../reference/scenario-link';
+  import { paragraph } from '../../../i18n/words';
+  import type { ComparisonSource } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import { copyToClipboard } from '../../ui/clipboard';
+  import { actionOf, pressOf } from '../../ui/keys';
+  import { pageLanguage } from '../../ui/language.svelte';
+  import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
+  import Changes from '../reference/Changes.svelte';
+  import { videoExport, type VideoExport } from '../video/export/chunk';
+  import ComparisonNotes from './ComparisonNotes.svelte';
+  import ComparisonPresentation from './ComparisonPresentation.svelte';
+  import ComparisonView from './ComparisonView.svelte';
+  import { stopsOf } from './layout/caption';
+  import { compare as t } from './messages/compare';
+  import { ComparisonPlayhead } from './playhead.svelte';
 
-  /** Two runs of the same commands, before and after a change, on one axis of virtual time. */
-  const {
-    route,
-    id,
-    onroute,
-  }: { route: ContentRoute; id: string; onroute: (route: ContentRoute) => void } = $props();
-  const { session } = getRunContext();
-  const runs = new ComparedRuns(session);
-  const shown = $derived(runs.shown?.comparison.id === id ? runs.shown : null);
-
-  /** The address says which instant is shown; it changes by stepping, by Back and by hand. */
-  function follow(): void {
-    const wanted = route;
-    void untrack(() => runs.show(wanted));
+  /** The page of a comparison. The parent creates it anew for another source. */
+  interface Props {
+    readonly source: ComparisonSource;
+    readonly route: ContentRoute;
+    readonly onroute: (route: ContentRoute) => void;
+    presenting: boolean;
   }
-  const story = $derived(
-    shown === null || shown.comparison.scenarioId === null
-      ? null
-      : scenarioLink(session.catalogue, {
-          scenarioId: shown.comparison.scenarioId,
-          beat: null,
-        }),
+  let { source, route, onroute, presenting = $bindable() }: Props = $props();
+  const { session, notify } = getRunContext();
+  const playhead = new ComparisonPlayhead(
+    session,
+    untrack(() => source),
+    {
+      reducedMotion: () => prefersReducedMotion.current,
+      onmove: (at) => {
+        if (at !== route.at) onroute({ ...route, at });
+      },
+    },
   );
+  const { info, moment } = $derived(playhead);
+  const overview = $derived(
+    {
+      kips: { href: '#/kips', text: t().allChangesLink },
+      versus: { href: '#/versus', text: t().allDifferencesLink },
+      runs: null,
+      changes: null,
+    }[source.kind],
+  );
+  let isExporting = $state(false);
+  let screen = $state<HTMLElement>();
+  let presentButton = $state<HTMLElement>();
 
-  function seek(at: number): void {
-    if (shown === null) return;
-    onroute({ page: 'kips', id, at: Math.min(Math.max(0, at), shown.instants - 1) });
+  function openInLanguage(): void {
+    const language = pageLanguage.current;
+    untrack(() => {
+      // The worker handles requests in order, so the comparison's texts are in this language.
+      void session.setWorkerLanguage(language);
+      void playhead.open(route.at);
+    });
+  }
+
+  function followRoute(): void {
+    const { at } = route;
+    untrack(() => {
+      playhead.follow(at);
+    });
+  }
+
+  function nameDocument(): void {
+    if (info !== null) document.title = `${info.title} · isrscope`;
+  }
+
+  onMount(() => () => {
+    playhead.stop();
+    presenting = false;
+  });
+
+  async function share(): Promise<void> {
+    const url = new URL(formatContentRoute(route), location.href).href;
+    const isLocal = session.catalogue?.runs.some(({ runId }) =>
+      route.id?.split('~').includes(runId),
+    );
+    const copied = (await copyToClipboard(url)) ? t().linkCopied : t().copyLink(url);
+    notify(paragraph([copied, ...(isLocal === true ? [t().linkIsLocal] : [])]));
+  }
+
+  async function setPresenting(isOn: boolean): Promise<void> {
+    presenting = isOn;
+    await tick();
+    if (!isOn) presentButton?.focus();
+  }
+
+  function exportVideo(): void {
+    playhead.stop();
+    isExporting = !presenting;
   }
 
   function keydown(event: KeyboardEvent): void {
-    const target = event.target instanceof Element ? event.target : null;
-    const action = actionOf({
-      key: event.key,
-      shiftKey: event.shiftKey,
-      modified: event.ctrlKey || event.altKey || event.metaKey,
-      // There is nothing to take back here.
-      control: false,
-      typing: (target?.closest('input, dialog') ?? null) !== null,
-      pressing: false,
-    });
-    if (shown === null || action === null) return;
-    // Counted from what was asked for last: the answer may be on its way.
-    if (action.do === 'step') seek((route.at ?? shown.at) + action.direction);
-    else if (action.do === 'end') seek(action.which === 'start' ? 0 : shown.instants - 1);
+    const action = actionOf(pressOf(event));
+    if (info === null || action === null) return;
+    if (action.do === 'step') playhead.step(action.direction);
+    else if (action.do === 'beat') playhead.jump(stopsOf(info), action.direction);
+    else if (action.do === 'end') playhead.seek(action.which === 'start' ? 0 : info.instants - 1);
+    else if (action.do === 'play') playhead.toggle();
+    else if (action.do === 'speed') playhead.speed = 2 ** (action.speed - 2);
+    else if (action.do === 'present') void setPresenting(!presenting);
+    else if (action.do === 'export') exportVideo();
     else return;
     event.preventDefault();
   }
 </script>
 
 <svelte:window onkeydown={keydown} />
+<svelte:document {@attach openInLanguage} {@attach followRoute} {@attach nameDocument} />
 
-<div class="wide" {@attach follow}>
-  {#if shown !== null}
-    {@const { comparison, before, after, parts } = shown}
-    <p class="up"><a href="#/kips">{t().backToChanges}</a></p>
-    <h1 tabindex="-1" lang={foreign('en')}>{comparison.title}</h1>
-    <p class="claim" lang={foreign('en')}>
-      {comparison.claim}
-      <Changes ids={comparison.changes} />
-    </p>
-    <div class="pair">
-      {#each [{ side: comparison.before, runs: before }, { side: comparison.after, runs: after }] as { side, runs: frames } (side.name)}
-        <ComparedStage
-          {frames}
-          internals={shown.internals}
-          title={side.name}
-          onfit={(columns: number) => {
-            runs.fit(columns);
-          }}
-        />
-      {/each}
-    </div>
-    <p class="visually-hidden" aria-live="polite" data-testid="spoken-pair">
-      {comparison.before.name}: {before.frame.sentence}
-      {comparison.after.name}: {after.frame.sentence}
-    </p>
-    <ComparedFacts facts={shown.facts} before={comparison.before} after={comparison.after} />
-    <p class="more">
-      {#if story !== null}
-        {t().fullScenarioLabel} <a href={story.href}>{story.text}</a>.
-      {/if}
-      {#if comparison.recordings.length > 0}
-        {t().recordedOnRealClusters} <span class="mono">{comparison.recordings.join(', ')}</span>.
-        {comparison.recorded ? t().recordingNote : ''}
-      {/if}
-      {#if !comparison.recorded}
-        {t().singleRuleNote}
-      {/if}
-    </p>
-    <InstantSlider
-      at={shown.at}
-      instants={shown.instants}
-      nowMs={shown.nowMs}
-      {parts}
-      onseek={seek}
-    />
-  {:else if runs.refusal !== null}
+{#if playhead.problem !== null}
+  <div class="message">
     <h1 tabindex="-1">{t().notFoundTitle}</h1>
-    <p role="alert">{runs.refusal}. <a href="#/kips">{t().allChangesLink}</a></p>
-  {:else}
-    <p role="status">{t().runningBoth}</p>
+    <p role="alert">{playhead.problem}</p>
+    <p><a href={overview?.href ?? '#/library'}>{overview?.text ?? t().libraryLink}</a></p>
+  </div>
+{:else if info === null || moment === null}
+  <p class="message" role="status">{t().loading}</p>
+{:else if presenting}
+  <ComparisonPresentation {playhead} {info} {moment} onexit={() => void setPresenting(false)} />
+{:else}
+  {@const lang = info.kip === null ? undefined : foreign('en')}
+  <div class="screen" bind:this={screen}>
+    <header>
+      <div class="title">
+        {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true"
+            >›</span
+          >{/if}
+        <h1 tabindex="-1" {lang}>{info.title}</h1>
+      </div>
+      <div class="actions">
+        <button type="button" onclick={share}>{t().shareButton}</button>
+        <button type="button" bind:this={presentButton} onclick={() => setPresenting(true)}
+          >{t().presentButton}</button
+        >
+        <button type="button" onclick={exportVideo}>{t().exportButton}</button>
+      </div>
+      {#if info.kip !== null}
+        <p {lang}>{info.kip.claim} <Changes ids={info.kip.changes} /></p>
+      {/if}
+    </header>
+    <ComparisonView {playhead} {info} {moment} />
+  </div>
+
+  <ComparisonNotes
+    {info}
+    onseek={(at: number) => {
+      playhead.seek(at);
+      screen?.scrollIntoView();
+    }}
+  />
+
+  {#if isExporting}
+    <ChunkOutlet chunk={videoExport}>
+      {#snippet children({ ExportDialog, comparisonSubject }: VideoExport)}
+        <ExportDialog
+          subject={comparisonSubject(session, source, info)}
+          onclose={() => (isExporting = false)}
+        />
+      {/snippet}
+    </ChunkOutlet>
   {/if}
-</div>
+{/if}
 
 <style>
-  .up,
-  .claim,
-  .more {
-    margin: 0;
-    font-size: 14px;
+  .screen {
+    display: flex;
+    flex-direction: column;
+    min-height: 100%;
+  }
+  .message {
+    padding: 14px 24px;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px 16px;
+    padding: 8px 24px;
+  }
+  .title {
+    display: flex;
+    flex: 1 1 340px;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 8px;
+    min-width: 0;
+  }
+  .title a {
+    padding-block: 3px;
   }
   a {
     color: var(--accent);
   }
   h1 {
-    margin: 2px 0 4px;
-    font-size: 20px;
+    margin: 0;
+    font-size: 18px;
     line-height: 1.25;
+    overflow-wrap: anywhere;
   }
   h1:focus-visible {
     outline: none;
   }
-  .claim {
-    max-width: 150ch;
+  .actions {
+    display: flex;
+    gap: 8px;
   }
-  .pair {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 16px;
-    margin-top: 10px;
-  }
-  .more {
-    margin: 14px 0;
-    font-size: 13px;
+  header p {
+    flex: 1 0 100%;
+    margin: 0;
     color: var(--ink2);
   }
-  .mono {
-    font: 13px var(--mono);
-    overflow-wrap: anywhere;
-  }
-  @media (width < 900px) {
-    .pair {
-      grid-template-columns: 1fr;
-    }
-  }
   @media (width < 760px) {
-    .up a {
-      display: inline-block;
-      padding-block: 10px;
+    header {
+      gap: 6px;
+      padding-inline: 12px;
     }
   }
 </style>

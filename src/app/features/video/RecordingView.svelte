@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { INTERNALS } from '../../../core/internals';
+  import ComparisonSlide from '../compare/ComparisonSlide.svelte';
   import Stage from '../stage/Stage.svelte';
   import { stageArea } from './layout/stage-area';
   import { stageColumns } from '../stage/layout/columns';
@@ -39,7 +40,15 @@
   data-ready={recording.script === null ? undefined : 'true'}
   {@attach observeSize(resized)}
 >
-  {#if recording.stageLevel !== null && session.moment !== null}
+  {#if recording.comparison !== null}
+    <ComparisonSlide
+      info={recording.comparison.info}
+      moment={recording.comparedMoment}
+      showsTitle={recording.shown.words.kind === 'title'}
+      {width}
+      {height}
+    />
+  {:else if recording.stageLevel !== null && session.moment !== null}
     <Stage
       moment={session.moment}
       {width}

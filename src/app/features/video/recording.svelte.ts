@@ -1,8 +1,13 @@
 import { tick } from 'svelte';
 import type { Source } from '../../../files/read-file';
-import type { Catalogue } from '../../../worker/protocol';
+import type { Catalogue, ComparisonInfo } from '../../../worker/protocol';
+import { parseRoute } from '../../ui/routes/route';
+import { ComparedMoments, type ComparedMoment } from '../compare/compared-moments';
+import { columnsFor, slideLayout } from '../compare/layout/slide';
+import { sourceOf } from '../compare/source';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
+import { scriptOfComparison } from './script-of-comparison';
 import { scriptOfRun } from './script-of-run';
 import type { DetailLevel } from '../../run/detail.svelte';
 import type { Session } from '../../run/session.svelte';
@@ -16,6 +21,9 @@ export class Recording {
   /** The level at which the stage is shown alone; null for a whole video frame. */
   stageLevel = $state<DetailLevel | null>(null);
   script = $state.raw<VideoScript | null>(null);
+  /** The comparison that is shown instead of the run. */
+  comparison = $state.raw<{ info: ComparisonInfo; moments: ComparedMoments } | null>(null);
+  comparedMoment = $state.raw<ComparedMoment | null>(null);
 
   /** `fit` requests as many offsets as the stage can show now. */
   constructor(
@@ -31,6 +39,7 @@ export class Recording {
   /** Opens a scenario's original run by id, or a file, and returns its video script. Throws if the worker rejects it. */
   async open(subject: string | (Source & { isLesson?: true })): Promise<VideoScript> {
     const { session } = this;
+    this.comparison = null;
     if (typeof subject !== 'string' && subject.isLesson) {
       const { text, name } = subject;
       const { id } = await session.request({ type: 'addLesson', text, name, keep: false });
@@ -49,9 +58,31 @@ export class Recording {
     return script;
   }
 
+  /** Opens the comparison that a URL hash names, such as `kips/lost-record`. Throws if there is none. */
+  async openComparison(hash: string): Promise<VideoScript> {
+    const { session } = this;
+    const route = parseRoute(hash);
+    const source = route.kind === 'learn' ? sourceOf(route.place) : null;
+    if (source === null) {
+      throw new Error(
+        `“${hash}” is not a comparison; use kips/ID, versus/ID or compare/SCENARIO~SETTING=VALUE`,
+      );
+    }
+    const { comparison: info } = await session.request({ type: 'openComparison', source });
+    const { stage } = slideLayout({ width: innerWidth, height: innerHeight });
+    this.comparedMoment = null;
+    this.comparison = {
+      info,
+      moments: new ComparedMoments(session, source, columnsFor(info, stage)),
+    };
+    this.script = await scriptOfComparison(session, source, info);
+    return this.script;
+  }
+
   /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    await this.seek(shown.position, null);
+    if (this.comparison === null) await this.seek(shown.position, null);
+    else this.comparedMoment = await this.comparison.moments.at(shown.position);
     this.shown = shown;
     await tick();
   }

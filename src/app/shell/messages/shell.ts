@@ -56,6 +56,7 @@ export const shell = messages('shell', {
   showSpaceTime: 'Space-time view',
   showStage: 'Stage view',
   runCommand: 'Run a command…',
+  compareWith: 'Compare with…',
   exportVideo: 'Export a video…',
   tour: 'Tour of the page',
   detailLevel: 'Level of detail',

@@ -54,6 +54,7 @@ export const shell: Translation<typeof english> = {
   showSpaceTime: '时空图',
   showStage: '舞台视图',
   runCommand: '执行命令…',
+  compareWith: '与…比较',
   exportVideo: '导出视频…',
   tour: '页面导览',
   detailLevel: '详细程度',

@@ -7,6 +7,8 @@ export const routes = messages('routes', {
   invalidName: (name: string) => `“${name}” is not a valid name`,
   invalidFrame: (at: string) => `“${at}” is not a frame number`,
   kips: 'What each KIP changed',
+  versus: 'MiniKafka versus Kafka',
+  compare: 'Comparison',
   questions: 'Questions',
   fidelity: 'How accurate is this?',
   rules: 'Rules',

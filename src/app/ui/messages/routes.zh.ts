@@ -7,6 +7,8 @@ export const routes: Translation<typeof english> = {
   invalidName: (name) => `“${name}”不是有效的名称`,
   invalidFrame: (at) => `“${at}”不是帧号`,
   kips: '每个 KIP 改变了什么',
+  versus: 'MiniKafka 与 Kafka 对比',
+  compare: '比较',
   questions: '问答',
   fidelity: '模拟有多准确？',
   rules: '规则',

@@ -5,6 +5,7 @@ import { routes as t } from '../messages/routes';
 export const contentPages = () =>
   [
     { page: 'kips', title: t().kips },
+    { page: 'versus', title: t().versus },
     { page: 'questions', title: t().questions },
     { page: 'glossary', title: t().glossary },
     { page: 'transcript', title: t().transcript },
@@ -16,6 +17,7 @@ export const contentPages = () =>
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
   // These pages are not in the menu.
-  if (name === 'home' || name === 'library' || name === 'chapter') return t()[name];
+  if (name === 'home' || name === 'library' || name === 'chapter' || name === 'compare')
+    return t()[name];
   return contentPages().find(({ page }) => page === name)?.title ?? '';
 }

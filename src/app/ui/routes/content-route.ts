@@ -8,6 +8,8 @@ export interface ContentRoute {
     | 'library'
     | 'chapter'
     | 'kips'
+    | 'versus'
+    | 'compare'
     | 'questions'
     | 'fidelity'
     | 'glossary'
@@ -24,7 +26,7 @@ export const HOME: ContentRoute = { page: 'home', id: null, at: null };
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(library|chapter|kips|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
+  return /^(library|chapter|kips|versus|compare|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
     name,
   );
 }

@@ -25,6 +25,7 @@ export const chapter = messages('chapter', {
   exerciseSolved: (number: Value) => `Exercise ${number} · solved`,
 
   differencesHeading: 'Where MiniKafka differs from Kafka',
+  versusLink: 'See both models side by side in “MiniKafka versus Kafka”',
   differencesIntro:
     'Both have a leader, an ISR, a high watermark and leader epochs, and in both a failed write may still be in the log. Do not carry the following rules over to a real cluster.',
   topicColumn: 'Topic',

@@ -24,6 +24,7 @@ export const chapter: Translation<typeof english> = {
   exerciseSolved: (number) => `练习 ${number} · 已完成`,
 
   differencesHeading: 'MiniKafka 与 Kafka 的区别',
+  versusLink: '在“MiniKafka 与 Kafka 对比”中并排查看两个模型',
   differencesIntro:
     '两者都有 leader、ISR、高水位和 leader epoch；在两者中，失败的写入都可能仍留在日志里。但请不要把下面这些规则套用到真实集群上。',
   topicColumn: '方面',

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { video as t } from '../messages/video';
-  import { onMount } from 'svelte';
-  import type { RunInfo } from '../../../../worker/protocol';
+  import { onMount, untrack } from 'svelte';
   import type { VideoScript } from '../layout/script';
   import {
     choicesOf,
@@ -11,19 +10,18 @@
     type ExportChoices,
   } from './export-choices';
   import Dialog from '../../../ui/Dialog.svelte';
-  import { scriptOfRun } from '../script-of-run';
   import ExportForm from './ExportForm.svelte';
   import ExportProgress from './ExportProgress.svelte';
   import ExportResult from './ExportResult.svelte';
   import { Exporter } from './exporter.svelte';
   import type { RequestedRange, ExportPlan } from './plan';
   import { supportOf } from './support';
-  import { getRunContext } from '../../../run/context';
+  import type { VideoSubject } from './subject';
 
-  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
-  const { session, narrative } = getRunContext();
+  const { subject, onclose }: { subject: VideoSubject; onclose: () => void } = $props();
+  const { step, lastFrame } = untrack(() => subject);
 
-  const exporter = new Exporter(session);
+  const exporter = new Exporter();
   /** What the form needs to know; asked once. */
   const asked = ask();
 
@@ -31,8 +29,7 @@
     readonly script: VideoScript;
     readonly support: Awaited<ReturnType<typeof supportOf>>;
   }> {
-    const [script, support] = await Promise.all([scriptOfRun(session), supportOf()]);
-    if (script === null) throw new Error('No run is open.');
+    const [script, support] = await Promise.all([subject.script(), supportOf()]);
     choices = withSupportedFormat(choices, support);
     return { script, support };
   }
@@ -42,9 +39,9 @@
 
   // svelte-ignore state_referenced_locally
   let frames = $state.raw<RequestedRange>({
-    part: choices.format === 'gif' && narrative.step !== null ? 'beat' : 'all',
-    from: String(narrative.step?.firstFrame ?? 0),
-    to: String(narrative.step?.frame ?? run.frames - 1),
+    part: choices.format === 'gif' && step !== null ? 'beat' : 'all',
+    from: String(step?.firstFrame ?? 0),
+    to: String(step?.frame ?? lastFrame),
   });
   let tried = $state(false);
 
@@ -57,7 +54,7 @@
 
   function start(script: VideoScript, plan: ExportPlan, name: string): void {
     tried = true;
-    void exporter.start({ run, script, shots: plan.shots, choices, name });
+    void exporter.start({ subject, script, shots: plan.shots, choices, name });
   }
 
   /** While it works, the first press gives the export up, and the second one closes. */
@@ -82,13 +79,13 @@
         </p>
       {/if}
       <ExportForm
-        {run}
+        fileName={subject.fileName}
         {script}
         {support}
         {choices}
         asked={frames}
         again={tried}
-        beat={narrative.step}
+        beat={step}
         onchange={choose}
         onask={(next: RequestedRange) => {
           frames = next;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { video as t } from '../messages/video';
-  import type { StepInfo, RunInfo } from '../../../../worker/protocol';
+  import type { StepInfo } from '../../../../worker/protocol';
   import type { VideoFormat } from '../encoder/protocol';
   import type { VideoScript } from '../layout/script';
   import { OFFERS, PACES, withFormat, type ExportChoices } from './export-choices';
@@ -16,7 +16,8 @@
   import type { Support } from './support';
 
   interface Props {
-    readonly run: RunInfo;
+    /** Without an extension. */
+    readonly fileName: string;
     readonly script: VideoScript;
     readonly support: Support;
     readonly choices: ExportChoices;
@@ -30,8 +31,18 @@
     /** `name` of the file, without an ending. */
     readonly onexport: (plan: ExportPlan, name: string) => void;
   }
-  const { run, script, support, choices, asked, again, beat, onchange, onask, onexport }: Props =
-    $props();
+  const {
+    fileName,
+    script,
+    support,
+    choices,
+    asked,
+    again,
+    beat,
+    onchange,
+    onask,
+    onexport,
+  }: Props = $props();
 
   const FORMATS: readonly (readonly [VideoFormat, string, string])[] = $derived([
     ['mp4', 'MP4', t().mp4Hint],
@@ -45,10 +56,7 @@
   const problem = $derived(refused ?? plan.problem);
   const offer = $derived(OFFERS[choices.format]);
   const name = $derived(
-    [
-      run.scenarioId ?? 'isrscope',
-      ...(asked.part === 'all' ? [] : [`${range.from}-${range.to}`]),
-    ].join('-'),
+    [fileName, ...(asked.part === 'all' ? [] : [`${range.from}-${range.to}`])].join('-'),
   );
 
   /** The button that was pressed last is gone. */

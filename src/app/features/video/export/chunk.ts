@@ -1,4 +1,6 @@
 import { Chunk } from '../../../ui/chunk.svelte';
 
 /** The export dialog, with the encoder and everything else that only an export needs. */
-export const videoExport = new Chunk(() => import('./ExportDialog.svelte'));
+export const videoExport = new Chunk(() => import('./export'));
+
+export type VideoExport = NonNullable<typeof videoExport.module>;

@@ -1,16 +1,11 @@
 import { Encoder } from '../encoder/client';
 import type { VideoOptions } from '../encoder/protocol';
-import type { RunInfo } from '../../../../worker/protocol';
 import { chaptersOf, cuesOf, vttOf } from '../layout/captions';
 import { stillsOf, type VideoStill } from '../layout/frames';
-import { stageArea } from '../layout/stage-area';
 import type { VideoScript, Shot } from '../layout/script';
 import { bitrateOf } from '../layout/size';
-import { stageColumns } from '../../stage/layout/columns';
 import type { ExportChoices } from './export-choices';
-import type { Session } from '../../../run/session.svelte';
-import { FrameRenderer, layoutSize } from './frame-renderer.svelte';
-import { Moments } from './moments';
+import type { Painter, VideoSubject } from './subject';
 import { widthOf } from './plan';
 
 /** A file that is ready, by a blob: address that lives as long as the {@link Exporter}. */
@@ -36,7 +31,7 @@ export type ExportPhase =
 
 /** What to export. */
 export interface ExportTask {
-  readonly run: RunInfo;
+  readonly subject: VideoSubject;
   readonly script: VideoScript;
   readonly shots: readonly Shot[];
   readonly choices: ExportChoices;
@@ -47,12 +42,10 @@ export interface ExportTask {
 /** Pictures that are drawn while earlier ones are encoded. */
 const AHEAD = 2;
 
-/** Makes a file of the open run: draws each picture and hands it to the encoder. One export at a time. */
+/** Makes a video file: draws each picture and hands it to the encoder. One export at a time. */
 export class Exporter {
   phase = $state.raw<ExportPhase>({ kind: 'choosing' });
   private stop = new AbortController();
-
-  constructor(private readonly session: Session) {}
 
   /** Exports; the outcome is the {@link phase}. What was made before is given up. */
   async start(task: ExportTask): Promise<void> {
@@ -88,22 +81,17 @@ export class Exporter {
   };
 
   private async make(task: ExportTask, signal: AbortSignal): Promise<Blob> {
-    const { run, script, shots, choices } = task;
+    const { subject, script, shots, choices } = task;
     const { height, fps, format, theme } = choices;
     const size = { width: widthOf(choices), height };
     const options: VideoOptions = { ...size, format, fps, bitrate: bitrateOf({ ...size, fps }) };
     const pictures = stillsOf(shots, fps);
-    const brokers = run.config.brokers;
-    const moments = new Moments(
-      this.session,
-      stageColumns({ ...stageArea(layoutSize(size)), brokers }),
-    );
     const encoder = new Encoder(options, this.trackProgress(totalOf(pictures), signal));
-    const drawing = new FrameRenderer({ run, scenario: script.scenario, ...size, theme });
+    const drawing = subject.painter(script, { ...size, theme });
     signal.addEventListener('abort', encoder.end, { once: true });
     try {
       await encoder.begin();
-      await this.encode({ pictures, drawing, moments, encoder, signal });
+      await this.encode({ pictures, drawing, encoder, signal });
       return await encoder.finish();
     } finally {
       drawing.end();
@@ -126,16 +114,14 @@ export class Exporter {
 
   private async encode(parts: {
     readonly pictures: readonly VideoStill[];
-    readonly drawing: FrameRenderer;
-    readonly moments: Moments;
+    readonly drawing: Painter;
     readonly encoder: Encoder;
     readonly signal: AbortSignal;
   }): Promise<void> {
-    const { pictures, drawing, moments, encoder, signal } = parts;
+    const { pictures, drawing, encoder, signal } = parts;
     const underWay: Promise<void>[] = [];
     for (const { shown, count } of pictures) {
-      const moment = await moments.at(shown.position);
-      const picture = await drawing.picture(moment, shown);
+      const picture = await drawing.picture(shown);
       signal.throwIfAborted();
       const added = encoder.add(picture, count);
       // It is awaited in a later round, which an abort may leave out.

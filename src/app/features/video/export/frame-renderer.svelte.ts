@@ -1,15 +1,8 @@
-import { flushSync, mount, unmount } from 'svelte';
-import type { RunInfo } from '../../../../worker/protocol';
-import type { VideoFrameState } from '../layout/frames';
-import type { VideoScript } from '../layout/script';
-import type { Moment } from '../../../run/moment';
-import VideoFrame from '../VideoFrame.svelte';
+import { flushSync, mount, unmount, type Component } from 'svelte';
 import { stylesheetText } from './stylesheet';
 
 /** What a drawing is made for. */
 export interface RenderOptions {
-  readonly run: RunInfo;
-  readonly scenario: VideoScript['scenario'];
   /** Size of a picture in px. */
   readonly width: number;
   readonly height: number;
@@ -41,20 +34,19 @@ export function layoutSize({
  * Renders video frames. The component is mounted invisibly and the browser paints it onto a canvas with the page's
  * own styles, so there is no second drawing path.
  */
-export class FrameRenderer {
+export class FrameRenderer<Props extends object> {
   private readonly host = document.createElement('div');
   private readonly canvas: OffscreenCanvas;
   private readonly context: OffscreenCanvasRenderingContext2D;
-  private readonly component: Record<string, unknown>;
-  private moment = $state.raw<Moment | null>(null);
-  private shown = $state.raw<VideoFrameState>({
-    position: 0,
-    words: { kind: 'title' },
-  });
+  private component: Record<string, unknown> | null = null;
+  private props = $state.raw<Props>();
   private head = '';
 
   /** Throws when the browser gives no canvas. */
-  constructor(private readonly options: RenderOptions) {
+  constructor(
+    private readonly frame: Component<Props>,
+    private readonly options: RenderOptions,
+  ) {
     const { width, height, theme } = options;
     this.canvas = new OffscreenCanvas(width, height);
     const context = this.canvas.getContext('2d', { alpha: false });
@@ -63,28 +55,16 @@ export class FrameRenderer {
     this.host.hidden = true;
     this.host.dataset['theme'] = theme;
     document.body.append(this.host);
-    const moment = (): Moment | null => this.moment;
-    const shown = (): VideoFrameState => this.shown;
-    this.component = mount(VideoFrame, {
-      target: this.host,
-      props: {
-        ...options,
-        ...layoutSize(options),
-        get moment() {
-          return moment();
-        },
-        get shown() {
-          return shown();
-        },
-      },
-    });
   }
 
-  /** The picture of a moment; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
-  async picture(moment: Moment, shown: VideoFrameState): Promise<ImageBitmap> {
+  /** The picture of the component with these props; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
+  async picture(props: Props): Promise<ImageBitmap> {
     const { width, height } = this.options;
-    this.moment = moment;
-    this.shown = shown;
+    this.props = props;
+    this.component ??= mount(this.frame, {
+      target: this.host,
+      props: new Proxy({ ...props }, { get: (_, name) => Reflect.get(this.props ?? props, name) }),
+    });
     flushSync();
     if (this.head === '') this.head = await this.begin();
     const image = new Image(width, height);
@@ -96,7 +76,7 @@ export class FrameRenderer {
 
   /** Takes away what was put into the document. */
   end(): void {
-    void unmount(this.component);
+    if (this.component !== null) void unmount(this.component);
     this.host.remove();
   }
 

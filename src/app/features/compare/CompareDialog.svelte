@@ -1,0 +1,175 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { modelOf } from '../../../models';
+  import type { RunInfo, SettingChanges } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { RejectedRequest } from '../../run/simulator';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { compare as t } from './messages/compare';
+  import { openComparison } from './source';
+
+  /** Asks what to show beside the open run. */
+  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
+  const { session } = getRunContext();
+  const { modelId, config, runId, family } = untrack(() => run);
+
+  const fields = modelOf(modelId).configForm.fields(config);
+  const version = fields.find(({ name }) => name === 'generation');
+  const versions =
+    version?.choices.filter(({ value }) => value !== version.start && value !== 'mixed') ?? [];
+  const producer = session.moment?.frame.view.clients?.producers[0];
+  const settings = [
+    ...fields.filter((field) => field !== version),
+    ...Object.entries(producer?.settings ?? {}).map(([label, start]) => ({
+      name: `producer.${label}`,
+      label,
+      start: String(start),
+      choices: [],
+    })),
+  ];
+  const others = [
+    ...family,
+    ...(session.catalogue?.runs.filter(({ problem }) => problem === null) ?? []),
+  ].filter(
+    (other, index, all) =>
+      other.runId !== runId && all.findIndex((each) => each.runId === other.runId) === index,
+  );
+
+  let chosenVersion = $state(versions[0]?.value ?? '');
+  let settingName = $state('minInsyncReplicas');
+  let otherId = $state(others[0]?.runId ?? '');
+  const setting = $derived(settings.find(({ name }) => name === settingName));
+  const choices = $derived(
+    setting?.choices.filter((choice) => choice.value !== '' && choice.value !== setting.start) ??
+      [],
+  );
+  let value = $derived(choices[0]?.value ?? setting?.start ?? '');
+  let problem = $state<string | null>(null);
+  let isRunning = $state(false);
+
+  /** Runs the comparison first, so that a rejected value can be corrected here. */
+  async function compare(event: SubmitEvent, other: string | SettingChanges): Promise<void> {
+    event.preventDefault();
+    if (isRunning) return;
+    const isSame = typeof other !== 'string' && other[settingName]?.trim() === setting?.start;
+    problem = isSame ? t().sameValue : null;
+    if (isSame) return;
+    isRunning = true;
+    try {
+      const source =
+        typeof other === 'string'
+          ? ({ kind: 'runs', run: runId, other } as const)
+          : ({ kind: 'changes', run: runId, changes: other } as const);
+      await session.request({ type: 'comparedFrames', source, from: 0, to: 0, columns: 1 });
+      if (isOpen) openComparison(run, other);
+    } catch (error) {
+      if (!(error instanceof RejectedRequest)) throw error;
+      problem = error.failure.reason;
+    } finally {
+      isRunning = false;
+    }
+  }
+
+  let isOpen = true;
+  onMount(() => () => (isOpen = false));
+</script>
+
+<Dialog title={t().dialogTitle} {onclose}>
+  <p class="note">{t().dialogNote}</p>
+  {#if versions.length > 0}
+    <form
+      aria-label={t().versionLabel}
+      onsubmit={(event) => compare(event, { generation: chosenVersion })}
+    >
+      <label>
+        {t().versionLabel}
+        <select bind:value={chosenVersion}>
+          {#each versions as choice (choice.value)}<option value={choice.value}
+              >{choice.label}</option
+            >{/each}
+        </select>
+      </label>
+      <button type="submit">{t().compareButton}</button>
+    </form>
+  {/if}
+  <form
+    aria-label={t().settingLabel}
+    onsubmit={(event) => compare(event, { [settingName]: value })}
+  >
+    <label>
+      {t().settingLabel}
+      <select bind:value={settingName}>
+        {#each settings as { name, label } (name)}<option value={name}>{label}</option>{/each}
+      </select>
+    </label>
+    <label class="value">
+      {t().valueLabel}
+      {#if choices.length > 0}
+        <select bind:value>
+          {#each choices as choice (choice.value)}<option value={choice.value}
+              >{choice.label}</option
+            >{/each}
+        </select>
+      {:else}
+        <input type="text" bind:value />
+      {/if}
+    </label>
+    <button type="submit">{t().compareButton}</button>
+  </form>
+  {#if others.length > 0}
+    <form aria-label={t().runLabel} onsubmit={(event) => compare(event, otherId)}>
+      <label>
+        {t().runLabel}
+        <select bind:value={otherId}>
+          {#each others as other (other.runId)}<option value={other.runId}>{other.title}</option
+            >{/each}
+        </select>
+      </label>
+      <button type="submit">{t().compareButton}</button>
+    </form>
+  {:else}
+    <p class="note">{t().noOtherRun}</p>
+  {/if}
+  {#if isRunning}<p class="note" role="status">{t().loading}</p>{/if}
+  {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+  <p><a href="#/versus">{t().allDifferencesLink}</a></p>
+</Dialog>
+
+<style>
+  form {
+    display: flex;
+    align-items: end;
+    gap: 8px;
+    margin-top: 14px;
+  }
+  label {
+    display: grid;
+    flex: 2;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 2px;
+    min-width: 0;
+    font-weight: 600;
+  }
+  label.value {
+    flex: 1;
+  }
+  select,
+  input {
+    font-weight: 400;
+  }
+  p {
+    margin: 14px 0 0;
+  }
+  p:first-of-type {
+    margin-top: 0;
+  }
+  .note {
+    color: var(--ink2);
+  }
+  .problem {
+    color: var(--bad);
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

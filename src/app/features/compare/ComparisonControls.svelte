@@ -1,0 +1,236 @@
+<script lang="ts">
+  import type { ComparisonInfo } from '../../../worker/protocol';
+  import { timeline } from '../timeline/messages/timeline';
+  import type { ComparedMoment } from './compared-moments';
+  import { timeText, type ComparisonCaption } from './layout/caption';
+  import { compare as t } from './messages/compare';
+  import type { ComparisonPlayhead } from './playhead.svelte';
+  import Track from './Track.svelte';
+
+  /** The caption of a comparison, and the controls of its playhead. */
+  interface Props {
+    readonly playhead: ComparisonPlayhead;
+    readonly info: ComparisonInfo;
+    readonly moment: ComparedMoment;
+    readonly caption: ComparisonCaption;
+  }
+  const { playhead, info, moment, caption }: Props = $props();
+  const index = $derived(moment.index);
+  const last = $derived(info.instants - 1);
+  const differences = $derived(info.differences.map(({ at }) => at));
+  const time = $derived(timeText(info, index, moment.elapsedMs));
+  const isPlaying = $derived(playhead.destination !== null);
+  const playLabel = $derived(isPlaying ? timeline().pauseButton : timeline().playButton);
+
+  let isDragging = false;
+
+  function seekToPointer({
+    currentTarget,
+    clientX,
+  }: PointerEvent & { currentTarget: HTMLElement }): void {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    const instant = ((clientX - left) / width) * last;
+    // A press on a diamond means that difference.
+    const near = isDragging
+      ? undefined
+      : differences.find((at) => (Math.abs(at - instant) / last) * width < 8);
+    playhead.seek(near ?? Math.round(instant));
+  }
+</script>
+
+{#snippet frameButton(direction: -1 | 1, name: string)}
+  <button
+    type="button"
+    class="icon"
+    aria-label={name}
+    title={name}
+    aria-disabled={index === (direction === 1 ? last : 0)}
+    onclick={() => {
+      playhead.step(direction);
+    }}
+  >
+    <svg viewBox="-10 -10 20 20" aria-hidden="true">
+      <path class="chevron" d="M{-3 * direction},-5L{3 * direction},0L{-3 * direction},5" />
+    </svg>
+  </button>
+{/snippet}
+
+<div class="controls">
+  <p
+    class="caption"
+    class:differs={caption.difference !== null}
+    data-testid="difference"
+    aria-live={isPlaying ? 'off' : 'polite'}
+  >
+    <small>{caption.lead}</small>
+    {caption.text}
+  </p>
+  <div class="differences">
+    {#if differences.length > 0}
+      <button
+        type="button"
+        aria-disabled={!differences.some((at) => at < index)}
+        onclick={() => {
+          playhead.jump(differences, -1);
+        }}><span aria-hidden="true">‹</span> {t().previousDifferenceButton}</button
+      >
+      <button
+        type="button"
+        class="primary"
+        aria-disabled={!differences.some((at) => at > index || (at === index && !moment.isAtRest))}
+        onclick={() => {
+          playhead.jump(differences, 1);
+        }}>{t().nextDifferenceButton} <span aria-hidden="true">›</span></button
+      >
+    {/if}
+  </div>
+  <div
+    class="timeline"
+    data-testid="timeline-area"
+    role="group"
+    aria-label={timeline().controlsName}
+  >
+    <button
+      type="button"
+      class="icon"
+      aria-label={playLabel}
+      title={playLabel}
+      onclick={playhead.toggle}
+    >
+      <svg viewBox="-10 -10 20 20" aria-hidden="true">
+        <path d={isPlaying ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
+      </svg>
+    </button>
+    {@render frameButton(-1, timeline().previousFrameButton)}
+    {@render frameButton(1, timeline().nextFrameButton)}
+    <span class="time" class:step={moment.elapsedMs === null} data-testid="clock">{time}</span>
+    <div
+      role="slider"
+      tabindex="0"
+      aria-label={t().sliderName}
+      aria-valuemin="0"
+      aria-valuemax={last}
+      aria-valuenow={index}
+      aria-valuetext={moment.isAtRest ? t().sliderValue(index, last, time) : undefined}
+      onpointerdown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId);
+        seekToPointer(event);
+        isDragging = true;
+      }}
+      onpointermove={(event) => {
+        if (isDragging) seekToPointer(event);
+      }}
+      onpointerup={() => (isDragging = false)}
+      onpointercancel={() => (isDragging = false)}
+    >
+      <Track {info} {index} />
+    </div>
+  </div>
+</div>
+
+<style>
+  .controls {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 2px 16px;
+    padding: 6px 24px;
+    border-top: 1px solid var(--line2);
+    background: var(--surface);
+  }
+  .caption {
+    display: grid;
+    align-content: center;
+    min-height: 48px;
+    margin: 0;
+    color: var(--ink2);
+    font-size: 18px;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
+  }
+  .differs {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  small {
+    color: var(--ink2);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  .differences,
+  .timeline {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .differences button {
+    min-height: max(38px, var(--row-height));
+    padding-inline: 14px;
+    font-size: 14px;
+    white-space: nowrap;
+  }
+  .timeline {
+    grid-column: 1 / -1;
+  }
+  button[aria-disabled='true'] {
+    opacity: 0.55;
+    cursor: default;
+  }
+  .icon {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: max(32px, var(--row-height));
+    height: max(32px, var(--row-height));
+    padding: 0;
+  }
+  svg {
+    width: 18px;
+    fill: currentcolor;
+  }
+  .chevron {
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 2;
+  }
+  .time {
+    flex: none;
+    width: 6em;
+    font: 700 14px var(--mono);
+    text-align: center;
+  }
+  .time.step {
+    width: 12em;
+    font-family: var(--sans);
+  }
+  [role='slider'] {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    height: max(32px, var(--row-height));
+    margin-inline: 8px;
+    cursor: pointer;
+    touch-action: none;
+  }
+  @media (width < 760px) {
+    .controls {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 4px;
+      padding-inline: 12px;
+    }
+    .caption {
+      min-height: 56px;
+      font-size: 15px;
+    }
+    .differences button {
+      flex: 1;
+      padding-inline: 6px;
+    }
+    .timeline {
+      gap: 4px;
+    }
+    .time.step {
+      display: none;
+    }
+  }
+</style>

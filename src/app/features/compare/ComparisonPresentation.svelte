@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { ComparisonInfo } from '../../../worker/protocol';
+  import { pressOf } from '../../ui/keys';
+  import { observeSize } from '../../ui/observe-size';
+  import { presentActionOf } from '../present/keys';
+  import { enterFullscreen, keepAwake, toggleFullscreen } from '../present/screen';
+  import type { ComparedMoment } from './compared-moments';
+  import ComparisonSlide from './ComparisonSlide.svelte';
+  import { stopsOf } from './layout/caption';
+  import { columnsFor, slideLayout } from './layout/slide';
+  import { compare as t } from './messages/compare';
+  import type { ComparisonPlayhead } from './playhead.svelte';
+
+  /** A comparison that fills the screen. The presentation's keys play from one step or difference to the next. */
+  interface Props {
+    readonly playhead: ComparisonPlayhead;
+    readonly info: ComparisonInfo;
+    readonly moment: ComparedMoment;
+    readonly onexit: () => void;
+  }
+  const { playhead, info, moment, onexit }: Props = $props();
+  let size = $state.raw({ width: 0, height: 0 });
+  let isBlack = $state(false);
+
+  onMount(keepAwake);
+  onMount(enterFullscreen);
+
+  function resized(next: { width: number; height: number }): void {
+    size = next;
+    playhead.fit(columnsFor(info, slideLayout(next).stage));
+  }
+
+  function go(direction: -1 | 1): void {
+    if (isBlack) isBlack = false;
+    else if (direction === 1) playhead.playToNext(stopsOf(info));
+    else playhead.jump(stopsOf(info), -1);
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    const action = presentActionOf(pressOf(event), false);
+    if (action?.do === 'go') go(action.direction);
+    else if (action?.do === 'black') isBlack = !isBlack;
+    else if (action?.do === 'full') toggleFullscreen();
+    else if (action?.do === 'escape') onexit();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<svelte:window onkeydowncapture={keydown} />
+
+<div
+  class="screen"
+  class:black={isBlack}
+  data-testid="compared-presentation"
+  {@attach observeSize(resized)}
+>
+  <h1
+    class="visually-hidden"
+    tabindex="-1"
+    {@attach (heading: HTMLElement) => {
+      heading.focus();
+    }}
+  >
+    {info.title}
+  </h1>
+  {#if size.width > 0 && !isBlack}<ComparisonSlide
+      {info}
+      {moment}
+      showsTitle={false}
+      {...size}
+    />{/if}
+  <div class="buttons">
+    <button
+      type="button"
+      onclick={() => {
+        go(-1);
+      }}>{t().backButton}</button
+    >
+    <button
+      type="button"
+      onclick={() => {
+        go(1);
+      }}>{t().nextButton}</button
+    >
+    <button type="button" onclick={onexit}>{t().leavePresentationButton}</button>
+  </div>
+</div>
+
+<style>
+  .screen {
+    position: fixed;
+    inset: 0;
+    background: var(--bg);
+  }
+  .black {
+    background: #000;
+  }
+  .buttons {
+    position: absolute;
+    top: 4px;
+    right: 8px;
+    display: flex;
+    gap: 6px;
+  }
+  @media (hover: hover) {
+    .buttons:not(:hover, :focus-within) {
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,151 @@
+<script lang="ts">
+  import type { ComparisonInfo } from '../../../worker/protocol';
+  import { captionText } from '../caption/layout/caption-text';
+  import type { ComparedMoment } from './compared-moments';
+  import ComparedStage from './ComparedStage.svelte';
+  import { captionAt, timeText } from './layout/caption';
+  import { SLIDE_NAME_HEIGHT, slideLayout } from './layout/slide';
+  import SideName from './SideName.svelte';
+  import Track from './Track.svelte';
+
+  /** A comparison in a presentation or a video. It depends only on its props, because it is also rendered off screen. */
+  interface Props {
+    readonly info: ComparisonInfo;
+    readonly moment: ComparedMoment | null;
+    readonly showsTitle: boolean;
+    /** In pixels. */
+    readonly width: number;
+    readonly height: number;
+  }
+  const { info, moment, showsTitle, width, height }: Props = $props();
+  const { isStacked, unit, bandHeight, stage } = $derived(slideLayout({ width, height }));
+  const index = $derived(moment?.index ?? 0);
+  const isAtRest = $derived(moment?.isAtRest ?? true);
+  const caption = $derived(captionAt(info, index, isAtRest));
+  const difference = $derived(showsTitle ? null : caption.difference);
+</script>
+
+<div
+  class="slide"
+  class:stacked={isStacked}
+  style:--u="{unit}px"
+  style:width="{width}px"
+  style:height="{height}px"
+>
+  {#if moment !== null}
+    {#each [0, 1] as const as side (side)}
+      <section data-testid="compared">
+        <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
+          <SideName {side} name={info.sides[side].name} />
+        </h2>
+        <ComparedStage
+          moment={moment.sides[side]}
+          {...stage}
+          internals={info.internals}
+          {difference}
+        />
+      </section>
+    {/each}
+    <footer style:height="{bandHeight}px">
+      <div class="caption" data-testid="difference" aria-live={isAtRest ? 'polite' : 'off'}>
+        {#if showsTitle}
+          <p class="headline">{info.title}</p>
+        {:else if difference !== null}
+          <p class="headline" class:long={caption.text.length > 120}>
+            <b>{caption.lead}</b>
+            {caption.text}
+          </p>
+        {:else}
+          {#each moment.sentences as sentence, side (side)}
+            <p class="event">{captionText(sentence).headline}</p>
+          {/each}
+        {/if}
+      </div>
+      <div class="timeline">
+        <span class:step={moment.elapsedMs === null}>{timeText(info, index, moment.elapsedMs)}</span
+        >
+        <div><Track {info} {index} /></div>
+      </div>
+    </footer>
+  {/if}
+</div>
+
+<style>
+  .slide {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / repeat(2, minmax(0, 1fr));
+    overflow: hidden;
+    background: var(--bg);
+    color: var(--ink);
+    font: calc(20 * var(--u)) / 1.25 var(--sans);
+  }
+  section + section {
+    border-left: 1px solid var(--line2);
+  }
+  h2 {
+    display: flex;
+    margin: 0;
+    padding-inline: calc(14 * var(--u));
+    font-size: 1.1em;
+  }
+  footer {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template: minmax(0, 1fr) calc(38 * var(--u)) / minmax(0, 1fr);
+    padding-inline: calc(24 * var(--u));
+    border-top: 1px solid var(--line2);
+    background: var(--surface);
+  }
+  .caption,
+  .timeline {
+    display: flex;
+    align-items: center;
+    gap: 0 calc(48 * var(--u));
+    overflow: hidden;
+  }
+  p {
+    flex: 1;
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  .headline {
+    font-size: 1.3em;
+    font-weight: 600;
+  }
+  .headline.long {
+    font-size: 1.1em;
+  }
+  b {
+    margin-right: 0.3em;
+    color: var(--accent);
+  }
+  .event {
+    color: var(--ink2);
+  }
+  .timeline {
+    gap: 1em;
+    padding-right: 0.6em;
+  }
+  .timeline span {
+    flex: none;
+    width: 5.6em;
+    font: 700 1em var(--mono);
+  }
+  .timeline .step {
+    width: 12em;
+    font-family: var(--sans);
+  }
+  .timeline div {
+    flex: 1;
+    font-size: 0.8em;
+  }
+  .stacked {
+    grid-template: repeat(2, minmax(0, 1fr)) auto / minmax(0, 1fr);
+  }
+  .stacked section + section {
+    border-left: 0;
+  }
+  .stacked .caption {
+    display: grid;
+  }
+</style>

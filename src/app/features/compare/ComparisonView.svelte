@@ -1,0 +1,126 @@
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { ComparisonInfo } from '../../../worker/protocol';
+  import { observeSize } from '../../ui/observe-size';
+  import { describeFrame } from '../stage/layout/describe';
+  import { phoneStageHeight } from '../stage/layout/layout';
+  import type { ComparedMoment } from './compared-moments';
+  import ComparedStage from './ComparedStage.svelte';
+  import ComparisonControls from './ComparisonControls.svelte';
+  import { captionAt } from './layout/caption';
+  import { columnsFor } from './layout/slide';
+  import type { ComparisonPlayhead } from './playhead.svelte';
+  import SideName from './SideName.svelte';
+  import SideSummary from './SideSummary.svelte';
+
+  /** Two runs side by side, or stacked in a narrow window, above their shared controls. */
+  interface Props {
+    readonly playhead: ComparisonPlayhead;
+    readonly info: ComparisonInfo;
+    readonly moment: ComparedMoment;
+  }
+  const { playhead, info, moment }: Props = $props();
+  const narrow = new MediaQuery('width < 760px');
+  const index = $derived(moment.index);
+  const isAtRest = $derived(moment.isAtRest);
+  const caption = $derived(captionAt(info, index, isAtRest));
+  const brokers = $derived(Math.max(...info.sides.map((side) => side.brokers.length)));
+  const leastHeight = $derived(phoneStageHeight(brokers, narrow.current ? info.internals : []));
+  let stage = $state.raw({ width: 0, height: 0, scale: 1 });
+
+  function resized({ width, height }: { width: number; height: number }): void {
+    stage = { width, height, scale: Math.max(1, Math.min(1.5, width / 660, height / 480)) };
+    if (width > 0) playhead.fit(columnsFor(info, stage));
+  }
+</script>
+
+<div class="pair" style:--stage-height="{leastHeight}px">
+  {#each [0, 1] as const as side (side)}
+    {@const { frame } = moment.sides[side]}
+    <section data-testid="compared">
+      <header>
+        <h2><SideName {side} name={info.sides[side].name} /></h2>
+        <p data-testid="sentence" title={moment.sentences[side]}>{moment.sentences[side]}</p>
+      </header>
+      <div
+        class="stage"
+        role="img"
+        aria-label={describeFrame(frame)}
+        {@attach side === 0 && observeSize(resized)}
+      >
+        {#if stage.width > 0}
+          <ComparedStage
+            moment={moment.sides[side]}
+            {...stage}
+            internals={info.internals}
+            difference={caption.difference}
+          />
+        {/if}
+      </div>
+      <SideSummary side={info.sides[side]} isEnglish={info.kip !== null} />
+    </section>
+  {/each}
+</div>
+<div class="bar"><ComparisonControls {playhead} {info} {moment} {caption} /></div>
+
+<style>
+  .pair {
+    display: grid;
+    flex: 1;
+    grid-template: auto minmax(var(--stage-height), 1fr) auto / repeat(2, minmax(0, 1fr));
+    column-gap: 16px;
+    padding: 0 24px 8px;
+  }
+  section {
+    display: grid;
+    grid-row: span 3;
+    grid-template: subgrid / minmax(0, 1fr);
+    overflow: hidden;
+    border: 1px solid var(--line2);
+    border-radius: 10px;
+  }
+  header {
+    padding: 6px 14px 4px;
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+  }
+  h2 {
+    margin: 0;
+    font-size: 15px;
+  }
+  /* A fixed height, so that the stages keep their size while the runs play. */
+  header p {
+    height: 2.7em;
+    margin: 2px 0 0;
+    overflow: hidden;
+    color: var(--ink2);
+    line-height: 1.35;
+  }
+  .stage {
+    margin-block: 4px;
+    contain: strict;
+  }
+  .bar {
+    position: sticky;
+    bottom: 0;
+  }
+  @media (width < 760px) {
+    .pair {
+      grid-template: none / minmax(0, 1fr);
+      row-gap: 10px;
+      padding-inline: 6px;
+    }
+    section {
+      grid-row: auto;
+      grid-template-rows: auto calc(var(--stage-height) + 8px) auto;
+    }
+    header p {
+      height: 4.05em;
+    }
+  }
+  @media (height < 480px) {
+    .bar {
+      position: static;
+    }
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import { paragraph, roundedDuration } from '../../../i18n/words';
+  import type { ComparedSide } from '../../../worker/protocol';
+  import { compare as t } from './messages/compare';
+
+  /** How one of two runs ends: its authored outcome, or the scoreboard of its clients. */
+  const { side, isEnglish }: { side: ComparedSide; isEnglish: boolean } = $props();
+  const { outcome, scoreboard: score } = $derived(side);
+</script>
+
+{#if outcome !== null}
+  <p data-testid="summary">
+    <b>{t().outcomeLabel}</b> <span lang={isEnglish ? foreign('en') : undefined}>{outcome}</span>
+  </p>
+{:else if score !== null}
+  <p data-testid="summary">
+    <b>{t().outcomeLabel}</b>
+    {paragraph([
+      t().scoreboard(
+        score.acknowledged,
+        score.failed,
+        score.lost,
+        score.duplicated,
+        score.reordered,
+      ),
+      ...(score.outages === 0 ? [] : [t().withoutWrites(roundedDuration(score.withoutWritesMs))]),
+    ])}
+  </p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    padding: 6px 14px;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    color: var(--ink2);
+    font-size: 13px;
+  }
+  b {
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import type { ComparisonInfo } from '../../../worker/protocol';
+
+  /** The shared timeline as a picture: a diamond for each difference, a dot for each step, and the playhead. */
+  const { info, index }: { info: ComparisonInfo; index: number } = $props();
+  const percent = (at: number): string => `${(100 * at) / Math.max(1, info.instants - 1)}%`;
+  const first = $derived(info.differences[0]?.at);
+</script>
+
+<div class="track">
+  {#if first !== undefined}<i class="diverged" style:left={percent(first)}></i>{/if}
+  {#each info.steps as { at, name }, position (position)}
+    <i class="step" title={name} style:left={percent(at)}></i>
+  {/each}
+  {#each info.differences as { at } (at)}
+    <i
+      class="difference"
+      class:first={at === first}
+      data-testid="timeline-difference"
+      style:left={percent(at)}
+    ></i>
+  {/each}
+  <i class="playhead" style:left={percent(index)}></i>
+</div>
+
+<style>
+  .track {
+    position: relative;
+    width: 100%;
+    height: 0.4em;
+    border-radius: 0.2em;
+    background: var(--line2);
+    forced-color-adjust: none;
+  }
+  i {
+    position: absolute;
+    top: 50%;
+    translate: -50% -50%;
+  }
+  .diverged {
+    right: 0;
+    height: 100%;
+    translate: 0 -50%;
+    border-radius: inherit;
+    background: color-mix(in srgb, var(--e3) 45%, var(--surface));
+  }
+  .step {
+    width: 0.7em;
+    height: 0.7em;
+    border-radius: 50%;
+    background: var(--ink3);
+  }
+  .difference {
+    width: 0.75em;
+    height: 0.75em;
+    rotate: 45deg;
+    background: var(--e3);
+    outline: 1px solid var(--surface);
+  }
+  .first {
+    width: 1.05em;
+    height: 1.05em;
+  }
+  .playhead {
+    width: 0.2em;
+    height: 1.8em;
+    border-radius: 0.1em;
+    background: var(--ink);
+  }
+</style>

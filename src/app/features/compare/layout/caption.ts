@@ -1,0 +1,47 @@
+import type { Difference } from '../../../../engine/comparison/difference';
+import type { ComparisonInfo } from '../../../../worker/protocol';
+import { clockText } from '../../timeline/layout/clock';
+import { compare as t } from '../messages/compare';
+import { differenceSentence } from './sentence';
+
+export interface ComparisonCaption {
+  /** The difference that the caption explains and the stages mark; null between two differences. */
+  readonly difference: Difference | null;
+  readonly lead: string;
+  readonly text: string;
+}
+
+/** What is said at an instant. A difference is named only once the motion to it has ended. */
+export function captionAt(info: ComparisonInfo, index: number, isAtRest = true): ComparisonCaption {
+  const { differences, sides } = info;
+  const position = isAtRest ? differences.findIndex(({ at }) => at === index) : -1;
+  const difference = differences[position]?.differences[0];
+  if (difference !== undefined) {
+    const lead =
+      position === 0 ? t().firstDifference : t().nthDifference(position + 1, differences.length);
+    return { difference, lead, text: differenceSentence(difference, sides) };
+  }
+  const [first] = differences;
+  const step = stepAt(info, index);
+  const lead = step === undefined ? '' : t().stepName(step.name);
+  if (first === undefined) return { difference: null, lead, text: t().neverDiffer };
+  // Within an authored step, the runs are not aligned.
+  const isUndecided = step !== undefined && step.at === first.at;
+  const text = isUndecided ? '' : index > first.at ? t().diverged : t().sameSoFar;
+  return { difference: null, lead, text };
+}
+
+/** The cluster time, or the name of the step if the runs are aligned by steps. */
+export function timeText(info: ComparisonInfo, index: number, elapsedMs: number | null): string {
+  return elapsedMs === null ? (stepAt(info, index)?.name ?? '') : clockText(elapsedMs, false);
+}
+
+/** Where a presentation or video stops: at the start, at each step and difference, and at the end. */
+export function stopsOf({ steps, differences, instants }: ComparisonInfo): readonly number[] {
+  const stops = [0, ...[...steps, ...differences].map(({ at }) => at), instants - 1];
+  return [...new Set(stops)].sort((a, b) => a - b);
+}
+
+function stepAt({ steps }: ComparisonInfo, index: number) {
+  return steps.find(({ at }) => at >= index);
+}

@@ -1,0 +1,104 @@
+import type {
+  ComparisonInfo,
+  ComparisonSource,
+  RunInfo,
+  StepInfo,
+} from '../../../../worker/protocol';
+import type { Session } from '../../../run/session.svelte';
+import { ComparedMoments } from '../../compare/compared-moments';
+import ComparisonSlide from '../../compare/ComparisonSlide.svelte';
+import { columnsFor, slideLayout } from '../../compare/layout/slide';
+import { stageColumns } from '../../stage/layout/columns';
+import type { VideoFrameState } from '../layout/frames';
+import type { VideoScript } from '../layout/script';
+import { stageArea } from '../layout/stage-area';
+import { comparisonFileName, scriptOfComparison } from '../script-of-comparison';
+import { scriptOfRun } from '../script-of-run';
+import VideoFrame from '../VideoFrame.svelte';
+import { FrameRenderer, layoutSize, type RenderOptions } from './frame-renderer.svelte';
+import { Moments } from './moments';
+
+/** What a video shows: one run, or two side by side. */
+export interface VideoSubject {
+  /** Without an extension. */
+  readonly fileName: string;
+  readonly lastFrame: number;
+  /** The step at the playhead, which can be exported alone. */
+  readonly step: StepInfo | null;
+  script(): Promise<VideoScript>;
+  painter(script: VideoScript, options: RenderOptions): Painter;
+}
+
+export interface Painter {
+  /** The caller closes the bitmap. */
+  picture(shown: VideoFrameState): Promise<ImageBitmap>;
+  end(): void;
+}
+
+export function runSubject(session: Session, run: RunInfo, step: StepInfo | null): VideoSubject {
+  return {
+    fileName: run.scenarioId ?? 'isrscope',
+    lastFrame: run.frames - 1,
+    step,
+    async script() {
+      const script = await scriptOfRun(session);
+      if (script === null) throw new Error('No run is open.');
+      return script;
+    },
+    painter({ scenario }, options) {
+      const size = layoutSize(options);
+      const moments = new Moments(
+        session,
+        stageColumns({ ...stageArea(size), brokers: run.config.brokers }),
+      );
+      const renderer = new FrameRenderer(VideoFrame, options);
+      return {
+        picture: async (shown) =>
+          await renderer.picture({
+            run,
+            scenario,
+            shown,
+            moment: await moments.at(shown.position),
+            ...size,
+          }),
+        end: () => {
+          renderer.end();
+        },
+      };
+    },
+  };
+}
+
+export function comparisonSubject(
+  session: Session,
+  source: ComparisonSource,
+  info: ComparisonInfo,
+): VideoSubject {
+  return {
+    fileName: comparisonFileName(source),
+    lastFrame: info.instants - 1,
+    step: null,
+    script: () => scriptOfComparison(session, source, info),
+    painter(_, options) {
+      const size = layoutSize(options);
+      const moments = new ComparedMoments(
+        session,
+        source,
+        columnsFor(info, slideLayout(size).stage),
+      );
+      const renderer = new FrameRenderer(ComparisonSlide, options);
+      return {
+        picture: async ({ position, words }) =>
+          await renderer.picture({
+            info,
+            moment: await moments.at(position),
+            showsTitle: words.kind === 'title',
+            ...size,
+          }),
+        end: () => {
+          renderer.end();
+        },
+      };
+    },
+  };
+}

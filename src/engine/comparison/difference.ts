@@ -1,0 +1,70 @@
+import type { BrokerId, Offset } from '../../core/ids';
+import { recordsBetween, type Log, type RecordValue } from '../../core/log';
+import { mapPair, type Pair } from './axis';
+import type { ComparedCount, ConsumerResponse, Fact, ProduceOutcome } from './facts';
+
+/** What differs between two runs, with the value in each. */
+export type Difference =
+  | { readonly kind: 'leader'; readonly sides: Pair<BrokerId | null> }
+  | { readonly kind: 'leaderEpoch' | 'highWatermark'; readonly sides: Pair<number> }
+  | { readonly kind: 'isr'; readonly sides: Pair<readonly BrokerId[]> }
+  | {
+      readonly kind: 'log';
+      readonly broker: BrokerId;
+      /** The first offset at which the logs differ. */
+      readonly offset: Offset;
+      readonly sides: Pair<LogEntry>;
+    }
+  | {
+      readonly kind: 'produce';
+      readonly values: readonly RecordValue[];
+      /** Null if the run has not sent the request. */
+      readonly sides: Pair<ProduceOutcome | null>;
+    }
+  | { readonly kind: 'score'; readonly count: ComparedCount; readonly sides: Pair<number> }
+  | { readonly kind: 'response'; readonly sides: Pair<ConsumerResponse | null> };
+
+/** What a log has at an offset. */
+export type LogEntry = { readonly value: RecordValue } | 'truncated' | 'nothing';
+
+/** Describes two facts with the same key. Null if they cannot be compared, such as the log of a broker that one run lacks. */
+export function differenceOf(facts: Pair<Fact | undefined>): Difference | null {
+  const [a, b] = facts;
+  const known = a ?? b;
+  if (known?.kind === 'produce') {
+    const sides = mapPair(facts, (fact) =>
+      fact?.kind === 'produce' ? { status: fact.request.status, error: fact.request.error } : null,
+    );
+    return { kind: 'produce', values: known.request.values, sides };
+  }
+  if (known?.kind === 'response') {
+    const sides = mapPair(facts, (fact) => (fact?.kind === 'response' ? fact.response : null));
+    return { kind: 'response', sides };
+  }
+  return a === undefined || b === undefined ? null : stateDifferenceOf(a, b);
+}
+
+function stateDifferenceOf(a: Fact, b: Fact): Difference | null {
+  if ('leader' in a && 'leader' in b) return { kind: 'leader', sides: [a.leader, b.leader] };
+  if ('value' in a && 'value' in b) return { kind: a.kind, sides: [a.value, b.value] };
+  if ('isr' in a && 'isr' in b) return { kind: 'isr', sides: [a.isr, b.isr] };
+  if ('total' in a && 'total' in b)
+    return { kind: 'score', count: a.count, sides: [a.total, b.total] };
+  if (a.kind !== 'log' || b.kind !== 'log') return null;
+  const offset = firstDifferingOffset(a.log, b.log);
+  const sides = mapPair([a, b], ({ log, isTruncated }): LogEntry => {
+    const [record] = recordsBetween(log, { from: offset, to: offset + 1 });
+    if (record !== undefined) return { value: record.value };
+    return isTruncated ? 'truncated' : 'nothing';
+  });
+  return { kind: 'log', broker: a.broker, offset, sides };
+}
+
+function firstDifferingOffset(a: Log, b: Log): Offset {
+  const range = { from: 0, to: Math.min(a.endOffset, b.endOffset) };
+  const others = recordsBetween(b, range);
+  const record = recordsBetween(a, range).find(
+    ({ offset, value }) => others[offset]?.value !== value,
+  );
+  return record?.offset ?? range.to;
+}

@@ -1,0 +1,154 @@
+import type { TrackHandle } from '../track-handle';
+import { mapPair, type Instant, type Pair } from './axis';
+import { differenceOf, type Difference } from './difference';
+import { FactReader, type Fact } from './facts';
+
+/** The differences that first appear at one instant, the most important first. */
+export interface DifferencesAt {
+  readonly at: number;
+  readonly differences: readonly [Difference, ...Difference[]];
+}
+
+export interface Divergence {
+  readonly stops: readonly DifferencesAt[];
+  /** The first difference, or else the last instant at which a client was told something. */
+  readonly opensAt: number;
+}
+
+/** A run that reaches the other's value within this much cluster time differs only in timing. */
+const TIMING_NOISE_MS = 1_000;
+
+/** Causes come before their effects. */
+const PRIORITY: readonly Difference['kind'][] = [
+  'leader',
+  'log',
+  'isr',
+  'produce',
+  'score',
+  'highWatermark',
+  'leaderEpoch',
+  'response',
+];
+
+/** A fact that differs from an instant on. */
+interface Candidate {
+  readonly at: number;
+  readonly facts: Pair<Fact | undefined>;
+}
+
+/** A stretch of instants in which one fact differs. */
+interface Stretch {
+  readonly from: number;
+  /** The signature on which both runs agreed before it. */
+  readonly agreed: string | undefined;
+  /** What to report once the runs have settled; null if that is done. */
+  unreported: Candidate | null;
+  readonly reported: Candidate[];
+}
+
+/**
+ * Finds where two aligned runs differ in leader, leader epoch, ISR, high watermark, logs or what clients were told.
+ * `focus` puts one kind of difference first wherever several appear together.
+ */
+export function findDifferences(
+  tracks: Pair<TrackHandle>,
+  instants: readonly Instant[],
+  focus?: Difference['kind'],
+): Divergence {
+  const finder = new DifferenceFinder(tracks, instants);
+  const rank = ({ kind }: Difference): number => (kind === focus ? -1 : PRIORITY.indexOf(kind));
+  const stops: { at: number; differences: [Difference, ...Difference[]] }[] = [];
+  let lastOutcomes = '';
+  for (const { at, facts } of finder.find()) {
+    const difference = differenceOf(facts);
+    if (difference === null) continue;
+    if (difference.kind === 'produce') {
+      // A producer that keeps sending gets the same outcome many times.
+      const outcomes = JSON.stringify(difference.sides);
+      if (outcomes === lastOutcomes) continue;
+      lastOutcomes = outcomes;
+    }
+    const last = stops.at(-1);
+    if (last?.at === at) last.differences.push(difference);
+    else stops.push({ at, differences: [difference] });
+  }
+  for (const { differences } of stops) differences.sort((a, b) => rank(a) - rank(b));
+  return { stops, opensAt: stops[0]?.at ?? finder.lastClientChange };
+}
+
+class DifferenceFinder {
+  lastClientChange = 0;
+  private readonly readers: Pair<FactReader>;
+  private readonly agreed = new Map<string, string | undefined>();
+  private readonly stretches = new Map<string, Stretch>();
+  private readonly unsettled = new Set<Stretch>();
+  private readonly found: Candidate[] = [];
+  /** Without a network nothing takes time, so no difference is one of timing. */
+  private readonly hasNetwork: boolean;
+
+  constructor(
+    tracks: Pair<TrackHandle>,
+    private readonly instants: readonly Instant[],
+  ) {
+    this.readers = mapPair(tracks, (track) => new FactReader(track));
+    this.hasNetwork = tracks.every(({ rows }) => rows.capabilities.network);
+  }
+
+  find(): readonly Candidate[] {
+    const end = this.instants.findLastIndex(({ isSettled }) => isSettled);
+    this.instants.slice(0, end + 1).forEach((instant, at) => {
+      const changed = mapPair(this.readers, (reader, side) =>
+        reader.advanceTo(instant.frames[side]),
+      );
+      for (const key of new Set(changed.flat())) this.compare(key, at);
+      if (instant.isSettled) this.settle(instant, at);
+    });
+    for (const { reported } of this.stretches.values()) this.found.push(...reported);
+    return this.found.sort((a, b) => a.at - b.at);
+  }
+
+  private compare(key: string, at: number): void {
+    const facts = mapPair(this.readers, (reader) => reader.facts.get(key));
+    const [a, b] = facts;
+    const isOfClient = facts.some((fact) => fact?.kind === 'produce' || fact?.kind === 'response');
+    if (isOfClient) this.lastClientChange = at;
+    const known = this.stretches.get(key);
+    if (a?.signature === b?.signature) {
+      this.agreed.set(key, a?.signature);
+      if (known === undefined) return;
+      this.stretches.delete(key);
+      this.unsettled.delete(known);
+      // A brief change that only one run made and undid, such as a truncation, is not a matter of timing.
+      const isTiming = this.isBrief(known.from, at) && a?.signature !== known.agreed;
+      if (!isTiming) this.found.push(...known.reported);
+      return;
+    }
+    const agreed = this.agreed.get(key);
+    const stretch = known ?? { from: at, agreed, unreported: null, reported: [] };
+    this.stretches.set(key, stretch);
+    const isByStep = this.instants[at]?.elapsedMs === null;
+    // The cluster's state is reported when it starts to differ, but a client's outcome whenever it changes.
+    if (known === undefined || isOfClient || (isByStep && stretch.unreported !== null)) {
+      stretch.unreported = { at, facts };
+      this.unsettled.add(stretch);
+    }
+  }
+
+  private settle({ elapsedMs }: Instant, at: number): void {
+    for (const stretch of this.unsettled) {
+      const { unreported, reported } = stretch;
+      if (unreported === null) continue;
+      const last = reported.at(-1);
+      if (last !== undefined && this.isBrief(last.at, at)) reported.pop();
+      // Within an authored step the runs are not aligned, so the difference belongs to its end.
+      reported.push(elapsedMs === null ? { ...unreported, at } : unreported);
+      stretch.unreported = null;
+    }
+    this.unsettled.clear();
+  }
+
+  private isBrief(from: number, to: number): boolean {
+    const [fromMs, toMs] = mapPair([from, to], (at) => this.instants[at]?.elapsedMs ?? null);
+    return this.hasNetwork && fromMs !== null && toMs !== null && toMs - fromMs < TIMING_NOISE_MS;
+  }
+}

@@ -1,0 +1,171 @@
+import type { SimulationEvent } from '../../core/event';
+import { isClientRequest, type BrokerId, type FrameIndex, type Offset } from '../../core/ids';
+import { batchAt, holdsBatch, recordsBetween, type Log, type RecordValue } from '../../core/log';
+import type { ProduceRequests } from '../../core/produce-requests';
+import type { ScoreCount } from '../../core/scoreboard';
+import { at } from '../../core/vector';
+import type { TrackedProduce } from '../../core/view';
+import type { Frame } from '../track';
+import type { TrackHandle } from '../track-handle';
+
+export type ProduceOutcome = Pick<TrackedProduce, 'status' | 'error'>;
+
+/** What the applications of simulated producers have seen, the worst first. */
+const COMPARED_COUNTS = [
+  'lost',
+  'duplicated',
+  'reordered',
+  'failed',
+  'acknowledged',
+] as const satisfies readonly ScoreCount[];
+export type ComparedCount = (typeof COMPARED_COUNTS)[number];
+
+/** The response to a fetch or an offset lookup that a command sent. */
+export interface ConsumerResponse {
+  readonly error: string | null;
+  /** Null for an offset lookup. */
+  readonly values: readonly RecordValue[] | null;
+  readonly offset: Offset | null;
+}
+
+/** Something that is compared between two runs. Two facts are the same if their signatures are. */
+export type Fact = { readonly signature: string } & (
+  | { readonly kind: 'leader'; readonly leader: BrokerId | null }
+  | { readonly kind: 'leaderEpoch' | 'highWatermark'; readonly value: number }
+  | { readonly kind: 'isr'; readonly isr: readonly BrokerId[] }
+  | LogFact
+  | { readonly kind: 'produce'; readonly request: TrackedProduce }
+  | { readonly kind: 'score'; readonly count: ComparedCount; readonly total: number }
+  | { readonly kind: 'response'; readonly response: ConsumerResponse }
+);
+
+interface LogFact {
+  readonly kind: 'log';
+  readonly broker: BrokerId;
+  readonly log: Log;
+  /** A hash of all values. Leader epochs are left out, because the leader epoch is a fact of its own. */
+  readonly hash: number;
+  /** Whether the log's latest change was a truncation. */
+  readonly isTruncated: boolean;
+}
+
+/** Frames that are replayed at once. */
+const BATCH_FRAMES = 256;
+
+/** Reads a run frame by frame and keeps its current facts, under keys that mean the same in any run. */
+export class FactReader {
+  readonly facts = new Map<string, Fact>();
+  private frames: readonly Frame[] = [];
+  private index = -1;
+  private changed: string[] = [];
+  private responses = 0;
+  /** The key of each produce request. Requests are matched by their values, because step numbers differ between runs. */
+  private readonly requestKeys: string[] = [];
+  private readonly sendCounts = new Map<string, number>();
+  private readonly pending = new Set<number>();
+
+  constructor(private readonly track: TrackHandle) {}
+
+  /** Reads on to a frame and returns the keys of the facts that changed. */
+  advanceTo(target: FrameIndex): readonly string[] {
+    this.changed = [];
+    while (this.index < target) {
+      this.index += 1;
+      const offset = this.index % BATCH_FRAMES;
+      if (offset === 0) {
+        this.frames = this.track.frames({ from: this.index, to: this.index + BATCH_FRAMES });
+      }
+      const frame = this.frames[offset];
+      if (frame === undefined) throw new RangeError(`no frame ${this.index}`);
+      this.read(frame);
+    }
+    return this.changed;
+  }
+
+  private read({ event, before, after }: Frame): void {
+    const { leader, leaderEpoch, isr, highWatermark } = after.view.partition;
+    this.set('leader', { kind: 'leader', leader, signature: String(leader) });
+    this.set('isr', { kind: 'isr', isr, signature: isr.join() });
+    for (const [kind, value] of [
+      ['leaderEpoch', leaderEpoch],
+      ['highWatermark', highWatermark],
+    ] as const) {
+      this.set(kind, { kind, value, signature: String(value) });
+    }
+    for (const { brokerId, log } of after.view.brokers) this.readLog(brokerId, log, event);
+    for (const count of COMPARED_COUNTS) {
+      const total = after.view.clients?.scoreboard[count] ?? 0;
+      this.set(count, { kind: 'score', count, total, signature: String(total) });
+    }
+    const { ledger } = after.history;
+    if (ledger !== before.history.ledger) this.readRequests(ledger, before.history.ledger);
+    const response = responseOf(event);
+    if (response === null) return;
+    this.responses += 1;
+    const signature = JSON.stringify(response);
+    this.set(`response ${this.responses}`, { kind: 'response', response, signature });
+  }
+
+  private readLog(broker: BrokerId, log: Log, event: SimulationEvent): void {
+    const key = `log ${broker}`;
+    const fact = this.facts.get(key);
+    const known = fact?.kind === 'log' ? fact : null;
+    if (known?.log === log) return;
+    const base = known !== null && extendsLog(log, known.log) ? known : null;
+    const added = recordsBetween(log, { from: base?.log.endOffset ?? 0, to: log.endOffset });
+    const hash = added.reduce((sum, { value }) => hashOn(sum, value), base?.hash ?? 0);
+    const isTruncated = event.type === 'LogTruncated';
+    const signature = `${log.endOffset} ${hash}`;
+    this.set(key, { kind: 'log', broker, log, hash, isTruncated, signature });
+  }
+
+  private readRequests({ promises, counts }: ProduceRequests, before: ProduceRequests): void {
+    for (let index = this.requestKeys.length; index < promises.size; index += 1) {
+      const values = JSON.stringify(at(promises, index)?.values);
+      const count = (this.sendCounts.get(values) ?? 0) + 1;
+      this.sendCounts.set(values, count);
+      this.requestKeys.push(`produce ${count} ${values}`);
+      this.pending.add(index);
+    }
+    // A request that has ended changes again only when its record is lost or comes back.
+    const indexes = counts.lost === before.counts.lost ? this.pending : this.requestKeys.keys();
+    for (const index of indexes) {
+      const request = at(promises, index);
+      if (request === undefined) continue;
+      if (request.status !== 'pending') this.pending.delete(index);
+      const signature = `${request.status} ${request.error ?? ''}`;
+      this.set(this.requestKeys[index] ?? '', { kind: 'produce', request, signature });
+    }
+  }
+
+  private set(key: string, fact: Fact): void {
+    if (this.facts.get(key)?.signature === fact.signature) return;
+    this.facts.set(key, fact);
+    this.changed.push(key);
+  }
+}
+
+function responseOf(event: SimulationEvent): ConsumerResponse | null {
+  if (event.type === 'RecordsRead') {
+    return { error: null, values: event.records.map(({ value }) => value), offset: null };
+  }
+  if (event.type !== 'ClientAnswered' || isClientRequest(event.request)) return null;
+  const { api, error, values, offset, endOffset } = event;
+  if (api === 'Fetch') return { error, values, offset: null };
+  return { error, values: null, offset: offset ?? endOffset };
+}
+
+function extendsLog(log: Log, earlier: Log): boolean {
+  const last = batchAt(earlier, earlier.endOffset - 1);
+  return last !== undefined && holdsBatch(log, last);
+}
+
+/** Continues a 32-bit FNV-1a hash with one value. */
+function hashOn(hash: number, value: RecordValue): number {
+  const text = JSON.stringify(value);
+  let next = hash;
+  for (let index = 0; index < text.length; index += 1) {
+    next = Math.imul(next ^ text.charCodeAt(index), 0x01000193);
+  }
+  return next;
+}
