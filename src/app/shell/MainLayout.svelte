@@ -148,6 +148,7 @@
 
 <main
   class:inspecting={hasSidePanel}
+  class:live={run !== null && 'clients' in run.config && isLiveSandbox(run)}
   class:exercising={task !== null || ending.part !== null}
   {@attach loadTools}
 >
@@ -378,7 +379,13 @@
     main:not(.inspecting) .caption {
       min-height: calc(100% - 60px);
     }
+    /* That room goes to the scoreboard instead. */
+    main.live:not(.inspecting) .caption {
+      min-height: 170px;
+    }
     .sandbox {
+      display: grid;
+      grid-template-columns: 100%;
       padding-inline: 14px;
       border-top: 1px solid var(--line);
       border-bottom: 0;

@@ -124,4 +124,11 @@
   button {
     font-size: 14px;
   }
+  /* Under the stage, the scoreboard comes first. */
+  @media (width < 1024px) {
+    .settings {
+      order: 1;
+      margin: 10px 0 0;
+    }
+  }
 </style>

@@ -19,7 +19,10 @@
 
   async function open(count: ScoreCount): Promise<void> {
     await session.attempt(async () => {
-      opened = { count, ...(await session.request({ type: 'scoreMoments', count, upTo: session.index })) };
+      opened = {
+        count,
+        ...(await session.request({ type: 'scoreMoments', count, upTo: session.index })),
+      };
     });
   }
 </script>
@@ -107,8 +110,19 @@
   }
   @media (width < 1024px) {
     .scores {
+      display: grid;
+      grid-template-columns: repeat(3, auto);
       order: -1;
       width: 100%;
+    }
+    .score {
+      padding: 0 4px;
+      font-size: 13px;
+      line-height: 1.2;
+      white-space: normal;
+    }
+    b {
+      display: block;
     }
   }
 </style>

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { openTrack } from '../../../../models/load';
+import { newSandbox } from '../new-sandbox';
+import { settingsOf } from './settings';
+
+type Open = Awaited<ReturnType<typeof openTrack>>;
+
+const labelsOf = (track: Open) => settingsOf(track, track.end.view).map(({ label }) => label);
+
+async function choose(track: Open, label: string): Promise<Open> {
+  const choices = settingsOf(track, track.end.view).flatMap((setting) => setting.choices);
+  const change = choices.find((choice) => choice.label === label)?.change;
+  if (change === undefined) throw new Error(`No choice ${label}`);
+  if (typeof change === 'function') return await openTrack(change().modelId, change().config);
+  track.perform(change);
+  track.perform({ type: 'advanceClock', ms: 500 });
+  return track;
+}
+
+it('keeps what was changed in the running cluster when a choice starts a new one', async () => {
+  let track = await openTrack('kafka', newSandbox().config);
+  const chosen = ['min.insync.replicas=3', 'Unclean election on', 'acks=1', '5 records per second'];
+  for (const label of [...chosen, '5 replicas', 'Kafka 3.6']) track = await choose(track, label);
+  expect(track.commands).toEqual([]);
+  expect(labelsOf(track)).toEqual(['Kafka 3.6', '5 replicas', ...chosen]);
+});
+
+it('lowers min.insync.replicas with the number of replicas, in MiniKafka too', async () => {
+  const mini = await choose(await openTrack('kafka', newSandbox().config), 'MiniKafka');
+  expect(labelsOf(await choose(mini, '1 replica'))).toEqual([
+    'MiniKafka',
+    '1 replica',
+    'min.insync.replicas=1',
+  ]);
+});
