@@ -12,6 +12,7 @@
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { sandboxBar } from '../messages/sandbox-bar';
   import SandboxBar from '../SandboxBar.svelte';
+  import ReplayWith from './ReplayWith.svelte';
   import Scoreboard from './Scoreboard.svelte';
   import { currentConfig, settingsOf, type Cluster, type Setting } from './settings';
   import SettingsDialog from './SettingsDialog.svelte';
@@ -86,6 +87,7 @@
           items={experimentItems}
           isPrimary
         />
+        <ReplayWith {run} {view} />
       {/snippet}
       {#snippet status()}<Scoreboard {scoreboard} />{/snippet}
     </SandboxBar>

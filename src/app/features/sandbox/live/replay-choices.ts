@@ -1,0 +1,31 @@
+import type { ClusterView } from '../../../../core/view';
+import { liveSandbox as t } from '../messages/live-sandbox';
+import { ACKS } from './settings';
+
+interface ReplayChoice {
+  readonly label: string;
+  readonly changes: Readonly<Record<string, string>>;
+}
+
+/** The other values of the settings that decide whether a write survives. */
+export function replayChoices(view: ClusterView<unknown>): readonly ReplayChoice[] {
+  const acks = view.clients?.producers[0]?.settings['acks'];
+  const isUnclean = view.controller?.uncleanLeaderElection ?? false;
+  return [
+    ...ACKS.filter((value) => value !== acks).map((value) => ({
+      label: `acks=${value}`,
+      changes: { 'producer.acks': value },
+    })),
+    ...view.partition.replicas
+      .map((_, index) => index + 1)
+      .filter((value) => value !== view.settings.minInsyncReplicas)
+      .map((value) => ({
+        label: `min.insync.replicas=${value}`,
+        changes: { minInsyncReplicas: String(value) },
+      })),
+    {
+      label: isUnclean ? t().uncleanOff : t().uncleanOn,
+      changes: { 'kafka.uncleanLeaderElection': String(!isUnclean) },
+    },
+  ];
+}
