@@ -40,6 +40,11 @@ export function withChanges(run: Replayable, changes: SettingChanges): Replayabl
         throw cannotCompare(t().unknownChoice(value, field.label, series(choices.filter(Boolean))));
       }
       values[name] = value;
+      // The new value holds for the whole run, so the run's own changes of that setting are left out.
+      const commands = changed.commands.filter(
+        (command) => command.type !== 'alterConfig' || command.name !== field.label,
+      );
+      changed = { ...changed, commands };
     }
   }
   const parsed = configForm.parse(values, changed.config);
