@@ -68,6 +68,8 @@ test('nothing beyond an unanswered question is shown, from frame 0 on', async ({
   simulator,
   page,
 }) => {
+  // Wide enough for the names of two neighbouring steps.
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await simulator.open('#/minikafka/shrink-recover-fence/0');
   const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
   const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Broker 2 leaves the ISR' });
