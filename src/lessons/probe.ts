@@ -180,7 +180,8 @@ export function answerOf(
 /** Values of all records in a broker's log; none for a broker that is not there. */
 export function valuesOf(view: ClusterView, broker: BrokerId): readonly RecordValue[] {
   const log = brokerOf(view, broker)?.log;
-  const records = log === undefined ? [] : recordsBetween(log, { from: 0, to: log.endOffset });
+  const from = logStartOffsetOf(view, broker);
+  const records = log === undefined ? [] : recordsBetween(log, { from, to: log.endOffset });
   return records.map(({ value }) => value);
 }
 

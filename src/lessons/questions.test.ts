@@ -86,6 +86,7 @@ const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
     'K5.11 two back',
   ],
   'Without eligible leader replicas, the last member stays in the ISR': ['K5.2 nobody'],
+  'Retention deletes nothing from a segment that the high watermark has not passed': ['K9.6 kept'],
   'A MiniKafka restart recomputes the value, which here gives the same result': [
     '6.9 harmless',
     '6.12 restart',
