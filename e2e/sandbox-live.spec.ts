@@ -4,8 +4,9 @@ test('the sandbox loses a record with acks=1, and none when it is replayed with 
   simulator,
   page,
 }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
   const choose = async (menu: string, item: string): Promise<void> => {
-    await page.getByRole('button', { name: menu }).click();
+    await button(menu).click();
     await page.getByRole('menuitem', { name: item, exact: true }).click();
   };
   const score = (name: RegExp) => page.getByTestId('scoreboard').getByRole('button', { name });
@@ -16,7 +17,7 @@ test('the sandbox loses a record with acks=1, and none when it is replayed with 
   await expect(page).toHaveURL(/#\/sandbox$/);
 
   await choose('acks=all', 'acks=1');
-  await expect(page.getByRole('button', { name: 'acks=1' })).toBeVisible();
+  await expect(button('acks=1')).toBeVisible();
   await expect(page).toHaveURL(/#\/run\//);
   await choose('Experiments', 'Crash at the worst moment');
   await score(/^Lost 1$/).click({ timeout: 60_000 });
