@@ -108,9 +108,9 @@ test('a step is reached by its label, or by its tick if the label has no room', 
   );
   await page.mouse.click(x, box.bottom - 31);
   await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
-  const healthy = await boxOf(steps.filter({ hasText: '“a” is committed' }));
-  await page.mouse.click(healthy.x + 50, healthy.y + 8);
-  await expect(timeline).toHaveAttribute('aria-valuetext', /, step “a” is committed$/);
+  const label = await boxOf(steps.filter({ hasText: 'Leader appends “b”' }));
+  await page.mouse.click(label.x + 50, label.y + 8);
+  await expect(timeline).toHaveAttribute('aria-valuetext', /, step Leader appends “b”$/);
 });
 
 test('the speed list follows the keys, and the clock names the pace while playing', async ({
