@@ -11,7 +11,7 @@ export const scenario = defineScenario({
   id: 'two-rounds',
   number: 'K4.10',
   chapter: 'Leader failover',
-  title: 'Log truncation in two rounds after unclean elections',
+  title: 'Two truncation rounds after unclean elections',
   summary:
     'Two brokers take turns as leader, and each writes records that the other never sees. Finding where their logs diverge takes two fetches.',
   level: 'advanced',
