@@ -31,7 +31,7 @@ export function latestMs({ nowMs }: Rows): Ms {
 
 /** Runs the clock until a time, or until the track has at least `frames` frames. */
 export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number }): void {
-  for (let tickMs = FIRST_TICK_MS; track.frameCount < until.frames; ) {
+  for (let tickMs = FIRST_TICK_MS; track.frameCount < until.frames;) {
     const ms = Math.min(tickMs, until.nowMs - track.end.view.nowMs);
     if (ms <= 0) return;
     const last = track.commands.at(-1);
@@ -70,6 +70,7 @@ export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
 
 /** Playback that skips ahead never skips these. */
 const UNSKIPPED: ReadonlySet<Mark> = new Set([
+  'lost',
   'leaderless',
   'elected',
   'truncated',

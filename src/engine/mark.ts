@@ -1,5 +1,6 @@
 /** Kinds of event marks on the timeline, the most telling first: it stands for its column. */
 export const MARKS = [
+  'lost',
   'leaderless',
   'elected',
   'truncated',

@@ -26,7 +26,15 @@ export async function lastVisit({
         ? []
         : scenarioSteps(scenario, await replay({ run: runOf(head), commands }));
     const frame = Math.min(playhead ?? Infinity, head.frames - 1);
-    return { title: repository.titleOf(head), isOwn, frame, frames: head.frames, beats };
+    const { scenarioId } = head;
+    return {
+      title: repository.titleOf(head),
+      scenarioId,
+      isOwn,
+      frame,
+      frames: head.frames,
+      beats,
+    };
   } catch {
     return null;
   }

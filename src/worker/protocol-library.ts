@@ -29,6 +29,7 @@ export interface LibraryEntry {
 /** The run that was open last, and the position in it. */
 export interface LastVisit {
   readonly title: string;
+  readonly scenarioId: string | null;
   readonly isOwn: boolean;
   readonly frame: FrameIndex;
   readonly frames: number;

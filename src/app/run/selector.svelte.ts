@@ -35,6 +35,11 @@ export class Selector {
   /** Handles a click on a stage that has an ActionMenu: opens the menu if the thing has actions, or else selects it. */
   readonly activate = (selection: Selection, anchor?: Point): void => {
     const { session } = this;
+    // The course says "click the producer", and its requests cover most of that card.
+    if (selection.kind === 'request' && anchor !== undefined && session.run?.conclusion) {
+      this.activate({ kind: 'client', role: 'producer' }, anchor);
+      return;
+    }
     // Without a network, the messages on the stage only illustrate the frame's event.
     if (selection.kind === 'message' && session.moment?.frame.view.capabilities.network !== true) {
       this.inspect({ kind: 'frame' });

@@ -27,6 +27,12 @@
   );
   /** The first lesson that is not finished; the first of all once the course is. */
   const next = $derived(COURSE.find((id) => progress.progressOf(id) !== 'finished') ?? COURSE[0]);
+  /** A lesson that was left in the middle goes on from there. */
+  const nextHash = $derived(
+    visit?.scenarioId === next && !visit.isOwn
+      ? `#/kafka/${next}/${visit.frame}`
+      : startHash({ modelId: 'kafka', id: next }),
+  );
   const nextNumber = $derived(COURSE.indexOf(next) + 1);
 </script>
 
@@ -35,7 +41,7 @@
     <h1 tabindex="-1">{contentTitle('home')}</h1>
     <p class="lead">{t().lead}</p>
     <p class="actions">
-      <a class="primary" href={startHash({ modelId: 'kafka', id: next })}>
+      <a class="primary" href={nextHash}>
         {nextNumber === 1 ? t().startCourse : t().goToLesson(nextNumber)}
       </a>
       <button type="button" onclick={onsandbox}>{t().openSandbox}</button>

@@ -71,7 +71,8 @@ export function search(index: SearchIndex, query: string): readonly SearchResult
       const parts = terms.map(matching);
       if (whole.length === 0 && parts.some((found) => found.length === 0)) return [];
       const termScore = parts.reduce((sum, found) => sum + scoreOf(found), 0) / terms.length;
-      const score = (termScore + 2 * scoreOf(whole)) * factors[entry.group];
+      const level = entry.level === 'beginner' ? BEGINNER_FACTOR : 1;
+      const score = (termScore + 2 * scoreOf(whole)) * factors[entry.group] * level;
       const evidence = whole.length > 0 ? [whole] : parts;
       const hidden = evidence.find((found) => !found.some(({ isShown }) => isShown))?.[0];
       return {
@@ -83,6 +84,9 @@ export function search(index: SearchIndex, query: string): readonly SearchResult
     .sort((one, other) => other.score - one.score)
     .map(({ entry, excerpt }) => ({ entry, excerpt }));
 }
+
+/** Among similar matches, the one that assumes least comes first. */
+const BEGINNER_FACTOR = 1.15;
 
 /** The best field counts in full, and further matches add a little. */
 function scoreOf(fields: readonly Field[]): number {

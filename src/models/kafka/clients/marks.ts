@@ -12,7 +12,7 @@ export const CLIENT_MARKS: Readonly<Record<ClientEvent['type'], Mark>> = {
   RecordAcknowledged: 'acknowledged',
   RecordFailed: 'unknown',
   ProducerEpochBumped: 'producer',
-  RecordsLost: 'truncated',
+  RecordsLost: 'lost',
   RecordMisplaced: 'append',
   PollStarted: 'read',
   RecordsPolled: 'read',

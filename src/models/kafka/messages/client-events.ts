@@ -1,19 +1,24 @@
 import { messages, type Value } from '../../../i18n/messages';
 
+/** A client that is named after its role needs no name in a sentence. */
+function subject(role: string, client: Value): string {
+  return client === 'producer' || client === 'consumer' ? `The ${client}` : `${role} “${client}”`;
+}
+
 /** What producers and consumers do. */
 export const clientEvents = messages('client-events', {
   producerConfigured: (client: Value, settings: Value) =>
-    `Producer “${client}” now runs with ${settings}.`,
+    `${subject('Producer', client)} now runs with ${settings}.`,
   consumerConfigured: (client: Value, settings: Value) =>
-    `Consumer “${client}” now runs with ${settings}.`,
+    `${subject('Consumer', client)} now runs with ${settings}.`,
   defaultSettings: 'the default settings',
   idempotenceOff: 'These settings silently turn idempotence off.',
   configRejected: (client: Value, exception: Value) =>
     `Kafka rejects the settings of “${client}” with a ${exception}.`,
   newLeader: (client: Value, source: Value, leader: Value) =>
-    `Client “${client}” learns from broker ${source} that broker ${leader} is the leader.`,
+    `${subject('Client', client)} learns from broker ${source} that broker ${leader} is the leader.`,
   noLeader: (client: Value, source: Value) =>
-    `Client “${client}” learns from broker ${source} that the partition has no leader.`,
+    `${subject('Client', client)} learns from broker ${source} that the partition has no leader.`,
   sendBlocks: (value: Value) =>
     `send() blocks on ${value} until the producer has metadata and room in its buffer.`,
   queued: (value: Value) => `The producer queues ${value}.`,
@@ -50,26 +55,27 @@ export const clientEvents = messages('client-events', {
   reordered: (value: Value) => `Record ${value} is stored after a record that was sent later.`,
   duplicatedAndReordered: (value: Value, copies: Value) =>
     `The leader’s log now has ${copies} copies of ${value}. The newest copy is stored after a record that was sent later.`,
-  pollStarted: (client: Value) => `Consumer “${client}” starts polling.`,
+  pollStarted: (client: Value) => `${subject('Consumer', client)} starts polling.`,
   read: (client: Value, values: Value, broker: Value) =>
-    `Consumer “${client}” reads ${values} from broker ${broker}.`,
+    `${subject('Consumer', client)} reads ${values} from broker ${broker}.`,
   readMany: (client: Value, count: Value, broker: Value) =>
-    `Consumer “${client}” reads ${count} records from broker ${broker}.`,
-  seek: (client: Value, offset: Value) => `Consumer “${client}” seeks to offset ${offset}.`,
+    `${subject('Consumer', client)} reads ${count} records from broker ${broker}.`,
+  seek: (client: Value, offset: Value) =>
+    `${subject('Consumer', client)} seeks to offset ${offset}.`,
   earliest: (client: Value, offset: Value) =>
-    `Consumer “${client}” resets its position to the log start offset, ${offset}.`,
+    `${subject('Consumer', client)} resets its position to the log start offset, ${offset}.`,
   latest: (client: Value, offset: Value) =>
-    `Consumer “${client}” resets its position to the high watermark, ${offset}.`,
+    `${subject('Consumer', client)} resets its position to the high watermark, ${offset}.`,
   validated: (client: Value, offset: Value) =>
-    `Consumer “${client}” finds no truncation in the leader’s log and continues at offset ${offset}.`,
+    `${subject('Consumer', client)} finds no truncation in the leader’s log and continues at offset ${offset}.`,
   rewound: (client: Value, from: Value, to: Value) =>
-    `Consumer “${client}” detects log truncation and moves back from offset ${from} to ${to}. The application gets no exception.`,
+    `${subject('Consumer', client)} detects log truncation and moves back from offset ${from} to ${to}. The application gets no exception.`,
   positionGone: (client: Value, offset: Value) =>
-    `Consumer “${client}” cannot continue at offset ${offset}, so auto.offset.reset applies.`,
+    `${subject('Consumer', client)} cannot continue at offset ${offset}, so auto.offset.reset applies.`,
   threwNoOffsetForPartitionException: (client: Value) =>
-    `Consumer “${client}” throws NoOffsetForPartitionException. It has no position, and auto.offset.reset is none.`,
+    `${subject('Consumer', client)} throws NoOffsetForPartitionException. It has no position, and auto.offset.reset is none.`,
   threwOffsetOutOfRangeException: (client: Value, offset: Value) =>
-    `Consumer “${client}” throws OffsetOutOfRangeException. Offset ${offset} is outside the leader’s log.`,
+    `${subject('Consumer', client)} throws OffsetOutOfRangeException. Offset ${offset} is outside the leader’s log.`,
   threwLogTruncationException: (client: Value, offset: Value) =>
-    `Consumer “${client}” throws LogTruncationException. Records that it read before offset ${offset} are no longer in the leader’s log.`,
+    `${subject('Consumer', client)} throws LogTruncationException. Records that it read before offset ${offset} are no longer in the leader’s log.`,
 });

@@ -24,7 +24,8 @@ export const client = messages('client', {
   minikafkaNote: (readableEnd: Value, broker: Value) =>
     `MiniKafka is a single-process library, so it has one high watermark, no stale metadata and no command-line tools. A consumer can read the records below offset ${readableEnd} on broker ${broker}.`,
   produceRequests: 'Produce requests',
-  noProduceRequests: 'No produce request has been sent yet.',
+  noProduceRequests:
+    'No single produce request has been sent yet. A running producer shows its records on the Producer card.',
   requestsShown: (count: Value, total: Value) =>
     `Showing ${count} of ${total} requests: the pending, lost and most recent ones.`,
   clientLabel: 'Client:',

@@ -25,7 +25,7 @@ export const client: Translation<typeof english> = {
   minikafkaNote: (readableEnd, reader) =>
     `MiniKafka 是单个进程中的库：没有会迟到的元数据，没有工具，也只有一个高水位。消费者读取 broker ${reader} 的前 ${readableEnd} 个偏移量。`,
   produceRequests: '写入请求',
-  noProduceRequests: '还没有发送过。',
+  noProduceRequests: '还没有发送过单个生产请求。持续运行的生产者在“生产者”卡片上显示它的记录。',
   requestsShown: (count, total) => `${total} 个中的 ${count} 个：未了结、已丢失或最近的。`,
   clientLabel: '客户端：',
   recordLabel: '记录：',

@@ -17,6 +17,7 @@ const FETCH = 'M3.6,-2.6A4.5,4.5,0,1,0,4.4,1.4M4.4,-5.6V-2.2H1';
 
 /** The glyph of every kind of event. Its description is the message of the same name. */
 export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
+  lost: { path: `M-5.5,-5.5H5.5V5.5H-5.5Z${CROSS}`, paint: 'line', tone: 'bad' },
   truncated: {
     path: 'M-5.8,-3.6H-0.8V3.6H-5.8ZM1.6,-3.2L5.8,3.2M5.8,-3.2L1.6,3.2',
     paint: 'line',
@@ -191,7 +192,7 @@ export type Emphasis = 'high' | 'medium' | 'low';
 /** The kinds of events with their emphasis, most important first: leadership, then the ISR and failures. */
 const ORDER: readonly (readonly [Emphasis, readonly Mark[]])[] = [
   ['high', ['leaderless', 'elected']],
-  ['medium', ['isrShrank', 'isrGrew', 'truncated']],
+  ['medium', ['isrShrank', 'isrGrew', 'truncated', 'lost']],
   ['medium', ['refused', 'unknown', 'fetchFailed', 'rejected']],
   ['medium', ['crashed', 'paused', 'started', 'link']],
   ['medium', ['controllerRefused', 'fenced']],

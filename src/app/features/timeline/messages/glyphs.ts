@@ -2,6 +2,7 @@ import { messages } from '../../../../i18n/messages';
 
 /** What the glyphs of the timeline mean, by the kinds of events. */
 export const glyphs = messages('glyphs', {
+  lost: 'an acknowledged record is lost',
   truncated: 'a log is truncated',
   unknown: 'the outcome of a produce request is unknown',
   refused: 'a produce request is rejected',

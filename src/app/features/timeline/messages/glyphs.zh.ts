@@ -3,6 +3,7 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of glyphs.ts. */
 export const glyphs: Translation<typeof english> = {
+  lost: '已确认的记录丢失',
   truncated: '日志被截断',
   unknown: '一个写入请求的结果一直未知',
   refused: '一个写入请求被拒绝',

@@ -47,6 +47,7 @@ export const timeline = messages('timeline', {
   leaderlessEvent: 'No leader',
   electedEvent: 'Election',
   crashedEvent: 'Crash',
+  lostEvent: 'Record lost',
   truncatedEvent: 'Truncation',
   isrShrankEvent: 'ISR shrinks',
   isrGrewEvent: 'ISR expands',

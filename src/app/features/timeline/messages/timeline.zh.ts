@@ -46,6 +46,7 @@ export const timeline: Translation<typeof english> = {
   leaderlessEvent: '没有 leader',
   electedEvent: '选举',
   crashedEvent: '崩溃',
+  lostEvent: '记录丢失',
   truncatedEvent: '截断',
   isrShrankEvent: 'ISR 收缩',
   isrGrewEvent: 'ISR 扩张',
