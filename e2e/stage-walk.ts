@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 /** What the main layout shows at one frame. */
 export interface StageSnapshot {
   readonly frame: number;
-  /** Label of the step that ends at this frame, if there is one. */
+  /** Name of the step that ends at this frame, if there is one. */
   readonly step: string | null;
   /** The accessible names of the stage and its parts, one per line. */
   readonly description: string;

@@ -47,8 +47,10 @@ async function stageProblems(
   const problems = snapshots.flatMap(({ frame, layoutProblems }) =>
     layoutProblems.map((problem) => `${id}, frame ${frame}: ${problem}`),
   );
+  const steps = [scenario.start, ...scenario.steps.map(({ beat }) => beat)];
   for (const { after, expect: expected } of checks) {
-    const shown = snapshots.find(({ step }) => step === after);
+    const name = steps.find((step) => step?.label === after)?.name ?? after;
+    const shown = snapshots.find(({ step }) => step === name);
     if (shown === undefined) problems.push(`${id}: the page has no step “${after}”`);
     else
       for (const phrase of expectedPhrases(expected).filter((one) => !one.test(shown.description)))
