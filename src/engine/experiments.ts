@@ -51,7 +51,9 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     if (!script.waitUntil((view) => endOf(view) > start)) return false;
     // The leader has just appended a record. The crash takes the fetch responses with it, but not the producer's.
     script.give({ type: 'disconnect', node: leader });
-    const responses = script.view.messages.filter(({ from, to }) => from === leader && to === 'client');
+    const responses = script.view.messages.filter(
+      ({ from, to }) => from === leader && to === 'client',
+    );
     const { nowMs } = script.view;
     const lastMs = Math.max(nowMs, ...responses.map(({ dueMs }) => dueMs ?? nowMs));
     if (lastMs > nowMs) script.wait(lastMs - nowMs);

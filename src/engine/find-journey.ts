@@ -27,7 +27,7 @@ export function sentAt(track: TrackHandle, id: number): FrameIndex {
 
 /** Id of the first message that is not sent yet at a frame; Infinity when none follows. */
 function firstSentAfter(track: TrackHandle, after: FrameIndex): number {
-  for (let from = after + 1; from < track.frameCount; ) {
+  for (let from = after + 1; from < track.frameCount;) {
     const { travels } = track.traffic({ from, to: from + 1 });
     const found = travels.find(({ change, frame }) => change === 'sent' && frame > after);
     if (found !== undefined) return found.message.id;

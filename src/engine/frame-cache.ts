@@ -1,12 +1,5 @@
 import type { FrameIndex } from '../core/ids';
-import {
-  blockOf,
-  frameCount,
-  framesBetween,
-  framesOfBlock,
-  type Frame,
-  type Track,
-} from './track';
+import { blockOf, frameCount, framesBetween, framesOfBlock, type Frame, type Track } from './track';
 import { trafficOfBlock, type Traffic } from './traffic';
 import type { TimelineModel } from './timeline-model';
 
@@ -95,7 +88,7 @@ export class FrameCache<State> {
   private blocksLeadingTo(first: FrameIndex, last: FrameIndex): readonly number[] {
     const { track } = this;
     const blocks: number[] = [];
-    for (let index = first; index <= last; ) {
+    for (let index = first; index <= last;) {
       const own = blockOf(track, index);
       const { frame = 0, step = 0, passedMs = 0 } = track.checkpoints[own] ?? {};
       if (frame === index && passedMs > 0) {

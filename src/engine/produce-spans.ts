@@ -35,7 +35,8 @@ export function produceSpans(
   const [first] = frames;
   if (first === undefined) return [];
   for (const promise of newest(first.before.history.ledger)) {
-    if (promise.status === 'pending') spans.set(promise.request, open(promise, stepStarts, first.index));
+    if (promise.status === 'pending')
+      spans.set(promise.request, open(promise, stepStarts, first.index));
   }
   for (const frame of frames) {
     const { before, after, event, index } = frame;
@@ -60,7 +61,11 @@ export function produceSpans(
 }
 
 /** A request that a workload sent has no step of its own, and begins where it is first `seen`. */
-function open(promise: TrackedProduce, stepStarts: readonly FrameIndex[], seen: FrameIndex): ProduceSpan {
+function open(
+  promise: TrackedProduce,
+  stepStarts: readonly FrameIndex[],
+  seen: FrameIndex,
+): ProduceSpan {
   const { request, values, acks } = promise;
   const sentFrame = stepStarts[request] ?? seen;
   return {

@@ -119,7 +119,9 @@ export function replaceLiveStep<State>(
   const step = track.commands.length;
   const old = track.commands[step - 1];
   if (!isLive(old) || !isLive(command)) throw new Error(`step ${step} is not a live step`);
-  const base = track.checkpoints.findLast(({ passedMs }) => passedMs === 0 || passedMs < command.ms);
+  const base = track.checkpoints.findLast(
+    ({ passedMs }) => passedMs === 0 || passedMs < command.ms,
+  );
   if (base?.step !== step) throw new Error(`live step ${step} has no checkpoint`);
   try {
     rewind(track, base);
@@ -353,7 +355,7 @@ export function framesBetween<State>(
   const to = Math.min(range.to, frameCount(track));
   if (from >= to) return [];
   const frames: Frame[] = [];
-  for (let index = from; index < to; ) {
+  for (let index = from; index < to;) {
     const block = blockOf(track, index);
     let at: Checkpoint<State> = track.checkpoints[block] ?? track.head;
     index = framesOfBlock(track, block).from;

@@ -110,7 +110,11 @@ export class ActiveRuns {
   async add(
     run: Run,
     track: TrackHandle,
-    { playhead, from, isEphemeral = false }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean },
+    {
+      playhead,
+      from,
+      isEphemeral = false,
+    }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean },
   ): Promise<ActiveRun> {
     const open = newRun(this.repository, run, track);
     open.playhead = playhead;
@@ -154,7 +158,11 @@ export class ActiveRuns {
     open.isEphemeral = false;
     // Other runs may have been created since this one was named.
     const { repository } = this;
-    open.run = { ...open.run, title: repository.freeTitle(open.run.title), createdSeq: repository.nextSeq() };
+    open.run = {
+      ...open.run,
+      title: repository.freeTitle(open.run.title),
+      createdSeq: repository.nextSeq(),
+    };
     await saveRun(repository, active, sessionPut(open.run.runId));
   }
 

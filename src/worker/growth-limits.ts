@@ -1,6 +1,12 @@
 import { milliseconds } from '../i18n/words';
 import { isLive, type Command } from '../core/command';
-import { CLUSTER_STEP_MS_MAX, LIVE_FRAMES_MAX, LIVE_MS_MAX, NUMBER_MAX, RUN_STEPS_MAX } from '../core/limits';
+import {
+  CLUSTER_STEP_MS_MAX,
+  LIVE_FRAMES_MAX,
+  LIVE_MS_MAX,
+  NUMBER_MAX,
+  RUN_STEPS_MAX,
+} from '../core/limits';
 import { InputError } from '../core/model';
 import { worker as t } from './messages/worker';
 import { latestMs, playLive } from '../engine/live';

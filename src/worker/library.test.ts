@@ -43,7 +43,7 @@ test('a later visit learns the last run and its position', async () => {
   await tab.ask({ type: 'savePlayhead', frame: 3 });
   const beats = run.beats.map(({ name, frame }) => ({ name, frame }));
   expect(await lastVisit()).toEqual({
-    scenarioId: expect.any(String) as string,
+    scenarioId: lesson.id,
     title: lesson.title,
     isOwn: false,
     frame: 3,

@@ -69,7 +69,8 @@ async function change(
 ): Promise<LiveResponse> {
   const { open, role } = active;
   if (role === 'reader') throw lockedByAnotherTab(open.run.title);
-  if (open.run.kind !== 'own' || undoneCount(open) > 0) throw nothingTo('cannotRunLive', 'branchFirst');
+  if (open.run.kind !== 'own' || undoneCount(open) > 0)
+    throw nothingTo('cannotRunLive', 'branchFirst');
   if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
   await context.runs.changeLive(active, action);
   return { type: 'live', ...(await context.snapshot(active)) };

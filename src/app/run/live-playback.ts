@@ -35,7 +35,11 @@ export class LivePlayback {
   private hasTicked = false;
   private hasFailed = false;
   /** The run and its end before this stretch. Nothing before that end is trimmed. */
-  private readonly start: { readonly runId: string; readonly endMs: Ms; readonly endsFrom: FrameIndex };
+  private readonly start: {
+    readonly runId: string;
+    readonly endMs: Ms;
+    readonly endsFrom: FrameIndex;
+  };
 
   constructor(
     private readonly session: Session,
@@ -81,10 +85,13 @@ export class LivePlayback {
     const { frame } = session.moment;
     const nowMs = Math.floor(motionOf(session.moment).nowMs);
     const leftMs = frame.view.nowMs - nowMs;
-    const isAtFrame = leftMs <= (keepsPicture ? NEAR_MS : 0) && frame.event.type !== 'ClockAdvanced';
+    const isAtFrame =
+      leftMs <= (keepsPicture ? NEAR_MS : 0) && frame.event.type !== 'ClockAdvanced';
     const hasPassedStart = nowMs >= start.endMs && frame.index >= start.endsFrom;
     const at: LiveMoment =
-      hasPassedStart && isAtFrame ? { frame: frame.index } : { nowMs: Math.max(nowMs, start.endMs) };
+      hasPassedStart && isAtFrame
+        ? { frame: frame.index }
+        : { nowMs: Math.max(nowMs, start.endMs) };
     void session.trimLive(start.runId, at);
   }
 

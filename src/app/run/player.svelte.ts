@@ -271,7 +271,11 @@ export class Player {
   private async playLive(): Promise<void> {
     const { request, session } = this;
     // Undone commands stay with their run, so the clock goes on in a branch.
-    if (this.canGoLive && session.run?.redo !== null && session.index >= (session.run?.endsFrom ?? 0)) {
+    if (
+      this.canGoLive &&
+      session.run?.redo !== null &&
+      session.index >= (session.run?.endsFrom ?? 0)
+    ) {
       const isBranched = await session.branch();
       if (!isBranched || request !== this.request) return;
       this.generation = session.generation;

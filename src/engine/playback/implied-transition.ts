@@ -6,7 +6,11 @@ import { flightOf } from './route';
 import type { FlightLeg, Phase, Transition } from './transition';
 
 /** The transition to a frame of a model without a network, from the messages that the events of its step imply. */
-export function impliedTransition(frame: Frame, implied: readonly ImpliedMessage[], waitMs: WaitDuration): Transition {
+export function impliedTransition(
+  frame: Frame,
+  implied: readonly ImpliedMessage[],
+  waitMs: WaitDuration,
+): Transition {
   const { index } = frame;
   if (index === 0) return transitionWith([], []);
   const fromMs = frame.before.view.nowMs;

@@ -17,7 +17,11 @@ const REJECTION_STAYS_MS = 100;
 const LOSS_MS = 600;
 
 /** The transition to a frame of a model with a network, from what happened to its messages. */
-export function networkTransition(track: TrackHandle, frame: Frame, waitMs: WaitDuration): Transition {
+export function networkTransition(
+  track: TrackHandle,
+  frame: Frame,
+  waitMs: WaitDuration,
+): Transition {
   const { index, before, after } = frame;
   const { travels, effects } = track.traffic({ from: index, to: index + 1 });
   const firstAt = (wanted: number): number =>

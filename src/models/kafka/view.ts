@@ -196,7 +196,11 @@ function waiterViews({ brokerId, leading }: BrokerState): readonly WaiterView[] 
 /** The broker whose log answers reads: the leader, else the last known one, else the first that was assigned. */
 function readerOf({ leader, lastKnownLeader, elr, replicas }: Registration): BrokerId {
   if (leader !== null) return leader;
-  return [lastKnownLeader, ...elr].find((broker) => broker !== null && replicas.includes(broker)) ?? replicas[0] ?? 0;
+  return (
+    [lastKnownLeader, ...elr].find((broker) => broker !== null && replicas.includes(broker)) ??
+    replicas[0] ??
+    0
+  );
 }
 
 /** Whom a leader counts with, unless that is the ISR both for itself and for the controller. */
@@ -214,7 +218,8 @@ function uncertain(
 export function partitionView(registration: Registration, state: KafkaState): PartitionView {
   const reader = readerOf(registration);
   const broker = state.brokers.find(({ brokerId }) => brokerId === reader);
-  const { leader, leaderEpoch, partitionEpoch, isr, elr, lastKnownLeader, recovering } = registration;
+  const { leader, leaderEpoch, partitionEpoch, isr, elr, lastKnownLeader, recovering } =
+    registration;
   return {
     leader,
     leaderEpoch,

@@ -29,7 +29,11 @@ function assertBroker(broker: BrokerState): void {
     'the high watermark is inside the log',
     { broker: broker.brokerId, highWatermark: replica.highWatermark, endOffset },
   );
-  check(logStartOf(disk) <= replica.highWatermark, 'the log starts at or below the high watermark', disk.logStart);
+  check(
+    logStartOf(disk) <= replica.highWatermark,
+    'the log starts at or below the high watermark',
+    disk.logStart,
+  );
   check(leading === null || fetcher === null, 'a broker leads or follows', broker.brokerId);
   disk.epochs.forEach((entry, index) => {
     const before = disk.epochs[index - 1];

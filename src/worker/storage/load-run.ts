@@ -27,7 +27,17 @@ export function newRun(repository: RunRepository, run: Run, track: TrackHandle):
   const { store, trouble } = repository;
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, null);
   const solved = solvedBy(repository, run);
-  return { run, track, fullTrack: track, playhead: 0, solved, writer, retry: null, trouble, isEphemeral: false };
+  return {
+    run,
+    track,
+    fullTrack: track,
+    playhead: 0,
+    solved,
+    writer,
+    retry: null,
+    trouble,
+    isEphemeral: false,
+  };
 }
 
 /**

@@ -106,9 +106,9 @@ describe('terms in a text', () => {
   });
 
   test('are not parts of other words, nor those that need no entry', () => {
-    expect(
-      marked('Every step of the run has a frame; UNKNOWN_LEADER_EPOCH, leadership.'),
-    ).toEqual([]);
+    expect(marked('Every step of the run has a frame; UNKNOWN_LEADER_EPOCH, leadership.')).toEqual(
+      [],
+    );
   });
 
   test('the parts are the text', () => {

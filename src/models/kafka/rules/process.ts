@@ -26,7 +26,13 @@ import { firstRebalance } from './leader-rebalance';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
-import { logStartOf, type BrokerState, type BrokerTimers, type Disk, type ReplicaState } from '../state';
+import {
+  logStartOf,
+  type BrokerState,
+  type BrokerTimers,
+  type Disk,
+  type ReplicaState,
+} from '../state';
 import { truncateReplica } from './truncation';
 
 const NO_TIMERS: BrokerTimers = {

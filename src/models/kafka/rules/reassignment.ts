@@ -34,7 +34,9 @@ export function serveReassignment(sim: Sim, { request, replicas }: ReassignmentC
 /** RA-1: the target must name at least one broker, each of them registered and named once. */
 function reassign(sim: Sim, target: readonly BrokerId[]): Result {
   const { image } = sim.state.controller;
-  const registered = new Set(target.filter((broker) => registrationOf(image, broker) !== undefined));
+  const registered = new Set(
+    target.filter((broker) => registrationOf(image, broker) !== undefined),
+  );
   const checks = [
     compare('target replicas', target.length, '>=', 'one copy', 1),
     compare('distinct registered brokers', registered.size, '=', 'target replicas', target.length),
@@ -57,14 +59,21 @@ function cancel(sim: Sim): Result {
   const before = registeredPartition(sim);
   const { adding = [], removing = [] } = before;
   if (!isReassigning(before)) {
-    const moving = compare('replicas being added or removed', adding.length + removing.length, '>=', 'one copy', 1);
+    const moving = compare(
+      'replicas being added or removed',
+      adding.length + removing.length,
+      '>=',
+      'one copy',
+      1,
+    );
     return { error: 'NO_REASSIGNMENT_IN_PROGRESS', why: because(RULES.cancelReassignment, moving) };
   }
   const replicas = without(before.replicas, adding);
   const isr = without(before.isr, adding);
   const hasIsr = compare('ISR size', isr.length, '>=', 'one copy', 1);
   const why = because(RULES.cancelReassignment, hasIsr);
-  if (!hasIsr.holds && !heedsUncleanSetting(sim)) return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
+  if (!hasIsr.holds && !heedsUncleanSetting(sim))
+    return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
   changePartition(
     sim,
     { assignment: { replicas }, targetIsr: hasIsr.holds ? isr : replicas.slice(0, 1) },
@@ -85,7 +94,12 @@ export function deleteReplica(sim: Sim, brokerId: BrokerId): void {
     checkpointedHighWatermark: null,
     cleanShutdown: disk.cleanShutdown,
   };
-  sim.updateBroker(brokerId, { disk: empty, replica: freshReplica(empty), leading: null, fetcher: null });
+  sim.updateBroker(brokerId, {
+    disk: empty,
+    replica: freshReplica(empty),
+    leading: null,
+    fetcher: null,
+  });
   sim.emit({ type: 'ReplicaDeleted', broker: brokerId, endOffset }, because(RULES.removedReplica));
   if (leading !== null) failPurgatory(sim, brokerId, leading);
 }

@@ -18,7 +18,13 @@ export function changeRetention(sim: Sim, value: number): void {
   const name = 'retention.ms';
   commit(sim, { retentionMs: value }, { kind: 'config', name, value });
   sim.emit(
-    { type: 'ConfigChanged', name, from: retentionMs ?? DEFAULT_RETENTION_MS, to: value, node: 'controller' },
+    {
+      type: 'ConfigChanged',
+      name,
+      from: retentionMs ?? DEFAULT_RETENTION_MS,
+      to: value,
+      node: 'controller',
+    },
     because(RULES.retention),
   );
   publish(sim);
@@ -42,7 +48,13 @@ export function checkRetention(sim: Sim, brokerId: BrokerId): void {
   const { retentionMs = -1 } = image;
   if (retentionMs < 0 || disk.lastAppendMs === undefined) return;
   const { endOffset } = disk.log;
-  const expired = compare('age of the newest record', sim.nowMs - disk.lastAppendMs, '>', 'retention.ms', retentionMs);
+  const expired = compare(
+    'age of the newest record',
+    sim.nowMs - disk.lastAppendMs,
+    '>',
+    'retention.ms',
+    retentionMs,
+  );
   const committed = compare('HW', replica.highWatermark, '>=', 'LEO', endOffset);
   if (!expired.holds || !committed.holds) return;
   const why = because(RULES.retention, expired, committed);

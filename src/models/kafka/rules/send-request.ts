@@ -66,7 +66,10 @@ export function sendToBroker(
   sent(sim, to, question.api);
 }
 
-export function sendDeleteRecords(sim: Sim, { type, before, broker }: CommandOf<'deleteRecords'>): void {
+export function sendDeleteRecords(
+  sim: Sim,
+  { type, before, broker }: CommandOf<'deleteRecords'>,
+): void {
   const to = broker ?? defaultBroker(sim);
   if (!isKnown(sim, type, to)) return;
   sim.send('client', to, { kind: 'DeleteRecords', request: sim.step, before });

@@ -64,7 +64,12 @@ export function truncateReplica(
   }
   const removed = recordsBetween(disk.log, { from: to, to: from });
   const log = truncateTo(disk.log, to);
-  sim.updateDisk(brokerId, { log, epochs, producers: producersOf(log), ...logStartAtMost(disk, to) });
+  sim.updateDisk(brokerId, {
+    log,
+    epochs,
+    producers: producersOf(log),
+    ...logStartAtMost(disk, to),
+  });
   sim.updateReplica(brokerId, { highWatermark: Math.min(replica.highWatermark, to) });
   const event = { type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed } as const;
   const below = compare('truncation offset', to, '<', 'HW', replica.highWatermark);

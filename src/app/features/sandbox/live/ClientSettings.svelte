@@ -16,11 +16,17 @@
 
   const typed = $state(
     untrack(() =>
-      Object.fromEntries(Object.keys(client.settings).map((name) => [name, String(client.config[name] ?? '')])),
+      Object.fromEntries(
+        Object.keys(client.settings).map((name) => [name, String(client.config[name] ?? '')]),
+      ),
     ),
   );
   const config = $derived(
-    Object.fromEntries(Object.entries(typed).flatMap(([name, text]) => (text.trim() === '' ? [] : [[name, text.trim()] as const]))),
+    Object.fromEntries(
+      Object.entries(typed).flatMap(([name, text]) =>
+        text.trim() === '' ? [] : [[name, text.trim()] as const],
+      ),
+    ),
   );
   const resolved = $derived(resolve(config));
   const problem = $derived('problem' in resolved ? resolved.problem : null);
@@ -50,7 +56,9 @@
         bind:value={typed[name]}
       />
     </label>
-    {#if isWrong && problem !== null}<p {id} class="problem" role="alert">{problemText(problem)}</p>{/if}
+    {#if isWrong && problem !== null}<p {id} class="problem" role="alert">
+        {problemText(problem)}
+      </p>{/if}
   {/each}
   <button type="submit" class="primary">{t().applySettings}</button>
 </form>

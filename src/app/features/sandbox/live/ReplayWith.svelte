@@ -25,7 +25,9 @@
 
   function items(): readonly MenuItem[] {
     return [
-      ...replayChoices(view).map(({ label, changes }) => callItem(label, () => void replay(changes))),
+      ...replayChoices(view).map(({ label, changes }) =>
+        callItem(label, () => void replay(changes)),
+      ),
       callItem(t().anotherSetting, () => void replay()),
     ];
   }

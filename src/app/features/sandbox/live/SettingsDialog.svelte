@@ -2,7 +2,10 @@
   import { untrack } from 'svelte';
   import type { ClusterConfig } from '../../../../core/model';
   import type { ClusterView } from '../../../../core/view';
-  import { resolveConsumerSettings, resolveProducerSettings } from '../../../../models/kafka/commands/client-settings';
+  import {
+    resolveConsumerSettings,
+    resolveProducerSettings,
+  } from '../../../../models/kafka/commands/client-settings';
   import type { RunInfo } from '../../../../worker/protocol';
   import { getRunContext } from '../../../run/context';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -13,7 +16,8 @@
   import { currentConfig } from './settings';
 
   /** Every setting of the clients and the cluster, under Kafka's names. */
-  const { run, view, onclose }: { run: RunInfo; view: ClusterView<unknown>; onclose: () => void } = $props();
+  const { run, view, onclose }: { run: RunInfo; view: ClusterView<unknown>; onclose: () => void } =
+    $props();
   const { session, commands, runs, clearInputFailure } = getRunContext();
 
   // The cluster keeps running behind the dialog, which must not reset what is being typed.
@@ -30,7 +34,11 @@
   ];
   let part = $state(parts[0] ?? 'cluster');
 
-  async function start(next: ClusterConfig, scenarioId: string | null, title: string): Promise<void> {
+  async function start(
+    next: ClusterConfig,
+    scenarioId: string | null,
+    title: string,
+  ): Promise<void> {
     if (await runs.startLive(modelId, next, { scenarioId, title })) onclose();
   }
 </script>

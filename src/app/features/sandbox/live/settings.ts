@@ -33,7 +33,11 @@ const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
 /** The configuration that starts a new cluster with the settings that are in effect now. */
-export function currentConfig({ modelId, config }: Cluster, view: View, changes: FieldValues = {}): ClusterConfig {
+export function currentConfig(
+  { modelId, config }: Cluster,
+  view: View,
+  changes: FieldValues = {},
+): ClusterConfig {
   const { configForm } = modelOf(modelId);
   const parsed = configForm.parse(
     {
@@ -48,7 +52,11 @@ export function currentConfig({ modelId, config }: Cluster, view: View, changes:
   if (view.clients === undefined) return cluster;
   const { producers, consumers } = view.clients;
   const clients = {
-    producers: producers.map(({ name, config, intervalMs }) => ({ client: name, config, intervalMs })),
+    producers: producers.map(({ name, config, intervalMs }) => ({
+      client: name,
+      config,
+      intervalMs,
+    })),
     consumers: consumers.map(({ name, config, polling }) => ({ client: name, config, polling })),
   };
   return { ...cluster, clients };
@@ -100,12 +108,24 @@ export function settingsOf(run: Cluster, view: View): readonly Setting[] {
 
 function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => Cluster): Setting {
   const versionField = ({ modelId, config }: Cluster) =>
-    modelOf(modelId).configForm.fields(config).find(({ name }) => name === 'generation');
+    modelOf(modelId)
+      .configForm.fields(config)
+      .find(({ name }) => name === 'generation');
   const field = versionField(run);
-  const mini = { label: modelOf('minikafka').name, isCurrent: field === undefined, change: () => newSandbox('minikafka') };
+  const mini = {
+    label: modelOf('minikafka').name,
+    isCurrent: field === undefined,
+    change: () => newSandbox('minikafka'),
+  };
   const versions =
     field === undefined
-      ? [{ label: `Kafka ${versionField(newSandbox())?.start ?? ''}`, isCurrent: false, change: () => newSandbox() }]
+      ? [
+          {
+            label: `Kafka ${versionField(newSandbox())?.start ?? ''}`,
+            isCurrent: false,
+            change: () => newSandbox(),
+          },
+        ]
       : field.choices.map(({ value, label }) => ({
           label: label === value ? `Kafka ${value}` : label,
           isCurrent: value === field.start,
