@@ -144,7 +144,7 @@
     padding: 6px 18px;
     font-size: 14px;
   }
-  @media (width < 1024px) {
+  @media (width < 1200px) {
     header {
       gap: 4px;
       padding: 0 6px 0 2px;

@@ -25,7 +25,7 @@ import {
   type ParkedFetch,
   type Remote,
 } from './state';
-import { assignmentOf } from './rules/assignment';
+import { assignmentOf } from './assignment';
 import { visitTimers } from './rules/timers';
 import { CAPABILITIES } from './capabilities';
 

@@ -3,7 +3,7 @@ import { brokersNamed } from '../../../i18n/words';
 import type { PartitionChanged } from '../controller-events';
 import { replicaEvents as t } from '../messages/replica-events';
 import type { DeleteRecordsAnswered, ReassignmentAnswered, ReplicaEvent } from '../replica-events';
-import { isReassigning, without } from '../rules/assignment';
+import { isReassigning, without } from '../assignment';
 
 function listed(replicas: readonly BrokerId[]): string {
   return `[${replicas.join(', ')}]`;

@@ -12,7 +12,7 @@ import type { BrokerId } from '../../../core/ids';
 import { METADATA_RECORDS_KEPT } from '../../../core/limits';
 import type { MetadataChange, MetadataRecord, Registration } from '../../../core/controller-view';
 import { because, type Why } from '../../../core/why';
-import { completionChecks, isReassigning } from './assignment';
+import { completionChecks, isReassigning } from '../assignment';
 import { buildPartitionChange, type ChangeRequest } from './partition-change';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

@@ -22,7 +22,7 @@ import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '../../../core/ids';
 import type { Registration } from '../../../core/controller-view';
 import { sameSet, sorted } from '../state';
-import { assignmentOf, completeIfReady, type Assignment } from './assignment';
+import { assignmentOf, completeIfReady, type Assignment } from '../assignment';
 
 /** Which candidates an election may take (EL-3). */
 type ElectionKind = 'online' | 'unclean' | 'preferred';

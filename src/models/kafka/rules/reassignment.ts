@@ -12,7 +12,7 @@ import type { ReassignmentContent } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { Disk } from '../state';
-import { completionChecks, isReassigning, movingTo, without } from './assignment';
+import { completionChecks, isReassigning, movingTo, without } from '../assignment';
 import { changePartition, heedsUncleanSetting, publish, registeredPartition } from './controller';
 import { freshReplica } from './process';
 import { failPurgatory } from './purgatory';

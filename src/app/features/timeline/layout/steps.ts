@@ -43,6 +43,8 @@ const KEY_EVENTS = [
 
 /** More labels than this make the row hard to scan. The other markers keep their tick and tooltip. */
 const MOST_LABELS = 6;
+/** The same for words, since a step's name has several. */
+const MOST_WORDS = 12;
 const DOT_RADIUS = 8;
 const LABEL_GAP = 12;
 /** How far from a tick a click still hits it, in px. */
@@ -111,10 +113,15 @@ export function chooseLabels(
   for (const marker of candidates.toSorted((one, other) => one.rank - other.rank)) {
     const label = labelOf(marker, scale);
     if (label === null || chosen.some((other) => crowds(label, other))) continue;
+    if (wordsIn([...chosen, label]) > MOST_WORDS) continue;
     chosen.push(label);
     if (chosen.length === MOST_LABELS) break;
   }
   return chosen.sort((one, other) => one.frame - other.frame);
+}
+
+function wordsIn(labels: readonly MarkerLabel[]): number {
+  return labels.flatMap(({ name }) => name.split(' ')).length;
 }
 
 /** Adds the label of the marker that was reached last, in place of those that it would overlap. */
