@@ -33,6 +33,8 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
 
   await act(2, 'Isolate from the cluster');
   await expect(caption).toContainText('Solved');
+  // The action is still being played, and a reload returns to the frame in the URL.
+  await simulator.press('End');
   await page.reload();
   await expect(caption).toContainText('Solved');
   await press('Next lesson');

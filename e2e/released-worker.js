@@ -1,4 +1,3 @@
-/* global self, caches */
 // Behaves like the service worker of release 0.1.0: it caches `index.html` as the host sends it, redirected or not.
 const CACHE = `isrscope ${self.registration.scope} released`;
 

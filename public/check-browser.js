@@ -1,4 +1,3 @@
-/* global document, window, CSS */
 // Tells the user of an old browser what is wrong. It is a classic script in ES5, because such a browser may not even
 // parse the page's modules. docs/deploying.md lists the same versions.
 (function () {

@@ -3,8 +3,12 @@ import { scenarios } from '../../src/lessons/catalogue';
 import { COURSE } from '../../src/lessons/course';
 
 // The scripts have no type declarations.
-const { optionsOf } = await import(new URL('options.mjs', import.meta.url).href);
-const { scenariosOf } = await import(new URL('video.mjs', import.meta.url).href);
+const { optionsOf } = (await import(new URL('options.mjs', import.meta.url).href)) as {
+  optionsOf: (args: string[]) => object;
+};
+const { scenariosOf } = (await import(new URL('video.mjs', import.meta.url).href)) as {
+  scenariosOf: (catalogue: object, options: object) => string[];
+};
 const catalogue = { chapters: [{ scenarios }] };
 
 test('--course selects the ten lessons in order', () => {

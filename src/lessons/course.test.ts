@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { defined } from '../core/testing/defined';
 import type { Command } from '../core/command';
 import { listMetrics, readingOf } from '../core/metric';
 import { choose, ENGLISH } from '../i18n/messages';
@@ -103,7 +104,7 @@ const ATTEMPTS: Record<(typeof COURSE)[number], { right: Command[][]; wrong: Com
   },
 };
 
-const lessonOf = (id: string) => scenarios.find((scenario) => scenario.id === id)!;
+const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.id === id));
 
 /** Plays a lesson up to a step, or to its end. */
 async function play(id: string, label?: string) {
@@ -116,13 +117,13 @@ async function play(id: string, label?: string) {
 
 /** Acts as the page does, which advances the clock after each action. */
 async function solves(id: string, actions: readonly Command[]) {
-  const { from, waitMs } = lessonOf(id).conclusion!.challenge;
+  const { from, waitMs } = defined(lessonOf(id).conclusion).challenge;
   const track = await play(id, from);
   for (const action of actions) {
     track.perform(action);
     if (action.type !== 'advanceClock') track.perform({ type: 'advanceClock', ms: waitMs });
   }
-  return conclusionOf(lessonOf(id), track)!.solvedAt !== null;
+  return defined(conclusionOf(lessonOf(id), track)).solvedAt !== null;
 }
 
 afterEach(() => {
@@ -136,7 +137,7 @@ test('the course comes first in the list, and only its lessons have a conclusion
 
 describe.each(COURSE)('the lesson %s', (id) => {
   const lesson = lessonOf(id);
-  const { takeaway, challenge, related } = lesson.conclusion!;
+  const { takeaway, challenge, related } = defined(lesson.conclusion);
 
   test('has at most eight steps, one or two predictions, and links to deeper scenarios', () => {
     expect(lessonStepsOf(lesson).length).toBeLessThanOrEqual(8);
@@ -150,7 +151,7 @@ describe.each(COURSE)('the lesson %s', (id) => {
     const { task, hint, success } = challenge;
     expect([takeaway, task, hint, success].flatMap(nonStandardWording)).toEqual([]);
     choose(await loadLanguageAndLessons('zh'));
-    const chinese = conclusionOf(lesson, await play(id))!;
+    const chinese = defined(conclusionOf(lesson, await play(id)));
     for (const text of [chinese.takeaway, chinese.task, chinese.hint, chinese.success]) {
       expect(text).toMatch(/\p{Script=Han}/u);
     }

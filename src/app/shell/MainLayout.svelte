@@ -58,7 +58,6 @@
   );
   // svelte-ignore state_referenced_locally
   const ending = new LessonEnding(context, exercise);
-  $effect(ending.resetWhenLeft);
   const hasPrompt = $derived(
     tools.module !== null &&
       (predictions.question !== null || task !== null || ending.part !== null),
@@ -151,6 +150,7 @@
   class:live={run !== null && 'clients' in run.config && isLiveSandbox(run)}
   class:exercising={task !== null || ending.part !== null}
   {@attach loadTools}
+  {@attach ending.resetWhenLeft}
 >
   <div class="top">
     {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}

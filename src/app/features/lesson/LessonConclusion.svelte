@@ -14,18 +14,19 @@
     return conclusion?.related.flatMap((id) => scenarios.find((one) => one.id === id) ?? []) ?? [];
   });
 
-  $effect(() => {
+  /** While the challenge is shown, the clock advances by itself after each action. */
+  function advanceAfterActions(): () => void {
     commands.advanceAfterActionMs = part === 'challenge' ? (conclusion?.waitMs ?? null) : null;
     return () => {
       commands.advanceAfterActionMs = null;
     };
-  });
+  }
 
   const durationOf = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`);
 </script>
 
 {#if conclusion !== null}
-  <div data-testid="conclusion">
+  <div data-testid="conclusion" {@attach advanceAfterActions}>
     <div role="status">
       <h2>
         {#if part === 'takeaway'}

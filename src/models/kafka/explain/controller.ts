@@ -16,7 +16,7 @@ const RECORDS_LISTED = 8;
 
 /** What the controller has registered, of the partition and of each broker. */
 export function explainController(state: KafkaState, registration: Registration): Explanation {
-  const { controller, nowMs, settings } = state;
+  const { controller, settings } = state;
   const { leader, leaderEpoch, partitionEpoch } = registration;
   const { controllerPaused, controllerCrashed } = t();
   const asleep = controller.process === 'paused' ? controllerPaused : controllerCrashed;

@@ -30,7 +30,9 @@
   );
   const resolved = $derived(resolve(config));
   const problem = $derived('problem' in resolved ? resolved.problem : null);
-  const effective = $derived('settings' in resolved ? resolved.settings : client.settings);
+  const effective: Partial<Record<string, string | number | boolean>> = $derived(
+    'settings' in resolved ? resolved.settings : client.settings,
+  );
 </script>
 
 <form

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { defined } from '../../../../core/testing/defined';
 import type { ClientConfig } from '../../../../core/clients-view';
 import type { Command } from '../../../../core/command';
 import type { FrameData } from '../../../../worker/protocol';
@@ -34,7 +35,9 @@ test('the cards show the rate, the last records and what was read', async () => 
   const frames = await run({});
   expect(cardAt(frames, 'producer')).toContain('1 record every 1 s|a|✓ acknowledged|b|');
   expect(cardAt(frames, 'consumer')).toMatch(/Last read\|. . .\|Next offset\|[34]$/);
-  expect(describeFrame(frames.at(-1)!)).toMatch(/Record a: ✓ acknowledged\..* Next offset: [34]\./);
+  expect(describeFrame(defined(frames.at(-1)))).toMatch(
+    /Record a: ✓ acknowledged\..* Next offset: [34]\./,
+  );
 });
 
 test('records travel, and metadata requests are not drawn', async () => {

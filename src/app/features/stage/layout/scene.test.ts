@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { defined } from '../../../../core/testing/defined';
 import type { EventType } from '../../../../core/event';
 import { INTERNALS } from '../../../../core/internals';
 import type { FrameData } from '../../../../worker/protocol';
@@ -303,7 +304,7 @@ test('a long log shows its end, tells similar values apart, and has a mini-map',
 test('a step that truncates ends with the removed records in view', async () => {
   const frames = await framesOf('log-truncation');
   const { step } = momentAt(frames, is('LogTruncated')).frame;
-  const last = frames.findLast((frame) => frame.step === step)!;
+  const last = defined(frames.findLast((frame) => frame.step === step));
   const showsRemoved = (index: number) =>
     pictureOf(momentAt(frames, (frame) => frame.index === index)).lanes.some(({ cells }) =>
       cells.some(({ truncated }) => truncated),
@@ -315,12 +316,12 @@ test('a step that truncates ends with the removed records in view', async () => 
 test('a link’s label is not in the lane of a broker that it only passes', async () => {
   const frames = await framesOf('follower-leaves-the-isr');
   const picture = pictureOf(momentAt(frames, ({ view }) => view.links.length > 0));
-  const label = picture.labels.find(({ testId }) => testId === 'link-label')!;
-  expect(centerOf(label.box).y).toBeGreaterThan(bottomOf(picture.lanes[1]!.box));
+  const label = defined(picture.labels.find(({ testId }) => testId === 'link-label'));
+  expect(centerOf(label.box).y).toBeGreaterThan(bottomOf(defined(picture.lanes[1]).box));
 });
 
 test('records below the log start are deleted, and a reassignment marks its replicas', () => {
-  const last = slowFollower.at(-1)!;
+  const last = defined(slowFollower.at(-1));
   const view = {
     ...last.view,
     brokers: last.view.brokers.map((broker) => ({ ...broker, logStartOffset: 1 })),
