@@ -154,7 +154,7 @@ test('a link opens it in another browser; a damaged link says what is wrong', as
   await expect(other.page.getByLabel('Title')).toHaveValue('Monday’s talk');
   await other.page.goto('about:blank');
   await other.page.goto(link.slice(0, -10));
-  await expect(other.page.getByRole('alert')).toContainText('link: is incomplete or damaged');
+  await expect(other.page.getByRole('alert')).toContainText('The link is incomplete or damaged');
   await other.page.getByRole('link', { name: 'Go to my playlists' }).click();
   await expect(other.page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
   await context.close();

@@ -180,6 +180,8 @@
     .change {
       width: 7em;
     }
+    li,
+    td > a,
     td p {
       overflow-wrap: anywhere;
     }

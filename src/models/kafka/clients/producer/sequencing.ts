@@ -1,4 +1,4 @@
-import { because, compare, type Why } from '../../../../core/why';
+import { because, compareKnown, knownOrNull, type Why } from '../../../../core/why';
 import type { Sim } from '../../sim';
 import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer, SentBatch, Sequencing } from '../state';
@@ -57,9 +57,9 @@ export function resolveSequence(sim: Sim, name: string): void {
   const { sequencing, batches } = producerOf(sim, name);
   if (sequencing?.unresolved !== true || batches.length > 0) return;
   const { lastAcknowledged, nextSequence } = sequencing;
-  const complete = compare(
+  const complete = compareKnown(
     'last acknowledged sequence',
-    lastAcknowledged,
+    knownOrNull(lastAcknowledged),
     '=',
     'last sequence sent',
     nextSequence - 1,
