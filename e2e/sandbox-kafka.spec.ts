@@ -27,7 +27,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await give(simulator, 'produce', { Records: 'b', acks: 'all' });
   await runUntil(simulator, 'The ISR changes');
   await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
-  await expect(simulator.sentence).toContainText('the ISR is now {1, 2}, before {1, 2, 3}.');
+  await expect(simulator.sentence).toContainText('The ISR has changed from {1, 2, 3} to {1, 2}.');
   // The timeline skips more than half a minute of idle time and marks the gap.
   await expect(
     page.getByRole('img', { name: /^\d+ s of idle time skipped before frame/ }).first(),
@@ -43,7 +43,7 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await choose(simulator, 'Restore all connections');
   await give(simulator, 'start', { Process: '1' });
   await runUntil(simulator, 'The cluster settles');
-  await expect(simulator.sentence).toContainText('nothing but routine would follow');
+  await expect(simulator.sentence).toContainText('idle except for background traffic');
   await expect(said(simulator)).toContainText('ISR {2} → {1, 2, 3}');
   await expect(said(simulator)).toContainText('HW 1 → 2');
 });
@@ -97,14 +97,14 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
   await dialog.getByLabel('Until').selectOption('leaderChange');
-  await dialog.getByLabel('At most').fill('0');
-  await expect(dialog).toContainText('0 is below 1');
-  await dialog.getByLabel('At most').fill('2000');
-  await expect(dialog).toContainText('The limit of 2,000 ms is over first');
+  await dialog.getByLabel('Time limit (ms)').fill('0');
+  await expect(dialog).toContainText('0 is below the minimum of 1');
+  await dialog.getByLabel('Time limit (ms)').fill('2000');
+  await expect(dialog).toContainText('The clock stops at the limit of 2 s');
   await page.keyboard.press('Enter');
   await simulator.idle();
   await simulator.press('End');
-  await expect(simulator.sentence).toContainText('broker 1 leads still.');
+  await expect(simulator.sentence).toContainText('Broker 1 is still the leader.');
 });
 
 test('the Upcoming tab lists upcoming events, and background traffic can be shown', async ({
@@ -115,16 +115,16 @@ test('the Upcoming tab lists upcoming events, and background traffic can be show
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await simulator.tab('Upcoming');
   const next = page.getByTestId('next');
-  await expect(next).toContainText('Produce of a client arrives at broker 1');
+  await expect(next).toContainText('Produce from a client arrives at broker 1');
   await expect(next).toContainText('broker 2 sends a heartbeat');
-  await next.getByRole('button', { name: /Produce of a client/ }).click();
+  await next.getByRole('button', { name: /Produce from a client/ }).click();
   await simulator.idle();
   await simulator.press('End');
   await expect(page.getByTestId('clock')).toContainText('0.002 s');
   await give(simulator, 'advance clock', { Milliseconds: '3000' });
   const quiet = await simulator.frame();
-  await next.getByRole('button', { name: 'The same run with routine shown' }).click();
-  await expect(simulator.title).toContainText('routine shown');
+  await next.getByRole('button', { name: 'Replay with background traffic' }).click();
+  await expect(simulator.title).toContainText('with background traffic');
   await simulator.idle();
   expect(await simulator.frame()).toBeGreaterThan(quiet + 20);
   await simulator.tab('Events');
@@ -185,9 +185,10 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await simulator.command('crash');
   await expect(said(simulator)).toContainText('running → crashed');
   await run.click();
-  await expect(said(simulator)).toContainText('to 102,000 ms');
+  await expect(said(simulator)).toContainText('1 s passes');
+  await expect(page.getByTestId('clock')).toContainText('2.000 s');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await page.getByRole('button', { name: 'Run until', exact: true }).click();
   await menuItem(simulator, '100 ms from now').hover();
-  await expect(page.getByTestId('action-preview')).toContainText('to 102,100 ms');
+  await expect(page.getByTestId('action-preview')).toContainText('100 ms pass');
 });

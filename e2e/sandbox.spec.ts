@@ -63,7 +63,7 @@ test('a settings error disappears when the form changes or a newer message appea
   const form = page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
-  await expect(form.getByRole('alert')).toContainText('min.insync.replicas: 0 is below 1');
+  await expect(form.getByRole('alert')).toContainText('min.insync.replicas: 0 is below the minimum of 1');
   const failure = page.getByTestId('failure');
   await expect(failure).toContainText('config.minInsyncReplicas (min.insync.replicas)');
   await form.getByLabel('min.insync.replicas').fill('1');
@@ -100,7 +100,7 @@ test('restarting the cluster is a command, and the page says how it differs from
   await simulator.open(`${EXPERIMENT}/append`);
   await simulator.command('restart cluster');
   await simulator.press('End');
-  await expect(simulator.sentence).toContainText('cluster is open again');
+  await expect(simulator.sentence).toContainText('The cluster restarts');
   await simulator.tab('Notes');
   await expect(simulator.page.getByTestId('notes')).toContainText(
     'Reloading this page changes nothing',
@@ -117,9 +117,9 @@ test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   await simulator.open(EXPERIMENT);
   await simulator.tab('Configuration');
   const form = simulator.page.getByTestId('config');
-  await form.getByLabel('offset cap').fill('1');
+  await form.getByLabel('offset lag limit').fill('1');
   await form.getByLabel('min.insync.replicas').fill('1');
-  await form.getByLabel('Give the same commands again').uncheck();
+  await form.getByLabel('Replay the same commands').uncheck();
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await simulator.idle();
   await simulator.command('produce', { Records: 'a', acks: '1' });
@@ -138,7 +138,7 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   const form = simulator.page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
-  await expect(form).toContainText('below 1');
+  await expect(form).toContainText('below the minimum of 1');
   await form.getByLabel('min.insync.replicas').fill('1');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await simulator.idle();
