@@ -63,9 +63,9 @@ test('a settings error disappears when the form changes or a newer message appea
   const form = page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
-  await expect(form.getByRole('alert')).toContainText('min.insync.replicas: 0 is below the minimum of 1');
+  await expect(form.getByRole('alert')).toContainText('min.insync.replicas: 0 is below 1');
   const failure = page.getByTestId('failure');
-  await expect(failure).toContainText('config.minInsyncReplicas (min.insync.replicas)');
+  await expect(failure).toContainText(/^\s*min\.insync\.replicas: 0 is below 1/);
   await form.getByLabel('min.insync.replicas').fill('1');
   await expect(form.getByRole('alert')).toBeHidden();
   await expect(failure).toBeHidden();
@@ -74,9 +74,7 @@ test('a settings error disappears when the form changes or a newer message appea
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await expect(failure).toBeVisible();
   await page.keyboard.press('u');
-  await expect(page.getByTestId('message')).toContainText(
-    'Nothing happens by itself in this model',
-  );
+  await expect(page.getByTestId('message')).toContainText('nothing happens until the next command');
   await expect(failure).toBeHidden();
 });
 
@@ -117,7 +115,7 @@ test('exercise 1: near and timely is not enough', async ({ simulator }) => {
   await simulator.open(EXPERIMENT);
   await simulator.tab('Configuration');
   const form = simulator.page.getByTestId('config');
-  await form.getByLabel('offset lag limit').fill('1');
+  await form.getByLabel('maximum offset lag').fill('1');
   await form.getByLabel('min.insync.replicas').fill('1');
   await form.getByLabel('Replay the same commands').uncheck();
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
@@ -138,7 +136,7 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   const form = simulator.page.getByTestId('config');
   await form.getByLabel('min.insync.replicas').fill('0');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
-  await expect(form).toContainText('below the minimum of 1');
+  await expect(form).toContainText('below 1');
   await form.getByLabel('min.insync.replicas').fill('1');
   await form.getByRole('button', { name: 'Start a run with these settings' }).click();
   await simulator.idle();
@@ -221,7 +219,7 @@ test('an exercise opens its scenario from any run, and says when it is solved', 
   await expect(task).toContainText('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
   await page.reload();
   await simulator.idle();
-  await expect(task).toContainText('solved');
+  await expect(task).toContainText('✓ Solved');
   await (await simulator.libraryRow('captured-set')).click();
   await simulator.idle();
   await expect(task).toBeHidden();

@@ -19,6 +19,8 @@ const STAYS = [
   '[A-Z]+(?:_[A-Z]+)+',
   '[A-Z]{2,3}-[0-9]+',
   '(?:Fetch|Produce|ListOffsets|AlterPartition|Heartbeat|BrokerRegistration|ElectLeaders|Client)(?:Reply)?',
+  'ClientMetadata(?:Reply)?|AlterPartitionReassignments|[A-Za-z]+Exception',
+  'retries|replicas(?==)|(?<==)(?:latest|earliest|none)',
   'OffsetForLeaderEpoch|Metadata|ClientRequest|AlterConfig|UnregisterBroker',
   'leader|follower|broker|controller|epoch|partition|producer|unclean|produce|acks|all|id|ms',
   'null|true|false|MiniKafka|Kafka|ISR|HW|LEO|ELR',

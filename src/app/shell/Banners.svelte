@@ -18,7 +18,7 @@
     <p>
       {#if failure.field !== null && failure.sentence === undefined}
         {@const words = fieldName(failure.field)}
-        <code>{failure.field}</code>{words === null ? ': ' : ` (${words}): `}
+        {#if words === null}<code>{failure.field}</code>{/if}{`${words ?? ''}: `}
       {/if}{failure.sentence ?? sentence(failure.reason)}
       {failure.advice}
     </p>
