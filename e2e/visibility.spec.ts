@@ -116,7 +116,7 @@ test('on a phone the links to the reference pages form two even rows', async ({ 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('#/questions');
   const links = page.getByRole('navigation', { name: 'Reference pages' }).getByRole('link');
-  await expect(links).toHaveCount(7);
+  await expect(links).toHaveCount(8);
   const tops = await links.evaluateAll((all) =>
     all.map((link) => link.getBoundingClientRect().top),
   );
