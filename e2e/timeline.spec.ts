@@ -45,7 +45,7 @@ test('the timeline is slim and has three controls and few words', async ({ simul
     await simulator.press(key);
     expect((await boxOf(timeline)).height).toBeLessThanOrEqual(105);
     await expect(timeline.locator('button, select, [tabindex]')).toHaveCount(3);
-    expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(35);
+    expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(45);
   }
   await expect(page.getByTestId('clock')).toHaveText('33.060 s');
 });

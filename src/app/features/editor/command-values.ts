@@ -23,7 +23,12 @@ export function mergeCommands(original: Command, changed: Command, form: FieldVa
   const kept = Object.entries(original).filter(
     ([name, value]) => (value === null || !inputs.includes(name)) && !isStale(name),
   );
-  return { ...Object.fromEntries(kept), ...changed };
+  // A form returns a client's settings as text, so unchanged ones keep their numbers and booleans.
+  const unchanged = Object.entries(original).filter(
+    ([name, value]) =>
+      name === 'config' && name in changed && textOf(value) === textOf(Reflect.get(changed, name)),
+  );
+  return { ...Object.fromEntries(kept), ...changed, ...Object.fromEntries(unchanged) };
 }
 
 function textOf(value: unknown): string {
