@@ -100,9 +100,7 @@ test('restarting the cluster is a command, and the page says how it differs from
   await simulator.press('End');
   await expect(simulator.sentence).toContainText('The cluster restarts');
   await simulator.tab('Notes');
-  await expect(simulator.page.getByTestId('notes')).toContainText(
-    'Reloading this page changes nothing',
-  );
+  await expect(simulator.page.getByTestId('notes')).toContainText('survive a page reload');
   await simulator.tab('Why');
   const sentence = await simulator.sentence.innerText();
   await simulator.page.reload();

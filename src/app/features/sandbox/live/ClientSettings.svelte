@@ -30,9 +30,7 @@
   );
   const resolved = $derived(resolve(config));
   const problem = $derived('problem' in resolved ? resolved.problem : null);
-  const effective: Partial<Record<string, string | number | boolean>> = $derived(
-    'settings' in resolved ? resolved.settings : client.settings,
-  );
+  const effective = $derived('settings' in resolved ? resolved.settings : client.settings);
 </script>
 
 <form
@@ -58,7 +56,7 @@
         bind:value={typed[name]}
       />
     </label>
-    {#if isWrong && problem !== null}<p {id} class="problem" role="alert">
+    {#if problem !== null && isWrong}<p {id} class="problem" role="alert">
         {problemText(problem)}
       </p>{/if}
   {/each}
