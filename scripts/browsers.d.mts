@@ -6,6 +6,8 @@ interface Machine {
 }
 
 export const NO_CHROMIUM: string;
-export function findChromium(options?: Machine & { readonly headlessShell?: boolean }): string | undefined;
+export function findChromium(
+  options?: Machine & { readonly headlessShell?: boolean },
+): string | undefined;
 export function requireChromium(machine?: Machine): string;
 export function findFirefox(machine?: Machine): string | undefined;
