@@ -47,6 +47,7 @@ const TABLE = [
     path: src('files'),
     may: [...BASE, src('models', 'lessons'), npm('jsonc-parser')],
   },
+  { name: 'check', path: src('check'), may: [...BASE, src('engine', 'models')] },
   {
     name: 'worker',
     path: src('worker'),
@@ -60,10 +61,10 @@ const TABLE = [
   {
     name: 'cli',
     path: src('cli'),
-    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'worker')],
+    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'check', 'worker')],
     node: true,
   },
-  { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'worker')] },
+  { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'check', 'worker')] },
   { name: 'offline', path: src('offline'), may: [] },
   { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
   { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL] },
