@@ -3,7 +3,7 @@
   import { editActionName, startEditing } from '../features/editor/start-editing';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import { contentPages } from '../ui/routes/content-pages';
+  import { contentPages, contentTitle } from '../ui/routes/content-pages';
   import { common } from '../ui/messages/common';
   import { openSandbox, openVideoExport, switchLanguage } from './actions';
   import { shell as t } from './messages/shell';
@@ -26,6 +26,10 @@
   const { commands, view } = context;
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
+  const narrow = new MediaQuery('width < 1024px');
+  const sitePages = $derived(
+    narrow.current ? (['library', 'check', 'logs'] as const) : (['library'] as const),
+  );
 
   let isOpen = $state(false);
   let root = $state<HTMLElement>();
@@ -116,6 +120,9 @@
         </div>
       {/if}
       <div class="group">
+        {#each sitePages as page (page)}
+          <a href={`#/${page}`} onclick={close}>{contentTitle(page)}</a>
+        {/each}
         {#each contentPages() as { page, title } (page)}
           <a href={`#/${page}`} onclick={close}>{title}</a>
         {/each}

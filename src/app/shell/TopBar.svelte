@@ -2,6 +2,7 @@
   import { COURSE } from '../../lessons/course';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
+  import { contentTitle } from '../ui/routes/content-pages';
   import { openSandbox, share } from './actions';
   import type { PresentationMode } from '../features/present/mode.svelte';
   import { shell as t } from './messages/shell';
@@ -48,7 +49,11 @@
       aria-current={inSandbox ? 'page' : undefined}
       onclick={() => void openSandbox(context)}>{t().sandbox}</button
     >
-    <a href="#/library" aria-current={page === 'library' ? 'page' : undefined}>{t().library}</a>
+    {#each ['check', 'logs'] as const as tool (tool)}
+      <a class="tool" href={`#/${tool}`} aria-current={page === tool ? 'page' : undefined}>
+        {contentTitle(tool)}
+      </a>
+    {/each}
   </nav>
   {#if showsRun}
     <h1 class="title" data-testid="title" {title}>{title}</h1>
@@ -162,9 +167,16 @@
       padding-block: 12px;
     }
   }
+  /* The menu offers the tools where the bar has no room for them. */
+  @media (width < 1024px) {
+    header:not(.home) .tool:not([aria-current]) {
+      display: none;
+    }
+  }
   /* On a phone, the menu offers Share and Present, and the sandbox too while a run is shown. */
   @media (width < 700px) {
     header:not(.home) .name,
+    .home .tool,
     .run-action,
     .shows-run .sandbox {
       display: none;

@@ -23,6 +23,7 @@ export const sitePages: Partial<
 > = {
   home: new Chunk(() => import('./HomePage.svelte')),
   library: new Chunk(() => import('./LibraryPage.svelte')),
+  check: new Chunk(() => import('./CheckPage.svelte')),
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 

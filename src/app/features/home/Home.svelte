@@ -57,6 +57,8 @@
 </div>
 <CourseCards lessons={lessons.value ?? []} {progress} />
 <div class="more">
+  <p><b>{t().checkQuestion}</b> <a href="#/check">{t().checkLink}</a></p>
+  <p><b>{t().logsQuestion}</b> <a href="#/logs">{t().logsLink}</a></p>
   <p><b>{t().bookQuestion}</b> <a href="#/chapter">{t().bookLink}</a></p>
   <p><b>{t().teachingQuestion}</b> <a href="#/playlists">{t().talksLink}</a></p>
 </div>
@@ -127,11 +129,11 @@
     font-weight: 600;
   }
   .more {
-    display: flex;
-    flex-wrap: wrap;
+    display: grid;
+    grid-template-columns: auto auto;
     justify-content: space-between;
-    gap: 10px 32px;
-    margin-top: 22px;
+    gap: 8px 32px;
+    margin-top: 18px;
   }
   .more p {
     margin: 0;
@@ -143,6 +145,10 @@
     .hero {
       grid-template-columns: 100%;
       margin-bottom: 24px;
+    }
+    .more {
+      grid-template-columns: 100%;
+      gap: 12px;
     }
     .intro {
       padding-top: 8px;

@@ -3,7 +3,6 @@ import { messages, type Value } from '../../../i18n/messages';
 /** The top bar, the banners, the layout and errors in a URL. */
 export const shell = messages('shell', {
   learn: 'Learn',
-  library: 'Library',
   moreActions: 'More actions',
   branchHere: 'Branch here',
   share: 'Share',

@@ -3,7 +3,6 @@ import type { shell as english } from './shell';
 
 export const shell: Translation<typeof english> = {
   learn: '学习',
-  library: '场景库',
   moreActions: '更多操作',
   branchHere: '从这里分支',
   share: '分享',

@@ -16,8 +16,5 @@ export const contentPages = () =>
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {
-  // These pages are not in the menu.
-  if (name === 'home' || name === 'library' || name === 'chapter' || name === 'compare')
-    return t()[name];
-  return contentPages().find(({ page }) => page === name)?.title ?? '';
+  return t()[name];
 }

@@ -7,6 +7,8 @@ export interface ContentRoute {
     | 'home'
     | 'library'
     | 'chapter'
+    | 'check'
+    | 'logs'
     | 'kips'
     | 'versus'
     | 'compare'
@@ -18,7 +20,7 @@ export interface ContentRoute {
     | 'rules';
   readonly id: string | null;
   readonly at: number | null;
-  /** The library's search. */
+  /** The library's search, or the whole query string of the configuration check. */
   readonly query?: string;
 }
 
@@ -26,7 +28,7 @@ export const HOME: ContentRoute = { page: 'home', id: null, at: null };
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(library|chapter|kips|versus|compare|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
+  return /^(library|chapter|check|logs|kips|versus|compare|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
     name,
   );
 }
@@ -34,6 +36,7 @@ export function isContentPage(name: string): name is ContentRoute['page'] {
 /** The hash of a page: `#/`, `#/kips/lost-record/35`, `#/library?q=data+loss`. */
 export function formatContentRoute({ page, id, at, query = '' }: ContentRoute): string {
   if (page === 'home') return '#/';
+  if (page === 'check' && query !== '') return `#/check?${query}`;
   if (query !== '') return `#/${page}?${new URLSearchParams({ q: query }).toString()}`;
   return ['#', page, id, at].filter((part) => part !== null).join('/');
 }

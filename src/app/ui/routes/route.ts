@@ -43,6 +43,10 @@ export function parseRoute(hash: string): Route {
     const query = new URLSearchParams(text.slice(text.indexOf('?'))).get('q') ?? '';
     return { kind: 'learn', place: { page: 'library', id: null, at: null, query } };
   }
+  if (text.startsWith('check?')) {
+    const query = text.slice(text.indexOf('?') + 1);
+    return { kind: 'learn', place: { page: 'check', id: null, at: null, query } };
+  }
   let parts: readonly string[];
   try {
     parts = text.split('/').map(decodeURIComponent);
