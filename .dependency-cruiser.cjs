@@ -18,7 +18,7 @@ const MODEL_FRONT = [
   '^src/models/(common/|rule-references[.]ts$|[^/]+/(commands|messages|narration)/)',
 ];
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
-const PAGE = [...BASE, src('engine', 'lessons', 'files'), ...MODEL_FRONT, ...SVELTE];
+const PAGE = [...BASE, src('engine', 'lessons', 'files', 'evidence'), ...MODEL_FRONT, ...SVELTE];
 
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
 // may: what it may import; types: what it may import with `import type` only; node: Node's modules too.
@@ -48,6 +48,7 @@ const TABLE = [
     may: [...BASE, src('models', 'lessons'), npm('jsonc-parser')],
   },
   { name: 'check', path: src('check'), may: [...BASE, src('engine', 'models')] },
+  { name: 'evidence', path: src('evidence'), may: [...BASE, npm('fflate')] },
   {
     name: 'worker',
     path: src('worker'),
@@ -61,10 +62,14 @@ const TABLE = [
   {
     name: 'cli',
     path: src('cli'),
-    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'check', 'worker')],
+    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'evidence', 'check', 'worker')],
     node: true,
   },
-  { name: 'bench', path: src('bench'), may: [src('core', 'engine', 'models', 'check', 'worker')] },
+  {
+    name: 'bench',
+    path: src('bench'),
+    may: [src('core', 'engine', 'models', 'evidence', 'check', 'worker')],
+  },
   { name: 'offline', path: src('offline'), may: [] },
   { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
   { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL] },

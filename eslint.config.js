@@ -10,7 +10,7 @@ process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
 const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
-const deterministic = ['core', 'engine', 'models', 'lessons', 'check'].map(
+const deterministic = ['core', 'engine', 'models', 'lessons', 'evidence', 'check'].map(
   (folder) => `src/${folder}/**/*.ts`,
 );
 

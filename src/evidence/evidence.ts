@@ -1,0 +1,356 @@
+// What logs and command output prove about a cluster, as plain data that can be posted between threads.
+//
+// Entry points:
+//   readEvidence(text | [{ name, text }])   in read-evidence.ts, for text that is already in memory
+//   readStreams(inputs, options)            in read-streams.ts, for bytes of any size, encoding and compression
+//   read(inputs, onProgress, signal)        in app/features/incident/reading/read.ts, which does so in a worker
+//
+// `null` always means unknown. Times are milliseconds since 1970, and a time without a zone is read as UTC, so
+// formatting it as UTC gives back what the log printed. Equal lists of brokers may be one shared array.
+
+/** Broker ids. An ISR or ELR is sorted; replicas are in printed order, the preferred leader first. */
+export type Brokers = readonly number[];
+
+/** The value of `leader` for a partition that has none. */
+export const NO_LEADER = -1;
+
+export type SourceFamily =
+  | 'describe'
+  | 'kcat'
+  | 'serverLog'
+  | 'stateChangeLog'
+  | 'controllerLog'
+  | 'operatorLog'
+  | 'metadataDump'
+  | 'replicaFiles'
+  | 'settings';
+
+/** Every form of line that is read, and the family of sources in which it appears. */
+export const FAMILY_OF_FORM = {
+  describeHeader: 'describe',
+  describeRow: 'describe',
+  kcatRow: 'kcat',
+  kcatBrokers: 'kcat',
+  shrinkingIsr: 'serverLog',
+  expandingIsr: 'serverLog',
+  isrUpdated: 'serverLog',
+  cachedZkVersion: 'serverLog',
+  failedToAlter: 'serverLog',
+  notEnoughReplicas: 'serverLog',
+  truncation: 'serverLog',
+  brokerLifecycle: 'serverLog',
+  kafkaVersion: 'serverLog',
+  leaderStarts: 'stateChangeLog',
+  followerStarts: 'stateChangeLog',
+  skippedBecomeLeader: 'stateChangeLog',
+  skippedBecomeFollower: 'stateChangeLog',
+  cachedLeaderInfo: 'stateChangeLog',
+  changedPartition: 'stateChangeLog',
+  failedElection: 'stateChangeLog',
+  uncleanChange: 'controllerLog',
+  partitionChange: 'controllerLog',
+  replayedPartition: 'controllerLog',
+  controllerBroker: 'controllerLog',
+  controllerConfig: 'controllerLog',
+  strimziAvailability: 'operatorLog',
+  partitionRecord: 'metadataDump',
+  partitionChangeRecord: 'metadataDump',
+  brokerRecord: 'metadataDump',
+  topicRecord: 'metadataDump',
+  configRecord: 'metadataDump',
+  clearElrRecord: 'metadataDump',
+  checkpoint: 'replicaFiles',
+  setting: 'settings',
+} as const satisfies Record<string, SourceFamily>;
+
+export type LineForm = keyof typeof FAMILY_OF_FORM;
+
+export interface SourceLine {
+  /** The input's name, which is a relative path for a file in a folder or an archive. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+  /**
+   * The line without colours, unwrapped from JSON or CSV and shortened to `LIMITS.quotedCharacters`. A line that holds
+   * settings is reduced to the known ones. Empty once the limit `quotedText` is reached.
+   */
+  readonly text: string;
+  readonly form: LineForm;
+  /** The broker or controller that wrote the line, if the line names it. */
+  readonly writer: number | null;
+  readonly time: number | null;
+}
+
+export interface Sourced {
+  /** When the first line was written, which can be later than the event. */
+  readonly time: number | null;
+  /** The first few lines that prove it, in time order. Empty only for a gap. */
+  readonly lines: readonly SourceLine[];
+  /** How many lines prove it, including those that `lines` leaves out. */
+  readonly lineCount: number;
+}
+
+/**
+ * A period with one leader, leader epoch and ISR. Two states in a row can differ only in what is unknown, such as an
+ * epoch. The other fields have the first value that was seen in the period; `detailsChanged` facts give later ones.
+ */
+export interface PartitionState extends Sourced {
+  readonly leader: number | null;
+  readonly leaderEpoch: number | null;
+  readonly isr: Brokers | null;
+  /** Also printed as `version` and `zkVersion`. */
+  readonly partitionEpoch: number | null;
+  readonly replicas: Brokers | null;
+  readonly elr: Brokers | null;
+  readonly lastKnownElr: Brokers | null;
+  readonly addingReplicas: Brokers | null;
+  readonly removingReplicas: Brokers | null;
+  readonly offlineReplicas: Brokers | null;
+  /** Confluent's observers, which are healthy outside the ISR. */
+  readonly observers: Brokers | null;
+  /** The leader's high watermark. */
+  readonly highWatermark: number | null;
+  /** The offsets that each broker printed when it became leader or follower. */
+  readonly offsets: readonly ReplicaOffsets[];
+  /** True if the election that began this state is marked unclean, false if its record has no such mark. */
+  readonly unclean: boolean | null;
+  /** Whether the leader marked this ISR `(under-min-isr)`, or rejected a write because of it. */
+  readonly underMinIsr: boolean | null;
+  /** Only a broker that believed it was the leader reports this state. */
+  readonly believed: boolean;
+  /** No line has a time of its own, so `time` is that of a line further up. */
+  readonly timeInherited: boolean;
+}
+
+export interface ReplicaOffsets {
+  readonly broker: number;
+  readonly endOffset: number;
+  readonly highWatermark: number | null;
+}
+
+export interface LaggingReplica {
+  readonly broker: number;
+  /** Kafka prints -1 for a follower that has not fetched from this leader yet. */
+  readonly endOffset: number;
+  /** The broker's clock in true UTC, which cannot be compared with the time of a line that has no zone. */
+  readonly lastCaughtUpTime: number | null;
+}
+
+/** The values that an observation reported. */
+export interface Observed {
+  readonly leader: number | null;
+  readonly leaderEpoch: number | null;
+  readonly partitionEpoch: number | null;
+  readonly isr: Brokers | null;
+}
+
+export type PartitionFactDetails =
+  | {
+      /** "Shrinking ISR" or "Expanding ISR". The line that answers it is among its lines. */
+      readonly kind: 'proposal';
+      readonly change: 'shrink' | 'expand';
+      readonly broker: number;
+      readonly from: Brokers;
+      readonly to: Brokers;
+      readonly highWatermark: number | null;
+      readonly endOffset: number | null;
+      readonly outOfSync: readonly LaggingReplica[];
+      /** `assumed`: the old synchronous form, after which no failure was logged. `unanswered` proves nothing. */
+      readonly answer: 'committed' | 'assumed' | 'rejected' | 'unanswered';
+    }
+  | {
+      /** "Failed to alter partition", or "Cached zkVersion" with the error `STALE_ZK_VERSION`. */
+      readonly kind: 'rejectedProposal';
+      readonly broker: number;
+      readonly change: 'shrink' | 'expand' | null;
+      readonly isr: Brokers | null;
+      readonly error: string | null;
+    }
+  | {
+      /** Repeats within one state are one fact, and `lineCount` counts them. */
+      readonly kind: 'notEnoughReplicas';
+      readonly broker: number | null;
+      readonly isr: Brokers | null;
+      readonly isrSize: number;
+      readonly minIsr: number;
+      readonly lastTime: number | null;
+    }
+  | {
+      readonly kind: 'truncation';
+      /** Only `removed` proves that records were removed. */
+      readonly outcome: 'attempted' | 'removed' | 'noEffect' | 'belowHighWatermark';
+      readonly broker: number | null;
+      /** The leader that the broker follows. */
+      readonly leader: number | null;
+      readonly offset: number;
+      readonly highWatermark: number | null;
+    }
+  | { readonly kind: 'failedElection'; readonly strategy: string | null }
+  | {
+      /** Strimzi's operator did not restart this broker yet, because the ISR would become too small. */
+      readonly kind: 'restartBlocked';
+      readonly broker: number | null;
+      readonly minIsr: number | null;
+    }
+  | {
+      /** Something else changed while leader, epoch and ISR stayed. Fields that did not change are null. */
+      readonly kind: 'detailsChanged';
+      readonly replicas: Brokers | null;
+      readonly elr: Brokers | null;
+      readonly lastKnownElr: Brokers | null;
+      readonly addingReplicas: Brokers | null;
+      readonly removingReplicas: Brokers | null;
+      readonly offlineReplicas: Brokers | null;
+    }
+  | {
+      /** An observation that gave no state: its epoch was already over, or its writer was no longer the leader. */
+      readonly kind: 'stale';
+      readonly reason: 'olderLeaderEpoch' | 'olderPartitionEpoch' | 'deposedLeader';
+      readonly observed: Observed;
+    }
+  | {
+      /** The epochs between `from` and `to`, both exclusive, appear in no line. */
+      readonly kind: 'gap';
+      readonly counter: 'leaderEpoch' | 'partitionEpoch';
+      readonly from: number;
+      readonly to: number;
+    }
+  | {
+      /** Lines that cannot all be true of one partition. Both sides are among its lines. */
+      readonly kind: 'contradiction';
+      readonly reason:
+        'twoLeadersInEpoch' | 'twoIsrsInPartitionEpoch' | 'leaderOutsideIsr' | 'isrOutsideReplicas';
+      readonly observed: Observed;
+    }
+  | { readonly kind: 'topicDeleted' };
+
+export type PartitionFact = PartitionFactDetails &
+  Sourced & {
+    /** The index of the latest state when this happened, or -1 before the first. */
+    readonly afterState: number;
+  };
+
+export interface PartitionEvidence {
+  /** The topic's id if the input has no name for it. */
+  readonly topic: string;
+  readonly topicId: string | null;
+  readonly partition: number;
+  /** The last list of replicas that was seen. */
+  readonly replicas: Brokers | null;
+  /** The states come from a dump of the metadata log, so none is missing between them. */
+  readonly fromMetadataDump: boolean;
+  readonly states: readonly PartitionState[];
+  /** In order, so `afterState` never decreases. */
+  readonly facts: readonly PartitionFact[];
+  /** How many earlier states were left out because the limit `history` was reached. */
+  readonly omittedStates: number;
+  /** The values for this topic, which may come from `Evidence.settings`. */
+  readonly minIsr: Setting<number> | null;
+  readonly uncleanElection: Setting<boolean> | null;
+}
+
+/**
+ * Where a value was found, from the strongest source to the weakest. `enforced`: a message that applied it. `topic`: the
+ * topic's configuration. `dynamic`: a broker or cluster value set at run time. `static`: a file, the environment or
+ * "KafkaConfig values".
+ */
+export type SettingSource = 'enforced' | 'topic' | 'dynamic' | 'static';
+
+export interface Setting<Value> {
+  readonly value: Value;
+  readonly source: SettingSource;
+  /** False if a stronger source that is not in the input could override it, or if brokers disagree. */
+  readonly certain: boolean;
+  readonly lines: readonly SourceLine[];
+}
+
+export interface ClusterSettings {
+  /** `min.insync.replicas`, for topics without a value of their own. */
+  readonly minIsr: Setting<number> | null;
+  /** `unclean.leader.election.enable`, for topics without a value of their own. */
+  readonly uncleanElection: Setting<boolean> | null;
+  /** `replica.lag.time.max.ms` */
+  readonly lagTimeMs: Setting<number> | null;
+  /** As printed at startup, such as `3.7.1`. */
+  readonly version: Setting<string> | null;
+}
+
+export interface BrokerEvent extends Sourced {
+  /**
+   * `fenced` does not prove a crash. `controlledShutdown` is the start of a planned stop and `stopped` its end.
+   * `zkSessionLost` is ZooKeeper's "Broker failure callback". `registered` is the first start that the input shows, which
+   * may be a restart too; `restarted` is a later one.
+   */
+  readonly kind:
+    | 'fenced'
+    | 'unfenced'
+    | 'controlledShutdown'
+    | 'stopped'
+    | 'zkSessionLost'
+    | 'registered'
+    | 'restarted';
+  readonly broker: number;
+  /** For `fenced`: true if the controller logged that the session timed out. */
+  readonly sessionExpired: boolean | null;
+}
+
+/** The brokers that kcat listed. */
+export interface LiveBrokers extends Sourced {
+  readonly brokers: Brokers;
+}
+
+export type SkipReason =
+  | 'binary'
+  /** Lines longer than `LIMITS.lineCharacters` were skipped, and the rest was read. */
+  | 'longLines'
+  /** A zip, zstd, xz, bzip2 or 7z archive, which has to be unpacked first. */
+  | 'unsupportedArchive'
+  /** It expands past `LIMITS.expandedBytes` or `LIMITS.expansionRatio`. The part before that was read. */
+  | 'expandsTooFar'
+  /** The compressed data is truncated or corrupt. The part before that was read. */
+  | 'damagedArchive'
+  | 'unreadable';
+
+export interface SkippedInput {
+  readonly file: string;
+  readonly reason: SkipReason;
+}
+
+/**
+ * `observations` and `partitions`: later lines, or lines about further partitions, were ignored. `history`: partitions
+ * keep only their latest states and facts. `quotedText`: later lines have a file and a number, but no text.
+ * `brokerEvents`: later events were ignored.
+ */
+export type Limit = 'observations' | 'partitions' | 'history' | 'quotedText' | 'brokerEvents';
+
+/** Everything but the partitions. */
+export interface ClusterEvidence {
+  /** In time order. Reports of one event by several sources are merged. */
+  readonly brokerEvents: readonly BrokerEvent[];
+  readonly liveBrokers: readonly LiveBrokers[];
+  readonly settings: ClusterSettings;
+  /** Null if no line tells, or if lines of both kinds appear. */
+  readonly mode: 'kraft' | 'zookeeper' | null;
+  readonly families: readonly SourceFamily[];
+  readonly files: number;
+  /** Blank lines count as neither. */
+  readonly recognisedLines: number;
+  readonly unrecognisedLines: number;
+  readonly skipped: readonly SkippedInput[];
+  readonly limitsReached: readonly Limit[];
+}
+
+export interface Evidence extends ClusterEvidence {
+  /** The partitions that have a state, sorted by topic and number. */
+  readonly partitions: readonly PartitionEvidence[];
+  /** Partitions with facts but no state, such as a truncation alone. */
+  readonly statelessPartitions: readonly PartitionEvidence[];
+}
+
+export function evidenceOf(cluster: ClusterEvidence, all: readonly PartitionEvidence[]): Evidence {
+  return {
+    ...cluster,
+    partitions: all.filter(({ states }) => states.length > 0),
+    statelessPartitions: all.filter(({ states }) => states.length === 0),
+  };
+}
