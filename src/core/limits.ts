@@ -4,6 +4,10 @@
 export const BROKERS_MAX = 6;
 /** Largest broker id a person may configure; the stage writes ids in a small circle. */
 export const BROKER_ID_MAX = 999;
+/** Voters of the controller quorum. */
+export const VOTERS_MAX = 5;
+/** Characters of a zone's name. */
+export const ZONE_NAME_MAX = 40;
 /** Records in one produced batch. */
 export const BATCH_RECORDS_MAX = 100;
 /** Characters of one record value. */

@@ -4,6 +4,7 @@ import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } 
 import type { MessageSummary } from './message-summary';
 import type { Batch, Log, LogRecord, RecordValue } from './log';
 import type { Capabilities } from './capabilities';
+import type { QuorumView, ZoneView } from './zone-view';
 
 /**
  * A cluster as it can be drawn, questioned and checked, whatever the model. Where a model has no such thing the
@@ -32,6 +33,10 @@ export interface ClusterView<L = Log> {
   readonly links: readonly LinkView[];
   /** Absent until the run has a producer or a consumer. */
   readonly clients?: ClientsView;
+  /** Absent unless brokers or voters are in zones. */
+  readonly zones?: readonly ZoneView[];
+  /** Absent unless the run names the controller's voters. */
+  readonly quorum?: QuorumView;
 }
 
 /** What a broker's process has counted since it started; a pause keeps the counts. */

@@ -44,6 +44,8 @@ export const compared: Readonly<Record<string, string>> = {
   'first sequence': '首个序列号',
   'in the ISR, or in the ELR of an empty ISR': '在 ISR 中，或 ISR 为空时在 ELR 中',
   'its registration': '它的注册',
+  'voters up and connected': '在线且连通的投票节点',
+  majority: '多数派',
   'known epoch': '已知的 epoch',
   lag: '滞后',
   'largest own epoch up to it': '自己不大于它的最大 epoch',

@@ -55,6 +55,16 @@ export function causeOf(rows: Rows, effect: Effect): FrameIndex | null {
       return event.change === 'stopped' && event.node !== 'controller'
         ? lastAbout(rows, event.node, before, 'BrokerRegistrationChanged')
         : null;
+    case 'QuorumChanged':
+      return lastKind(
+        rows,
+        before,
+        'NodeChanged',
+        'VoterChanged',
+        'ZoneChanged',
+        'LinkChanged',
+        'ConnectionChanged',
+      );
     case 'FetchAnswered':
       return fetchAnswerCause(rows, event, before);
     case 'FollowerProgressed':
@@ -251,7 +261,7 @@ function proposalCause(
 function silenceCause(rows: Rows, broker: BrokerId, before: FrameIndex): FrameIndex | null {
   return newest([
     lastAbout(rows, broker, before, 'NodeChanged'),
-    lastKind(rows, before, 'LinkChanged', 'ConnectionChanged'),
+    lastKind(rows, before, 'LinkChanged', 'ConnectionChanged', 'ZoneChanged'),
   ]);
 }
 

@@ -1,6 +1,12 @@
 import * as v from 'valibot';
-import { BROKERS_MAX, CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS } from '../../core/limits';
-import { list, signed, whole } from '../../input/schemas';
+import {
+  BROKERS_MAX,
+  CLUSTER_INTERVAL_MIN_MS,
+  CLUSTER_TIME_MAX_MS,
+  VOTERS_MAX,
+  ZONE_NAME_MAX,
+} from '../../core/limits';
+import { list, signed, text, whole } from '../../input/schemas';
 import { commonConfigEntries } from '../common/config';
 import { initialClients } from './client-schemas';
 
@@ -8,6 +14,11 @@ import { initialClients } from './client-schemas';
 const time = whole(0, CLUSTER_TIME_MAX_MS);
 /** How often something is done, or tried again. */
 const interval = whole(CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS);
+
+export const zoneName = text(ZONE_NAME_MAX, 1);
+
+/** A voter of the controller quorum has one of the two: it is combined with a broker, or dedicated and in a zone. */
+const voter = v.strictObject({ broker: v.exactOptional(signed), zone: v.exactOptional(zoneName) });
 
 /** What older Kafka versions did differently. Switching one off shows why it is there. */
 const behaviour = v.strictObject({
@@ -49,6 +60,10 @@ const behaviour = v.strictObject({
 const settings = v.strictObject({
   /** Assignment of the partition: order is preference. Brokers that are not in it hold no replica. */
   replicas: v.pipe(v.array(signed), v.maxLength(BROKERS_MAX), v.minLength(1), v.readonly()),
+  /** broker.rack of each broker, in the order of `brokers`. Absent: the brokers are in no zone. */
+  zones: v.exactOptional(list(zoneName, BROKERS_MAX)),
+  /** The controller quorum; voters are numbered from 1 in this order. Absent: one controller, outside every zone. */
+  voters: v.exactOptional(list(voter, VOTERS_MAX)),
   uncleanLeaderElection: v.boolean(),
   /** auto.leader.rebalance.enable (OP-3). Off when absent. */
   autoLeaderRebalance: v.exactOptional(v.boolean()),

@@ -1,6 +1,7 @@
 import { configChecks as t } from '../common/messages/config-checks';
 import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
+import { checkPlacement } from './zones/check-placement';
 import { BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
 
@@ -31,6 +32,7 @@ export function checkConfig(config: KafkaConfig): void {
   if (settings.metadataMs.length !== brokers.length) {
     throw new InputError('kafka.metadataMs', t().oneDelay);
   }
+  checkPlacement(brokers, settings);
   for (const delay of settings.metadataMs) checkNumber('kafka.metadataMs', delay, 1);
   for (const field of TIMES) checkNumber(`kafka.${field}`, settings[field], 1);
   for (const field of NUMBERS) checkNumber(`kafka.${field}`, settings[field], 0);

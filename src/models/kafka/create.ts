@@ -14,6 +14,7 @@ import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from '
 import { RULES } from './rule-catalogue';
 import { Sim } from './sim';
 import type { BrokerState, Disk, KafkaState } from './state';
+import { initialTopology } from './zones/topology';
 
 /** From the creation of the topic to the first frame: until everybody knows it and waits in a long poll. */
 export const SETTLE_MS = 600;
@@ -84,6 +85,7 @@ export function create(config: KafkaConfig): KafkaState {
     brokers: ids.map((brokerId, index) => freshBroker(config, settings, { brokerId, index })),
     messages: [],
     links: [],
+    ...initialTopology(settings),
   };
 }
 

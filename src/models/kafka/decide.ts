@@ -21,10 +21,13 @@ import {
 } from './rules/send-request';
 import { setTimer } from './rules/timers';
 import type { Sim } from './sim';
+import { ZONE_HANDLERS } from './zones/handlers';
+import { mayStart, updateQuorum } from './zones/quorum';
 
 /** What each command does. A request becomes a message; everything else happens at once. */
 const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   ...APPLICATION_HANDLERS,
+  ...ZONE_HANDLERS,
 
   produce: sendProduce,
   read(sim, { broker, offset, max, leaderEpoch = null, lastFetchedEpoch = null }) {
@@ -72,7 +75,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     if (isInState(sim, command, 'paused')) resume(sim, command.node);
   },
   start(sim, command) {
-    if (isInState(sim, command, 'down')) start(sim, command);
+    if (isInState(sim, command, 'down') && mayStart(sim, command)) start(sim, command);
   },
   shutdown(sim, command) {
     if (isInState(sim, command, 'running')) beginShutdown(sim, command.broker);
@@ -139,6 +142,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
 
 export function decide(sim: Sim, command: Command): void {
   if (!dispatch(HANDLERS, sim, command)) notApplicable(sim, command.type, t().byItself);
+  updateQuorum(sim);
   // The clock runs the clients itself, and may have stopped before their turn.
   if (command.type !== 'advanceClock' && command.type !== 'runUntil') runClients(sim);
 }

@@ -2,6 +2,7 @@ import type { LinkState } from '../../core/view';
 import type { ClientEvent } from './clients/events';
 import type { RunCondition } from './commands/time';
 import type { ReplicaEvent } from './replica-events';
+import type { ZoneEvent } from './zones/events';
 import type { ControllerEvent } from './controller-events';
 import type {
   BrokerId,
@@ -25,6 +26,7 @@ export type KafkaEvent =
   | FetchFailed
   | ControllerEvent
   | ReplicaEvent
+  | ZoneEvent
   | BecameLeader
   | BecameFollower
   | ConfigChanged

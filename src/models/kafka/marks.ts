@@ -5,9 +5,11 @@ import type { Rows } from '../../engine/rows';
 import { CLIENT_MARKS } from './clients/marks';
 import type { BrokerRegistrationChanged } from './controller-events';
 import type { KafkaEvent, NodeChanged } from './events';
+import type { ZoneEvent } from './zones/events';
 
 /** The events whose mark depends on what they changed. */
-type MarkedByChange = 'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationChanged';
+type MarkedByChange =
+  'PartitionChanged' | 'NodeChanged' | 'BrokerRegistrationChanged' | ZoneEvent['type'];
 
 const MARKS: Readonly<Record<Exclude<KafkaEvent['type'], MarkedByChange>, Mark>> = {
   ...SHARED_MARKS,
@@ -53,7 +55,14 @@ const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
   unregistered: 'fenced',
   registered: 'unfenced',
   unfenced: 'unfenced',
-} satisfies Record<(NodeChanged | BrokerRegistrationChanged)['change'], Mark>;
+  failed: 'crashed',
+  restored: 'started',
+  partitioned: 'link',
+  healed: 'link',
+  lost: 'crashed',
+  regained: 'started',
+  resized: 'registered',
+} satisfies Record<(NodeChanged | BrokerRegistrationChanged | ZoneEvent)['change'], Mark>;
 
 /** The timeline's mark for a frame. */
 export function markOf(rows: Rows, at: FrameIndex): Mark {
@@ -61,6 +70,9 @@ export function markOf(rows: Rows, at: FrameIndex): Mark {
     case 'PartitionChanged':
       return leaderMark(rows, at) ?? isrMark(rows, at) ?? 'registered';
     case 'NodeChanged':
+    case 'ZoneChanged':
+    case 'VoterChanged':
+    case 'QuorumChanged':
     case 'BrokerRegistrationChanged':
       return MARK_OF_CHANGE[rows.changes[at] ?? ''] ?? 'registered';
     default:

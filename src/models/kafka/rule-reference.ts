@@ -1,6 +1,7 @@
 import type { RuleReference } from '../common/rule-reference.ts';
 import { clientRuleTopics } from './clients/rule-reference.ts';
 import { replicaRuleTopics } from './replica-rule-reference.ts';
+import { zoneRuleTopics } from './zones/rule-reference.ts';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/rules.md are
@@ -981,6 +982,7 @@ export const kafkaRules = {
       },
     },
     ...replicaRuleTopics,
+    ...zoneRuleTopics,
     'The simulation': {
       '0.4': {
         name: 'Commands, time and message delivery',

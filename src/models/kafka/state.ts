@@ -6,6 +6,7 @@ import type { BrokerMeters, LinkView } from '../../core/view';
 import type { ClientsState } from './clients/state';
 import type { MetadataImage } from './metadata-image';
 import type { FetchRequest, Message } from './protocol';
+import type { Topology } from './zones/topology';
 
 /**
  * One partition of Apache Kafka and its cluster. Plain data; every change makes new
@@ -25,6 +26,8 @@ export interface KafkaState {
   readonly links: readonly LinkView[];
   /** Absent until the first producer or consumer is created. */
   readonly clients?: ClientsState;
+  /** Absent unless the configuration has zones or voters. */
+  readonly topology?: Topology;
 }
 
 /** The controller: what it registered, and what only it remembers of the brokers' sessions. */

@@ -28,6 +28,7 @@ import {
 import { assignmentOf } from './assignment';
 import { visitTimers } from './rules/timers';
 import { CAPABILITIES } from './capabilities';
+import { topologyView } from './zones/view';
 
 /** One list for every view: views are made for every frame. */
 const NONE: readonly never[] = [];
@@ -291,6 +292,7 @@ export function view(state: KafkaState): ClusterView {
     producers: NONE,
     controller: controllerView(state.controller, state.settings.brokerSessionTimeoutMs),
     links: state.links,
+    ...topologyView(state),
   };
   const { clients, nowMs } = state;
   return clients === undefined ? cluster : { ...cluster, clients: clientsView(clients, nowMs) };

@@ -1,6 +1,7 @@
 import type { CommandsOf } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 import { clientCommands } from '../messages/client-commands';
+import { zoneCommands } from '../messages/zone-commands';
 import { APPLICATION_COMMANDS } from './applications';
 import { ADMIN_COMMANDS } from './admin';
 import { CLIENT_COMMANDS } from './clients';
@@ -8,6 +9,7 @@ import { DISK_COMMANDS } from './disks';
 import { NETWORK_COMMANDS } from './network';
 import { PROCESS_COMMANDS } from './processes';
 import { TIME_COMMANDS } from './time';
+import { ZONE_COMMANDS } from './zones';
 
 /** Kafka's commands, in the order in which the page offers them. Their effects are in decide.ts. */
 export const COMMAND_GROUPS = [
@@ -15,6 +17,7 @@ export const COMMAND_GROUPS = [
   { title: () => t().timeGroup, commands: TIME_COMMANDS },
   { title: () => t().processesGroup, commands: PROCESS_COMMANDS },
   { title: () => t().networkGroup, commands: NETWORK_COMMANDS },
+  { title: () => zoneCommands().group, commands: ZONE_COMMANDS },
   { title: () => t().adminGroup, commands: ADMIN_COMMANDS },
   { title: () => t().disksGroup, commands: DISK_COMMANDS },
   { title: () => clientCommands().group, commands: APPLICATION_COMMANDS },

@@ -38,6 +38,7 @@ import { isClientEvent } from '../clients/marks';
 import { clientEventSentence } from './clients';
 import { replicaEventSentence } from './replicas';
 import { runEndedSentence } from './run-ended';
+import { zoneEventSentence } from './zones';
 import { braces, capitalized, nodeNamed, paragraph, roundedDuration } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
 
@@ -96,6 +97,10 @@ export function sentenceOf(
     case 'LogStartAdvanced':
     case 'DeleteRecordsAnswered':
       return replicaEventSentence(event);
+    case 'ZoneChanged':
+    case 'VoterChanged':
+    case 'QuorumChanged':
+      return zoneEventSentence(event);
     case 'LinkChanged':
       return linkSentence(event);
     case 'ConnectionChanged':

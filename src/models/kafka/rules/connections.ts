@@ -8,6 +8,7 @@ import { because } from '../../../core/why';
 import { kafkaRejections as t } from '../messages/kafka-rejections';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
+import { linkFaultsOf, setLinkFaults } from '../zones/network';
 import { isKnown, notApplicable } from './command-guards';
 import { linkOf } from './links';
 
@@ -30,13 +31,11 @@ export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
     const delayMs = linkOf(sim.state, from, to)?.delayMs ?? null;
     return { from, to, state: 'cut', delayMs };
   };
-  const { links, messages } = sim.state;
-  sim.update({
-    links: [
-      ...links.filter((link) => !isAffected(link)),
-      ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
-    ],
-  });
+  const { messages } = sim.state;
+  setLinkFaults(sim, [
+    ...linkFaultsOf(sim.state).filter((link) => !isAffected(link)),
+    ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
+  ]);
   sim.update({ messages: messages.filter((message) => !isAffected(message)) });
   const lost = messages.length - sim.state.messages.length;
   sim.emit(
@@ -49,7 +48,10 @@ export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
 export function reconnect(sim: Sim, command: CommandOf<'reconnect'>): void {
   const { node, peer = null } = command;
   const isAffected = between(node, peer === null ? [...otherNodes(sim, node), 'client'] : [peer]);
-  sim.update({ links: sim.state.links.filter((link) => !isAffected(link)) });
+  setLinkFaults(
+    sim,
+    linkFaultsOf(sim.state).filter((link) => !isAffected(link)),
+  );
   sim.emit(
     { type: 'ConnectionChanged', node, peer, connected: true, lost: 0 },
     because(RULES.network),

@@ -9,6 +9,7 @@ import type { HeartbeatResponseContent } from '../protocol';
 import { shutDownCleanly } from './process';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
+import { updateQuorum } from '../zones/quorum';
 
 /** The delay between the response to a broker's first shutdown heartbeat and its second one (CS-9). */
 const FIRST_RETRY_MS = 50;
@@ -24,8 +25,10 @@ export function handleHeartbeatResponse(
   sim.updateBroker(brokerId, { heartbeatSentMs: null });
   if (reply.error !== null) return;
   if (lifecycle === 'pendingShutdown') {
-    if (reply.shouldShutDown) shutDownCleanly(sim, brokerId);
-    else if (shutdownAsks === 1) {
+    if (reply.shouldShutDown) {
+      shutDownCleanly(sim, brokerId);
+      updateQuorum(sim);
+    } else if (shutdownAsks === 1) {
       const soon = sim.nowMs + FIRST_RETRY_MS;
       sim.updateTimers(brokerId, { heartbeatMs: Math.min(timers.heartbeatMs ?? soon, soon) });
     }

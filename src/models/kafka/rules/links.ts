@@ -10,6 +10,7 @@ import { messageLost } from './process';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
+import { linkFaultsOf, setLinkFaults } from '../zones/network';
 
 /** The state of one direction of a link, or undefined if it has no fault. */
 export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkView | undefined {
@@ -19,11 +20,12 @@ export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkVie
 /** Holds, disconnects, slows or restores one direction of a link. Disconnecting drops the messages in flight. */
 export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   const { from, to, state } = command;
-  const known = linkOf(sim.state, from, to);
+  const faults = linkFaultsOf(sim.state);
+  const known = faults.find((link) => link.from === from && link.to === to);
   const delayMs = command.delayMs === undefined ? (known?.delayMs ?? null) : command.delayMs;
-  const others = sim.state.links.filter((link) => link !== known);
+  const others = faults.filter((link) => link !== known);
   const plain = state === 'open' && delayMs === null;
-  sim.update({ links: plain ? others : [...others, { from, to, state, delayMs }] });
+  setLinkFaults(sim, plain ? others : [...others, { from, to, state, delayMs }]);
   const isThere = (message: Message): boolean => message.from === from && message.to === to;
   const lost = state === 'cut' ? sim.state.messages.filter(isThere) : [];
   if (lost.length > 0) {

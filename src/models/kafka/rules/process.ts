@@ -102,7 +102,7 @@ export function messageLost(sim: Sim, { content, from }: Message): void {
 }
 
 /** Fails all requests that wait for this process, and drops the messages on their way to it. */
-function closeConnections(sim: Sim, node: NodeId): void {
+export function closeConnections(sim: Sim, node: NodeId): void {
   const arriving = sim.state.messages.filter(({ to }) => to === node);
   sim.update({ messages: sim.state.messages.filter(({ to }) => to !== node) });
   for (const message of arriving) messageLost(sim, message);
@@ -242,7 +242,7 @@ export function start(sim: Sim, command: CommandOf<'start'>): void {
 }
 
 /** UF-4: a controller that becomes active gives every unfenced broker a full session, and tracks no fenced one. */
-function startController(sim: Sim): void {
+export function startController(sim: Sim): void {
   const { image, sessions } = sim.state.controller;
   const { brokerSessionTimeoutMs } = sim.state.settings;
   const unfenced = image.brokers.filter(({ fenced }) => !fenced);

@@ -1,0 +1,55 @@
+import * as v from 'valibot';
+import { signed } from '../../../input/schemas';
+import { defineCommand, type FormContext } from '../../common/command-definition';
+import { zoneName } from '../config-schema';
+import { zoneCommands as t } from '../messages/zone-commands';
+
+/** Commands for a whole zone, and for one dedicated voter of the controller quorum. */
+export const ZONE_COMMANDS = [
+  zoneCommand('failZone'),
+  zoneCommand('restoreZone'),
+  zoneCommand('partitionZone'),
+  zoneCommand('healZone'),
+  voterCommand('crashVoter'),
+  voterCommand('startVoter'),
+] as const;
+
+export type ZoneCommandType = 'failZone' | 'restoreZone' | 'partitionZone' | 'healZone';
+export type VoterCommandType = 'crashVoter' | 'startVoter';
+
+function zoneCommand<Type extends ZoneCommandType>(type: Type) {
+  const key: ZoneCommandType = type;
+  return defineCommand({
+    schema: v.strictObject({ type: v.literal(type), zone: zoneName }),
+    name: () => t()[`${type}Name`],
+    describe: ({ zone }) => t()[key](zone),
+    form: ({ view: { zones = [] } }: FormContext) => ({
+      zone: listOf(
+        t().zoneLabel,
+        t().noZones,
+        zones.map(({ name }) => name),
+      ),
+    }),
+  });
+}
+
+function voterCommand<Type extends VoterCommandType>(type: Type) {
+  const key: VoterCommandType = type;
+  return defineCommand({
+    schema: v.strictObject({ type: v.literal(type), voter: signed }),
+    name: () => t()[`${type}Name`],
+    describe: ({ voter }) => t()[key](voter),
+    form: ({ view: { quorum } }: FormContext) => ({
+      voter: listOf(
+        t().voterLabel,
+        t().noVoters,
+        (quorum?.voters ?? []).filter(({ broker }) => broker === null).map(({ id }) => String(id)),
+      ),
+    }),
+  });
+}
+
+function listOf(label: string, missing: string, values: readonly string[]) {
+  const choices = values.map((value) => ({ value, label: value }));
+  return { label, missing, choices, start: values[0], hint: values.length === 0 ? missing : '' };
+}

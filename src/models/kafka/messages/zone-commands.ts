@@ -1,0 +1,22 @@
+import { messages, type Value } from '../../../i18n/messages';
+
+/** The names, descriptions and forms of the zone and voter commands. */
+export const zoneCommands = messages('zone-commands', {
+  group: 'Zones and controller voters',
+  failZoneName: 'Fail a zone',
+  failZone: (zone: Value) => `Fail zone ${zone}`,
+  restoreZoneName: 'Restore a zone',
+  restoreZone: (zone: Value) => `Restore zone ${zone}`,
+  partitionZoneName: 'Disconnect a zone',
+  partitionZone: (zone: Value) => `Disconnect zone ${zone}`,
+  healZoneName: 'Reconnect a zone',
+  healZone: (zone: Value) => `Reconnect zone ${zone}`,
+  crashVoterName: 'Crash a voter',
+  crashVoter: (voter: Value) => `Crash voter ${voter}`,
+  startVoterName: 'Start a voter',
+  startVoter: (voter: Value) => `Start voter ${voter}`,
+  zoneLabel: 'Zone',
+  voterLabel: 'Voter',
+  noZones: 'This run has no zones. Add them in its configuration.',
+  noVoters: 'This run has no dedicated voters. Add them in its configuration.',
+});

@@ -1,0 +1,37 @@
+import { braces, paragraph } from '../../../i18n/words';
+import { clusterSentence } from '../messages/cluster-sentence';
+import { zoneEvents as t } from '../messages/zone-events';
+import type { QuorumChanged, ZoneChanged, ZoneEvent } from '../zones/events';
+
+/** The caption of an event about a zone, a voter or the quorum. */
+export function zoneEventSentence(event: ZoneEvent): string {
+  switch (event.type) {
+    case 'ZoneChanged':
+      return zoneSentence(event);
+    case 'VoterChanged':
+      return (event.change === 'crashed' ? t().voterCrashes : t().voterStarts)(event.voter);
+    case 'QuorumChanged':
+      return quorumSentence(event);
+    default:
+      return event satisfies never;
+  }
+}
+
+function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): string {
+  const members = t().members(
+    brokers.length,
+    brokers.length === 1 ? brokers.join() : braces(brokers),
+    voters,
+  );
+  const sentence = t()[change](zone, members);
+  return lost === 0
+    ? sentence
+    : paragraph([sentence, clusterSentence().messagesInFlightLost(lost)]);
+}
+
+function quorumSentence({ change, connected, voters, majority }: QuorumChanged): string {
+  if (change === 'lost') return t().quorumLost(connected, voters, majority);
+  if (change === 'regained') return t().quorumRegained(connected, voters);
+  if (connected === voters) return t().allVotersConnected(voters);
+  return (connected < majority ? t().stillNoQuorum : t().quorumHolds)(connected, voters, majority);
+}

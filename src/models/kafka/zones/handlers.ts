@@ -1,0 +1,120 @@
+// Rules in this file, stated in docs/rules.md:
+// - ZN-1 Zone failure (KIP-36)
+// - ZN-2 Network partition of a zone (KIP-36)
+// - QU-2 Dedicated and combined voters (KafkaRaftServer)
+
+import type { CommandHandlers, CommandOf } from '../../../core/command';
+import type { BrokerId } from '../../../core/ids';
+import { because } from '../../../core/why';
+import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
+import type { CommandsOf } from '../../common/command-definition';
+import { zoneChecks as t } from '../messages/zone-checks';
+import { RULES } from '../rule-catalogue';
+import { notApplicable } from '../rules/command-guards';
+import { crash, start } from '../rules/process';
+import type { Sim } from '../sim';
+import { isAlive, sorted } from '../state';
+import { applyPartitions, updateTopology } from './network';
+import { majorityChecks } from './quorum';
+import { brokersIn, processOf, votersOf, zoneNames, type Voter } from './topology';
+
+/** What the zone and voter commands do. Their effect on the controller follows in `updateQuorum`. */
+export const ZONE_HANDLERS: CommandHandlers<Sim, CommandsOf<(typeof ZONE_COMMANDS)[number]>> = {
+  failZone: switchZone,
+  restoreZone: switchZone,
+  partitionZone: setPartition,
+  healZone: setPartition,
+  crashVoter: switchVoter,
+  startVoter: switchVoter,
+};
+
+function isKnownZone(sim: Sim, { type, zone }: CommandOf<ZoneCommandType>): boolean {
+  const names = zoneNames(sim.state.settings);
+  if (names.includes(zone)) return true;
+  notApplicable(
+    sim,
+    type,
+    names.length === 0 ? t().noZones : t().unknownZone(zone, names.join(', ')),
+  );
+  return false;
+}
+
+/** ZN-1: crashes every process of a zone that is up, or starts every one that is down. */
+function switchZone(sim: Sim, command: CommandOf<'failZone' | 'restoreZone'>): void {
+  if (!isKnownZone(sim, command)) return;
+  const { type, zone } = command;
+  const fails = type === 'failZone';
+  const brokers = brokersIn(sim.state, zone).filter((id) => isAlive(sim.broker(id)) === fails);
+  const voters = votersOf(sim.state).filter(
+    (voter) => voter.zone === zone && (processOf(sim.state, voter) !== 'down') === fails,
+  );
+  if (brokers.length + voters.length === 0) {
+    notApplicable(sim, type, fails ? t().zoneIsDown(zone) : t().zoneIsUp(zone));
+    return;
+  }
+  setVotersDown(
+    sim,
+    voters.filter(({ broker }) => broker === null),
+    fails,
+  );
+  // The zone's event comes before those of its brokers, but counts the voters that remain after them.
+  const outcome = sim.scratch();
+  switchBrokers(outcome, brokers, fails);
+  const change = fails ? 'failed' : 'restored';
+  sim.emit(
+    { type: 'ZoneChanged', zone, change, brokers, voters: voters.length, lost: 0 },
+    because(RULES.zoneFailure, ...majorityChecks(outcome.state)),
+  );
+  switchBrokers(sim, brokers, fails);
+}
+
+function switchBrokers(sim: Sim, brokers: readonly BrokerId[], down: boolean): void {
+  for (const node of brokers) {
+    if (down) crash(sim, node, null);
+    else start(sim, { type: 'start', node });
+  }
+}
+
+/** ZN-2: partitions a zone off from the rest of the cluster, or ends that partition. */
+function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>): void {
+  if (!isKnownZone(sim, command)) return;
+  const { type, zone } = command;
+  const heals = type === 'healZone';
+  const before = sim.state.topology?.partitioned ?? [];
+  if (before.includes(zone) !== heals) {
+    notApplicable(sim, type, heals ? t().notPartitioned(zone) : t().alreadyPartitioned(zone));
+    return;
+  }
+  const partitioned = heals ? before.filter((name) => name !== zone) : [...before, zone].sort();
+  updateTopology(sim, { partitioned });
+  const lost = applyPartitions(sim);
+  const brokers = brokersIn(sim.state, zone);
+  const voters = votersOf(sim.state).filter((voter) => voter.zone === zone).length;
+  sim.emit(
+    { type: 'ZoneChanged', zone, change: heals ? 'healed' : 'partitioned', brokers, voters, lost },
+    because(RULES.zonePartition, ...majorityChecks(sim.state)),
+  );
+}
+
+/** QU-2: crashes or starts one dedicated voter. */
+function switchVoter(sim: Sim, { type, voter: id }: CommandOf<VoterCommandType>): void {
+  const crashes = type === 'crashVoter';
+  const voter = votersOf(sim.state).find((candidate) => candidate.id === id);
+  if (voter === undefined) notApplicable(sim, type, t().unknownVoter(id));
+  else if (voter.broker !== null) notApplicable(sim, type, t().voterIsCombined(id, voter.broker));
+  else if ((processOf(sim.state, voter) === 'down') === crashes) {
+    notApplicable(sim, type, crashes ? t().voterIsDown(id) : t().voterIsUp(id));
+  } else {
+    setVotersDown(sim, [voter], crashes);
+    sim.emit(
+      { type: 'VoterChanged', voter: id, change: crashes ? 'crashed' : 'started' },
+      because(RULES.voter, ...majorityChecks(sim.state)),
+    );
+  }
+}
+
+function setVotersDown(sim: Sim, voters: readonly Voter[], down: boolean): void {
+  const ids = voters.map(({ id }) => id);
+  const others = (sim.state.topology?.downVoters ?? []).filter((id) => !ids.includes(id));
+  updateTopology(sim, { downVoters: down ? sorted([...others, ...ids]) : others });
+}

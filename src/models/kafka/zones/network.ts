@@ -1,0 +1,69 @@
+// Rules in this file, stated in docs/rules.md:
+// - ZN-2 Network partition of a zone (KIP-36)
+
+import type { EndPoint, NodeId } from '../../../core/ids';
+import type { LinkView } from '../../../core/view';
+import type { Sim } from '../sim';
+import type { KafkaState } from '../state';
+import { controllerSide, sideOf, zoneOf, type Topology } from './topology';
+
+interface Ends {
+  readonly from: EndPoint;
+  readonly to: EndPoint;
+}
+
+export function updateTopology(sim: Sim, change: Partial<Topology>): void {
+  const { topology } = sim.state;
+  if (topology !== undefined) sim.update({ topology: { ...topology, ...change } });
+}
+
+/** The faults on single links. They are independent of zone partitions: healing one kind leaves the other. */
+export function linkFaultsOf({ topology, links }: KafkaState): readonly LinkView[] {
+  return topology?.linkFaults ?? links;
+}
+
+export function setLinkFaults(sim: Sim, linkFaults: readonly LinkView[]): void {
+  updateTopology(sim, { linkFaults });
+  sim.update({ links: linkFaults });
+  applyPartitions(sim);
+}
+
+/** ZN-2: the links, one for each direction, whose ends are on different sides of a zone partition. */
+export function partitionedLinks(state: KafkaState): readonly Ends[] {
+  if (state.topology === undefined || state.topology.partitioned.length === 0) return [];
+  const nodes = [
+    ...state.brokers.map(({ brokerId }) => ({
+      id: brokerId,
+      side: sideOf(state, zoneOf(state, brokerId)),
+    })),
+    { id: 'controller' as NodeId, side: controllerSide(state) },
+  ];
+  return nodes.flatMap((from) =>
+    nodes.filter((to) => to.side !== from.side).map((to) => ({ from: from.id, to: to.id })),
+  );
+}
+
+export function isAmong(links: readonly Ends[], { from, to }: Ends): boolean {
+  return links.some((link) => link.from === from && link.to === to);
+}
+
+/** Disconnects the links that cross a zone partition, and returns how many messages in flight that loses. */
+export function applyPartitions(sim: Sim): number {
+  const { topology, messages, links } = sim.state;
+  if (topology === undefined) return 0;
+  const { linkFaults } = topology;
+  const crossing = partitionedLinks(sim.state);
+  if (crossing.length === 0) {
+    if (links !== linkFaults) sim.update({ links: linkFaults });
+    return 0;
+  }
+  const disconnected = crossing.map((ends): LinkView => {
+    const delayMs = linkFaults.find((link) => isAmong([ends], link))?.delayMs ?? null;
+    return { ...ends, state: 'cut', delayMs };
+  });
+  sim.update({
+    links: [...linkFaults.filter((link) => !isAmong(crossing, link)), ...disconnected],
+  });
+  sim.update({ messages: messages.filter((message) => !isAmong(crossing, message)) });
+  return messages.length - sim.state.messages.length;
+}
