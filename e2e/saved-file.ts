@@ -16,6 +16,7 @@ export async function savedFile(page: Page, act: () => Promise<void>): Promise<s
  */
 async function handedOver(page: Page, act: () => Promise<void>): Promise<string> {
   await page.evaluate(() => {
+    delete document.documentElement.dataset['saved'];
     const make = URL.createObjectURL.bind(URL);
     URL.createObjectURL = (source) => {
       if (source instanceof Blob) {

@@ -32,9 +32,11 @@ async function leave(session: Session, run: RunInfo): Promise<boolean> {
   return await session.open({ type: 'openScenario', scenarioId: scenarioId ?? first, at: null });
 }
 
-/** Downloads a text as a file. */
-export function saveFile(name: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+/** Downloads a file. A text is saved as JSON. */
+export function saveFile(name: string, contents: string | Blob): void {
+  const url = URL.createObjectURL(
+    typeof contents === 'string' ? new Blob([contents], { type: 'application/json' }) : contents,
+  );
   const link = document.createElement('a');
   link.href = url;
   link.download = name;

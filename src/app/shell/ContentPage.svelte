@@ -3,6 +3,7 @@
   import Comparison from '../features/compare/Comparison.svelte';
   import { sourceOf } from '../features/compare/source';
   import Glossary from '../features/glossary/Glossary.svelte';
+  import HandoutPage from '../features/pictures/HandoutPage.svelte';
   import Playlists from '../features/playlists/Playlists.svelte';
   import type { PlaylistPosition } from '../features/present/window-messages';
   import Fidelity from '../features/reference/Fidelity.svelte';
@@ -30,6 +31,7 @@
     questions: Questions,
     glossary: Glossary,
     transcript: TranscriptPage,
+    handout: HandoutPage,
     fidelity: Fidelity,
     playlists: Playlists,
     rules: Rules,

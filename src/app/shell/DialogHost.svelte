@@ -9,6 +9,7 @@
   import KeysDialog from './KeysDialog.svelte';
   import MarkList from '../features/stage/MarkList.svelte';
   import EmbedDialog from '../features/embed/EmbedDialog.svelte';
+  import PictureDialog from '../features/pictures/PictureDialog.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -65,6 +66,8 @@
       </Dialog>
     {/snippet}
   </ChunkOutlet>
+{:else if dialog?.kind === 'picture' && session.run !== null}
+  <PictureDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'compare' && session.run !== null}
   <CompareDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}

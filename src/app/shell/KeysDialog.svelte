@@ -31,6 +31,7 @@
     ['n', t().openNotes],
     ['s', t().toggleView],
     ['/', t().runCommand],
+    ['i', t().savePicture],
     ['v', t().exportVideo],
     ['p', t().present],
     ['← → PageUp PageDown, .', t().presentingStep],

@@ -3,7 +3,7 @@
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentTitle } from '../ui/routes/content-pages';
-  import { openSandbox, share } from './actions';
+  import { openPicture, openSandbox, share } from './actions';
   import type { PresentationMode } from '../features/present/mode.svelte';
   import { shell as t } from './messages/shell';
   import MoreMenu from './MoreMenu.svelte';
@@ -28,6 +28,7 @@
     return `${isLesson ? t().lessonNumber(run.scenarioNumber) : run.scenarioNumber} · ${run.title}`;
   });
 
+  const picture = $derived({ name: t().picture, perform: openPicture.bind(null, context, ui) });
   const runActions = $derived([
     { name: t().share, perform: () => void share(context, ui, router.hash ?? '') },
     {
@@ -66,11 +67,30 @@
   {/if}
   <div class="actions">
     {#if showsRun}
+      <button
+        type="button"
+        class="run-action icon"
+        aria-label={picture.name}
+        title={picture.name}
+        onclick={picture.perform}
+      >
+        <svg
+          width="18"
+          height="16"
+          fill="none"
+          stroke="currentcolor"
+          stroke-width="1.5"
+          aria-hidden="true"
+        >
+          <rect x="1" y="1" width="16" height="14" rx="2" />
+          <path d="M1 13l5-6 4 4 2-2 5 5M12 5h2" />
+        </svg>
+      </button>
       {#each runActions as { name, perform }, index (index)}
         <button type="button" class="run-action" onclick={perform}>{name}</button>
       {/each}
     {/if}
-    <MoreMenu {showsRun} {runActions} {ontour} />
+    <MoreMenu {showsRun} runActions={[picture, ...runActions]} {ontour} />
   </div>
 </header>
 
@@ -148,6 +168,10 @@
   .run-action {
     padding: 6px 18px;
     font-size: 14px;
+  }
+  .icon svg {
+    display: block;
+    margin-inline: -5px;
   }
   @media (width < 1200px) {
     header {

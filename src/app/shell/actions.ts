@@ -76,3 +76,9 @@ export function openVideoExport({ session, player }: RunContext, { dialogs }: Ui
   player.stop();
   dialogs.open({ kind: 'export' });
 }
+
+export function openPicture({ session, player }: RunContext, { dialogs }: UiContext): void {
+  if (session.run === null) return;
+  player.stop();
+  dialogs.open({ kind: 'picture' });
+}

@@ -1,5 +1,5 @@
 import type { KeyAction } from '../ui/keys';
-import { openVideoExport } from './actions';
+import { openPicture, openVideoExport } from './actions';
 import type { AppState } from './app-state';
 
 /** Performs the action of a keyboard shortcut. */
@@ -62,6 +62,9 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       return;
     case 'export':
       if (!presentation.active) openVideoExport(run, ui);
+      return;
+    case 'picture':
+      openPicture(run, ui);
       return;
     case 'keys':
       ui.dialogs.open({ kind: 'keys' });

@@ -5,6 +5,7 @@ export type DialogRequest =
   | { readonly kind: 'marks' }
   /** Exports a video of the open run. */
   | { readonly kind: 'export' }
+  | { readonly kind: 'picture' }
   | { readonly kind: 'embed' }
   | { readonly kind: 'compare' }
   /** A null `type` lists the commands. `values` fill the form, by field name. */

@@ -21,6 +21,7 @@ export type KeyAction =
         | 'view'
         | 'command'
         | 'export'
+        | 'picture'
         | 'keys'
         | 'escape';
     }
@@ -69,6 +70,7 @@ const SINGLE: Readonly<Record<string, KeyAction>> = {
   n: { do: 'notes' },
   s: { do: 'view' },
   v: { do: 'export' },
+  i: { do: 'picture' },
   '/': { do: 'command' },
   '?': { do: 'keys' },
   Escape: { do: 'escape' },

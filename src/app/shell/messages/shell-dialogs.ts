@@ -45,6 +45,7 @@ export const shellDialogs = messages('shell-dialogs', {
   saveAsFile: 'Save as a file',
   delete: 'Delete',
   startTour: 'Tour of the page',
+  savePicture: 'Download or copy a picture of the frame',
   exportVideo: 'Export a video of the run',
   exportVideoTitle: 'Export a video',
 });

@@ -45,6 +45,7 @@ export const shellDialogs: Translation<typeof english> = {
   saveAsFile: '存为文件',
   delete: '删除',
   startTour: '页面导览',
+  savePicture: '下载或复制当前帧的图片',
   exportVideo: '把运行导出为视频',
   exportVideoTitle: '导出视频',
 };

@@ -5,6 +5,7 @@ export const shell = messages('shell', {
   learn: 'Learn',
   moreActions: 'More actions',
   branchHere: 'Branch here',
+  picture: 'Picture',
   share: 'Share',
   present: 'Present',
   theme: (theme: Value) => `Theme: ${theme}`,

@@ -5,6 +5,7 @@ export const shell: Translation<typeof english> = {
   learn: '学习',
   moreActions: '更多操作',
   branchHere: '从这里分支',
+  picture: '图片',
   share: '分享',
   present: '演示',
   theme: (theme) => `主题：${theme === 'light' ? '浅色' : theme === 'dark' ? '深色' : '跟随系统'}`,

@@ -14,6 +14,7 @@ export const routes = messages('routes', {
   rules: 'Rules',
   playlists: 'Talks and playlists',
   glossary: 'Glossary',
+  handout: 'Handout',
   transcript: 'Transcript',
   home: 'See how Kafka replication works',
   library: 'Library',

@@ -14,6 +14,7 @@ export const routes: Translation<typeof english> = {
   rules: '规则',
   playlists: '讲座与播放列表',
   glossary: '词汇表',
+  handout: '讲义',
   transcript: '文字稿',
   home: '看懂 Kafka 的副本复制',
   library: '场景库',

@@ -16,6 +16,7 @@ export interface ContentRoute {
     | 'fidelity'
     | 'glossary'
     | 'transcript'
+    | 'handout'
     | 'playlists'
     | 'rules';
   readonly id: string | null;
@@ -28,7 +29,7 @@ export const HOME: ContentRoute = { page: 'home', id: null, at: null };
 
 /** Whether the first part of a hash names a content page. */
 export function isContentPage(name: string): name is ContentRoute['page'] {
-  return /^(library|chapter|check|logs|kips|versus|compare|questions|fidelity|glossary|transcript|playlists|rules)$/.test(
+  return /^(library|chapter|check|logs|kips|versus|compare|questions|fidelity|glossary|transcript|handout|playlists|rules)$/.test(
     name,
   );
 }

@@ -1,5 +1,6 @@
 import { flushSync, mount, unmount, type Component } from 'svelte';
-import { stylesheetText } from './stylesheet';
+import { stylesheetText } from '../../../ui/stylesheet';
+import { writableAsXml } from '../../../ui/xml';
 
 /** What a drawing is made for. */
 export interface RenderOptions {
@@ -9,9 +10,6 @@ export interface RenderOptions {
   readonly theme: 'light' | 'dark';
 }
 
-/** Characters that XML cannot hold, and halves of characters. */
-// eslint-disable-next-line no-control-regex -- They are what is looked for.
-const UNWRITABLE = /[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]|\p{Surrogate}/gu;
 /** The stage is laid out for at least so many px; smaller pictures are scaled down. */
 const SMALLEST_WIDTH = 960;
 
@@ -83,7 +81,7 @@ export class FrameRenderer<Props extends object> {
   private body(): string {
     const picture = this.host.firstElementChild;
     if (picture === null) throw new Error('There is no picture.');
-    return new XMLSerializer().serializeToString(picture).replace(UNWRITABLE, '\ufffd');
+    return writableAsXml(new XMLSerializer().serializeToString(picture));
   }
 
   /** The text that every frame's image begins with, which includes the page's styles. */

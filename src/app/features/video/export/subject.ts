@@ -4,6 +4,7 @@ import type {
   RunInfo,
   StepInfo,
 } from '../../../../worker/protocol';
+import { Moments } from '../../../run/moments';
 import type { Session } from '../../../run/session.svelte';
 import { ComparedMoments } from '../../compare/compared-moments';
 import ComparisonSlide from '../../compare/ComparisonSlide.svelte';
@@ -16,7 +17,6 @@ import { comparisonFileName, scriptOfComparison } from '../script-of-comparison'
 import { scriptOfRun } from '../script-of-run';
 import VideoFrame from '../VideoFrame.svelte';
 import { FrameRenderer, layoutSize, type RenderOptions } from './frame-renderer.svelte';
-import { Moments } from './moments';
 
 /** What a video shows: one run, or two side by side. */
 export interface VideoSubject {

@@ -1,6 +1,6 @@
-import type { FrameData } from '../../../../worker/protocol';
-import type { Moment } from '../../../run/moment';
-import type { Session } from '../../../run/session.svelte';
+import type { FrameData } from '../../worker/protocol';
+import type { Moment } from './moment';
+import type { Session } from './session.svelte';
 
 /** Frames that are asked for at once. */
 const AT_ONCE = 24;

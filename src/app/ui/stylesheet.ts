@@ -1,7 +1,18 @@
 /** The page's styles as one text that needs nothing else: the fonts are in it as data. Throws when one cannot be read. */
-export async function stylesheetText(): Promise<string> {
+export function stylesheetText(): Promise<string> {
+  return textOfRules(() => true);
+}
+
+/** Only the fonts of {@link stylesheetText}. */
+export function embeddedFonts(): Promise<string> {
+  return textOfRules((rule) => rule instanceof CSSFontFaceRule);
+}
+
+async function textOfRules(isWanted: (rule: CSSRule) => boolean): Promise<string> {
   const rules = [...document.styleSheets].flatMap((sheet) =>
-    [...sheet.cssRules].map((rule) => ruleText(rule, sheet.href ?? document.baseURI)),
+    [...sheet.cssRules]
+      .filter(isWanted)
+      .map((rule) => ruleText(rule, sheet.href ?? document.baseURI)),
   );
   return (await Promise.all(rules)).join('\n');
 }

@@ -1,0 +1,141 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { saveFile } from '../../run/run-files';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { readSaved, writeSaved } from '../../ui/local-storage';
+  import { pictures as t } from './messages/pictures';
+  import { pngFile, svgFile } from './picture-files';
+  import Slide from './Slide.svelte';
+  import { slideMoments } from './slide-moments';
+
+  /** The frame at the playhead as a picture, to download or copy. */
+  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
+  const { session, narrative, detail } = getRunContext();
+  const FORMATS = { PNG: pngFile, SVG: svgFile };
+  type Format = keyof typeof FORMATS;
+  const CAPTION_SETTING = 'isrscope.picture-caption';
+
+  const { index } = narrative;
+  const loading = untrack(() =>
+    slideMoments(session, run).at(index - 1 + (session.moment?.progress ?? 1)),
+  );
+  const caption = narrative.narration ?? session.moment?.frame.sentence ?? '';
+  let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
+  let isDark = $state(getComputedStyle(document.documentElement).colorScheme === 'dark');
+  let preview = $state<HTMLElement>();
+  let status = $state('');
+
+  function fileOf(format: Format): Promise<Blob> {
+    const drawing = preview?.querySelector('svg') ?? null;
+    if (drawing === null) return Promise.reject(new Error(t().loading));
+    return FORMATS[format](drawing, hasCaption ? caption : run.title);
+  }
+
+  async function download(format: Format): Promise<void> {
+    const name = `${run.scenarioId?.match(/^[\w-]{1,60}$/)?.[0] ?? 'isrscope'}-${index}.${format.toLowerCase()}`;
+    try {
+      saveFile(name, await fileOf(format));
+      status = t().downloaded(name);
+    } catch (error) {
+      status = t().failed(error instanceof Error ? error.message : String(error));
+    }
+  }
+
+  /** Safari allows a copy only during the click, so the clipboard receives a promise of the file. */
+  async function copy(format: Format): Promise<void> {
+    // Few programs paste an SVG image, but drawing programs paste its source.
+    const type = format === 'PNG' ? 'image/png' : 'text/plain';
+    try {
+      const file = fileOf(format).then((blob) => new Blob([blob], { type }));
+      await navigator.clipboard.write([new ClipboardItem({ [type]: file })]);
+      status = format === 'PNG' ? t().copiedImage : t().copiedSource;
+    } catch {
+      status = t().copyBlocked;
+    }
+  }
+</script>
+
+<Dialog title={t().dialogTitle} {onclose}>
+  {#await loading}
+    <p role="status">{t().loading}</p>
+  {:then moment}
+    <div bind:this={preview}>
+      <Slide
+        {moment}
+        internals={detail.internals}
+        caption={hasCaption ? caption : null}
+        theme={isDark ? 'dark' : 'light'}
+        description={caption}
+      />
+    </div>
+    <p class="row">
+      <label>
+        <input
+          type="checkbox"
+          bind:checked={hasCaption}
+          onchange={({ currentTarget }) => {
+            writeSaved(CAPTION_SETTING, currentTarget.checked ? 'on' : 'off');
+          }}
+        />
+        {t().caption}
+      </label>
+      <label><input type="checkbox" bind:checked={isDark} /> {t().dark}</label>
+      {#if run.beats.length > 0}<a href="#/handout" onclick={onclose}>{t().handoutLink}</a>{/if}
+    </p>
+    <p class="buttons">
+      {#each ['PNG', 'SVG'] as const as format (format)}
+        <button
+          type="button"
+          class:primary={format === 'PNG'}
+          onclick={() => void download(format)}
+        >
+          {t().download(format)}
+        </button>
+        <button type="button" onclick={() => void copy(format)}>{t().copy(format)}</button>
+      {/each}
+    </p>
+    <p class="status" role="status">{status}</p>
+  {:catch error}
+    <p role="alert">{t().failed(error instanceof Error ? error.message : String(error))}</p>
+  {/await}
+</Dialog>
+
+<style>
+  p {
+    margin: 10px 0 0;
+    font-size: 14px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 18px;
+  }
+  label,
+  a {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: var(--row-height);
+  }
+  a {
+    margin-left: auto;
+    color: var(--accent);
+  }
+  .buttons {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
+    gap: 8px;
+  }
+  button {
+    min-height: 36px;
+    padding-inline: 4px;
+    font-size: 14px;
+  }
+  .status {
+    min-height: 1.42em;
+    color: var(--ink2);
+  }
+</style>

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import type { Internal } from '../../../core/internals';
+  import type { Moment } from '../../run/moment';
+  import Stage from '../stage/Stage.svelte';
+  import { slideLayout } from './layout/slide';
+  import { SLIDE_STAGE } from './slide-moments';
+
+  /** One frame as a single SVG that scales to its container. It is only a picture, so nothing in it takes the focus. */
+  interface Props {
+    readonly moment: Moment;
+    readonly internals: readonly Internal[];
+    readonly caption: string | null;
+    readonly theme: 'light' | 'dark';
+    /** The picture's accessible name. */
+    readonly description: string;
+  }
+  const { moment, internals, caption, theme, description }: Props = $props();
+  const { width, height, lines } = $derived(slideLayout(caption));
+</script>
+
+<div role="img" aria-label={description} data-theme={theme}>
+  <div inert>
+    <svg viewBox="0 0 {width} {height}" style:aspect-ratio={width / height}>
+      <rect {width} {height} fill="var(--bg)" />
+      <Stage
+        {moment}
+        {...SLIDE_STAGE}
+        {internals}
+        selection={{ kind: 'frame' }}
+        onselect={() => undefined}
+      />
+      {#if caption !== null}
+        <rect
+          y={SLIDE_STAGE.height}
+          {width}
+          height={height - SLIDE_STAGE.height}
+          fill="var(--surface)"
+        />
+        <path d="M0 {SLIDE_STAGE.height}h{width}" stroke="var(--line)" />
+      {/if}
+      {#each lines as { text, x, y, size, isHeadline }, index (index)}
+        <text
+          {x}
+          {y}
+          font-size={size}
+          font-weight={isHeadline ? 600 : 400}
+          fill="var(--{isHeadline ? 'ink' : 'ink2'})">{text}</text
+        >
+      {/each}
+    </svg>
+  </div>
+</div>
+
+<style>
+  svg {
+    display: block;
+    box-sizing: border-box;
+    width: 100%;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+    /* Where Inter is missing, Arial has the closest widths. */
+    font-family: Inter, 'isrscope marks', Arial, sans-serif;
+    text-rendering: geometricPrecision;
+    forced-color-adjust: none;
+  }
+</style>

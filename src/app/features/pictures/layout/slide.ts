@@ -1,0 +1,78 @@
+import { textWidth, type Font } from '../../../ui/layout/text';
+import { captionText } from '../../caption/layout/caption-text';
+import { PROJECTOR_STAGE } from '../../present/layout/audience-view';
+
+export interface CaptionLine {
+  readonly text: string;
+  readonly x: number;
+  /** The baseline. */
+  readonly y: number;
+  readonly size: number;
+  readonly isHeadline: boolean;
+}
+
+export interface SlideLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly lines: readonly CaptionLine[];
+}
+
+const SLIDE_HEIGHT = 720;
+const MARGIN_X = 48;
+const MARGIN_Y = 24;
+const LINE_HEIGHT = 1.35;
+/** Sizes of the headline and the explanation. The first pair that fits is used. */
+const TYPE_SIZES = [
+  [30, 22],
+  [26, 20],
+  [22, 18],
+] as const;
+/** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
+const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
+
+/** A 16:9 slide with the stage above its caption, or the stage alone. A very long caption makes the slide taller. */
+export function slideLayout(caption: string | null): SlideLayout {
+  if (caption === null) return { ...PROJECTOR_STAGE, lines: [] };
+  const room = SLIDE_HEIGHT - PROJECTOR_STAGE.height - 2 * MARGIN_Y;
+  let lines: readonly Pick<CaptionLine, 'text' | 'size' | 'isHeadline'>[] = [];
+  const heightOfLines = (): number => lines.reduce((sum, { size }) => sum + size * LINE_HEIGHT, 0);
+  const { headline, explanation } = captionText(caption);
+  for (const [large, small] of TYPE_SIZES) {
+    lines = [...linesOf(headline, large, true), ...linesOf(explanation, small, false)];
+    if (heightOfLines() <= room) break;
+  }
+  let top = PROJECTOR_STAGE.height + MARGIN_Y + Math.max(0, room - heightOfLines()) / 2;
+  return {
+    width: PROJECTOR_STAGE.width,
+    height: SLIDE_HEIGHT + Math.max(0, Math.ceil(heightOfLines() - room)),
+    lines: lines.map((line) => {
+      const y = Math.round(top + line.size);
+      top += line.size * LINE_HEIGHT;
+      return { ...line, x: MARGIN_X, y };
+    }),
+  };
+}
+
+function linesOf(text: string, size: number, isHeadline: boolean) {
+  const font = { size, bold: isHeadline, snug: true };
+  return wrap(text, font).map((line) => ({ text: line, size, isHeadline }));
+}
+
+function wrap(text: string, font: Font): readonly string[] {
+  const fits = (line: string): boolean =>
+    textWidth(line.trimEnd(), font) <= PROJECTOR_STAGE.width - 2 * MARGIN_X;
+  const pieces = text
+    .replace(/\s+/g, ' ')
+    .split(BREAK)
+    .flatMap((word) => (fits(word) ? [word] : Array.from(word)));
+  const lines: string[] = [];
+  let line = '';
+  for (const piece of pieces) {
+    if (!fits(line + piece)) {
+      lines.push(line);
+      line = '';
+    }
+    line += piece;
+  }
+  return [...lines, line].map((each) => each.trimEnd()).filter((each) => each !== '');
+}
