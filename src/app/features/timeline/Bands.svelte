@@ -14,9 +14,8 @@
     readonly layout: Layout;
     readonly scale: FrameScale;
     readonly until: number;
-    readonly detailed: boolean;
   }
-  const { names, bands, idle, layout, scale, until, detailed }: Props = $props();
+  const { names, bands, idle, layout, scale, until }: Props = $props();
 
   const top = $derived(layout.bands[0]?.top ?? 0);
   const hiddenWidth = $derived(scale.right - scale.start(until) - 2);
@@ -26,11 +25,14 @@
   <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
     <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
     {#each bands[index] ?? [] as segment, at (segment.from)}
-      {@const look = segment.state === 'leader' ? epochLook(segment.leaderEpoch ?? 0) : null}
+      {@const look =
+        segment.state === 'leader' && segment.leaderEpoch !== null
+          ? epochLook(segment.leaderEpoch)
+          : null}
       <div
         class="segment {segment.state}"
         class:continued={look === null && bands[index]?.[at + 1]?.state === segment.state}
-        class:in-isr={segment.role !== 'out-of-sync'}
+        class:in-isr={segment.role === 'leader' || segment.role === 'in-sync'}
         role="img"
         aria-label={segment.description}
         style:left="{segment.x}px"
@@ -45,7 +47,7 @@
 {/each}
 {#each idle as { frame, x, label, description } (frame)}
   <div class="idle" role="img" aria-label={description} style:left="{x}px" style:top="{top - 13}px">
-    {#if detailed}{label}{/if}
+    {#if layout.details !== null}{label}{/if}
   </div>
 {/each}
 {#if until < scale.frames}
@@ -94,7 +96,10 @@
     --fill: var(--isr);
     border-color: var(--accent);
   }
+  /* A known epoch has its own hue instead. */
   .leader {
+    --fill: var(--ink2);
+    color: var(--surface);
     border-color: var(--fill);
   }
   .paused,
@@ -106,8 +111,14 @@
     border-color: var(--line2);
     color: var(--ink);
   }
-  .stopped {
+  .stopped,
+  .unknown {
     border-style: dotted;
+  }
+  .fenced {
+    --fill: var(--warn-bg);
+    border-color: var(--warn);
+    color: var(--warn);
   }
   .crashed {
     --fill: var(--bad-bg);

@@ -1,13 +1,29 @@
 <script lang="ts">
-  import { getRunContext } from '../../run/context';
-  import { motionOf, type Pace } from '../../run/motion';
-  import { clockText } from './layout/clock';
+  import type { Player } from '../../run/player.svelte';
   import { timeline as t } from './messages/timeline';
 
   /** The play button, the clock and the speed. */
-  const { startMs, stacked, detailed }: { startMs: number; stacked: boolean; detailed: boolean } =
-    $props();
-  const { session, player } = getRunContext();
+  interface Props {
+    readonly player: Pick<Player, 'playing' | 'speed' | 'toggle' | 'step' | 'setSpeed'>;
+    readonly clock: string;
+    /** The line under the clock. */
+    readonly note: string;
+    readonly clockTooltip: string;
+    readonly stacked: boolean;
+    /** Adds the Live button. */
+    readonly live?: Pick<Player, 'isLive' | 'goLive'> | null;
+    /** Adds the single-frame buttons. */
+    readonly frames?: { readonly index: number; readonly lastFrame: number } | null;
+  }
+  const {
+    player,
+    clock,
+    note,
+    clockTooltip,
+    stacked,
+    live = null,
+    frames = null,
+  }: Props = $props();
 
   const SPEEDS = [
     [1, '0.5×'],
@@ -17,21 +33,7 @@
     [5, '8×'],
   ] as const;
 
-  const motion = $derived(session.moment === null ? null : motionOf(session.moment));
-  const clock = $derived(clockText((motion?.nowMs ?? startMs) - startMs, detailed));
-  // It takes the place of the speed's label.
-  const hasLiveButton = $derived(
-    player.canGoLive && (player.isLive || session.run?.live.from !== null),
-  );
   const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);
-
-  // The clock stops briefly at every event. Keeping the previous pace meanwhile stops the words from flickering.
-  let lastPace: Pace = 'still';
-  const pace = $derived.by(() => {
-    if (!player.playing) lastPace = 'still';
-    else if (motion !== null && motion.pace !== 'still') lastPace = motion.pace;
-    return lastPace;
-  });
 
   let openedByPointer = false;
 </script>
@@ -64,15 +66,12 @@
       <path d={player.playing ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
     </svg>
   </button>
-  <p class="clock" title={t().clockTooltip}>
+  <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
-    <span data-testid="pace"
-      >{#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
-          .fastForward}{/if}</span
-    >
+    <span data-testid="pace">{note}</span>
   </p>
   <label title={t().speedTooltip}>
-    {#if !hasLiveButton}{t().speedLabel}{/if}
+    {#if live === null}{t().speedLabel}{/if}
     <select
       aria-label={t().speedLabel}
       value={player.speed}
@@ -91,21 +90,21 @@
       {#each SPEEDS as [speed, name] (speed)}<option value={speed}>{name}</option>{/each}
     </select>
   </label>
-  {#if hasLiveButton}
+  {#if live !== null}
     <button
       type="button"
       class="live"
       data-testid="live"
-      aria-disabled={player.isLive}
-      title={player.isLive ? t().liveTooltip : t().goLiveTooltip}
-      onclick={player.goLive}>{player.isLive ? t().liveLabel : t().goLiveButton}</button
+      aria-disabled={live.isLive}
+      title={live.isLive ? t().liveTooltip : t().goLiveTooltip}
+      onclick={live.goLive}>{live.isLive ? t().liveLabel : t().goLiveButton}</button
     >
   {/if}
-  {#if detailed}
+  {#if frames !== null}
     <div class="frames">
-      {@render frameButton(-1, t().previousFrameButton, session.index <= 0)}
-      <span>{t().frameNumber(session.index)}</span>
-      {@render frameButton(1, t().nextFrameButton, session.index >= session.lastFrame)}
+      {@render frameButton(-1, t().previousFrameButton, frames.index <= 0)}
+      <span>{t().frameNumber(frames.index)}</span>
+      {@render frameButton(1, t().nextFrameButton, frames.index >= frames.lastFrame)}
     </div>
   {/if}
 </div>

@@ -7,7 +7,7 @@ export interface ScrubHandlers {
   /** Reports the frame under the mouse and the mouse's position; null when it leaves or a drag begins. */
   readonly onhover: (frame: number | null, point?: Point) => void;
   /** A drag begins or ends. */
-  readonly ondrag?: (drags: boolean) => void;
+  readonly ondrag?: ((drags: boolean) => void) | undefined;
 }
 
 /** Pressing and dragging anywhere on the element seeks to the frame under the pointer, at once. */

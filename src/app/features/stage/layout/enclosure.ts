@@ -11,10 +11,15 @@
  *   ╰──────────╯
  */
 import { interpolateNumber, pathRound } from 'd3';
+import type { BrokerId } from '../../../../core/ids';
 import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { StageLayout } from './layout';
-import type { View } from './replicas';
-import type { Slide } from './watermarks';
+
+/** What the outline needs of a view. */
+interface Members {
+  readonly open: boolean;
+  readonly partition: { readonly isr: readonly BrokerId[] };
+}
 
 /** The space between a member's lane and the outline. */
 export function enclosurePadding({ spacious }: StageLayout): number {
@@ -28,7 +33,7 @@ interface Extent {
   readonly reach: readonly (number | undefined)[];
 }
 
-function extentOf({ partition, open }: View, layout: StageLayout): Extent | null {
+function extentOf({ partition, open }: Members, layout: StageLayout): Extent | null {
   const members = layout.lanes.filter(({ brokerId }) => open && partition.isr.includes(brokerId));
   const [first] = members;
   const last = members.at(-1);
@@ -50,7 +55,12 @@ function collapsed({ top, bottom, reach }: Extent): Extent {
 }
 
 /** The outline's corners, clockwise from the top left; none while the ISR is empty. */
-export function enclosureCorners(slide: Omit<Slide, 'columns'>): readonly Point[] {
+export function enclosureCorners(slide: {
+  from: Members;
+  to: Members;
+  change: number;
+  layout: StageLayout;
+}): readonly Point[] {
   const { layout, change } = slide;
   const before = extentOf(slide.from, layout);
   const after = extentOf(slide.to, layout);

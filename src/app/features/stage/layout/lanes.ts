@@ -162,14 +162,24 @@ function headOf(given: {
 }): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const { frame, broker, lane, layout } = given;
   const { view } = frame;
-  const role = roleOf(view, broker);
+  return laneHead(lane, layout, {
+    status: statusOf(frame, broker),
+    epoch: epochLine(view, broker, layout),
+    icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
+  });
+}
+
+/** Places a broker's name, status, epoch and icon at the left end of its lane. */
+export function laneHead(
+  lane: Lane,
+  layout: StageLayout,
+  { status, epoch, icon }: { status: Line; epoch: Line | null; icon: Icon | undefined },
+): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const hasBadge = layout.head === 'badge';
   const x = lane.box.x + (hasBadge ? 66 : 10);
   const y =
     layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
-  const name: Line = { text: t().broker(broker.brokerId), bold: true, size: hasBadge ? 17 : 15 };
-  const status = statusOf(frame, broker);
-  const epoch = epochLine(view, broker, layout);
+  const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };
   const lines =
     epoch === null || layout.head === 'two-lines' ? [name, status] : [name, status, epoch];
   const spacing = hasBadge ? 20 : 16;
@@ -178,7 +188,6 @@ function headOf(given: {
     x,
     y: y + (index - (lines.length - 1) / 2) * spacing,
   }));
-  const icon = broker.state === 'paused' ? 'pause' : ROLE_ICONS[role];
   const badge = hasBadge ? { x: lane.box.x + 36, y: y + 2 } : null;
   const afterName = { x: x + widthOf(name) + 13, y: head[0]?.y ?? y };
   if (epoch !== null && layout.head === 'two-lines')

@@ -23,6 +23,8 @@ export interface StageSize {
   readonly scale?: number | undefined;
   readonly phone?: boolean;
   readonly hasController?: boolean;
+  /** False leaves no room for the producer's and the consumer's cards. */
+  readonly hasClients?: boolean;
   readonly internals?: readonly Internal[];
 }
 
@@ -73,7 +75,6 @@ const HEAD_WIDTH = { badge: 224, 'three-lines': 126, 'two-lines': 172 };
 /** The least height of a lane and of the gap under it, which holds pins and labels. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
-const STACKED_TOP = 112;
 /** The page puts its Basic and Internals switch into the bottom right corner. A presentation, which sets the scale, has none. */
 const SWITCH_HEIGHT = 52;
 
@@ -90,7 +91,14 @@ const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
 /** The internals that need a wider controller card. */
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 
-type Contents = Required<Pick<StageSize, 'hasController' | 'internals'>> & { count: number };
+type Contents = Required<Pick<StageSize, 'hasController' | 'hasClients' | 'internals'>> & {
+  count: number;
+};
+
+/** Where the lanes of the stacked layout begin. */
+function stackedTop({ hasClients }: Contents): number {
+  return hasClients ? 112 : 50;
+}
 
 function hasDetails({ hasController, internals }: Contents): boolean {
   return internals.some((name) => (hasController ? name in DETAIL_WIDTHS : name === 'fetchTimers'));
@@ -117,7 +125,7 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
 /** The same, as far as a given height allows: the lanes lose lines first, then the card. */
 function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
   const { card, details } = stackedExtras(contents);
-  const spare = height - STACKED_TOP - rowsHeight(contents.count, STACKED_ROW) - 24 + 0.01;
+  const spare = height - stackedTop(contents) - rowsHeight(contents.count, STACKED_ROW) - 24 + 0.01;
   const perLane = Math.min(details, (spare - card) / contents.count);
   return { card: Math.min(card, spare), details: perLane < 33 ? 0 : perLane };
 }
@@ -125,12 +133,17 @@ function fittingExtras(height: number, contents: Contents): { card: number; deta
 function stackedHeight(contents: Contents): number {
   const { card, details } = stackedExtras(contents);
   const row = { ...STACKED_ROW, lane: STACKED_ROW.lane + details };
-  return STACKED_TOP + rowsHeight(contents.count, row) + 24 + card;
+  return stackedTop(contents) + rowsHeight(contents.count, row) + 24 + card;
 }
 
 /** The height in pixels that the stage needs on a phone. */
 export function phoneStageHeight(brokers: number, internals: readonly Internal[] = []): number {
-  return stackedHeight({ count: Math.max(1, brokers), hasController: true, internals });
+  return stackedHeight({
+    count: Math.max(1, brokers),
+    hasController: true,
+    hasClients: true,
+    internals,
+  });
 }
 
 /** The scale for a size in pixels: 1 on a laptop, up to 1.5 on a large screen. */
@@ -141,10 +154,10 @@ export function stageScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>):
 
 /** The regions for one size. If they do not fit at the requested scale, the whole picture shrinks. */
 export function stageLayout(size: StageSize): StageLayout {
-  const { brokers, hasController = true, internals = [] } = size;
+  const { brokers, hasController = true, hasClients = true, internals = [] } = size;
   const width = Math.max(1, size.width);
   const height = Math.max(1, size.height);
-  const contents = { count: Math.max(1, brokers.length), hasController, internals };
+  const contents = { count: Math.max(1, brokers.length), hasController, hasClients, internals };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
   const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
   const wanted = size.scale ?? (isCrowded ? 0.93 : stageScale(size));
@@ -168,7 +181,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const regions = !hasCards
     ? lanesOnlyRegions(area, contents)
     : stacked
-      ? stackedRegions(area, { ...extras, count: contents.count })
+      ? stackedRegions(area, { ...extras, count: contents.count, top: stackedTop(contents) })
       : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
   const { cluster, gap } = regions;
 
@@ -244,7 +257,7 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   const clientWidth = roomy && internals.length <= 3 ? 200 : 164;
   const cardWidth =
     (roomy ? 192 : 164) + (internals.some((name) => LONG_ROWS.includes(name)) ? 36 : 0);
-  const x = margin + clientWidth + gutter;
+  const x = contents.hasClients ? margin + clientWidth + gutter : 34;
   const right =
     width -
     margin -
@@ -302,23 +315,21 @@ function lanesOnlyRegions({ width, height }: Area, { count }: Contents): Regions
 
 function stackedRegions(
   { width, height }: Area,
-  { count, card, details }: { count: number; card: number; details: number },
+  { count, card, details, top }: Record<'count' | 'card' | 'details' | 'top', number>,
 ): Regions {
-  const available = height - STACKED_TOP - 24 - card;
+  const available = height - top - 24 - card;
   const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
   const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
   const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
   const producerWidth = (width - 20) * 0.6;
   return {
-    cluster: { x: 14, y: STACKED_TOP, width: width - 26, height: clusterHeight },
+    cluster: { x: 14, y: top, width: width - 26, height: clusterHeight },
     gap,
-    rulerY: STACKED_TOP - 30,
+    rulerY: top - 30,
     producer: { x: 6, y: 2, width: producerWidth, height: 60 },
     consumer: { x: producerWidth + 14, y: 2, width: width - producerWidth - 20, height: 60 },
     controller:
-      card === 0
-        ? null
-        : { x: 6, y: STACKED_TOP + clusterHeight + 22, width: width - 12, height: card },
+      card === 0 ? null : { x: 6, y: top + clusterHeight + 22, width: width - 12, height: card },
   };
 }
 

@@ -54,10 +54,10 @@
       <text
         x={badge.x}
         y={badge.y + 6}
-        font-size={brokerId > 99 ? 15 : 18}
+        font-size={brokerId > 999 ? 13 : brokerId > 99 ? 15 : 18}
         font-weight="700"
         text-anchor="middle"
-        fill="var(--{leads ? 'on-accent' : 'ink'})">{brokerId}</text
+        fill="var(--{leads ? 'on-accent' : 'ink'})">{brokerId > 9999 ? '' : brokerId}</text
       >
     {/if}
     {#if icon !== null}<Icon

@@ -8,14 +8,16 @@ import type { FrameScale } from './scale';
 
 type Role = 'leader' | 'in-sync' | 'out-of-sync';
 type Outage = 'crashed' | 'stopped' | 'paused';
+type RunState = Role | Outage | 'deposed';
 
 /** A range of frames in which a broker's state does not change. `to` is exclusive. */
 export interface Segment {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
-  readonly state: Role | Outage | 'deposed';
+  /** Only a real cluster's logs give `fenced` and `unknown`. */
+  readonly state: RunState | 'fenced' | 'unknown';
   /** What the controller has registered. A broker keeps its role for a while after it goes down. */
-  readonly role: Role;
+  readonly role: Role | 'unknown';
   /** Null unless the role is `leader`. */
   readonly leaderEpoch: LeaderEpoch | null;
   readonly x: number;
@@ -27,7 +29,7 @@ export interface Segment {
 }
 
 /** The px of a segment that its label cannot use. */
-const PADDING = 12;
+export const PADDING = 12;
 /** A band with more segments than this is thinned, so that few of them are narrower than `DENSE_WIDTH` px. */
 const DENSE_SEGMENTS = 100;
 const DENSE_WIDTH = 8;
@@ -55,7 +57,7 @@ export function bandOf(
   const paused = lookup(overview.pauses);
   const deposed = lookup(overview.beliefs);
 
-  const stateAt = (frame: FrameIndex, role: Role): Segment['state'] => {
+  const stateAt = (frame: FrameIndex, role: Role): RunState => {
     if (crashed(frame) !== null) return 'crashed';
     if (stopped(frame) !== null) return 'stopped';
     if (paused(frame) !== null) return 'paused';
@@ -65,7 +67,7 @@ export function bandOf(
   const all = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
   const isFollowing = (frame: FrameIndex): boolean =>
     leading(frame) === null && stateAt(frame, 'in-sync') === 'in-sync';
-  const starts = all.length > DENSE_SEGMENTS ? thinned(all, scale, isFollowing) : all;
+  const starts = thinned(all, scale, isFollowing);
   let previousLabel: string | null = null;
   return starts.map((from, index) => {
     const to = starts[index + 1] ?? until;
@@ -90,11 +92,12 @@ export function bandOf(
  * A follower that keeps leaving and rejoining the ISR has more segments than there are pixels. This merges the narrow
  * ones that are `optional` into the segment before. Outages, leadership and wide segments keep their exact start.
  */
-function thinned(
+export function thinned(
   starts: readonly FrameIndex[],
   scale: FrameScale,
   optional: (frame: FrameIndex) => boolean,
 ): readonly FrameIndex[] {
+  if (starts.length <= DENSE_SEGMENTS) return starts;
   const least = DENSE_WIDTH / scale.column;
   let last = -Infinity;
   return starts.filter((frame, index) => {
@@ -107,7 +110,7 @@ function thinned(
 
 /** The ways to name a state, longest first. */
 function wordingsOf(
-  state: Segment['state'],
+  state: RunState,
   role: Role,
   leaderEpoch: LeaderEpoch | null,
 ): readonly [string, ...string[]] {

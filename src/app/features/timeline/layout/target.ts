@@ -20,7 +20,8 @@ export interface Target {
 
 /** Everything that the tracks show. */
 export interface Drawn {
-  readonly overview: Overview;
+  /** Needed only for the rows of a detailed timeline. */
+  readonly overview?: Overview;
   readonly layout: Layout;
   readonly scale: FrameScale;
   /** The first frame that is hidden. */
@@ -61,7 +62,7 @@ function describe(
   if (y < (layout.bands[0]?.top ?? 0)) return idle.find(isNear)?.description;
   const row = layout.bands.findIndex(({ bottom }) => y <= bottom + 2);
   if (row >= 0) return bands[row]?.find(({ to }) => frame < to)?.description;
-  if (layout.details === null || y >= layout.ticksTop) return undefined;
+  if (overview === undefined || layout.details === null || y >= layout.ticksTop) return undefined;
   if (y < layout.details.offsets.bottom) {
     const logEndOffset = valueAt(overview.logEndOffset, frame) ?? '–';
     return t().offsetsTooltip(frame, logEndOffset, valueAt(overview.highWatermark, frame) ?? 0);

@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { reachedStep } from '../../../engine/reached-step';
+  import type { Overview, RunInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import Branches from './Branches.svelte';
+  import Details from './Details.svelte';
+  import InvariantViolations from './InvariantViolations.svelte';
+  import { bandOf } from './layout/bands';
+  import { clockText } from './layout/clock';
+  import { hideFuture } from './layout/hide-future';
+  import { idleMarks } from './layout/idle-time';
+  import { layoutOf } from './layout/layout';
+  import { drawnUntil, notableGaps, roomFor } from './layout/live';
+  import { violationMarks } from './layout/marks';
+  import { frameScale } from './layout/scale';
+  import { markersOf } from './layout/steps';
+  import { timeline as t } from './messages/timeline';
+  import Tracks from './Tracks.svelte';
+
+  /** The tracks of the run in context. */
+  interface Props {
+    readonly run: RunInfo;
+    readonly overview: Overview;
+    readonly width: number;
+    readonly detailed: boolean;
+    readonly stacked: boolean;
+    readonly touch: boolean;
+    readonly shown: { readonly from: number; readonly to: number } | null;
+  }
+  const { run, overview: whole, width, detailed, stacked, touch, shown }: Props = $props();
+  const { session, player, predictions } = getRunContext();
+
+  // None of this is recomputed when the playhead moves, unless it passes a question.
+  const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
+  const hiddenFrom = $derived((predictions.nextUnansweredAt ?? Infinity) + 1);
+  const until = $derived(Math.min(known, hiddenFrom));
+  const overview = $derived(until >= whole.frames ? whole : hideFuture(whole, until));
+  const liveFrom = $derived(run.live.from);
+  const room = $derived(liveFrom === null ? run.frames : roomFor(known));
+  const names = $derived(whole.brokers.map((broker) => t().brokerRow(broker)));
+  const layout = $derived(layoutOf({ width, names, detailed, touch }));
+  const scale = $derived(frameScale({ left: layout.left, width: layout.width, frames: room }));
+  const bands = $derived(overview.brokers.map((broker) => bandOf(overview, broker, scale, until)));
+  const idle = $derived(idleMarks(notableGaps(overview.gaps, liveFrom), scale));
+  const violations = $derived(violationMarks(run.invariants, scale, until));
+  const markers = $derived(markersOf(run, overview, scale, until));
+
+  const { index } = $derived(session);
+  const frameMs = $derived(session.moment?.frame.view.nowMs ?? whole.startMs);
+  const valueText = $derived.by(() => {
+    const time = clockText(frameMs - whole.startMs, true);
+    const position = t().position(index, run.frames - 1, time);
+    const step = run.beats[reachedStep(run.beats, index) ?? -1];
+    if (step === undefined) return position;
+    return (step.frame < index ? t().positionAfterStep : t().positionAtStep)(position, step.name);
+  });
+</script>
+
+<Tracks
+  drawn={{ overview, layout, scale, until, bands, idle, markers }}
+  {names}
+  {width}
+  frames={run.frames}
+  {known}
+  hiddenFrom={hiddenFrom < known ? until : room}
+  position={session.position}
+  {valueText}
+  onseek={player.seek}
+  ondrag={player.drag}
+>
+  {#snippet details()}
+    {#if layout.details !== null}
+      <Details {overview} rows={layout.details} {scale} {until} />
+    {/if}
+  {/snippet}
+  {#if shown !== null}
+    <div
+      class="shown"
+      style:left="{scale.start(shown.from)}px"
+      style:width="{Math.max(0, Math.min(shown.to, until) - shown.from) * scale.column}px"
+      style:top="{layout.ticksTop}px"
+    ></div>
+  {/if}
+  <InvariantViolations {violations} right={scale.start(until)} {width} onseek={player.seek} />
+</Tracks>
+{#if run.family.length > 1}
+  <Branches {run} {scale} {until} {width} {stacked} />
+{/if}
+
+<style>
+  .shown {
+    position: absolute;
+    height: 6px;
+    border: 2px solid var(--accent);
+    border-top: 0;
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { motionOf, type Pace } from '../../run/motion';
+  import { clockText } from './layout/clock';
+  import { timeline as t } from './messages/timeline';
+  import Transport from './Transport.svelte';
+
+  /** The playback controls of the run in context. */
+  const { startMs, stacked, detailed }: { startMs: number; stacked: boolean; detailed: boolean } =
+    $props();
+  const { session, player } = getRunContext();
+
+  const motion = $derived(session.moment === null ? null : motionOf(session.moment));
+  const clock = $derived(clockText((motion?.nowMs ?? startMs) - startMs, detailed));
+  // It takes the place of the speed's label.
+  const hasLiveButton = $derived(
+    player.canGoLive && (player.isLive || session.run?.live.from !== null),
+  );
+
+  // The clock stops briefly at every event. Keeping the previous pace meanwhile stops the words from flickering.
+  let lastPace: Pace = 'still';
+  const pace = $derived.by(() => {
+    if (!player.playing) lastPace = 'still';
+    else if (motion !== null && motion.pace !== 'still') lastPace = motion.pace;
+    return lastPace;
+  });
+  const note = $derived(
+    pace === 'still' ? '' : pace === 'slow-motion' ? t().slowMotion : t().fastForward,
+  );
+</script>
+
+<Transport
+  {player}
+  {clock}
+  {note}
+  clockTooltip={t().clockTooltip}
+  {stacked}
+  live={hasLiveButton ? player : null}
+  frames={detailed ? session : null}
+/>
