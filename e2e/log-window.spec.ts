@@ -21,6 +21,12 @@ for (const scenario of ['minikafka/shrink-recover-fence', 'kafka/dead-follower']
     await expect(simulator.sentence).toContainText('“a”');
     await map.press('ArrowRight');
     await expect(map).toHaveAttribute('aria-valuenow', '1');
+    // Keys that arrive before the worker has answered all count.
+    await map.evaluate((node) => {
+      for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft'])
+        node.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    });
+    await expect(map).toHaveAttribute('aria-valuenow', '2');
     expect(await simulator.frame()).toBe(frame);
     expect(await violations(page, { within: '[data-testid="stage"]' })).toEqual([]);
 

@@ -24,12 +24,22 @@
     if (onwindow !== undefined) queueMicrotask(onwindow);
   });
 
+  /** Where the window is going while the worker's frames are on their way. The next key counts from there. */
+  let target = $state<number | null>(null);
+  const position = $derived(Math.min(target ?? map.first, map.latest));
+
+  function forgetReachedTarget(): void {
+    if (position === map.first) target = null;
+  }
+
   function moveTo(first: number): void {
-    onwindow?.(first < map.latest ? Math.max(0, first) : undefined);
+    const held = first < map.latest ? Math.max(0, first) : undefined;
+    target = held ?? Infinity;
+    onwindow?.(held);
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const first = firstAfterKey(map, event.key);
+    const first = firstAfterKey({ ...map, first: position }, event.key);
     if (first === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
@@ -67,6 +77,7 @@
       aria-valuemax={map.latest}
       aria-valuenow={map.first}
       aria-valuetext={map.description}
+      {@attach forgetReachedTarget}
       {onkeydown}
       {onpointerdown}
       {onpointermove}
