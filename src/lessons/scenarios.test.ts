@@ -155,9 +155,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
     it('is told in sentences of bearable length', () => {
       for (const { event, before, after } of frames) {
         const sentence = sentenceOf(event, before.view, after.view);
-        // A broker's warning is a further sentence, after those that describe the event.
-        const [description = ''] = sentence.split(' The broker logs a warning');
-        expect(description.length, sentence).toBeLessThanOrEqual(SENTENCE_MAX);
+        expect(sentence.length, sentence).toBeLessThanOrEqual(SENTENCE_MAX);
         expect(sentence).toMatch(/^[A-Z\d].*[.]$/);
       }
     });

@@ -90,7 +90,7 @@ describe('TR-5: a truncation', () => {
     });
     expect(
       events.map((event) => sentenceOf(event, view(run.state), view(run.state))).join(),
-    ).toContain('logs a warning: it truncated below its high watermark of 5.');
+    ).toContain('It warns that its high watermark was 5.');
   });
 
   it('of uncommitted records carries none', () => {

@@ -61,9 +61,9 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
     fact('committed ISR', braces(isr)),
     fact('pending ISR', proposal === null ? null : braces(proposal.isr)),
     ...remotes.map((remote) => fact(`view of broker ${remote.brokerId}`, bookOf(state, remote))),
-    ...waiters.map(({ request, requiredOffset, deadlineMs }) =>
+    ...waiters.map(({ requiredOffset, deadlineMs }, index) =>
       fact(
-        `write of step ${request}`,
+        `waiting write ${index + 1}`,
         t().waitsForHighWatermark(requiredOffset, left(deadlineMs - nowMs)),
       ),
     ),

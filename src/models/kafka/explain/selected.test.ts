@@ -140,7 +140,7 @@ describe('a broker', () => {
       'committed ISR': '{1, 2, 3}',
     });
     expect(leader['view of broker 2']).toMatch(/^LEO 0, caught up/);
-    expect(Object.keys(leader).some((name) => name.startsWith('write of step'))).toBe(true);
+    expect(Object.keys(leader).some((name) => name.startsWith('waiting write'))).toBe(true);
     const follower = factsOf(run, { kind: 'broker', broker: 2 });
     expect(follower['fetches from']).toBe('broker 1, epoch 0');
     expect(follower['as seen by broker 1']).toMatch(/^LEO 0/);

@@ -51,11 +51,11 @@ export const replication = messages('replication', {
   leader: (leader: Value) => `broker ${leader}`,
   formerLeader: (leader: Value) => `its former leader (broker ${leader})`,
   truncatedAtDivergence: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
-    `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where it diverges from the log of ${leader}. ${removed}.`,
+    `Broker ${broker} truncates its log from offset ${from} to ${to}, where it diverges from ${leader}. ${removed}.`,
   truncatedToHighWatermark: (broker: Value, from: Value, to: Value, removed: Value) =>
     `Broker ${broker} truncates its log from offset ${from} to ${to}, its own high watermark. ${removed}.`,
   withHighWatermarkWarning: (truncation: Value, highWatermark: Value) =>
-    `${truncation} The broker logs a warning: it truncated below its high watermark of ${highWatermark}.`,
+    `${truncation} It warns that its high watermark was ${highWatermark}.`,
   truncatedToLeaderEnd: (broker: Value, from: Value, to: Value, leader: Value, removed: Value) =>
     `Broker ${broker} truncates its log from offset ${from} to ${to}. That is where the log of ${leader} ends. ${removed}.`,
   losesLog: (broker: Value, from: Value, removed: Value) =>

@@ -267,7 +267,7 @@ describe('sentenceOf a shared event in a cluster', () => {
     expect(
       narrate({ type: 'LogTruncated', broker: 2, from: 2, to: 1, cause: 'divergence', removed }),
     ).toBe(
-      'Broker 2 truncates its log from offset 2 to 1. That is where it diverges from the log of broker 1. “b” is removed.',
+      'Broker 2 truncates its log from offset 2 to 1, where it diverges from broker 1. “b” is removed.',
     );
     expect(
       narrate({ type: 'LogTruncated', broker: 2, from: 2, to: 1, cause: 'lostLog', removed }),
