@@ -1,0 +1,209 @@
+/** Walks through a partition's history, keeps what is known so far, and explains each event with it. */
+import type {
+  BrokerEvent,
+  Brokers,
+  ClusterEvidence,
+  PartitionEvidence,
+  PartitionFact,
+  PartitionState,
+} from '../evidence';
+import { explainBrokerEvent } from './broker-event';
+import type {
+  BrokerStatus,
+  ExplainedEvent,
+  Explanation,
+  PrintedOffsets,
+  Situation,
+} from './explanation';
+import { explainFact, proposedBrokers } from './fact';
+import { isBelowMinIsr, isNextState, without } from './partition';
+import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
+import { explainChange, explainFirstState } from './state';
+
+const UNKNOWN: Situation = {
+  leader: null,
+  leaderEpoch: null,
+  partitionEpoch: null,
+  isr: null,
+  replicas: null,
+  elr: null,
+  observers: null,
+  belowMinIsr: null,
+  believed: false,
+  statuses: new Map(),
+};
+
+const STATUSES: Partial<Record<BrokerEvent['kind'], BrokerStatus>> = {
+  fenced: 'fenced',
+  controlledShutdown: 'shuttingDown',
+  stopped: 'stopped',
+  zkSessionLost: 'sessionLost',
+};
+
+export function explainEvents(
+  partition: PartitionEvidence,
+  cluster: ClusterEvidence,
+): readonly ExplainedEvent[] {
+  const history = new History(partition, cluster);
+  return sequenceOf(partition, cluster).map((entry) => {
+    if (entry.type === 'state') return history.state(entry);
+    return entry.type === 'fact' ? history.fact(entry.item) : history.brokerEvent(entry.item);
+  });
+}
+
+class History {
+  private situation = UNKNOWN;
+  private before: PartitionState | null = null;
+  private lastLeader: number | null = null;
+  private lastIsr: Brokers | null = null;
+  private readonly outages = new Map<number, BrokerEvent>();
+  private readonly leftAt = new Map<number, PartitionState>();
+
+  constructor(
+    private readonly partition: PartitionEvidence,
+    private readonly cluster: ClusterEvidence,
+  ) {}
+
+  state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
+    const { partition, cluster, before, lastLeader, lastIsr, outages, leftAt } = this;
+    const removed = without(lastIsr, after.isr);
+    const added = without(after.isr, lastIsr);
+    const { leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed } = after;
+    const explanation =
+      before === null
+        ? explainFirstState(after, partition)
+        : explainChange({
+            ...{ partition, cluster, before, after, lastLeader, lastIsr, removed, added },
+            ...{ proposal, outages, leftAt, lastElr: this.situation.elr },
+            isDirect: isNextState(before, after, partition),
+          });
+
+    // A broker that joins the ISR or is elected has come back, whether or not a line says so.
+    const isElected = leader !== null && lastLeader !== null && leader !== lastLeader;
+    for (const broker of isElected ? [...added, leader] : added) {
+      this.setStatus(broker, null);
+      outages.delete(broker);
+      leftAt.delete(broker);
+    }
+    for (const broker of removed) leftAt.set(broker, after);
+    this.markOffline(after.offlineReplicas);
+    this.before = after;
+    this.lastLeader = leader ?? lastLeader;
+    this.lastIsr = isr ?? lastIsr;
+    this.situation = {
+      ...{ leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed },
+      replicas: after.replicas ?? this.situation.replicas,
+      belowMinIsr: isBelowMinIsr(after, partition),
+      statuses: this.situation.statuses,
+    };
+    return {
+      ...this.event(explanation, proposal === null ? after : withLinesOf(after, proposal)),
+      timeInherited: after.timeInherited,
+      stateIndex: index,
+      offsets: proposal === null ? stateOffsets(after) : proposalOffsets(proposal),
+      removed,
+      added,
+    };
+  }
+
+  fact(fact: PartitionFact): ExplainedEvent {
+    if (fact.kind === 'gap' || fact.kind === 'topicDeleted') {
+      const { replicas, statuses } = this.situation;
+      this.situation = { ...UNKNOWN, replicas, statuses };
+      return this.event(explainFact(fact), fact);
+    }
+    if (fact.kind === 'detailsChanged') {
+      this.markOffline(fact.offlineReplicas);
+      const { replicas, elr } = this.situation;
+      this.situation = {
+        ...this.situation,
+        replicas: fact.replicas ?? replicas,
+        elr: fact.elr ?? elr,
+      };
+      if (this.before !== null && fact.addingReplicas !== null) {
+        this.before = { ...this.before, addingReplicas: fact.addingReplicas };
+      }
+    }
+    const event = this.event(explainFact(fact), fact);
+    if (fact.kind === 'proposal') {
+      return { ...event, offsets: proposalOffsets(fact), proposed: proposedBrokers(fact) };
+    }
+    if (fact.kind !== 'truncation' || fact.broker === null) return event;
+    return {
+      ...event,
+      offsets: [{ broker: fact.broker, endOffset: fact.offset, highWatermark: null }],
+    };
+  }
+
+  brokerEvent(event: BrokerEvent): ExplainedEvent {
+    const { broker, kind } = event;
+    const earlier = this.outages.get(broker);
+    // A broker that has started again stays fenced until the controller says otherwise.
+    const staysFenced = kind !== 'unfenced' && this.situation.statuses.get(broker) === 'fenced';
+    this.setStatus(broker, STATUSES[kind] ?? (staysFenced ? 'fenced' : null));
+    if (!isOutage(event)) this.outages.delete(broker);
+    else if (earlier === undefined) this.outages.set(broker, event);
+    return this.event(explainBrokerEvent(event, earlier), event);
+  }
+
+  private event(
+    explanation: Explanation,
+    { time, lines, lineCount }: PartitionState | PartitionFact | BrokerEvent,
+  ): ExplainedEvent {
+    return {
+      ...explanation,
+      ...{ time, lines, lineCount, timeInherited: false, stateIndex: null },
+      ...{ situation: this.situation, offsets: [], removed: [], added: [], proposed: [] },
+    };
+  }
+
+  private setStatus(broker: number, status: BrokerStatus | null): void {
+    const statuses = new Map(this.situation.statuses);
+    if (status === null) statuses.delete(broker);
+    else statuses.set(broker, status);
+    this.situation = { ...this.situation, statuses };
+  }
+
+  private markOffline(offline: Brokers | null): void {
+    if (offline === null) return;
+    for (const [broker, status] of this.situation.statuses) {
+      if (status === 'offline') this.setStatus(broker, null);
+    }
+    for (const broker of offline) {
+      if (!this.situation.statuses.has(broker)) this.setStatus(broker, 'offline');
+    }
+  }
+}
+
+function stateOffsets({
+  offsets,
+  leader,
+  highWatermark,
+}: PartitionState): readonly PrintedOffsets[] {
+  if (
+    leader === null ||
+    highWatermark === null ||
+    offsets.some(({ broker }) => broker === leader)
+  ) {
+    return offsets;
+  }
+  return [...offsets, { broker: leader, endOffset: null, highWatermark }];
+}
+
+function proposalOffsets({
+  broker,
+  endOffset,
+  highWatermark,
+  outOfSync,
+}: Proposal): readonly PrintedOffsets[] {
+  return [
+    ...(endOffset === null ? [] : [{ broker, endOffset, highWatermark }]),
+    ...outOfSync
+      .filter((follower) => follower.endOffset >= 0)
+      .map((follower) => ({
+        broker: follower.broker,
+        endOffset: follower.endOffset,
+        highWatermark: null,
+      })),
+  ];
+}

@@ -1,0 +1,122 @@
+/** Explains a change of the ISR under the same leader. */
+import { brokersNamed, capitalized, series } from '../../i18n/words';
+import type { Brokers } from '../evidence';
+import { absences, causeOf, type Change } from './change';
+import type { Explanation } from './explanation';
+import { LESSONS } from './lessons';
+import { logChanges as t } from './messages/log-changes';
+import { without } from './partition';
+import type { Proposal } from './sequence';
+import { lengthText, msBetween } from './time';
+
+export function explainIsrChange(change: Change): Explanation {
+  const { removed, added, after, before, lastIsr } = change;
+  const unassigned = without(removed, after.replicas);
+  if (unassigned.length > 0 && unassigned.length === removed.length) {
+    return {
+      kind: 'reassignment',
+      tone: 'neutral',
+      headline: t().reassigned(brokersNamed(removed)),
+      details: [t().replicasNow(series(after.replicas ?? []))],
+      lesson: LESSONS.reassignment,
+    };
+  }
+  if (removed.length > 0 && added.length > 0) {
+    return {
+      kind: 'isrChange',
+      tone: 'warning',
+      headline: t().isrChanges(series(lastIsr ?? []), series(after.isr ?? [])),
+      details: [t().severalChanges, ...absences(change, removed)],
+      lesson: LESSONS.shrink,
+    };
+  }
+  if (removed.length > 0) return explainShrink(change);
+  const named = capitalized(brokersNamed(added));
+  const isNew = added.every((broker) => before.addingReplicas?.includes(broker) === true);
+  return {
+    kind: 'rejoin',
+    tone: 'good',
+    headline: (isNew ? t().joins : t().rejoins)(named, added.length),
+    details: [t().caughtUp, ...timesOut(change)],
+    lesson: LESSONS.rejoin,
+  };
+}
+
+function timesOut({ added, after, leftAt }: Change): readonly string[] {
+  return added.flatMap((broker) => {
+    const left = leftAt.get(broker);
+    const ms = left === undefined ? null : msBetween(left, after);
+    return ms === null ? [] : t().wasOutFor(broker, lengthText(ms));
+  });
+}
+
+function explainShrink(change: Change): Explanation {
+  const { removed, before, after, proposal, isDirect, cluster, partition } = change;
+  const named = brokersNamed(removed);
+  const has = (form: string): boolean => after.lines.some((line) => line.form === form);
+  // The controller's own changes never produce “ISR updated”.
+  if (proposal !== null || (isDirect && has('isrUpdated'))) {
+    const wasAll = removed.length > 1 && after.isr?.length === 1;
+    return {
+      kind: 'leaderShrink',
+      tone: 'warning',
+      headline: t().leaderShrinks(named),
+      details: [
+        ...(proposal === null ? [] : lagOf(proposal)),
+        t().lagRule,
+        ...(wasAll ? [t().allFollowersAtOnce] : []),
+        ...(proposal?.answer === 'assumed' ? [t().commitAssumed] : []),
+      ],
+      causes: lagCauses(removed),
+      lesson: wasAll ? LESSONS.leaderStalls : LESSONS.shrink,
+    };
+  }
+  const causes = removed.map((broker) => causeOf(change, broker));
+  const epochRose = before.leaderEpoch !== null && after.leaderEpoch === before.leaderEpoch + 1;
+  const byZkController =
+    isDirect && (has('changedPartition') || (cluster.mode === 'zookeeper' && epochRose));
+  if (byZkController || !causes.includes(null)) {
+    const isPlanned = causes.every((cause) => cause?.kind === 'controlledShutdown');
+    return {
+      kind: 'controllerRemoval',
+      tone: 'warning',
+      headline: t().controllerRemoves(named),
+      details: [...absences(change, removed), t().removalRule],
+      lesson: isPlanned ? LESSONS.plannedStop : LESSONS.fencing,
+    };
+  }
+  const away = absences(change, removed);
+  const dumpHasBrokers = cluster.brokerEvents.some(({ lines }) =>
+    lines.some(({ form }) => form === 'brokerRecord'),
+  );
+  const pointsToLeader = partition.fromMetadataDump && dumpHasBrokers && away.length === 0;
+  return {
+    kind: 'shrink',
+    tone: 'warning',
+    headline: t().leaves(capitalized(named), removed.length),
+    details: [...away, pointsToLeader ? t().noFencingRecord : t().removerUnknown],
+    causes: {
+      candidates: [t().causeLeaderShrank(named), t().causeControllerRemoved(named)],
+      check: t().checkRemover,
+    },
+    lesson: away.length > 0 ? LESSONS.fencing : LESSONS.shrink,
+  };
+}
+
+/** How far behind the leader saw each follower. */
+export function lagOf({ outOfSync, endOffset }: Proposal): readonly string[] {
+  return outOfSync.flatMap(({ broker, endOffset: fetched }) => {
+    if (fetched < 0) return t().neverFetched(broker);
+    return endOffset === null || endOffset <= fetched
+      ? []
+      : t().wasBehind(broker, endOffset - fetched);
+  });
+}
+
+function lagCauses(removed: Brokers): NonNullable<Explanation['causes']> {
+  const named = brokersNamed(removed);
+  return {
+    candidates: [t().causeSlowFollower(named), t().causeSlowNetwork, t().causeSlowLeader],
+    check: t().checkLag(named),
+  };
+}

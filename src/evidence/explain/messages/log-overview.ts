@@ -1,0 +1,49 @@
+import { messages } from '../../../i18n/messages';
+
+/** The summary of all real partitions, and the advice on restarts. */
+export const logOverview = messages('log-overview', {
+  unclean: (count: string, size: number) =>
+    `${count} ${size === 1 ? 'partition' : 'partitions'} had an unclean election, so acknowledged records may be lost.`,
+  noLeader: (count: string, size: number) =>
+    `${count} ${size === 1 ? 'partition has' : 'partitions have'} no leader, and can be neither written nor read.`,
+  belowMinIsr: (count: string, size: number) =>
+    `${count} ${size === 1 ? 'partition is' : 'partitions are'} below min.insync.replicas, which blocks acks=all writes.`,
+  underReplicated: (count: string, size: number) =>
+    `${count} ${size === 1 ? 'partition has' : 'partitions have'} a leader but ${size === 1 ? 'is' : 'are'} under-replicated.`,
+  missingFromAll: (broker: number) =>
+    `Broker ${broker} is in sync for none of its partitions here. It is probably down, fenced or still catching up.`,
+  missingFromSome: (broker: number, count: string, size: number) =>
+    `Broker ${broker} is missing from ${count} ${size === 1 ? 'ISR' : 'ISRs'} but is in others, which points to lag rather than an outage.`,
+  leaderChanged: (count: string, size: number) =>
+    `The leader changed in ${count} ${size === 1 ? 'partition' : 'partitions'}.`,
+  shrank: (count: string, size: number) =>
+    `The ISR shrank in ${count} ${size === 1 ? 'partition' : 'partitions'}.`,
+  allHealthy: 'When last seen, every partition had a leader and was fully replicated.',
+  nothingFound:
+    'The lines prove no change of a leader or an ISR. Open a partition to see what they do show.',
+
+  answerYes: 'Yes',
+  answerNo: 'No',
+  answerIf: (size: number) => `If min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
+  answerStartIt: 'Bring it back',
+  answerNoEffect: 'No effect on any ISR',
+  safeReason: 'Every partition keeps enough in-sync replicas.',
+  conditionalReason: (size: number) =>
+    `The smallest ISR would have ${size} ${size === 1 ? 'member' : 'members'}.`,
+  offlineReason: (partitions: string) =>
+    `It is the only in-sync replica of ${partitions}, which would go offline.`,
+  blocksWritesReason: (partitions: string) =>
+    `Writes with acks=all would be rejected for ${partitions}.`,
+  awaitedReason: (partitions: string) =>
+    `It can end the outage of ${partitions} with a clean election.`,
+  outOfSyncReason: 'It is in no ISR, so it is already down or behind.',
+  andOtherPartitions: (name: string, count: string, size: number) =>
+    `${name} and ${count} other ${size === 1 ? 'partition' : 'partitions'}`,
+  restartScope: (count: string, size: number) =>
+    `This holds for one broker at a time, and only for the ${count} ${size === 1 ? 'partition' : 'partitions'} here as last seen. Describe all topics just before you restart.`,
+  restartUnjudged: (count: string) => `Partitions left out because their ISR is unknown: ${count}.`,
+  restartAssumes: (minimum: number) =>
+    `It assumes that the broker setting min.insync.replicas=${minimum} applies to every topic.`,
+  findMinIsr:
+    'To settle min.insync.replicas, add the output of kafka-configs --describe --all for the topics.',
+});

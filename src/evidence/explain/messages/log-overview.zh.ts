@@ -1,0 +1,37 @@
+import type { Translation } from '../../../i18n/messages';
+import type { logOverview as english } from './log-overview';
+
+/** Chinese of log-overview.ts. */
+export const logOverview: Translation<typeof english> = {
+  unclean: (count) => `${count} 个分区发生过 unclean 选举，已确认的记录可能丢失。`,
+  noLeader: (count) => `${count} 个分区没有 leader，既不能写入也不能读取。`,
+  belowMinIsr: (count) => `${count} 个分区小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
+  underReplicated: (count) => `${count} 个分区有 leader，但副本不足。`,
+  missingFromAll: (broker) =>
+    `Broker ${broker} 在这里的所有分区上都未同步。它很可能已宕机、被隔离或仍在追赶。`,
+  missingFromSome: (broker, count) =>
+    `Broker ${broker} 不在 ${count} 个 ISR 中，但在其他 ISR 中，这更像是落后而不是宕机。`,
+  leaderChanged: (count) => `${count} 个分区的 leader 发生过变化。`,
+  shrank: (count) => `${count} 个分区的 ISR 收缩过。`,
+  allHealthy: '最后看到时，每个分区都有 leader 且副本齐全。',
+  nothingFound: '这些日志行不能证明 leader 或 ISR 发生过变化。打开一个分区即可查看它们显示了什么。',
+
+  answerYes: '可以',
+  answerNo: '不可以',
+  answerIf: (size) => `仅当 min.insync.replicas 不超过 ${size}`,
+  answerStartIt: '请先恢复',
+  answerNoEffect: '不影响任何 ISR',
+  safeReason: '每个分区都保有足够的同步副本。',
+  conditionalReason: (size) => `最小的 ISR 将有 ${size} 个成员。`,
+  offlineReason: (partitions) => `它是 ${partitions} 唯一的同步副本，重启会使其离线。`,
+  blocksWritesReason: (partitions) => `${partitions} 的 acks=all 写入会被拒绝。`,
+  awaitedReason: (partitions) => `它可以通过干净的选举结束 ${partitions} 的中断。`,
+  outOfSyncReason: '它不在任何 ISR 中，说明它已经宕机或落后。',
+  andOtherPartitions: (name, count) => `${name} 和另外 ${count} 个分区`,
+  restartScope: (count) =>
+    `这只适用于一次重启一个 broker，且只依据这里 ${count} 个分区最后的状态。请在重启前 describe 所有主题。`,
+  restartUnjudged: (count) => `因 ISR 未知而未计入的分区：${count} 个。`,
+  restartAssumes: (minimum) =>
+    `这里假定 broker 配置 min.insync.replicas=${minimum} 适用于每个主题。`,
+  findMinIsr: '要确定 min.insync.replicas，请添加这些主题的 kafka-configs --describe --all 输出。',
+};

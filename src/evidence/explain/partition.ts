@@ -1,0 +1,85 @@
+/** Plain facts about a partition and its states. No texts. */
+import { NO_LEADER, type Brokers, type PartitionEvidence, type PartitionState } from '../evidence';
+
+export function partitionName({ topic, partition }: PartitionEvidence): string {
+  return `${topic}-${partition}`;
+}
+
+/** The brokers of `list` that are not in `other`; none if either is unknown. */
+export function without(list: Brokers | null, other: Brokers | null): Brokers {
+  return list === null || other === null ? [] : list.filter((broker) => !other.includes(broker));
+}
+
+export function sameBrokers(one: Brokers | null, other: Brokers | null): boolean {
+  return one !== null && one.length === other?.length && without(one, other).length === 0;
+}
+
+/** Every broker that the evidence ties to the partition, ascending. */
+export function brokersOf({ replicas, states, facts }: PartitionEvidence): Brokers {
+  const brokers = new Set(replicas);
+  const add = (list: readonly (number | null)[] | null): void => {
+    for (const broker of list ?? []) if (broker !== null && broker >= 0) brokers.add(broker);
+  };
+  for (const state of states) {
+    for (const list of [[state.leader], state.isr, state.replicas, state.elr]) add(list);
+    add(state.offsets.map(({ broker }) => broker));
+  }
+  for (const fact of facts) {
+    if ('broker' in fact) add([fact.broker]);
+    if (fact.kind === 'proposal') add([...fact.from, ...fact.to]);
+    if (fact.kind === 'truncation') add([fact.leader]);
+    if (fact.kind === 'stale') add([fact.observed.leader]);
+  }
+  return [...brokers].sort((one, other) => one - other);
+}
+
+/** The last state, with the replicas and the other details that changed after it began. */
+export function lastStateOf(partition: PartitionEvidence): PartitionState | null {
+  const { states, facts, replicas } = partition;
+  const last = states.at(-1);
+  if (last === undefined) return null;
+  let state = { ...last, replicas: replicas ?? last.replicas };
+  for (const fact of facts) {
+    if (fact.afterState !== states.length - 1) continue;
+    if (fact.kind === 'topicDeleted') return null;
+    if (fact.kind !== 'detailsChanged') continue;
+    state = {
+      ...state,
+      elr: fact.elr ?? state.elr,
+      addingReplicas: fact.addingReplicas ?? state.addingReplicas,
+      removingReplicas: fact.removingReplicas ?? state.removingReplicas,
+      offlineReplicas: fact.offlineReplicas ?? state.offlineReplicas,
+    };
+  }
+  return state;
+}
+
+/** The replicas that should be in the ISR and are not. Observers, and replicas that are still being added, need not be. */
+export function missingFromIsr(state: PartitionState): Brokers {
+  const excused = [...(state.observers ?? []), ...(state.addingReplicas ?? [])];
+  return without(without(state.replicas, state.isr), excused);
+}
+
+/** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */
+export function isBelowMinIsr(state: PartitionState, partition: PartitionEvidence): boolean | null {
+  if (state.leader === NO_LEADER) return null;
+  if (state.underMinIsr !== null) return state.underMinIsr;
+  if (state.isr === null || partition.minIsr === null) return null;
+  const replicas = (state.replicas ?? partition.replicas)?.length ?? Infinity;
+  return state.isr.length < Math.min(partition.minIsr.value, replicas);
+}
+
+/** Whether the state was printed by a tool that asks the cluster, rather than logged when it changed. */
+export function isSnapshot({ lines }: PartitionState): boolean {
+  return lines.some(({ form }) => form === 'describeRow' || form === 'kcatRow');
+}
+
+/** Whether `after` is proven to be the very next state, with no change in between. */
+export function isNextState(
+  before: PartitionState,
+  after: PartitionState,
+  partition: PartitionEvidence,
+): boolean {
+  if (partition.fromMetadataDump) return true;
+  return before.partitionEpoch !== null && after.partitionEpoch === before.partitionEpoch + 1;
+}

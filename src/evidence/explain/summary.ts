@@ -1,0 +1,189 @@
+/** The few sentences that sum up one partition. */
+import { number } from '../../i18n/format';
+import { brokersNamed, capitalized, paragraph, series } from '../../i18n/words';
+import { NO_LEADER, type PartitionEvidence, type PartitionState } from '../evidence';
+import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
+import { groupBy } from './group-by';
+import { leaderlessDetails } from './leader-change';
+import { LESSONS, type Lesson } from './lessons';
+import { logChanges } from './messages/log-changes';
+import { logSummary as t } from './messages/log-summary';
+import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr } from './partition';
+import { belowMinIsr, stateSentence } from './state';
+import { lengthText, msBetween } from './time';
+
+/** A broker flaps if it leaves the ISR twice within this time. Without times, it takes three departures. */
+const FLAPPING_MS = 10 * 60_000;
+const LEADERS_NAMED = 6;
+
+export function finding(tone: Tone, text: string, lesson: Lesson | null = null): Finding {
+  return { tone, text, lesson };
+}
+
+export function summarize(
+  partition: PartitionEvidence,
+  events: readonly ExplainedEvent[],
+): readonly Finding[] {
+  const count = (...kinds: EventKind[]): number =>
+    events.filter(({ kind }) => kinds.includes(kind)).length;
+  const unclean = partition.states.filter((state) => state.unclean === true).length;
+  const doubts = [
+    ...(count('gap') > 0 ? [t().gaps(count('gap'))] : []),
+    ...(count('contradiction') > 0 ? [t().contradictions(count('contradiction'))] : []),
+    ...(partition.omittedStates > 0 ? [t().omitted(number(partition.omittedStates))] : []),
+  ];
+  const last = lastStateOf(partition);
+  const hasHistory = partition.states.length > 1;
+  const unanswered = events.at(-1)?.kind === 'proposal' && events.at(-1)?.causes !== undefined;
+  const stale = events.find(
+    ({ kind, lesson }) =>
+      (kind === 'stale' || kind === 'rejectedProposal') && lesson === LESSONS.deposedLeader,
+  );
+  return [
+    ...(unclean > 0 ? [finding('bad', t().unclean(unclean), LESSONS.uncleanElection)] : []),
+    ...(hasHistory ? outages(partition) : []),
+    ...(count('rejectedWrite') > 0 ? [finding('bad', t().writesRejected, LESSONS.minIsr)] : []),
+    ...(count('truncation') > 0 ? [finding('warning', t().truncated, LESSONS.truncation)] : []),
+    ...leaders(partition.states),
+    ...departures(events),
+    ...(stale === undefined
+      ? []
+      : [finding('warning', t().outOfDateLeader, LESSONS.deposedLeader)]),
+    ...(last === null ? [] : endState(last, partition)),
+    ...(unanswered ? [finding('warning', t().openProposal, LESSONS.shrink)] : []),
+    ...(partition.states.length === 0 ? [finding('neutral', t().noState)] : []),
+    ...(doubts.length > 0 ? [finding('warning', paragraph(doubts))] : []),
+  ];
+}
+
+/** The periods that have ended. One that lasts is part of the last state. */
+function outages(partition: PartitionEvidence): readonly Finding[] {
+  const { states, minIsr } = partition;
+  const leaderless = periods(states, ({ leader }) => leader === NO_LEADER);
+  const below = periods(states, (state) => isBelowMinIsr(state, partition) === true);
+  const findings: Finding[] = [];
+  if (leaderless.count > 0) {
+    const text =
+      leaderless.ms === null
+        ? t().leaderlessTimes(leaderless.count)
+        : t().leaderlessFor(lengthText(leaderless.ms));
+    findings.push(finding('bad', text, LESSONS.noLeader));
+  }
+  if (below.count > 0) {
+    const text =
+      below.ms === null ? t().belowMinTimes(below.count) : t().belowMinFor(lengthText(below.ms));
+    const assumed = minIsr?.certain === false ? [t().assumesMinIsr(minIsr.value)] : [];
+    findings.push(finding('bad', paragraph([text, ...assumed]), LESSONS.minIsr));
+  }
+  return findings;
+}
+
+/** How often a condition held and ended, and for how long in all; `ms` is null if a time is missing. */
+function periods(
+  states: readonly PartitionState[],
+  holds: (state: PartitionState) => boolean,
+): { count: number; ms: number | null } {
+  let count = 0;
+  let ms: number | null = 0;
+  let start: PartitionState | null = null;
+  for (const state of states) {
+    if (holds(state)) start ??= state;
+    else if (start !== null) {
+      const length = msBetween(start, state);
+      count += 1;
+      ms = ms === null || length === null ? null : ms + length;
+      start = null;
+    }
+  }
+  return { count, ms };
+}
+
+function leaders(states: readonly PartitionState[]): readonly Finding[] {
+  const order = states
+    .flatMap(({ leader }) => (leader === null || leader === NO_LEADER ? [] : leader))
+    .filter((leader, index, all) => leader !== all[index - 1]);
+  if (order.length < 2) return [];
+  const text =
+    order.length > LEADERS_NAMED
+      ? t().leaderMovedOften(order.length - 1)
+      : t().leaderMoved(order.join(' → '));
+  return [finding('neutral', text, LESSONS.failover)];
+}
+
+function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
+  const left = events
+    .filter(({ kind }) => kind !== 'reassignment')
+    .flatMap((event) => event.removed.map((broker) => ({ broker, event })));
+  const findings: Finding[] = [];
+  const others = new Map<EventKind, number[]>();
+  for (const [broker, own] of groupBy(left, ({ broker }) => broker)) {
+    const unplanned = own
+      .map(({ event }) => event)
+      .filter(({ lesson }) => lesson !== LESSONS.plannedStop);
+    if (isFlapping(unplanned)) {
+      findings.push(finding('warning', t().flapping(broker, unplanned.length), LESSONS.flapping));
+      continue;
+    }
+    const kind = own.every(({ event }) => event.kind === own[0]?.event.kind)
+      ? own[0]?.event.kind
+      : null;
+    const group = kind === 'leaderShrink' || kind === 'controllerRemoval' ? kind : 'shrink';
+    others.set(group, [...(others.get(group) ?? []), broker]);
+  }
+  for (const [kind, brokers] of others) {
+    const named = brokersNamed(brokers.toSorted((one, other) => one - other));
+    if (kind === 'leaderShrink')
+      findings.push(finding('warning', t().lagged(named), LESSONS.shrink));
+    else if (kind === 'controllerRemoval')
+      findings.push(finding('warning', t().removed(named), LESSONS.fencing));
+    else findings.push(finding('warning', t().left(capitalized(named))));
+  }
+  return findings;
+}
+
+function isFlapping(departures: readonly ExplainedEvent[]): boolean {
+  return departures.some((event, index) => {
+    const previous = departures[index - 1];
+    if (previous === undefined) return false;
+    const ms = msBetween(previous, event);
+    return ms === null ? index >= 2 : ms <= FLAPPING_MS;
+  });
+}
+
+function endState(state: PartitionState, partition: PartitionEvidence): readonly Finding[] {
+  const { leader, replicas, isr } = state;
+  const { minIsr, states } = partition;
+  const say = (sentences: readonly string[]): string =>
+    states.length > 1 ? t().atTheEnd(paragraph(sentences)) : paragraph(sentences);
+  if (leader === NO_LEADER) {
+    return [
+      finding('bad', say([stateSentence(state), ...leaderlessDetails(state)]), LESSONS.noLeader),
+    ];
+  }
+  const missing = missingFromIsr(state);
+  const isBelow = isBelowMinIsr(state, partition) === true;
+  const isFull = isr !== null && replicas !== null && missing.length === 0;
+  const sentences = [
+    missing.length > 0
+      ? logChanges().underReplicated(capitalized(brokersNamed(missing)), missing.length)
+      : isFull && leader !== null && isr.length === replicas.length && isr.length > 1
+        ? t().allInSync(leader, series(isr))
+        : stateSentence(state),
+    ...(isBelow ? [belowMinIsr(state, partition)] : []),
+  ];
+  const tone = isBelow ? 'bad' : missing.length > 0 ? 'warning' : isFull ? 'good' : 'neutral';
+  const findings = [finding(tone, say(sentences), isBelow ? LESSONS.minIsr : null)];
+  if (isr === null || replicas === null || isBelow) return findings;
+  if (minIsr !== null && minIsr.value > replicas.length) {
+    findings.push(
+      finding('warning', t().minIsrTooHigh(minIsr.value, replicas.length), LESSONS.minIsrTooHigh),
+    );
+  } else if (replicas.length === 1)
+    findings.push(finding('warning', t().singleReplica, LESSONS.reassignment));
+  else if (minIsr?.value === isr.length)
+    findings.push(finding('warning', t().atMinIsr(minIsr.value), LESSONS.minIsr));
+  else if (minIsr === null && missing.length > 0 && isSnapshot(state)) {
+    findings.push(finding('neutral', t().writesIfMinIsr(isr.length), LESSONS.minIsr));
+  }
+  return findings;
+}
