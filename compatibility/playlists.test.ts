@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
 import { textOfCode } from '../src/files/link-code';
 import { scenarios } from '../src/lessons/catalogue';
-import {
-  problemOf,
-  readPlaylist,
-  writePlaylist,
-} from '../src/app/features/playlists/playlist-file';
+import { problemOf, readPlaylist } from '../src/app/features/playlists/playlist-file';
+import { writePlaylist } from '../src/files/write-playlist';
 import { openTab } from '../src/worker/testing/worlds';
 import { expected, releasedText } from './release';
 

@@ -22,7 +22,7 @@ test('an invalid parameter is reported by name, and the scenario opens at its st
   await expect(page.getByText('The URL does not name a scenario that can be shown.')).toBeVisible();
   await openEmbed(page, '', '#/kips');
   await expect(problems).toHaveText([
-    'Check “address” in the embed URL. Only scenarios can be embedded, and this URL does not name one.',
+    'Check “address” in the embed URL. This URL names no scenario. To embed a run of your own, use the link from Share.',
   ]);
 });
 

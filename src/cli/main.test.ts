@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, describe, expect, test } from 'vitest';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '../files/testing/samples';
+import { writeLesson } from '../files/lesson-format';
 import { scenarios } from '../lessons/catalogue';
 import { scenario } from '../models/minikafka/scenarios/01-shrink-recover-fence';
+import { openTab } from '../worker/testing/worlds';
 import { runCli } from './main';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
@@ -57,7 +59,7 @@ async function cli(args: string[], stdin = '') {
 
 test('prints its version, and help for every subcommand', async () => {
   expect(await cli(['--version'])).toMatchObject({ code: 0, stdout: '1.2.3\n' });
-  for (const name of ['serve', 'run', 'record']) {
+  for (const name of ['serve', 'run', 'link', 'record']) {
     expect((await cli(['--help'])).stdout).toContain(`\n  ${name} `);
     expect((await cli([name, '--help'])).stdout).toMatch(
       new RegExp(`^Usage: isrscope ${name} [^]* --`),
@@ -149,4 +151,50 @@ test('serve gives out the page and nothing beside it, and reports a busy port', 
   } finally {
     await server.close();
   }
+});
+
+describe('link', () => {
+  const BASE = 'https://tools.example/isrscope/';
+  const linkOf = async (text: string, ...options: string[]) =>
+    (await cli(['link', '-', '--base', BASE, ...options], text)).stdout.trim();
+
+  test('prints what Share copies, for a run and for a lesson', async () => {
+    const tab = openTab({ scenarios });
+    const lesson = writeLesson(scenario);
+    const { run } = await tab.ask({ type: 'importRun', text: TYPED_RUN });
+    const added = await tab.ask({ type: 'addLesson', text: lesson, name: null, keep: true });
+    const shared = async (id: string, frame: number) =>
+      (await tab.ask({ type: 'portableId', id, frame })).id;
+    expect(await linkOf(TYPED_RUN)).toBe(`${BASE}#/${run.modelId}/${await shared(run.runId, 0)}`);
+    expect(await linkOf(lesson, '--frame', '5')).toBe(
+      `${BASE}#/minikafka/${await shared(added.id, 5)}`,
+    );
+  });
+
+  test('prints a link that run and record open like the file', async () => {
+    for (const text of [EXPORTED_RUN, writeLesson(scenario), PLAYLIST]) {
+      expect(await cli(['run', await linkOf(text)])).toEqual(await cli(['run', '-'], text));
+    }
+    const link = await linkOf(EXPORTED_RUN);
+    expect(JSON.parse((await cli(['record', link])).stdout)).toMatchObject([
+      { code: link.split('/').at(-1) },
+    ]);
+    expect(await cli(['run', `${BASE}#/kafka/slow-follower/3`])).toEqual(
+      await cli(['run', 'slow-follower']),
+    );
+  });
+
+  test('reports a cut link, a local URL and wrong options', async () => {
+    const link = await linkOf(EXPORTED_RUN);
+    for (const [args, message] of [
+      [['run', link.slice(0, -20)], 'This link is incomplete'],
+      [['run', `${BASE}#/run/run-1234/5`], 'Use Share'],
+      [['link', link, '--base', 'tools.example'], 'must be a URL'],
+      [['link', link, '--frame', '9999'], 'a number from 0 to'],
+    ] as const) {
+      const { code, stdout, stderr } = await cli([...args]);
+      expect([code, stdout]).toEqual([2, '']);
+      expect(stderr).toContain(message);
+    }
+  });
 });

@@ -24,12 +24,17 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     load: () => import('./serve'),
   },
   run: {
-    usage: 'FILE|SCENARIO [--json]',
+    usage: 'FILE|LINK|SCENARIO [--json]',
     summary: 'Replay a run without a browser and print its events',
     load: () => import('./run'),
   },
+  link: {
+    usage: 'FILE [--base URL] [--frame N]',
+    summary: 'Print a link that carries a run, a lesson or a playlist',
+    load: () => import('./link'),
+  },
   record: {
-    usage: '[FILE|SCENARIO...] [options]',
+    usage: '[FILE|LINK|SCENARIO...] [options]',
     summary: 'Record videos',
     load: () => import('./record'),
   },

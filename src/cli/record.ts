@@ -1,5 +1,8 @@
+import { linkRouteOf } from '../files/link-route';
+import { links } from '../files/messages/links';
 import { fileNameOf } from '../i18n/file-name';
-import { playablesOf } from './sources';
+import { differs } from '../worker/links/checksum';
+import { playablesOf, replay } from './sources';
 import type { Context, RunToRecord, Subcommand } from './subcommand';
 
 /** The end of a comparison's URL. A file in a folder of the same name has an extension that no comparison has. */
@@ -8,7 +11,7 @@ const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
 export const subcommand: Subcommand = {
   async help({ installation }) {
     const { OPTIONS_HELP } = await installation.loadRecorder();
-    return `Records a video of each scenario, run file or lesson file, and of each scenario in a playlist. Without a name, it records all
+    return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a playlist. Without a name, it records all
 scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
 It needs Playwright, and Chrome, Edge or Chromium.
 
@@ -26,8 +29,9 @@ async function resolveNames(names: readonly string[], context: Context) {
   const resolved: (string | RunToRecord)[] = [];
   const taken = new Set<string>();
   for (const name of names) {
-    if (COMPARISON.test(name)) {
-      resolved.push(name);
+    const route = linkRouteOf(name);
+    if (route?.kind === 'comparison' || COMPARISON.test(name)) {
+      resolved.push(route?.hash ?? name);
       continue;
     }
     for (const playable of await playablesOf(name, context)) {
@@ -35,7 +39,10 @@ async function resolveNames(names: readonly string[], context: Context) {
         resolved.push(playable.scenario.id);
         continue;
       }
-      const { source } = playable;
+      const { source, link } = playable;
+      if (link !== undefined && differs(await replay(playable), link)) {
+        context.warn(`isrscope: ${links().differentResult}`);
+      }
       const [kind, content] =
         'lesson' in playable
           ? (['lesson', playable.lesson] as const)
@@ -45,7 +52,12 @@ async function resolveNames(names: readonly string[], context: Context) {
       let id = fileNameOf(title, kind);
       for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
       taken.add(id);
-      const file = { id, name: source.name, text: source.text };
+      const file = {
+        id,
+        name: source.name,
+        text: source.text,
+        ...(link === undefined ? {} : { code: link.code }),
+      };
       resolved.push(kind === 'lesson' ? { ...file, isLesson: true } : file);
     }
   }

@@ -3,16 +3,15 @@ import type { Frame } from '../engine/track';
 import type { TrackHandle } from '../engine/track-handle';
 import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';
+import { links } from '../files/messages/links';
 import { braces, milliseconds } from '../i18n/words';
 import { failedChecks, stepOfLabel } from '../lessons/check';
 import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../lessons/scenario-loaders';
-import { replayInput } from '../worker/create-run';
-import { replayLesson } from '../worker/lessons/replay-lesson';
 import { replayOf } from '../worker/lessons/review';
-import { scenarioRun } from '../worker/run';
-import { fileError, playablesOf, type Playable } from './sources';
+import { differs } from '../worker/links/checksum';
+import { playablesOf, replay, type Playable } from './sources';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
 /** Frames that are in memory at once. */
@@ -24,12 +23,13 @@ export const subcommand: Subcommand = {
   help: () => `Replays a run without a browser, and prints its events and the end state.
 
   FILE       A run or lesson file, or - for the standard input. A playlist file or link replays each of its scenarios
+  LINK       A link from Share, in quotes
   SCENARIO   The id of a built-in scenario, such as slow-follower
   --json     Print one JSON object per line. The last one is the end state:
              {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none
   --list     Print the ids and titles of the built-in scenarios
 
-Exits with 1 if an expectation of the scenario or lesson fails, and with 2 if the input cannot be read.`,
+Exits with 1 if an expectation of the scenario or lesson fails or a link's result differs, and with 2 if the input cannot be read.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
@@ -72,7 +72,11 @@ export async function printRun(
     await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
   }
   await context.print(endLine(track.end.view, isJson));
-  const failures = failuresOf(playable, track);
+  const isDifferent = 'link' in playable && differs(track, playable.link);
+  const failures = [
+    ...failuresOf(playable, track),
+    ...(isDifferent ? [links().differentResult] : []),
+  ];
   for (const failure of failures) context.warn(`isrscope: ${failure}`);
   return failures.length === 0;
 }
@@ -85,18 +89,6 @@ function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
     const where = position === null ? field : `line ${position.line}`;
     return oneLine(`${playable.label}, ${where}: ${sentence}`);
   });
-}
-
-async function replay(playable: Playable): Promise<TrackHandle> {
-  if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario));
-  try {
-    if ('lesson' in playable) return await replayLesson(playable.lesson);
-    const { commands, ...head } = playable.run;
-    const run = { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 } as const;
-    return await replayInput({ run, commands });
-  } catch (error) {
-    throw fileError(error, { text: playable.source.text, label: playable.label });
-  }
 }
 
 function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {

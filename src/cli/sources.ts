@@ -1,8 +1,10 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { InputError } from '../core/model';
+import type { TrackHandle } from '../engine/track-handle';
 import type { Kind } from '../files/kinds';
 import { writeLesson } from '../files/lesson-format';
+import { linkRouteOf } from '../files/link-route';
 import { likelyName, matchingName } from '../files/names';
 import {
   checkSize,
@@ -10,19 +12,38 @@ import {
   locate,
   looksLikeOurs,
   readAs,
+  type IdentifiedSource,
   type Source,
 } from '../files/read-file';
 import type { RunFile } from '../files/run-format';
+import { readShareCode, type Shared } from '../files/share-code';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../lessons/scenario-loaders';
 import { MODELS } from '../models';
+import { replayInput } from '../worker/create-run';
+import { replayLesson } from '../worker/lessons/replay-lesson';
+import { unstoredRun } from '../worker/links/write-link';
+import { scenarioRun } from '../worker/run';
 import { CliError, codeOf, type Context } from './subcommand';
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
   | { readonly scenario: Scenario }
-  | { readonly lesson: Scenario; readonly source: Source; readonly label: string }
-  | { readonly run: RunFile; readonly source: Source; readonly label: string };
+  | ({ readonly lesson: Scenario } & FromFile)
+  | ({ readonly run: RunFile } & FromFile);
+
+interface FromFile {
+  readonly source: Source;
+  readonly label: string;
+  /** The share code that carried the file, and what it holds. */
+  readonly link?: Shared & { readonly code: string };
+}
+
+/** A file, or a link that carries one. */
+interface FileInput {
+  readonly source: IdentifiedSource;
+  readonly label: string;
+}
 
 /** What each kind of file stands for. */
 const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonly Playable[]>> = {
@@ -54,32 +75,68 @@ const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonl
   },
 };
 
-/** What an argument names: a file, `-` for stdin, a scenario or a link. Throws CliError. */
+/** What an argument stands for. Throws CliError. */
 export async function playablesOf(arg: string, context: Context): Promise<readonly Playable[]> {
-  const isFile = existsSync(arg) && !statSync(arg).isDirectory();
-  const scenario = isFile ? undefined : await scenarioNamed(arg);
-  if (scenario !== undefined) return [{ scenario }];
-  const isLink = !isFile && looksLikeOurs(arg);
-  if (!isFile && !isLink && arg !== '-') throw notFound(arg);
+  return await playablesIn(await inputOf(arg, context));
+}
+
+export async function playablesIn(
+  input: FileInput | { readonly scenario: Scenario },
+): Promise<readonly Playable[]> {
+  if ('scenario' in input) return [input];
+  const { source, label } = input;
+  try {
+    const playables = await PLAYABLES[source.kind](source, label);
+    const route = linkRouteOf(source.route ?? '');
+    if (route?.kind !== 'shared') return playables;
+    const link = { ...(await readShareCode(route.id)), code: route.id };
+    return playables.map((playable) => ({ ...playable, link }));
+  } catch (error) {
+    throw fileError(error, { text: source.text, label });
+  }
+}
+
+/** What an argument names: a file, `-` for stdin, a scenario or a link. Throws CliError. */
+export async function inputOf(
+  arg: string,
+  context: Context,
+): Promise<FileInput | { readonly scenario: Scenario }> {
+  const route = linkRouteOf(arg);
+  if (route?.kind === 'comparison') {
+    throw new CliError(
+      'This link shows a comparison. Open it in the page, or use isrscope record.',
+    );
+  }
+  const isFile = route === null && existsSync(arg) && !statSync(arg).isDirectory();
+  const name = route?.kind === 'scenario' ? route.id : arg;
+  const scenario = isFile ? undefined : await scenarioNamed(name);
+  if (scenario !== undefined) return { scenario };
+  const isLink = !isFile && looksLikeOurs(name);
+  if (!isFile && !isLink && arg !== '-') throw notFound(name);
   const label = isFile ? arg : isLink ? 'the link' : 'the standard input';
-  let text = '';
   try {
     const input = isLink
       ? arg
       : await bytesOf(isFile ? createReadStream(arg) : context.stdin, label);
-    const source = await identify(input, isFile ? basename(arg) : null);
-    ({ text } = source);
-    return await PLAYABLES[source.kind](source, label);
+    return { source: await identify(input, isFile ? basename(arg) : null), label };
   } catch (error) {
-    throw fileError(error, { text, label });
+    throw fileError(error, { text: '', label });
+  }
+}
+
+/** Throws CliError for a file that the model rejects. */
+export async function replay(playable: Playable): Promise<TrackHandle> {
+  if ('scenario' in playable) return await replayInput(scenarioRun(playable.scenario));
+  try {
+    if ('lesson' in playable) return await replayLesson(playable.lesson);
+    return await replayInput(unstoredRun(playable.run));
+  } catch (error) {
+    throw fileError(error, { text: playable.source.text, label: playable.label });
   }
 }
 
 /** Turns an InputError about a file into a CliError with its line and column. Other errors stay as they are. */
-export function fileError(
-  error: unknown,
-  { text, label }: { text: string; label: string },
-): unknown {
+function fileError(error: unknown, { text, label }: { text: string; label: string }): unknown {
   return error instanceof InputError ? new CliError(locate(error, text).sentence(label)) : error;
 }
 
@@ -91,6 +148,11 @@ async function scenarioNamed(arg: string): Promise<Scenario | undefined> {
 }
 
 function notFound(arg: string): CliError {
+  if (/#\/run\/|^(my|guest)-[0-9a-f]+$/.test(arg)) {
+    return new CliError(
+      'This names something that is stored in a browser. Use Share there to copy a link that carries it.',
+    );
+  }
   if (existsSync(arg)) return new CliError(`“${arg}” is a folder. Name a file or a scenario.`);
   const likely = likelyName(arg, [...scenarioLoaders.keys()]);
   const advice =

@@ -26,6 +26,8 @@ export interface RunToRecord {
   readonly name: string | null;
   readonly text: string;
   readonly isLesson?: true;
+  /** The share code that carried the file. The page opens it instead, because it can also carry a branch's captions. */
+  readonly code?: string;
 }
 
 /** What a subcommand may use of the outside world. Tests pass their own. */

@@ -27,7 +27,8 @@ export class FileError extends InputError {
       : t().cannotOpenAt(fileName, this.position.line, this.position.column, cause);
   }
 
-  private describeCause(): string {
+  /** The field and the cause, as a clause. */
+  describeCause(): string {
     const field = oneLine(this.field.slice(0, 80));
     const reason = oneLine(this.reason).replace(/[.。]$/, '');
     if (['', 'file', 'link'].includes(field)) return reason;

@@ -11,8 +11,6 @@ interface KindDefinition {
   /** The field that identifies a file of this kind that has no `format`. */
   readonly identifiedBy: string;
   readonly bytesMax: number;
-  /** The route of a link that carries such a file, as in `#/playlists/z.CODE`. */
-  readonly linkRoute?: string;
   /** Reads the fields other than `format`. Throws InputError. */
   read(fields: Fields, fileName: string | null, version: number): unknown;
 }
@@ -27,7 +25,6 @@ export const KINDS = {
     versions: [1, 2],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
-    linkRoute: 'playlists',
     read: readPlaylistFields,
   },
   lesson: { versions: [1], identifiedBy: 'steps', bytesMax: LESSON_BYTES_MAX, read: readLesson },

@@ -4,6 +4,9 @@ import { links as t } from './messages/links';
 
 /** The prefix of a text that was compressed with raw deflate and encoded as base64url. */
 const MARK = 'z.';
+/** Characters above which some programs shorten a link. */
+export const LONG_LINK = 8_000;
+const PIECE_BYTES = 4096;
 
 /** Whether a URL segment is an encoded text rather than the id of something stored in this browser. */
 export function isLinkCode(id: string): boolean {
@@ -12,12 +15,16 @@ export function isLinkCode(id: string): boolean {
 
 /** A text as a URL segment: compressed, in characters that need no escaping. */
 export async function linkCode(text: string): Promise<string> {
+  return MARK + (await compress(text));
+}
+
+/** A text in raw deflate and base64url. */
+export async function compress(text: string): Promise<string> {
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);
-  const code = btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-  return `${MARK}${code}`;
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 /** The text of a code. Throws InputError (field `link`) for one that is incomplete, damaged or too large. */
@@ -25,10 +32,26 @@ export async function textOfCode(code: string): Promise<string> {
   if (!code.startsWith(MARK)) {
     throw new InputError('link', t().unknownPrefix(code.slice(0, 2), MARK));
   }
-  const bytes = bytesOf(code.slice(MARK.length));
-  const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
+  return await decompress(code.slice(MARK.length), PLAYLIST_BYTES_MAX);
+}
+
+/** A code that decompresses to more than its limit. */
+export class TooLargeError extends InputError {}
+
+/** The inverse of {@link compress}, for at most `most` bytes. Throws InputError (field `link`). */
+export async function decompress(data: string, most: number): Promise<string> {
+  const bytes = bytesOf(data);
+  let sent = 0;
+  // A browser may decompress a whole piece before the reader can stop it, and a piece can grow a thousandfold.
+  const pieces = new ReadableStream<BufferSource>({
+    pull(controller) {
+      if (sent >= bytes.length) controller.close();
+      else controller.enqueue(bytes.subarray(sent, (sent += PIECE_BYTES)));
+    },
+  });
+  const unpacked = pieces.pipeThrough(new DecompressionStream('deflate-raw'));
   try {
-    return await readAtMost(unpacked, PLAYLIST_BYTES_MAX);
+    return await readAtMost(unpacked, most);
   } catch (error) {
     if (error instanceof InputError) throw error;
     throw new InputError('link', t().damaged);
@@ -56,7 +79,7 @@ async function readAtMost(stream: ReadableStream<Uint8Array>, most: number): Pro
     read += value.byteLength;
     if (read > most) {
       await reader.cancel();
-      throw new InputError('link', t().tooLarge(most));
+      throw new TooLargeError('link', t().tooLarge(most));
     }
     text += decoder.decode(value, { stream: true });
   }

@@ -11,9 +11,11 @@ import {
 } from './json';
 import { KIND_LIST, type Content, type Kind } from './kinds';
 import { textOfCode } from './link-code';
+import { linkRouteOf, type LinkRoute } from './link-route';
 import { files as t } from './messages/files';
 import { foldName } from './names';
 import { fieldOf, withoutField } from './normalize';
+import { readShareCode } from './share-code';
 
 /**
  * The one reader behind the file pickers, drag and drop, paste and the command line. `identify` finds out what an input
@@ -47,11 +49,15 @@ export async function identify(
 ): Promise<IdentifiedSource> {
   checkSize(input.length);
   const decoded = typeof input === 'string' ? input : decodeText(input);
-  const link = linkIn(decoded);
-  const text = withoutWrapping(link === null ? decoded : await textOfLink(link.code));
+  const link = linkRouteOf(decoded);
+  const text = withoutWrapping(link === null ? decoded : await textOfLink(link));
+  return { kind: kindOf(text), text, name, route: link?.hash ?? null };
+}
+
+/** The kind of file that a text is. Throws FileError. */
+export function kindOf(text: string): Kind {
   const format = leadingFormat(text);
-  const { kind } = located(text, () => formatOf(format === null ? fieldsOf(text) : { format }));
-  return { kind, text, name, route: link?.route ?? null };
+  return located(text, () => formatOf(format === null ? fieldsOf(text) : { format })).kind;
 }
 
 /** Reads a text that should be of this kind. Throws FileError. */
@@ -84,7 +90,7 @@ export function looksLikeOurs(text: string): boolean {
   const names = ['isrscope-', ...KIND_LIST.map(({ identifiedBy }) => identifiedBy)];
   const lowerCase = text.toLowerCase();
   const isJson = text.includes('{') && names.some((name) => lowerCase.includes(name));
-  return isJson || linkIn(text) !== null;
+  return isJson || linkRouteOf(text) !== null;
 }
 
 function located<Result>(text: string, read: () => Result): Result {
@@ -95,17 +101,11 @@ function located<Result>(text: string, read: () => Result): Result {
   }
 }
 
-/** The route and the code of a link that carries a file; null for any other text. */
-function linkIn(text: string): { route: string; code: string } | null {
-  const [, route = '', page, code = ''] =
-    /^[^\s#{]*(#\/(\w+)\/(\w\.[^\s/?]*)\S*)$/.exec(text.trim()) ?? [];
-  const isOurs = page !== undefined && KIND_LIST.some(({ linkRoute }) => linkRoute === page);
-  return isOurs ? { route, code } : null;
-}
-
-async function textOfLink(code: string): Promise<string> {
+async function textOfLink({ kind, id }: LinkRoute): Promise<string> {
+  if (kind === 'shared') return (await readShareCode(id)).text;
+  if (kind !== 'playlist') throw new FileError('file', t().unknownKind);
   try {
-    return await textOfCode(code);
+    return await textOfCode(id);
   } catch (error) {
     throw error instanceof InputError ? new FileError(error.field, error.reason) : error;
   }

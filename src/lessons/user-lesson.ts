@@ -1,3 +1,5 @@
+import type { Scenario } from './scenario';
+
 /** The id of a lesson in the user's library starts with this. */
 export const OWN_PREFIX = 'my-';
 /** The id of a lesson that came with a link is this, followed by a hash of its content. */
@@ -10,4 +12,9 @@ export function isOwnLessonId(id: string): boolean {
 /** Whether a scenario is stored in this browser instead of being built in. */
 export function isUserLessonId(id: string): boolean {
   return isOwnLessonId(id) || id.startsWith(GUEST_PREFIX);
+}
+
+/** Takes a scenario out of the numbering of the built-in ones. */
+export function asUserLesson(lesson: Scenario, id: string): Scenario {
+  return { ...lesson, id, number: '', chapter: 'My lessons' };
 }

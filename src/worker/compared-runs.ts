@@ -11,6 +11,7 @@ import {
 } from '../engine/comparison/axis';
 import type { Difference } from '../engine/comparison/difference';
 import type { TrackHandle } from '../engine/track-handle';
+import { isShareCode } from '../input/share-code';
 import { configOfSide, type Comparison, type Side } from '../lessons/comparison';
 import { comparisons } from '../lessons/comparisons';
 import { modelPairs, type StepLabel } from '../lessons/comparisons/model-pairs';
@@ -20,10 +21,11 @@ import { openTrack } from '../models/load';
 import { cannotCompare, changeNames, invalidSetting, withChanges } from './changed-settings';
 import { checkConfig } from './check-input';
 import { timedCommands } from './create-run';
+import { findRun } from './find-run';
+import { replayLink } from './links/read-link';
 import { comparisons as t } from './messages/comparisons';
 import type { ComparisonInfo, ComparisonSource, SettingChanges } from './protocol';
-import { scenarioIdOf, scenarioRun, type Run } from './run';
-import { loadRun, replay } from './storage/load-run';
+import { replay } from './storage/load-run';
 import { UnusableRun } from './storage/store-problem';
 import type { WorkerContext } from './worker-context';
 
@@ -40,6 +42,7 @@ export interface ComparedRuns {
   readonly steps?: ComparisonInfo['steps'];
   readonly focus?: Difference['kind'];
   readonly kip?: Comparison;
+  readonly differsFromLink?: boolean;
 }
 
 /** Replays what a source names. Rejects with a Rejection if it does not exist or cannot be compared. */
@@ -111,7 +114,7 @@ async function twoModels(id: string): Promise<ComparedRuns> {
 }
 
 async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRuns> {
-  const [a, b] = [await findRun(context, ids[0]), await findRun(context, ids[1])];
+  const [a, b] = [await comparedRun(context, ids[0]), await comparedRun(context, ids[1])];
   if (a.run.modelId !== b.run.modelId) throw cannotCompare(t().differentModels);
   const tracks = [a.track, b.track] as const;
   return {
@@ -120,6 +123,7 @@ async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRun
     instants: alignByTime(tracks),
     names: [a.title, b.title],
     internals: a.internals,
+    differsFromLink: a.isDifferent || b.isDifferent,
   };
 }
 
@@ -128,7 +132,7 @@ async function twoConfigurations(
   id: string,
   changes: SettingChanges,
 ): Promise<ComparedRuns> {
-  const { run, track, title, internals } = await findRun(context, id);
+  const { run, track, title, internals, isDifferent } = await comparedRun(context, id);
   // The timed form leaves out commands about one message, and their absence would show up as a difference.
   const hasMessageCommands = track.commands.some((command) => 'message' in command);
   const { config, commands } = withChanges(
@@ -153,39 +157,24 @@ async function twoConfigurations(
     instants: alignByTime(tracks),
     names,
     internals,
+    differsFromLink: isDifferent,
   };
 }
 
-/** A run by its id or its scenario's id. It is not opened, so neither its playhead nor its lock is affected. */
-async function findRun(context: Context, id: string) {
-  const { run, track } = await loadTrack(context, id);
-  const scenario = await context.scenarios.find(run.scenarioId);
-  return {
-    run,
-    track,
-    title: context.repository.titleOf(run),
-    internals: scenario?.internals ?? [],
-  };
-}
-
-async function loadTrack(
-  { scenarios, repository, runs }: Context,
-  id: string,
-): Promise<{ run: Run; track: TrackHandle }> {
-  const scenario = await scenarios.find(scenarioIdOf(id) ?? id);
-  if (scenario !== null) {
-    const source = scenarioRun(scenario);
-    return { run: source.run, track: await replay(source) };
+/** One side of a comparison: a scenario, a stored run, or what a share code carries. */
+async function comparedRun(context: Context, id: string) {
+  if (isShareCode(id)) {
+    const { link, run, track, isDifferent } = await replayLink(id);
+    const scenario = link.lesson ?? (await context.scenarios.find(run.scenarioId));
+    return { run, track, title: run.title, internals: scenario?.internals ?? [], isDifferent };
   }
-  const active = runs.find(id);
-  if (active !== null) return active.open;
-  await repository.refresh();
-  if (!repository.has(id)) throw cannotCompare(t().unknownRun(id));
-  try {
-    return await loadRun(repository, id, null);
-  } catch (error) {
+  const found = await findRun(context, id).catch((error: unknown) => {
     throw error instanceof UnusableRun ? cannotCompare(error.trouble.sentence) : error;
-  }
+  });
+  if (found === null) throw cannotCompare(t().unknownRun(id));
+  const { run, track } = found;
+  const internals = (await context.scenarios.find(run.scenarioId))?.internals ?? [];
+  return { run, track, title: context.repository.titleOf(run), internals, isDifferent: false };
 }
 
 async function trackOf(

@@ -49,6 +49,7 @@ export class ComparisonRunner {
       steps,
       internals,
       kip: kip === undefined ? null : summaryOf(kip),
+      differsFromLink: runs.differsFromLink === true,
     };
     return { type: 'comparison', comparison } as const;
   }

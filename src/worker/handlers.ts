@@ -4,12 +4,13 @@ import type { FrameIndex } from '../core/ids';
 import type { ScoreCount } from '../core/scoreboard';
 import type { TrackHandle } from '../engine/track-handle';
 import { loadLanguageAndLessons } from '../lessons/load-language';
-import { isLessonCode } from '../input/lesson-code';
+import { isShareCode } from '../input/share-code';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
 import { lastVisit } from './last-visit';
 import type { NewRunOptions, ReplayOptions } from './create-run';
 import type * as lessonRequests from './lessons/requests';
+import type * as linkRequests from './links/requests';
 import { advanceLive, skipAheadResponse, trimLive } from './live-play';
 import type { ActiveRun } from './open-run';
 import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
@@ -93,16 +94,23 @@ export const handlers = {
 
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can
-   * also be a lesson file in link encoding.
+   * also be a share code, which carries a lesson or a run.
    */
-  openScenario: opening(
-    async (context, params: { scenarioId: string; at: number | string | null }) => {
-      const { scenarioId, at } = params;
-      const id = isLessonCode(scenarioId)
-        ? await (await loadLessonRequests()).addLinkedLesson(context, scenarioId)
-        : scenarioId;
-      return await context.loader.openScenario(id, at);
+  openScenario: queued(
+    async (context, { scenarioId, at }: { scenarioId: string; at: number | string | null }) => {
+      if (!isShareCode(scenarioId)) {
+        return await opened(context, await context.loader.openScenario(scenarioId, at));
+      }
+      const { openLink } = await loadLinkRequests();
+      const { active, warning } = await openLink(context, scenarioId, at);
+      const response = await opened(context, active);
+      return warning === null ? response : { ...response, warning };
     },
+  ),
+
+  /** Names a scenario or a run in a way that works in any browser. */
+  portableId: queued(async (context, params: { id: string; frame: FrameIndex | null }) =>
+    (await loadLinkRequests()).portableId(context, params),
   ),
 
   /** Opens a run at a frame, or (null) at its saved playhead. */
@@ -249,17 +257,18 @@ function query<Params, Response>(
 function opening<Params>(
   open: (context: WorkerContext, params: Params) => Promise<ActiveRun>,
 ): Handler<Params, Opened> {
-  return queued(async (context, params): Promise<Opened> => {
-    const active = await open(context, params);
-    context.runs.retain(active);
-    try {
-      return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
-    } catch (error) {
-      // The page gets no reference that it could release.
-      context.runs.release(active);
-      throw error;
-    }
-  });
+  return queued(async (context, params) => await opened(context, await open(context, params)));
+}
+
+async function opened(context: WorkerContext, active: ActiveRun): Promise<Opened> {
+  context.runs.retain(active);
+  try {
+    return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
+  } catch (error) {
+    // The page gets no reference that it could release.
+    context.runs.release(active);
+    throw error;
+  }
 }
 
 /** A queued handler from the module about the user's lessons, which is loaded with the first such request. */
@@ -275,6 +284,12 @@ function aboutLessons<Params, Response>(
 
 function loadLessonRequests(): Promise<typeof lessonRequests> {
   return import('./lessons/requests').catch(() => {
+    throw scenarioNotLoaded();
+  });
+}
+
+function loadLinkRequests(): Promise<typeof linkRequests> {
+  return import('./links/requests').catch(() => {
     throw scenarioNotLoaded();
   });
 }

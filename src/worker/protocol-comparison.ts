@@ -7,7 +7,7 @@ import type { ComparisonSummary } from '../lessons/comparison';
 
 /** The data of two runs side by side. This file holds only types. */
 
-/** What to compare. A `run` is the id of a scenario or of a stored run. */
+/** What to compare. A `run` is the id of a scenario or of a stored run, or a share code. */
 export type ComparisonSource =
   /** An authored comparison of two Kafka versions, or of MiniKafka and Kafka. */
   | { readonly kind: 'kips' | 'versus'; readonly id: string }
@@ -32,6 +32,8 @@ export interface ComparisonInfo {
   readonly internals: readonly Internal[];
   /** The entry on the KIP page, if this is one. */
   readonly kip: ComparisonSummary | null;
+  /** Whether a run that came with a link has another result than its sender saw. */
+  readonly differsFromLink: boolean;
 }
 
 export interface ComparedSide {

@@ -84,6 +84,8 @@ export interface RunSnapshot {
 export interface Opened extends RunSnapshot {
   readonly type: 'opened';
   readonly frame: FrameIndex;
+  /** Something to show although the run has opened. */
+  readonly warning?: Failure;
 }
 
 /** Another tab or session changed an open run, or this tab became its writer. */

@@ -1,6 +1,7 @@
 import type { Command } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { ClusterConfig } from '../core/model';
+import { shortHash } from '../core/short-hash';
 import type { Scenario } from '../lessons/scenario';
 
 /** What names a run; with its commands it is the whole run, since everything else is replayed. */
@@ -60,15 +61,6 @@ export function scenarioRun(scenario: Scenario): RunSource {
     },
     commands: scenario.steps.map((step) => step.command),
   };
-}
-
-/** A 32-bit FNV-1a hash as eight hexadecimal digits. It is not cryptographic. */
-export function shortHash(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
-  }
-  return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
 /** The id of the oldest known ancestor. `parentOf` returns null for an unknown run or one without a parent. */

@@ -30,10 +30,14 @@ export class Player {
   );
   /** Whether the clock is running live, so that a command applies at the moment shown and continues the run. */
   isLive = $state(false);
+  /** False in an embed, which only shows a run. */
+  allowsLive = true;
   /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
   readonly canGoLive: boolean = $derived.by(() => {
     const { run } = this.session;
-    return run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull;
+    return (
+      this.allowsLive && run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull
+    );
   });
   speed = $state<SpeedNumber>(2);
   moving = $state(false);

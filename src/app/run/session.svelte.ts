@@ -387,6 +387,7 @@ export class Session {
     const previous = this.run;
     try {
       await this.show(opened, opened.frame);
+      this.failure = opened.warning ?? this.failure;
     } finally {
       const unused = this.revision === opened.revision ? previous : opened.run;
       // Not awaited: the worker handles requests in order, and the caller should continue before the next paint.

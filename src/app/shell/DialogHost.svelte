@@ -10,6 +10,7 @@
   import MarkList from '../features/stage/MarkList.svelte';
   import EmbedDialog from '../features/embed/EmbedDialog.svelte';
   import PictureDialog from '../features/pictures/PictureDialog.svelte';
+  import LinkDialog from '../features/share/LinkDialog.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -68,6 +69,8 @@
   </ChunkOutlet>
 {:else if dialog?.kind === 'picture' && session.run !== null}
   <PictureDialog run={session.run} onclose={dialogs.close} />
+{:else if dialog?.kind === 'link'}
+  <LinkDialog url={dialog.url} canEmbed={dialog.canEmbed} />
 {:else if dialog?.kind === 'compare' && session.run !== null}
   <CompareDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}

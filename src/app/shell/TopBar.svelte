@@ -30,7 +30,7 @@
 
   const picture = $derived({ name: t().picture, perform: openPicture.bind(null, context, ui) });
   const runActions = $derived([
-    { name: t().share, perform: () => void share(context, ui, router.hash ?? '') },
+    { name: t().share, perform: () => void share(context, ui) },
     {
       name: t().present,
       perform: () => {

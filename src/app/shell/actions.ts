@@ -1,9 +1,5 @@
-import { paragraph } from '../../i18n/words';
 import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
 import type { RunContext } from '../run/context';
-import { portableScenarioId } from '../run/portable-scenario';
-import type { Session } from '../run/session.svelte';
-import { copyToClipboard } from '../ui/clipboard';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
 import { common } from '../ui/messages/common';
@@ -22,34 +18,11 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   await session.changeLanguage(next);
 }
 
-/** Copies the URL of a frame, or shows it if the browser denies access to the clipboard. */
-export async function share(
-  { session, notify }: RunContext,
-  { toast, dialogs }: UiContext,
-  hash: string,
-): Promise<void> {
-  // Other browsers do not have the user's own runs, so only a scenario can be embedded.
-  const { isOwn = true, isEphemeral = false } = session.run ?? {};
-  const url = new URL(isOwn ? hash : await portableHash(session, hash), location.href).href;
-  const copied = await copyToClipboard(url);
-  const embed = (): void => {
-    toast.dismiss();
-    dialogs.open({ kind: 'embed' });
-  };
-  notify(
-    paragraph([
-      copied ? t().linkCopied : t().copyLink(url),
-      ...(isOwn && !isEphemeral ? [t().linkIsLocal] : []),
-    ]),
-    isOwn ? null : { label: t().embed, run: embed },
-  );
-}
-
-/** A scenario's hash that works in any browser: a lesson that the user wrote travels inside it. */
-async function portableHash(session: Session, hash: string): Promise<string> {
-  const id = session.run?.scenarioId ?? null;
-  if (id === null) return hash;
-  return hash.replace(`/${id}/`, `/${await portableScenarioId(session, id)}/`);
+/** Copies a link to the current frame. */
+export async function share(context: RunContext, ui: UiContext): Promise<void> {
+  const tools = await import('./tools').catch(() => null);
+  if (tools === null) context.notify(common().chunkLoadFailed);
+  else await tools.shareRun(context, ui);
 }
 
 /** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */

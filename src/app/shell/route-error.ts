@@ -1,3 +1,4 @@
+import { paragraph } from '../../i18n/words';
 import type { Failure, RunInfo } from '../../worker/protocol';
 import type { Route } from '../ui/routes/route';
 import { shell as t } from './messages/shell';
@@ -7,7 +8,6 @@ const PART_OF_FIELD: Readonly<Record<string, string>> = {
   at: 'frame',
   frame: 'frame',
   scenario: 'scenario',
-  run: 'run',
 };
 
 /**
@@ -24,6 +24,14 @@ export function routeFailure(
   const advice = t().openedInstead(run.title);
   if (route.kind === 'wrong') {
     return { kind: 'input', field: t().urlPart(route.field), reason: `${route.reason}.`, advice };
+  }
+  if (rejected?.field === 'link') return { ...rejected, advice };
+  if (rejected?.field === 'run' && rejected.kind === 'not-found') {
+    return {
+      ...rejected,
+      field: t().urlPart('run'),
+      advice: paragraph([t().runIsElsewhere, advice]),
+    };
   }
   const part = PART_OF_FIELD[rejected?.field ?? ''];
   if (rejected !== null && part !== undefined) {

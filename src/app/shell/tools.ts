@@ -5,6 +5,7 @@ export { default as Prediction } from '../features/lesson/Prediction.svelte';
 export { default as ActionMenu } from '../features/sandbox/ActionMenu.svelte';
 export { default as BranchNotice } from '../features/sandbox/BranchNotice.svelte';
 export { default as SandboxBar } from '../features/sandbox/SandboxBar.svelte';
+export { shareRun } from '../features/share/share';
 export { default as Tour } from '../features/tour/Tour.svelte';
 export { default as UpcomingBar } from '../features/upcoming/UpcomingBar.svelte';
 export { default as DialogHost } from './DialogHost.svelte';

@@ -1,9 +1,25 @@
-/** Copies a text; false where the browser refuses. */
+/** Copies a text; false if the browser denies it. */
 export async function copyToClipboard(text: string): Promise<boolean> {
+  if (!isSecureContext) return copyByCommand(text);
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
     return false;
   }
+}
+
+/** Plain HTTP has no Clipboard API, but browsers allow the copy command for a few seconds after a click. */
+function copyByCommand(text: string): boolean {
+  let isCopied = false;
+  const fill = (event: ClipboardEvent): void => {
+    event.preventDefault();
+    event.clipboardData?.setData('text/plain', text);
+    isCopied = true;
+  };
+  document.addEventListener('copy', fill);
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else works on plain HTTP
+  document.execCommand('copy');
+  document.removeEventListener('copy', fill);
+  return isCopied;
 }

@@ -7,6 +7,8 @@ export type DialogRequest =
   | { readonly kind: 'export' }
   | { readonly kind: 'picture' }
   | { readonly kind: 'embed' }
+  /** A link that the browser did not let the page copy. */
+  | { readonly kind: 'link'; readonly url: string; readonly canEmbed: boolean }
   | { readonly kind: 'compare' }
   /** A null `type` lists the commands. `values` fill the form, by field name. */
   | {

@@ -1,9 +1,9 @@
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { TITLE_LENGTH_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
+import { shortHash } from '../../core/short-hash';
 import type { TrackHandle } from '../../engine/track-handle';
 import { writeLesson } from '../../files/lesson-format';
-import { textOfCode } from '../../files/link-code';
 import { files } from '../../files/messages/files';
 import { locate, readAs, type Source } from '../../files/read-file';
 import { fileNameOf } from '../../i18n/file-name';
@@ -12,16 +12,18 @@ import type { Cut } from '../../lessons/edit';
 import { LESSON_COMMANDS_MAX } from '../../lessons/lesson-limits';
 import { breaksOf, problemsOf } from '../../lessons/problems';
 import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
-import { GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '../../lessons/user-lesson';
+import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '../../lessons/user-lesson';
 import { checkTitle } from '../check-input';
 import { libraryEntryOf } from '../library';
 import { ownLessons as t } from '../messages/own-lessons';
 import type { EditedLesson, OwnLessons } from '../protocol-lessons';
 import { checkFrame } from '../queries';
 import { notFound, Rejection, storageFailed } from '../rejection';
-import { scenarioIdOf, scenarioRunId, shortHash } from '../run';
+import { scenarioRunId } from '../run';
 import type { WorkerContext } from '../worker-context';
 import { lessonFromRun, localizedCopy } from './from-run';
+import { tidyGuests } from './guests';
+import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, cutAt, replayOf, reviewOf } from './review';
 
@@ -42,7 +44,9 @@ interface LessonText {
 }
 
 /** The lessons in the user's library. */
-export async function ownLessons({ scenarios }: WorkerContext): Promise<OwnLessons> {
+export async function ownLessons(context: WorkerContext): Promise<OwnLessons> {
+  const { scenarios } = context;
+  await tidyGuests(context, null);
   const own = (await (await scenarios.lessonStore()).list()).filter(({ id }) => isOwnLessonId(id));
   return {
     type: 'ownLessons',
@@ -94,6 +98,7 @@ export async function addLesson(
     );
     const id = same?.id ?? (keep ? await freeId(context) : GUEST_PREFIX + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
+    if (!keep) await tidyGuests(context, id);
     return { type: 'lessonId', id, problems: length };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -104,11 +109,6 @@ export async function addLesson(
       advice: files().nothingChanged,
     }));
   }
-}
-
-/** Adds the lesson that a URL carries as a guest, and returns its id. */
-export async function addLinkedLesson(context: WorkerContext, code: string): Promise<string> {
-  return (await addLesson(context, { text: await textOfCode(code), name: null, keep: false })).id;
 }
 
 export async function loadLesson(context: WorkerContext, { id }: OfLesson): Promise<EditedLesson> {
@@ -203,11 +203,6 @@ async function find({ scenarios }: WorkerContext, id: string): Promise<Scenario>
   return lesson;
 }
 
-/** Takes a scenario out of the numbering of the built-in ones. */
-function asUserLesson(lesson: Scenario, id: string): Scenario {
-  return { ...lesson, id, number: '', chapter: 'My lessons' };
-}
-
 async function addToLibrary(context: WorkerContext, lesson: Scenario): Promise<LessonId> {
   const store = await context.scenarios.lessonStore();
   const taken = new Set((await ownLessons(context)).entries.map(({ title }) => title));
@@ -257,24 +252,4 @@ async function edited(
 async function announce(context: WorkerContext, lesson: Scenario): Promise<void> {
   const active = context.runs.find(scenarioRunId(lesson));
   if (active !== null) await context.announce(active);
-}
-
-/** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */
-async function deleteOutdatedRuns(
-  { repository, runs }: WorkerContext,
-  id: string,
-  current: string | null,
-): Promise<void> {
-  const parents = new Set(repository.summaries().map(({ forkedFrom }) => forkedFrom?.runId));
-  for (const runId of repository.storedIds()) {
-    const isNeeded = runId === current || parents.has(runId) || runs.find(runId) !== null;
-    if (scenarioIdOf(runId) !== id || isNeeded) continue;
-    // A run that cannot be deleted now is tried again with the next edit.
-    await repository.store?.delete(runId).then(
-      () => {
-        repository.forget(runId);
-      },
-      () => undefined,
-    );
-  }
 }

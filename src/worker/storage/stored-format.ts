@@ -9,6 +9,7 @@ import type { Run } from '../run';
  *     session                        { runId }: the run that was open last
  *     exercise/ID                    { runId, frame }: where it was solved
  *     lesson/ID                      a user's lesson, as the text of its file
+ *     guests                         [[ID, ms], ...]: when each lesson from a link was last received
  *     run/ID                         head: the run without its commands
  *     run/ID/playhead                a frame
  *     run/ID/undone                  how many of the newest commands are undone; none when it is missing
@@ -24,6 +25,7 @@ export const STORE_VERSION = 1;
 export const SEGMENT_SIZE = 256;
 
 export const SESSION_KEY = 'session';
+export const GUEST_VISITS_KEY = 'guests';
 export const LESSON_KEY_PREFIX = 'lesson/';
 
 export const headKey = (runId: string): string => `run/${runId}`;

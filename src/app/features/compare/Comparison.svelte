@@ -1,16 +1,17 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
+  import { links } from '../../../files/messages/links';
   import { foreign } from '../../../i18n/format';
-  import { paragraph } from '../../../i18n/words';
   import type { ComparisonSource } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
-  import { copyToClipboard } from '../../ui/clipboard';
+  import { getUiContext } from '../../ui/context';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
-  import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
+  import type { ContentRoute } from '../../ui/routes/content-route';
   import Changes from '../reference/Changes.svelte';
+  import { shareComparison } from '../share/share';
   import { videoExport, type VideoExport } from '../video/export/chunk';
   import ComparisonNotes from './ComparisonNotes.svelte';
   import ComparisonPresentation from './ComparisonPresentation.svelte';
@@ -27,7 +28,9 @@
     presenting: boolean;
   }
   let { source, route, onroute, presenting = $bindable() }: Props = $props();
-  const { session, notify } = getRunContext();
+  const context = getRunContext();
+  const { session } = context;
+  const ui = getUiContext();
   const playhead = new ComparisonPlayhead(
     session,
     untrack(() => source),
@@ -75,15 +78,6 @@
     playhead.stop();
     presenting = false;
   });
-
-  async function share(): Promise<void> {
-    const url = new URL(formatContentRoute(route), location.href).href;
-    const isLocal = session.catalogue?.runs.some(({ runId }) =>
-      route.id?.split('~').includes(runId),
-    );
-    const copied = (await copyToClipboard(url)) ? t().linkCopied : t().copyLink(url);
-    notify(paragraph([copied, ...(isLocal === true ? [t().linkIsLocal] : [])]));
-  }
 
   async function setPresenting(isOn: boolean): Promise<void> {
     presenting = isOn;
@@ -135,7 +129,9 @@
         <h1 tabindex="-1" {lang}>{info.title}</h1>
       </div>
       <div class="actions">
-        <button type="button" onclick={share}>{t().shareButton}</button>
+        <button type="button" onclick={() => shareComparison(context, ui, route)}
+          >{t().shareButton}</button
+        >
         <button type="button" bind:this={presentButton} onclick={() => setPresenting(true)}
           >{t().presentButton}</button
         >
@@ -144,6 +140,7 @@
       {#if info.kip !== null}
         <p {lang}>{info.kip.claim} <Changes ids={info.kip.changes} /></p>
       {/if}
+      {#if info.differsFromLink}<p class="warning" role="alert">{links().differentResult}</p>{/if}
     </header>
     <ComparisonView {playhead} {info} {moment} />
   </div>
@@ -215,6 +212,9 @@
     flex: 1 0 100%;
     margin: 0;
     color: var(--ink2);
+  }
+  header .warning {
+    color: var(--bad);
   }
   @media (width < 760px) {
     header {

@@ -7,11 +7,10 @@
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
   import { getRunContext } from '../../run/context';
-  import { portableScenarioId } from '../../run/portable-scenario';
   import type { View } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
 
-  /** Makes the text with which a page of one’s own shows the open scenario, from a few choices. */
+  /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { session, narrative, view: shownView } = getRunContext();
 
@@ -29,10 +28,12 @@
   let wantedHeight = $state<string | null>(null);
   let origin = $state('');
 
-  /** An embed has no access to the user's lessons, so its URL carries the lesson. */
+  /** An embed has no access to the user's runs and lessons, so its URL carries them. */
   let scenarioId = $state<string | null>(null);
+  let isTooLarge = $state(false);
   void session.attempt(async () => {
-    if (run.scenarioId !== null) scenarioId = await portableScenarioId(session, run.scenarioId);
+    scenarioId = (await session.request({ type: 'portableId', id: run.runId, frame: null })).id;
+    isTooLarge = scenarioId === null;
   });
 
   const { index } = $derived(session);
@@ -84,8 +85,8 @@
   }
 </script>
 
-<Dialog title={t().embedThisScenario} {onclose}>
-  <p>{t().introduction}</p>
+<Dialog title={run.isOwn ? t().embedThisRun : t().embedThisScenario} {onclose}>
+  {#if isTooLarge}<p role="alert">{t().tooLarge}</p>{:else}<p>{t().introduction}</p>{/if}
   <fieldset aria-describedby={parts.length === 0 ? 'embed-parts-problem' : undefined}>
     <legend>{t().parts}</legend>
     {#each PARTS as part (part)}
@@ -112,10 +113,10 @@
         }}
       >
         <option value="frame">{t().thisFrame(index)}</option>
-        {#if narrative.reachedStep !== null}<option value="beat"
+        {#if narrative.reachedStep !== null && !run.isOwn}<option value="beat"
             >{t().thisStep(narrative.reachedStep.name)}</option
           >{/if}
-        <option value="opening">{t().defaultStart}</option>
+        <option value="opening">{run.isOwn ? t().firstFrame : t().defaultStart}</option>
       </select>
     </label>
     <label>

@@ -7,9 +7,10 @@ import { EMBED_VERSION, LABEL_MAX } from './limits';
 
 /** What each parameter of the address of an embedded page must be. */
 const OF_ADDRESS: ReadonlyMap<string, string> = new Map([
-  ['address', 'The URL must name a scenario after the #, because only scenarios can be embedded.'],
+  ['address', 'The URL must name a scenario after the #, or carry a shared run or lesson there.'],
   ['model', 'The scenario does not run on the model named in the URL.'],
   ['scenario', 'The URL must name a scenario that can be opened.'],
+  ['link', 'The link after the # must be complete, and from a version that this one can read.'],
   ['frame', 'The frame must be given once, as the number of a frame of the scenario, from 0 on.'],
   [
     'beat',

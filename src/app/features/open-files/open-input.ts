@@ -1,5 +1,7 @@
+import { decodeText } from '../../../files/decode';
 import { FileError } from '../../../files/file-error';
 import type { Kind } from '../../../files/kinds';
+import { linkRouteOf } from '../../../files/link-route';
 import { files as t } from '../../../files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
 import type { RunContext } from '../../run/context';
@@ -46,11 +48,15 @@ export async function openInputs(
 async function openInput(input: File | string, context: RunContext): Promise<boolean> {
   const name = typeof input === 'string' ? null : input.name;
   try {
-    const source = await identify(typeof input === 'string' ? input : await bytesOf(input), name);
-    if (source.route === null) return await OPENERS[source.kind](source, context);
-    // A link is only shown, as when it is clicked.
-    location.hash = source.route;
-    return true;
+    const text = typeof input === 'string' ? input : decodeText(await bytesOf(input));
+    const link = linkRouteOf(text);
+    if (link !== null) {
+      // A link opens as when it is clicked.
+      location.hash = link.hash;
+      return true;
+    }
+    const source = await identify(text, name);
+    return await OPENERS[source.kind](source, context);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const { field, reason } = error;

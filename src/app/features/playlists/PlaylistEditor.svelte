@@ -9,7 +9,7 @@
   import { copyToClipboard } from '../../ui/clipboard';
   import { titled, withItems } from './edit';
   import { lengthText } from './labels';
-  import { linkCode } from '../../../files/link-code';
+  import { linkCode, LONG_LINK } from '../../../files/link-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '../../run/run-files';
   import PlaylistAdd from './PlaylistAdd.svelte';
@@ -36,7 +36,6 @@
   let deleting = $state(false);
   /** The link, where the browser did not let it be copied. */
   let link = $state<string | null>(null);
-  const LONG_LINK = 8_000;
 
   function change(next: Playlist): void {
     link = null;

@@ -8,7 +8,7 @@ import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { playlist as t } from './messages/playlist';
 import type { Playlist } from './playlist';
-import { writePlaylist } from './playlist-file';
+import { writePlaylist } from '../../../files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
 

@@ -2,10 +2,11 @@ import { InputError } from '../../../core/model';
 import { leadingFormat } from '../../../files/json';
 import { textOfCode } from '../../../files/link-code';
 import { readAs } from '../../../files/read-file';
+import { FORMAT_WITH_LESSONS } from '../../../files/write-playlist';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { adoptPlaylist } from './carried-lessons';
-import { FORMAT_WITH_LESSONS, readPlaylist } from './playlist-file';
+import { readPlaylist } from './playlist-file';
 import type { SavedPlaylist } from './store.svelte';
 
 /** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries enter the library. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { PLAYLIST_ITEMS_MAX } from '../../../core/limits';
 import type { Playlist } from './playlist';
-import { problemOf, readPlaylist, writePlaylist } from './playlist-file';
+import { problemOf, readPlaylist } from './playlist-file';
+import { writePlaylist } from '../../../files/write-playlist';
 
 const playlist: Playlist = {
   title: 'Losing a leader',

@@ -1,5 +1,6 @@
 import type { Playlist } from './playlist';
-import { readPlaylist, writePlaylist } from './playlist-file';
+import { readPlaylist } from './playlist-file';
+import { writePlaylist } from '../../../files/write-playlist';
 import { InputError } from '../../../core/model';
 import { removeSaved, writeSaved, readSaved, savedNames } from '../../ui/local-storage';
 import { requestPersistentStorage } from '../../ui/persistent-storage';

@@ -4,7 +4,8 @@ import { scenarios } from '../../../lessons/catalogue';
 import { openTab } from '../../../worker/testing/worlds';
 import { playlistMinutes } from './duration';
 import { playlistProblem } from './labels';
-import { readPlaylist, writePlaylist } from './playlist-file';
+import { readPlaylist } from './playlist-file';
+import { writePlaylist } from '../../../files/write-playlist';
 import { readyMadeTalks } from './talks';
 
 afterEach(() => {

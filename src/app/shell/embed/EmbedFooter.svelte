@@ -5,12 +5,11 @@
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
   import { clockText } from '../../features/timeline/layout/clock';
-  import { frameHash } from '../../ui/routes/route';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
     $props();
-  const { session, player, view } = getRunContext();
+  const { session, player } = getRunContext();
   const { run } = $derived(session);
 </script>
 
@@ -22,11 +21,8 @@
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
-  <a
-    href={ownUrl(run === null ? '' : frameHash(run, session.index, view.current), language)}
-    target="_blank"
-    rel="noopener"
-    title={t().newTabHint}>{t().openInIsrscope}</a
+  <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}
+    >{t().openInIsrscope}</a
   >
 </div>
 

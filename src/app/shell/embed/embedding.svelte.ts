@@ -14,6 +14,7 @@ import {
 import type { Host } from '../../features/embed/host';
 import { createRunContext, type RunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
+import { formatRoute, withView } from '../../ui/routes/route';
 
 /** Whether a run was opened, and what is wrong with the requested position. */
 interface Opening {
@@ -34,6 +35,8 @@ export class Embedding {
   opened = $state(false);
   /** All sentences of the run, so that space can be reserved for the longest. */
   sentences = $state.raw<readonly FrameSentence[]>([]);
+  /** The id or the share code in the URL that is open. */
+  private openId = $state('');
   private readonly host: Host;
   private readonly reducedMotion: () => boolean;
   /** Increases with every URL, so that a slow earlier one cannot override a later one. */
@@ -56,6 +59,7 @@ export class Embedding {
       reducedMotion,
       asksQuestions: () => this.has('panel'),
     });
+    this.context.player.allowsLive = false;
     this.ui.theme.current = given.theme;
     this.context.view.current = given.view;
     host.listen((data) => {
@@ -65,6 +69,15 @@ export class Embedding {
 
   has(part: Part): boolean {
     return this.given.parts.includes(part);
+  }
+
+  /** The hash of the current frame in the full page, which does not have what a share code brought here. */
+  get hash(): string {
+    const { session, view } = this.context;
+    if (session.run === null) return '';
+    const { modelId, runId } = session.run;
+    const place = { modelId, runId, scenarioId: this.openId, ownRun: false, frame: session.index };
+    return withView(formatRoute(place), view.current);
   }
 
   /** Opens what the URL names, notifies the host, and starts autoplay. */
@@ -143,6 +156,7 @@ export class Embedding {
     const { scenarioId, modelId, at } = place;
     if (await session.open({ type: 'openScenario', scenarioId, at })) {
       const { run } = session;
+      this.openId = scenarioId;
       if (run === null || run.modelId === modelId) return { opened: true, problems: [] };
       const reason = t().wrongModel(modelId, run.modelTitle);
       return { opened: true, problems: [{ field: 'model', reason }] };

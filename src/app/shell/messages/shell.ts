@@ -36,11 +36,9 @@ export const shell = messages('shell', {
   openedAtStart: 'The start of this scenario is open instead.',
   openedInstead: (title: string) =>
     `“${title}” is open instead. You can choose another scenario in the library.`,
+  runIsElsewhere:
+    'This URL works only in the browser that stored the run. To pass a run on, use Share.',
   urlPart: (field: string) => (field === 'address' ? 'URL' : `URL, ${field}`),
-  embed: 'Embed…',
-  linkIsLocal: 'The link works only in this browser. To share the run, save it as a file.',
-  linkCopied: 'The link to this frame was copied.',
-  copyLink: (url: string) => `Copy this link: ${url}`,
   lessonNumber: (number: string) => `Lesson ${number}`,
   backTo: (title: string) => `Back to ${title}`,
   whyTab: 'Why',

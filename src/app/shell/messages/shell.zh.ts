@@ -33,12 +33,9 @@ export const shell: Translation<typeof english> = {
   shownWithModel: (title) => `已改用 ${title} 显示。`,
   openedAtStart: '已改为打开这个场景的开头。',
   openedInstead: (title) => `已改为打开“${title}”。你可以在场景库中选择其他场景。`,
+  runIsElsewhere: '这个网址只在保存了该运行的浏览器里有效。要把运行发给别人，请使用“分享”。',
   urlPart: (field) =>
     `地址，${{ model: '模型', scenario: '场景', frame: '帧', run: '运行', address: '整体' }[field] ?? field}`,
-  embed: '嵌入…',
-  linkIsLocal: '这个链接只能在这个浏览器里打开。要分享运行，请把它存为文件。',
-  linkCopied: '已复制这一帧的链接。',
-  copyLink: (url) => `请复制这个链接：${url}`,
   lessonNumber: (number) => `第 ${number} 课`,
   backTo: (title) => `回到 ${title}`,
   whyTab: '原因',

@@ -1,4 +1,4 @@
-import { isLessonCode } from '../../../input/lesson-code';
+import { isShareCode } from '../../../input/share-code';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
@@ -9,7 +9,7 @@ export type View = 'stage' | 'space-time';
 /**
  * What a URL hash names. `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, and `#/run/ID/5` is a
  * run stored in this browser. The last part is optional, and for a scenario it may be a step's label. `#/kips`
- * and the like are content pages.
+ * and the like are content pages. A share code can take the place of a scenario's id.
  */
 export type Route =
   | { readonly kind: 'none' }
@@ -67,7 +67,7 @@ export function parseRoute(hash: string): Route {
     return { kind: 'learn', place: { page: model, id: name || null, at: number } };
   }
   if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().invalidName(model) };
-  if (!NAME.test(name) && !isLessonCode(name))
+  if (!NAME.test(name) && !isShareCode(name))
     return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
   const at = place === undefined || place === '' ? null : placeOf(place);
   if (model !== 'run') return { kind: 'scenario', modelId: model, scenarioId: name, at };

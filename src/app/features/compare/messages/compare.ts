@@ -13,9 +13,6 @@ export const compare = messages('compare', {
   backButton: 'Back',
   nextButton: 'Next',
   leavePresentationButton: 'Exit',
-  linkCopied: 'Link copied.',
-  copyLink: (url: Value) => `Copy this link: ${url}`,
-  linkIsLocal: 'It names a run that is stored in this browser, so it only works here.',
 
   firstDifference: 'First difference',
   nthDifference: (position: Value, total: Value) => `Difference ${position} of ${total}`,

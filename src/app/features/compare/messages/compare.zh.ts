@@ -13,9 +13,6 @@ export const compare: Translation<typeof english> = {
   backButton: '上一步',
   nextButton: '下一步',
   leavePresentationButton: '退出',
-  linkCopied: '链接已复制。',
-  copyLink: (url) => `请复制这个链接：${url}`,
-  linkIsLocal: '它指向保存在这个浏览器里的运行，因此只能在这里打开。',
 
   firstDifference: '第一处差异',
   nthDifference: (position, total) => `第 ${position} 处差异，共 ${total} 处`,

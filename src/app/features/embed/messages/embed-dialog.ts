@@ -3,7 +3,10 @@ import { messages, type Value } from '../../../../i18n/messages';
 /** The dialog that makes the text with which a page embeds a scenario. */
 export const embedDialog = messages('embed-dialog', {
   embedThisScenario: 'Embed this scenario',
-  introduction: 'To show this scenario on your own page, copy the HTML below into it.',
+  embedThisRun: 'Embed this run',
+  tooLarge: 'This is too large to embed. Export a video instead, or start a shorter branch.',
+  firstFrame: 'the first frame',
+  introduction: 'Copy the HTML below into your own page.',
   parts: 'Show',
   stage: 'Stage',
   sentence: 'Caption',

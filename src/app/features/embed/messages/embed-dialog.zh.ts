@@ -4,7 +4,10 @@ import type { Translation } from '../../../../i18n/messages';
 /** Chinese of embed-dialog.ts. */
 export const embedDialog: Translation<typeof english> = {
   embedThisScenario: '嵌入此场景',
-  introduction: '你的网页在一个框架中显示该场景。把这段文本复制到网页中。',
+  embedThisRun: '嵌入这个运行',
+  tooLarge: '内容太大，无法嵌入。请改为导出视频，或另建一个较短的分支。',
+  firstFrame: '第一帧',
+  introduction: '把下面的 HTML 复制到你自己的页面中。',
   parts: '部分',
   stage: '舞台',
   sentence: '解说句',

@@ -22,7 +22,7 @@ export const embed = messages('embed', {
   overriddenByFrame: 'The parameter is ignored because “frame” is also set.',
   invalidOrigin: (given: Value) =>
     `“${given}” is not an origin such as https://school.example, so postMessage is disabled.`,
-  onlyScenarios: 'Only scenarios can be embedded, and this URL does not name one.',
+  onlyScenarios: 'This URL names no scenario. To embed a run of your own, use the link from Share.',
   startsFromBeginning: (reason: Value) =>
     `The scenario starts from the beginning instead (${reason}).`,
   wrongModel: (given: Value, model: Value) =>

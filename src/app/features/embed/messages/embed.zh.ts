@@ -19,7 +19,7 @@ export const embed: Translation<typeof english> = {
   invalidStep: (value) => `“${value}”不是步骤的名称；场景从头显示`,
   overriddenByFrame: '与“frame”同时给出；以“frame”为准',
   invalidOrigin: (value) => `“${value}”不是像 https://school.example 这样的源，因此不收发任何消息`,
-  onlyScenarios: '没有指明场景；只能嵌入场景',
+  onlyScenarios: '这个网址没有指明场景。要嵌入自己的运行，请使用“分享”给出的链接。',
   startsFromBeginning: (reason) => `${reason}；场景从头显示`,
   wrongModel: (value, model) => `“${value}”不是该场景的模型；以 ${model} 显示`,
 };

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { copyToClipboard } from '../../ui/clipboard';
+  import { getUiContext } from '../../ui/context';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { share as t } from './messages/share';
+
+  /** Shows a link that could not be copied. Safari allows copying only directly after a click, so Copy tries again. */
+  const { url, canEmbed }: { url: string; canEmbed: boolean } = $props();
+  const { dialogs } = getUiContext();
+  let field = $state<HTMLInputElement>();
+  let outcome = $state<'copied' | 'copyFailed' | null>(null);
+
+  function select(): void {
+    field?.focus();
+    field?.setSelectionRange(0, url.length, 'backward');
+  }
+
+  async function copy(): Promise<void> {
+    outcome = (await copyToClipboard(url)) ? 'copied' : 'copyFailed';
+    if (outcome === 'copyFailed') select();
+  }
+
+  onMount(select);
+</script>
+
+<Dialog title={t().dialogTitle} onclose={dialogs.close}>
+  <label>
+    {t().linkLabel}
+    <input readonly value={url} bind:this={field} onclick={select} />
+  </label>
+  <p>
+    <button type="button" class="primary" onclick={copy}>{t().copy}</button>
+    {#if canEmbed}
+      <button type="button" onclick={dialogs.open.bind(null, { kind: 'embed' })}>{t().embed}</button
+      >
+    {/if}
+    <span role="status">{outcome === null ? '' : t()[outcome]}</span>
+  </p>
+</Dialog>
+
+<style>
+  label {
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+  }
+  input {
+    padding: 8px 10px;
+    border: 1px solid var(--ink3);
+    border-radius: 7px;
+    background: var(--bg);
+    color: var(--ink);
+    font: 13px/1.45 var(--mono);
+  }
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+    margin: 12px 0 0;
+  }
+  span {
+    color: var(--ink2);
+    font-size: 13px;
+  }
+</style>

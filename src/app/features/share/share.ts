@@ -1,0 +1,84 @@
+import { LONG_LINK } from '../../../files/link-code';
+import { paragraph } from '../../../i18n/words';
+import { isShareCode } from '../../../input/share-code';
+import type { RunContext } from '../../run/context';
+import { copyToClipboard } from '../../ui/clipboard';
+import type { UiContext } from '../../ui/context';
+import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
+import { formatRoute, withView } from '../../ui/routes/route';
+import { downloadLesson } from '../editor/download';
+import { share as t } from './messages/share';
+
+/** Copies a link to the current frame that works in any browser, or offers a file if the run is too large. */
+export async function shareRun(context: RunContext, ui: UiContext): Promise<void> {
+  const { session, player, view, runs, notify } = context;
+  // A live run has been computed beyond the playhead, and pausing trims it.
+  player.stop();
+  await session.settled();
+  const { run } = session;
+  if (run === null) return;
+  const { runId, modelId, scenarioId, isOwn } = run;
+  const frame = Math.min(Math.ceil(session.wanted), session.lastFrame);
+  await session.attempt(async () => {
+    const { id } = await session.request({ type: 'portableId', id: runId, frame });
+    if (id === null) {
+      notify(isOwn ? t().runTooLarge : t().lessonTooLarge, {
+        label: t().saveAsFile,
+        run: () => {
+          ui.toast.dismiss();
+          if (isOwn || scenarioId === null) runs.exportRun(runId);
+          else void downloadLesson(session, scenarioId);
+        },
+      });
+      return;
+    }
+    // A share code holds its own frame.
+    const place = { modelId, runId, scenarioId: id, ownRun: false };
+    const hash = formatRoute({ ...place, frame: isShareCode(id) ? null : frame });
+    await copyLink(context, ui, { hash: withView(hash, view.current), canEmbed: true });
+  });
+}
+
+/** Copies a link to a comparison, which carries the user's runs and lessons in it. */
+export async function shareComparison(
+  context: RunContext,
+  ui: UiContext,
+  route: ContentRoute,
+): Promise<void> {
+  const { session, notify } = context;
+  const isShared = await session.attempt(async () => {
+    const parts = await Promise.all(
+      (route.id ?? '').split('~').map(async (id) => {
+        if (route.page !== 'compare' || id.includes('=')) return id;
+        return (await session.request({ type: 'portableId', id, frame: null })).id;
+      }),
+    );
+    if (parts.includes(null)) notify(t().comparisonTooLarge);
+    else {
+      const hash = formatContentRoute({ ...route, id: parts.join('~') });
+      await copyLink(context, ui, { hash, canEmbed: false });
+    }
+  });
+  // The page of a comparison has no banner for the failure.
+  if (!isShared) notify(session.failure?.reason ?? '');
+}
+
+async function copyLink(
+  { notify }: RunContext,
+  { toast, dialogs }: UiContext,
+  { hash, canEmbed }: { hash: string; canEmbed: boolean },
+): Promise<void> {
+  const url = new URL(hash, location.href).href;
+  if (!(await copyToClipboard(url))) {
+    dialogs.open({ kind: 'link', url, canEmbed });
+    return;
+  }
+  const embed = (): void => {
+    toast.dismiss();
+    dialogs.open({ kind: 'embed' });
+  };
+  notify(
+    paragraph([t().linkCopied, ...(url.length > LONG_LINK ? [t().longLink] : [])]),
+    canEmbed ? { label: t().embed, run: embed } : null,
+  );
+}

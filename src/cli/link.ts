@@ -1,0 +1,87 @@
+import { PLAYLIST_BYTES_MAX } from '../core/limits';
+import { writeLesson } from '../files/lesson-format';
+import { linkCode, LONG_LINK } from '../files/link-code';
+import { readAs, type Source } from '../files/read-file';
+import { writePlaylist } from '../files/write-playlist';
+import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { shareCodeOf, type LinkContent } from '../worker/links/write-link';
+import { DEFAULT_PORT } from './serve';
+import { inputOf, playablesIn, replay, type Playable } from './sources';
+import { CliError, EXIT, parseOptions, UsageError, type Subcommand } from './subcommand';
+
+const DEFAULT_BASE = `http://127.0.0.1:${DEFAULT_PORT}/`;
+
+export const subcommand: Subcommand = {
+  help: () => `Prints the link that Share copies in the page. The link carries the whole file, so it needs no server of its own.
+
+  FILE         A run, lesson or playlist file, or - for the standard input. A scenario's id or a link also works
+  --base URL   Where the page is served (${DEFAULT_BASE}, as by isrscope serve)
+  --frame N    The frame at which a run or lesson opens (0), or "end"
+
+Exits with 1 if the file is too large for a link, and with 2 if it cannot be read.`,
+
+  async run(args, context) {
+    const { values, positionals } = parseOptions(args, {
+      base: { type: 'string', default: DEFAULT_BASE },
+      frame: { type: 'string' },
+    });
+    const [name] = positionals;
+    if (name === undefined || positionals.length > 1) throw new UsageError('Name one file.');
+    const url = baseOf(values.base);
+    const input = await inputOf(name, context);
+    const [playable] = await playablesIn(input);
+    if ('source' in input && input.source.kind === 'playlist') {
+      if (values.frame !== undefined) throw new UsageError('A playlist has no --frame.');
+      url.hash = await playlistHash(input.source);
+    } else if (playable !== undefined) url.hash = await runHash(playable, values.frame);
+    await context.print(url.href);
+    if (url.href.length > LONG_LINK) {
+      context.warn('isrscope: Some programs cut links this long, so the file is safer.');
+    }
+    return EXIT.ok;
+  },
+};
+
+function baseOf(text: string): URL {
+  if (/^https?:\/\//i.test(text) && URL.canParse(text)) return new URL(text);
+  throw new UsageError(
+    `--base is “${text}”, but must be a URL such as https://tools.example/isrscope/.`,
+  );
+}
+
+async function runHash(playable: Playable, wanted: string | undefined): Promise<string> {
+  const track = await replay(playable);
+  const last = track.frameCount - 1;
+  const linked = 'link' in playable ? Math.min(playable.link.frame ?? 0, last) : 0;
+  const frame = wanted === 'end' ? last : Number(wanted ?? linked);
+  if (!/^(\d+|end)$/.test(wanted ?? 'end') || frame > last) {
+    throw new UsageError(
+      `--frame is “${wanted ?? ''}”, but must be "end" or a number from 0 to ${last}.`,
+    );
+  }
+  if ('scenario' in playable) return `/${track.modelId}/${playable.scenario.id}/${frame}`;
+  const code = await shareCodeOf(contentOf(playable), track, frame);
+  if (code === null) throw tooLarge();
+  return `/${track.modelId}/${code}`;
+}
+
+function contentOf(playable: Exclude<Playable, { scenario: unknown }>): LinkContent {
+  if ('lesson' in playable) return { run: null, lesson: playable.lesson };
+  const { run, link } = playable;
+  const text = link?.lessonText ?? null;
+  return {
+    run: scenarioLoaders.has(run.scenarioId ?? '') ? run : { ...run, scenarioId: null },
+    lesson: text === null ? null : readAs('lesson', { text, name: null }),
+  };
+}
+
+async function playlistHash(source: Source): Promise<string> {
+  const { lessons, ...playlist } = readAs('playlist', source);
+  const text = writePlaylist(playlist, lessons.map(writeLesson));
+  if (Buffer.byteLength(text) > PLAYLIST_BYTES_MAX) throw tooLarge();
+  return `/playlists/${await linkCode(text)}`;
+}
+
+function tooLarge(): CliError {
+  return new CliError('This file is too large for a link. Send the file itself.', EXIT.failed);
+}

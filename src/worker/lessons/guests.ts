@@ -1,0 +1,60 @@
+import { GUEST_PREFIX } from '../../lessons/user-lesson';
+import { scenarioIdOf } from '../run';
+import { GUEST_VISITS_KEY } from '../storage/stored-format';
+import type { WorkerContext } from '../worker-context';
+import { deleteOutdatedRuns } from './outdated-runs';
+
+/** A guest is a lesson that came with a link. The link brings it back, so it is stored only for a while. */
+export const GUEST_DAYS = 30;
+/** Twice as many as one playlist can carry. */
+export const GUESTS_MAX = 100;
+const DAY_MS = 86_400_000;
+
+/**
+ * Notes that a guest has just arrived (null if none has), and deletes the guests that arrived too long ago. One stays
+ * while it is open, was open last, or gives its captions to a user's run.
+ */
+export async function tidyGuests(context: WorkerContext, arrived: string | null): Promise<void> {
+  const { scenarios, repository, runs } = context;
+  const { store } = repository;
+  if (store === null) return;
+  const lessons = await scenarios.lessonStore();
+  const guests = (await lessons.list()).filter(({ id }) => id.startsWith(GUEST_PREFIX));
+  if (guests.length === 0) return;
+  const now = Date.now();
+  try {
+    const known = visitsIn((await store.keyValue.read([GUEST_VISITS_KEY]))[0]);
+    const visits = guests
+      .map(({ id }) => [id, id === arrived ? now : (known.get(id) ?? now)] as const)
+      .toSorted(([, one], [, other]) => other - one);
+    await repository.refresh();
+    const needed = new Set([
+      arrived,
+      scenarioIdOf((await store.lastOpened()) ?? ''),
+      ...repository.summaries().map(({ scenarioId }) => scenarioId),
+      ...repository.storedIds().map((runId) => runs.find(runId)?.open.run.scenarioId),
+    ]);
+    const kept = [];
+    for (const [rank, [id, atMs]] of visits.entries()) {
+      if (needed.has(id) || (rank < GUESTS_MAX && now - atMs < GUEST_DAYS * DAY_MS)) {
+        kept.push([id, atMs]);
+      } else {
+        await lessons.delete(id);
+        await deleteOutdatedRuns(context, id, null);
+      }
+    }
+    await store.keyValue.write({ puts: [[GUEST_VISITS_KEY, JSON.stringify(kept)]], deletes: [] });
+  } catch {
+    // Storage failed, and the next visit tries again.
+  }
+}
+
+/** The arrival time of each guest in ms. If the stored value is damaged, all guests count as new. */
+function visitsIn(text: unknown): ReadonlyMap<unknown, number> {
+  try {
+    const entries = [...new Map(JSON.parse(String(text)) as [unknown, unknown][])];
+    return new Map(entries.flatMap(([id, atMs]) => (typeof atMs === 'number' ? [[id, atMs]] : [])));
+  } catch {
+    return new Map();
+  }
+}

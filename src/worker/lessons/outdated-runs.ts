@@ -1,0 +1,22 @@
+import { scenarioIdOf } from '../run';
+import type { WorkerContext } from '../worker-context';
+
+/** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */
+export async function deleteOutdatedRuns(
+  { repository, runs }: WorkerContext,
+  id: string,
+  current: string | null,
+): Promise<void> {
+  const parents = new Set(repository.summaries().map(({ forkedFrom }) => forkedFrom?.runId));
+  for (const runId of repository.storedIds()) {
+    const isNeeded = runId === current || parents.has(runId) || runs.find(runId) !== null;
+    if (scenarioIdOf(runId) !== id || isNeeded) continue;
+    // A run that cannot be deleted now is tried again with the next edit.
+    await repository.store?.delete(runId).then(
+      () => {
+        repository.forget(runId);
+      },
+      () => undefined,
+    );
+  }
+}

@@ -1,0 +1,35 @@
+import type { FrameIndex } from '../../core/ids';
+import { recordsBetween } from '../../core/log';
+import { shortHash } from '../../core/short-hash';
+import type { ClusterView } from '../../core/view';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Shared } from '../../files/share-code';
+
+/**
+ * Identifies the result of a run: its state at a frame (null for none) and at its end. Links in the wild hold these
+ * values, so a change of this function needs a new version of the share code.
+ */
+export function checksumOf(track: TrackHandle, frame: FrameIndex | null): string {
+  const views = [...(frame === null ? [] : [track.frame(frame).after.view]), track.end.view];
+  return shortHash(JSON.stringify(views.map(stateOf)));
+}
+
+/** Whether a replay has another result than the link's sender saw. */
+export function differs(
+  track: TrackHandle,
+  { frame, checksum }: Pick<Shared, 'frame' | 'checksum'>,
+): boolean {
+  if (checksum === null) return false;
+  return (frame ?? 0) >= track.frameCount || checksumOf(track, frame) !== checksum;
+}
+
+function stateOf({ partition, brokers }: ClusterView): unknown {
+  const logs = brokers.map(({ brokerId, log }) => [
+    brokerId,
+    recordsBetween(log, { from: 0, to: log.endOffset }).map(({ leaderEpoch, value }) => [
+      leaderEpoch,
+      value,
+    ]),
+  ]);
+  return [partition.leader, partition.leaderEpoch, partition.isr, partition.highWatermark, logs];
+}

@@ -1,0 +1,112 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Command } from '../../core/command';
+import type { ClusterConfig } from '../../core/model';
+import { defined } from '../../core/testing/defined';
+import { writeLesson } from '../../files/lesson-format';
+import { writeShareCode } from '../../files/share-code';
+import { EXPORTED_RUN } from '../../files/testing/samples';
+import { scenario as template } from '../../lessons/scenario-template';
+import { anyWalk, walk } from '../../models/kafka/testing/walk';
+import { anyRun } from '../../models/minikafka/testing/arbitrary';
+import { MemoryKeyValue } from '../storage/memory-key-value';
+import { allFrames, openTab, testSimulation } from '../testing/worlds';
+
+const SEED = 20_250;
+
+interface RandomRun {
+  readonly config: ClusterConfig;
+  readonly commands: readonly Command[];
+}
+
+const RUNS: [string, fc.Arbitrary<RandomRun>][] = [
+  ['minikafka', anyRun(40)],
+  [
+    'kafka',
+    anyWalk(12).map(({ config, wishes }) => ({ config, commands: walk(config, wishes).commands })),
+  ],
+];
+
+test.each(RUNS)(
+  'any run of %s survives its file and its link',
+  async (modelId, runs) => {
+    const titles = fc.string({ unit: 'grapheme', maxLength: 10 }).map((text) => `Run ${text}.`);
+    const property = fc.asyncProperty(runs, titles, fc.nat(), async (random, title, position) => {
+      const sender = openTab();
+      const { config, commands } = random;
+      let { run } = await sender.ask({
+        type: 'createRun',
+        title,
+        modelId,
+        config,
+        scenarioId: null,
+      });
+      for (const command of commands) {
+        ({ run } = await sender.ask({ type: 'perform', command, after: run.frames - 1 }));
+      }
+      const frame = position % run.frames;
+      const { text } = await sender.ask({ type: 'exportRun' });
+      const { id } = await sender.ask({ type: 'portableId', id: run.runId, frame });
+      const [byFile, byLink] = [openTab(), openTab()];
+      await byFile.ask({ type: 'importRun', text });
+      const opened = await byLink.ask({ type: 'openScenario', scenarioId: defined(id), at: null });
+      expect([opened.frame, opened.run.frames, opened.warning]).toEqual([
+        frame,
+        run.frames,
+        undefined,
+      ]);
+      const frames = JSON.stringify(await allFrames(sender, run.frames));
+      for (const recipient of [byFile, byLink]) {
+        expect((await recipient.ask({ type: 'exportRun' })).text).toBe(text);
+        expect(JSON.stringify(await allFrames(recipient, run.frames))).toBe(frames);
+      }
+    });
+    await fc.assert(property, { seed: SEED, numRuns: 20, endOnFailure: true });
+  },
+  120_000,
+);
+
+/** A text with up to three short pieces replaced. */
+function mutated(text: string) {
+  const piece = fc.constantFrom(...Array.from('.-_z09A%~/ "{]é'), '', 'null', '-1', '1e999');
+  const edit = fc.tuple(fc.noBias(fc.nat(text.length)), fc.nat(4), piece);
+  return fc
+    .array(edit, { minLength: 1, maxLength: 3 })
+    .map((edits) =>
+      edits.reduce((all, [at, length, by]) => all.slice(0, at) + by + all.slice(at + length), text),
+    );
+}
+
+test.each([
+  ['run', EXPORTED_RUN],
+  ['lesson', writeLesson(template)],
+])(
+  'a mutated link of a %s opens, or is rejected with a sentence and stores nothing',
+  async (_kind, file) => {
+    const codeOf = async (text: string) =>
+      defined(await writeShareCode({ text, lessonText: null, frame: 1, checksum: '00000000' }));
+    const code = await codeOf(file);
+    const unchecked = `z.${defined(code.split('.')[3])}`;
+    const codes = fc.oneof(mutated(code), mutated(unchecked), mutated(file).map(codeOf));
+    const seen = new Set<string>();
+    const property = fc.asyncProperty(
+      codes.map((each) => ({ each })),
+      async ({ each }) => {
+        const store = new MemoryKeyValue();
+        const simulation = testSimulation({ openStore: () => Promise.resolve(store) });
+        const response = await simulation.handle({
+          type: 'openScenario',
+          scenarioId: await each,
+          at: null,
+        });
+        seen.add(response.type);
+        if (response.type !== 'failed') return;
+        expect(response.failure.kind, response.failure.reason).not.toBe('bug');
+        expect(response.failure.reason).toMatch(/^[A-Z].* .*\S$/s);
+        expect(await store.keys()).toEqual([]);
+      },
+    );
+    await fc.assert(property, { seed: SEED, numRuns: 400 });
+    expect([...seen].sort()).toEqual(['failed', 'opened']);
+  },
+);

@@ -1,0 +1,67 @@
+import { InputError } from '../../core/model';
+import type { TrackHandle } from '../../engine/track-handle';
+import { FileError, FormatVersionError } from '../../files/file-error';
+import { links as t } from '../../files/messages/links';
+import { kindOf, readAs } from '../../files/read-file';
+import { LinkError, readShareCode, type Shared } from '../../files/share-code';
+import { replayInput } from '../create-run';
+import { failureOf, Rejection } from '../rejection';
+import { scenarioRun, type Run } from '../run';
+import { differs } from './checksum';
+import { unstoredRun, type LinkContent } from './write-link';
+
+export type Link = Shared & LinkContent;
+
+/** Reads a share code and passes it to `use`. Whatever is wrong with the link becomes a Rejection of the field `link`. */
+export async function withLink<Result>(
+  code: string,
+  use: (link: Link) => Promise<Result>,
+): Promise<Result> {
+  try {
+    const shared = await readShareCode(code);
+    return await use({ ...shared, ...contentOf(shared) });
+  } catch (error) {
+    throw rejectionOf(error) ?? error;
+  }
+}
+
+/** Replays what a share code carries, and stores nothing. */
+export function replayLink(
+  code: string,
+): Promise<{ link: Link; run: Run; track: TrackHandle; isDifferent: boolean }> {
+  return withLink(code, async (link) => {
+    const source = link.run === null ? scenarioRun(link.lesson) : unstoredRun(link.run);
+    const track = await replayInput(source);
+    return { link, run: source.run, track, isDifferent: differs(track, link) };
+  });
+}
+
+function contentOf({ text, lessonText }: Shared): LinkContent {
+  if (kindOf(text) === 'lesson')
+    return { run: null, lesson: readAs('lesson', { text, name: null }) };
+  return {
+    run: readAs('run', { text, name: null }),
+    lesson: lessonText === null ? null : readAs('lesson', { text: lessonText, name: null }),
+  };
+}
+
+function rejectionOf(error: unknown): Rejection | null {
+  const problem = error instanceof FormatVersionError ? new LinkError('newer') : error;
+  if (problem instanceof LinkError) {
+    return rejection(problem.problem === 'newer' ? 'version' : 'input', problem.reason);
+  }
+  // An intact link that this version rejects most likely has a command or a setting from a later one.
+  const cause = causeOf(problem);
+  return cause === null ? null : rejection('input', t().unreadable(cause));
+}
+
+function causeOf(error: unknown): string | null {
+  if (error instanceof InputError) return new FileError(error.field, error.reason).describeCause();
+  const isAboutContent =
+    error instanceof Rejection && error.of.kind === 'input' && error.of.field !== 'at';
+  return isAboutContent ? failureOf(error).reason.replace(/[.。]$/, '') : null;
+}
+
+function rejection(kind: 'version' | 'input', sentence: string): Rejection {
+  return new Rejection({ kind, field: 'link' }, () => ({ reason: sentence, sentence, advice: '' }));
+}

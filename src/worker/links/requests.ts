@@ -1,0 +1,116 @@
+import type { FrameIndex } from '../../core/ids';
+import { links as t } from '../../files/messages/links';
+import type { RunFile } from '../../files/run-format';
+import { isShareCode } from '../../input/share-code';
+import { isUserLessonId } from '../../lessons/user-lesson';
+import { findRun } from '../find-run';
+import { addLesson } from '../lessons/requests';
+import type { ActiveRun } from '../open-run';
+import type { Failure } from '../protocol';
+import { checkFrame } from '../queries';
+import { notFound, wrongInput } from '../rejection';
+import { writeRunFile } from '../run-file';
+import { sameData } from '../storage/same-data';
+import type { WorkerContext } from '../worker-context';
+import { differs } from './checksum';
+import { withLink, type Link } from './read-link';
+import { shareCodeOf, unstoredRun } from './write-link';
+
+/** The requests about links that carry a run or a lesson. handlers.ts loads this module with the first of them. */
+
+/**
+ * What names a scenario or a run in a URL that works in any browser: the id of a built-in scenario, or else a share
+ * code, which opens at `frame`. Null if the code would be too large.
+ */
+export async function portableId(
+  context: WorkerContext,
+  { id, frame }: { id: string; frame: FrameIndex | null },
+): Promise<{ readonly type: 'portableId'; readonly id: string | null }> {
+  if (isShareCode(id)) return { type: 'portableId', id };
+  const found = await findRun(context, id);
+  if (found === null) throw notFound('run', id);
+  const { run, track } = found;
+  const scenario = await context.scenarios.find(run.scenarioId);
+  const lesson = scenario !== null && isUserLessonId(scenario.id) ? scenario : null;
+  const at = frame === null ? null : checkFrame(track, frame, 'frame');
+  if (run.kind === 'own') {
+    const file = { ...run, scenarioId: scenario?.id ?? null, commands: track.commands };
+    return { type: 'portableId', id: await shareCodeOf({ run: file, lesson }, track, at) };
+  }
+  return {
+    type: 'portableId',
+    id: lesson === null ? run.scenarioId : await shareCodeOf({ run: null, lesson }, track, at),
+  };
+}
+
+/**
+ * Opens what a share code carries, at `at` or else at the code's own frame. A run enters the library unless the library
+ * has it, and a lesson is stored as a guest.
+ */
+export function openLink(
+  context: WorkerContext,
+  code: string,
+  at: FrameIndex | string | null,
+): Promise<{ active: ActiveRun; warning: Failure | null }> {
+  return withLink(code, async (link) => {
+    const active = await openContent(context, link, at);
+    const { open } = active;
+    // Another result may have fewer frames.
+    const frame = Math.min(link.frame ?? open.playhead, open.track.frameCount - 1);
+    if (at === null) await context.runs.savePlayhead(active, frame);
+    const sentence = t().differentResult;
+    const warning = {
+      kind: 'version',
+      field: null,
+      reason: sentence,
+      sentence,
+      advice: '',
+    } as const;
+    return { active, warning: differs(open.track, link) ? warning : null };
+  });
+}
+
+async function openContent(
+  context: WorkerContext,
+  link: Link,
+  at: FrameIndex | string | null,
+): Promise<ActiveRun> {
+  const { loader } = context;
+  const addGuest = async (text: string): Promise<string> =>
+    (await addLesson(context, { text, name: null, keep: false })).id;
+  if (link.run === null) return await loader.openScenario(await addGuest(link.text), at);
+  if (typeof at === 'string') throw wrongInput('at', (words) => words.unknownStep(at));
+  const scenarioId =
+    link.lessonText === null ? link.run.scenarioId : await addGuest(link.lessonText);
+  const run = { ...link.run, scenarioId };
+  const runId =
+    (await idOfSameRun(context, run)) ??
+    (await loader.importRun({ text: writeRunFile(unstoredRun(run)), name: null })).open.run.runId;
+  const active = await loader.openRun(runId, 0);
+  if (at !== null) await context.runs.savePlayhead(active, checkFrame(active.open.track, at, 'at'));
+  return active;
+}
+
+/** The user's run that equals a file. One that the user has continued or partly undone is no longer the same. */
+async function idOfSameRun(
+  { repository, runs }: WorkerContext,
+  file: RunFile,
+): Promise<string | null> {
+  await repository.refresh();
+  // The library numbers a title that it already has, and may shorten it for that.
+  const stemOf = (title: string): string => title.replace(/ \(\d+\)$/, '').slice(0, 100);
+  for (const { runId, title, steps, problem } of repository.summaries()) {
+    const head = repository.head(runId);
+    const isSimilar = steps === file.commands.length && stemOf(title) === stemOf(file.title);
+    if (!isSimilar || head?.modelId !== file.modelId || !sameData(head.config, file.config))
+      continue;
+    const inMemory = runs.find(runId)?.open ?? repository.memory.get(runId);
+    const stored =
+      inMemory === undefined && problem === null
+        ? await repository.store?.read(runId).catch(() => null)
+        : null;
+    const commands = inMemory?.track.commands ?? (stored?.undone === 0 ? stored.commands : null);
+    if (sameData(commands, file.commands)) return runId;
+  }
+  return null;
+}

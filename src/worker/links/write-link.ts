@@ -1,0 +1,44 @@
+import type { FrameIndex } from '../../core/ids';
+import type { TrackHandle } from '../../engine/track-handle';
+import { writeLesson } from '../../files/lesson-format';
+import type { RunFile } from '../../files/run-format';
+import { writeShareCode } from '../../files/share-code';
+import type { Scenario } from '../../lessons/scenario';
+import { asUserLesson } from '../../lessons/user-lesson';
+import type { RunSource } from '../run';
+import { writeRunFile } from '../run-file';
+import { checksumOf } from './checksum';
+
+/** What a link carries: a lesson, or a run with the user's lesson that it branched from, if any. */
+export type LinkContent =
+  | { readonly run: null; readonly lesson: Scenario }
+  | { readonly run: RunFile; readonly lesson: Scenario | null };
+
+/**
+ * The share code of a run or a lesson, or null if it is too large for a link. It holds no id from this browser, so the
+ * page and the command line write the same code.
+ */
+export async function shareCodeOf(
+  { run, lesson }: LinkContent,
+  track: TrackHandle,
+  frame: FrameIndex | null,
+): Promise<string | null> {
+  const position = { frame, checksum: checksumOf(track, frame) };
+  if (run === null) {
+    return await writeShareCode({ ...position, text: portableText(lesson), lessonText: null });
+  }
+  return await writeShareCode({
+    ...position,
+    text: writeRunFile(unstoredRun(lesson === null ? run : { ...run, scenarioId: null })),
+    lessonText: lesson === null ? null : portableText(lesson),
+  });
+}
+
+/** A file's run in the form that replaying and writing need. */
+export function unstoredRun({ commands, ...head }: RunFile): RunSource {
+  return { run: { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 }, commands };
+}
+
+function portableText(lesson: Scenario): string {
+  return writeLesson(asUserLesson(lesson, 'lesson'));
+}
