@@ -54,9 +54,7 @@ test('any kind of file opens by drop, paste and either picker', async ({ simulat
     TYPED_RUN.replace('"config"', '"title": "Typed", "config"'),
   );
   const file = { mimeType: 'application/json', name: 'picked.json' };
-  await page
-    .getByLabel('Open a run file')
-    .setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
+  await page.getByLabel('Open a file').setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
   await page.getByRole('link', { name: 'All playlists' }).click();
   await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
   await page.getByLabel('Open a playlist file').setInputFiles({ ...file, buffer: run });

@@ -4,11 +4,12 @@ import { violationsInBothThemes } from './axe';
 import { audienceCaption } from './presentation';
 import { expectSuccess, record } from './recorder';
 import { savedFile } from './saved-file';
+import { sharedLink } from './shared-link';
 import { expect, FULL, SimulatorPage, test } from './simulator-page';
 
 const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 
-test('a lesson is written, reloaded, carried by a playlist link and presented', async ({
+test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async ({
   simulator,
   browser,
 }) => {
@@ -48,9 +49,15 @@ test('a lesson is written, reloaded, carried by a playlist link and presented', 
   const file = await savedFile(page, () => button('Download as a file').click());
   expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
   await button('Done').click();
-  await page.keyboard.press('p');
-  await expect(audienceCaption(page)).toContainText('<b>leader</b>');
-  await page.keyboard.press('Escape');
+
+  const student = new SimulatorPage(await browser.newPage());
+  await student.page.goto(await sharedLink(page));
+  await expect(student.title).toHaveText('My failover');
+  await expect(student.captionText).toContainText(CAPTION);
+  expect(await student.frame()).toBe(await simulator.frame());
+  await student.page.keyboard.press('p');
+  await expect(audienceCaption(student.page)).toContainText('<b>leader</b>');
+  await student.page.close();
 
   const library = await simulator.library();
   const own = library.getByTestId('my-lessons');
@@ -106,5 +113,41 @@ test(
     const gallery = readFileSync(join(folder, 'index.html'), 'utf8');
     expect(gallery).toContain('&lt;u&gt;x&lt;/u&gt;');
     expect(gallery + captions).not.toContain('<u>');
+  },
+);
+
+test(
+  'a sandbox run becomes a lesson that is shared, presented, embedded and recorded',
+  FULL,
+  async ({ simulator, browser, browserName }, testInfo) => {
+    test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
+    test.setTimeout(180_000);
+    const { page } = simulator;
+    const editor = page.getByTestId('editor');
+    await simulator.open('#/sandbox');
+    await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
+    await simulator.more('Turn into a lesson');
+    await expect(editor).toBeVisible();
+    await simulator.press('End');
+    await simulator.stage.getByRole('button', { name: /^Broker 2/ }).press('Enter');
+    await page.getByRole('menuitem', { name: /^Crash/ }).click();
+    await expect(page.getByTestId('message')).toContainText('added to the lesson');
+    await editor.getByRole('button', { name: 'Mark a step here' }).click();
+    await editor.getByLabel('Caption').fill('Broker 2 is gone.');
+    await expect(simulator.captionText).toContainText('Broker 2 is gone.');
+    const link = await sharedLink(page);
+
+    const student = new SimulatorPage(await browser.newPage());
+    await student.page.goto(link);
+    await expect(student.captionText).toContainText('Broker 2 is gone.');
+    await student.page.keyboard.press('p');
+    await expect(audienceCaption(student.page)).toContainText('Broker 2 is gone.');
+    await student.page.goto(link.replace('#', '?embed=1#'));
+    await expect(student.page.getByTestId('embed')).toContainText('Broker 2 is gone.');
+    await student.page.close();
+
+    const folder = testInfo.outputPath('videos');
+    expectSuccess(await record(folder, [link, '--size', '320x180', '--fps', '2']));
+    expect(readFileSync(join(folder, 'sandbox.lesson.vtt'), 'utf8')).toContain('Broker 2 is gone.');
   },
 );

@@ -14,7 +14,7 @@ async function goLive(simulator: SimulatorPage): Promise<void> {
   await simulator.open('#/library');
   const buffer = Buffer.from(JSON.stringify({ ...RUN, config: busyKafka(1_000) }));
   await page
-    .getByLabel('Open a run file')
+    .getByLabel('Open a file')
     .setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
   await expect(simulator.title).toHaveText(RUN.title);
   await simulator.press('End');

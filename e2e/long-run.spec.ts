@@ -22,7 +22,7 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
   await simulator.open();
   await simulator.showDetail('Internals');
   await simulator.library();
-  await page.getByLabel('Open a run file').setInputFiles({
+  await page.getByLabel('Open a file').setInputFiles({
     name: 'long.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify(run)),

@@ -175,14 +175,14 @@ test('a run is saved as a file and opened again; a damaged file names the field'
       .click(),
   );
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
-  await simulator.page.getByLabel('Open a run file').setInputFiles(file);
+  await simulator.page.getByLabel('Open a file').setInputFiles(file);
   await expect(simulator.stage).toBeVisible();
   await simulator.idle();
   await simulator.press('End');
   await expect(simulator.sentence).toContainText('“kept”');
   await simulator.library();
   await expect(simulator.page.getByRole('button', { name: /^Save .* as a file/ })).toHaveCount(2);
-  await simulator.page.getByLabel('Open a run file').setInputFiles({
+  await simulator.page.getByLabel('Open a file').setInputFiles({
     name: 'bad.json',
     mimeType: 'application/json',
     buffer: Buffer.from(

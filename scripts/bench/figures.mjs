@@ -177,7 +177,7 @@ export class Figures {
     for (const url of this.urls) {
       await this.withPages([url + SCENARIO], async ([page]) => {
         await act(page, 'showLibrary');
-        await page.getByLabel('Open a run file').setInputFiles(file);
+        await page.getByLabel('Open a file').setInputFiles(file);
         await page.waitForURL(/#\/run\//);
         await idle(page);
         runs.push(page.url().replace(/\d+$/, '0'));

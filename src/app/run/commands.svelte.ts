@@ -22,10 +22,13 @@ export class Commands {
   /** Whether a command would continue this run; otherwise it starts a branch. */
   readonly continues: boolean = $derived.by(() => {
     const { run } = this.session;
+    if (this.insert !== null) return true;
     if (run === null || run.redo !== null) return false;
     if (this.player.isLive) return true;
     return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
   });
+  /** Set while a lesson is edited. A command then goes into the lesson instead of starting a branch. */
+  insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock advances this far after each action, so that its effects show. */
   advanceAfterActionMs: number | null = null;
   private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
@@ -110,6 +113,7 @@ export class Commands {
   }
 
   private async performAndReplay(command: Command, wasLive = false): Promise<void> {
+    if (this.insert !== null && this.advanceAfterActionMs === null) return this.insert(command);
     const { selection, moment } = this.session;
     const isGone =
       selection.kind === 'message' &&

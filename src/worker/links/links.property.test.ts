@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
@@ -7,7 +8,9 @@ import { writeLesson } from '../../files/lesson-format';
 import { writeShareCode } from '../../files/share-code';
 import { EXPORTED_RUN } from '../../files/testing/samples';
 import { scenario as template } from '../../lessons/scenario-template';
+import { modelOf } from '../../models';
 import { anyWalk, walk } from '../../models/kafka/testing/walk';
+import { anyCluster } from '../../models/kafka/testing/walk-clusters';
 import { anyRun } from '../../models/minikafka/testing/arbitrary';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab, testSimulation } from '../testing/worlds';
@@ -19,11 +22,17 @@ interface RandomRun {
   readonly commands: readonly Command[];
 }
 
+/** Some clusters of the walks have shorter intervals than a user may configure. */
+const anyValidCluster = anyCluster.filter((config) => v.is(modelOf('kafka').configSchema, config));
+
 const RUNS: [string, fc.Arbitrary<RandomRun>][] = [
   ['minikafka', anyRun(40)],
   [
     'kafka',
-    anyWalk(12).map(({ config, wishes }) => ({ config, commands: walk(config, wishes).commands })),
+    anyWalk(12, anyValidCluster).map(({ config, wishes }) => ({
+      config,
+      commands: walk(config, wishes).commands,
+    })),
   ],
 ];
 
@@ -102,7 +111,7 @@ test.each([
         seen.add(response.type);
         if (response.type !== 'failed') return;
         expect(response.failure.kind, response.failure.reason).not.toBe('bug');
-        expect(response.failure.reason).toMatch(/^[A-Z].* .*\S$/s);
+        expect(response.failure.reason).toMatch(/^This (link|version) |^there is no scenario/);
         expect(await store.keys()).toEqual([]);
       },
     );

@@ -5,7 +5,6 @@
   import { libraryEntries, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import ScenarioList from '../library/ScenarioList.svelte';
-  import Differences from './Differences.svelte';
   import { chapter as t } from './messages/chapter';
 
   /** The companion to chapter 6 of the MiniKafka book. */
@@ -60,7 +59,7 @@
   </ol>
 
   <h2>{t().differencesHeading}</h2>
-  <Differences />
+  <p>{t().differencesIntro} <a href="#/versus">{t().versusLink}</a></p>
 
   <h2>{t().scenariosHeading}</h2>
   <div class="card"><ScenarioList entries={scenarios} {progress} /></div>

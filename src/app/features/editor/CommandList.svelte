@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import type { Command } from '../../../core/command';
   import { roundedDuration } from '../../../i18n/words';
-  import { insertCommand, withCommand } from '../../../lessons/edit';
+  import { withCommand } from '../../../lessons/edit';
   import { commandSentence } from '../../../models';
   import type { FieldValues, FormContext } from '../../../models/common/command-definition';
   import { getRunContext } from '../../run/context';
@@ -44,10 +44,7 @@
     const { changed = null, values = {} } = dialog ?? {};
     dialog = null;
     void apply(async () => {
-      if (changed === null) {
-        const { cut } = await editor.cutAtPlayhead();
-        return { lesson: insertCommand(editor.lesson, cut, command), step: cut.step + 1 };
-      }
+      if (changed === null) return await editor.withCommandAtPlayhead(command);
       const merged = mergeCommands(changed.command, command, values);
       return { lesson: withCommand(editor.lesson, changed.step, merged), step: changed.step };
     }, null);

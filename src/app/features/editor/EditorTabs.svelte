@@ -1,5 +1,7 @@
 <script lang="ts">
+  import type { Command } from '../../../core/command';
   import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { actionOf, pressOf } from '../../ui/keys';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
@@ -13,7 +15,8 @@
   import StepList from './StepList.svelte';
 
   const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
-  const { session, notify } = getRunContext();
+  const { session, commands, notify } = getRunContext();
+  const { toast } = getUiContext();
   let tab = $state<'steps' | 'commands' | 'details'>('steps');
   const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));
 
@@ -29,8 +32,27 @@
 
   function mounted(heading: HTMLElement): () => void {
     heading.focus();
-    // Playlists and presentations read the lesson's steps from the catalogue.
-    return () => void editor.savedId().then(() => session.refreshCatalogue());
+    commands.insert = insert;
+    return () => {
+      if (commands.insert === insert) commands.insert = null;
+      // Playlists and presentations read the lesson's steps from the catalogue.
+      void editor.savedId().then(() => session.refreshCatalogue());
+    };
+  }
+
+  /** Adds a command that was given on the stage or with a key. */
+  async function insert(command: Command): Promise<void> {
+    const before = editor.lesson;
+    await editor.edit(() => editor.withCommandAtPlayhead(command));
+    if (editor.lesson === before) return;
+    const added = editor.lesson;
+    notify(t().commandAdded, {
+      label: t().undo,
+      run: () => {
+        toast.dismiss();
+        if (editor.lesson === added) editor.undo();
+      },
+    });
   }
 
   async function download(): Promise<void> {

@@ -1,5 +1,6 @@
+import type { Command } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
-import type { Cut } from '../../../lessons/edit';
+import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
 import type { EditedLesson, LessonReview } from '../../../worker/protocol-lessons';
 import type { RunContext } from '../../run/context';
@@ -84,6 +85,12 @@ export class LessonEditor {
       await this.save(step);
     });
     this.isRecomputing = false;
+  }
+
+  /** The lesson with one more command at the playhead. */
+  async withCommandAtPlayhead(command: Command): Promise<Edit> {
+    const { cut } = await this.cutAtPlayhead();
+    return { lesson: insertCommand(this.lesson, cut, command), step: cut.step + 1 };
   }
 
   readonly undo = (): void => {

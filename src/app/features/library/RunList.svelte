@@ -60,7 +60,7 @@
     {/each}
   </ol>
   <label class="file">
-    <span>{t().openRunFile}</span>
+    <span>{t().openFile}</span>
     <input
       type="file"
       accept={ACCEPTED_FILES}

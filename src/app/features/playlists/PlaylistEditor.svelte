@@ -1,7 +1,7 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import type { Playlist, PlaylistItem } from './playlist';
-  import { portablePlaylist } from './carried-lessons';
+  import { lastingItems, portablePlaylist } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '../../../i18n/file-name';
   import { paragraph } from '../../../i18n/words';
@@ -113,7 +113,10 @@
   start={run?.scenarioId ?? null}
   room={PLAYLIST_ITEMS_MAX - playlist.items.length}
   onadd={(items: readonly PlaylistItem[]) => {
-    change(withItems(playlist, items));
+    void session.attempt(async () => {
+      const added = await lastingItems(session, items);
+      change(withItems(playlist, added));
+    });
   }}
 />
 

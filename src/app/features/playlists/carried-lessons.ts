@@ -2,12 +2,12 @@ import { PLAYLIST_BYTES_MAX } from '../../../core/limits';
 import { writeLesson } from '../../../files/lesson-format';
 import type { Content } from '../../../files/kinds';
 import { PLAYLIST_LESSONS_MAX } from '../../../lessons/lesson-limits';
-import { isUserLessonId } from '../../../lessons/user-lesson';
+import { GUEST_PREFIX, isUserLessonId } from '../../../lessons/user-lesson';
 import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { playlist as t } from './messages/playlist';
-import type { Playlist } from './playlist';
+import type { Playlist, PlaylistItem } from './playlist';
 import { writePlaylist } from '../../../files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
@@ -48,12 +48,35 @@ export async function adoptPlaylist(
     const text = writeLesson(lesson);
     ids.set(lesson.id, (await session.request({ type: 'addLesson', text, name: null, keep })).id);
   }
+  return { title, items: await withIds(session, items, ids) };
+}
+
+/**
+ * Items for a stored playlist. A lesson that came with a link is deleted after a while, so it enters the library first.
+ * Rejects with RejectedRequest.
+ */
+export async function lastingItems(
+  session: Session,
+  items: readonly PlaylistItem[],
+): Promise<readonly PlaylistItem[]> {
+  const ids = new Map<string, string>();
+  for (const { scenarioId: id } of items) {
+    if (!id.startsWith(GUEST_PREFIX) || ids.has(id)) continue;
+    const { text } = await session.request({ type: 'exportLesson', id });
+    ids.set(id, (await session.request({ type: 'addLesson', text, name: null, keep: true })).id);
+  }
+  return await withIds(session, items, ids);
+}
+
+/** Items with the new ids of lessons that have just been added. */
+async function withIds(
+  session: Session,
+  items: readonly PlaylistItem[],
+  ids: ReadonlyMap<string, string>,
+): Promise<readonly PlaylistItem[]> {
   if (ids.size > 0) await session.refreshCatalogue();
-  return {
-    title,
-    items: items.map((item) => ({
-      ...item,
-      scenarioId: ids.get(item.scenarioId) ?? item.scenarioId,
-    })),
-  };
+  return items.map((item) => ({
+    ...item,
+    scenarioId: ids.get(item.scenarioId) ?? item.scenarioId,
+  }));
 }

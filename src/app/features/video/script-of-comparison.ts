@@ -1,3 +1,4 @@
+import { isShareCode } from '../../../input/share-code';
 import { paragraph, series } from '../../../i18n/words';
 import type {
   ComparisonInfo,
@@ -19,7 +20,11 @@ export function comparisonFileName(source: ComparisonSource): string {
           source.run,
           ...('other' in source ? [source.other] : Object.entries(source.changes).flat()),
         ];
-  return parts.join('-').replaceAll(/[^\w.-]+/g, '-');
+  // A share code is too long for a file name, so its digest stands for it.
+  return parts
+    .map((part) => (isShareCode(part) ? `shared-${part.slice(-8)}` : part))
+    .join('-')
+    .replaceAll(/[^\w.-]+/g, '-');
 }
 
 /** The video script of a comparison, whose frames are its instants. Throws if the worker rejects a request. */

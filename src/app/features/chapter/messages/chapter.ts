@@ -27,52 +27,7 @@ export const chapter = messages('chapter', {
   differencesHeading: 'Where MiniKafka differs from Kafka',
   versusLink: 'See both models side by side in “MiniKafka versus Kafka”',
   differencesIntro:
-    'Both have a leader, an ISR, a high watermark and leader epochs, and in both a failed write may still be in the log. Do not carry the following rules over to a real cluster.',
-  topicColumn: 'Topic',
-  minikafkaColumn: 'In MiniKafka',
-  kafkaColumn: 'In Kafka 4',
-  electionTopic: 'Leader election',
-  electionInMiniKafka:
-    'You promote a broker by hand. The new leader truncates its log to the high watermark, and becomes the only member of the ISR.',
-  electionInKafka:
-    'The controller elects a leader. The new leader keeps its whole log, and the surviving members stay in the ISR.',
-  truncationTopic: 'Diverging logs',
-  truncationInMiniKafka:
-    'A follower truncates only if its log is longer than the leader’s. Different records in logs of equal length go unnoticed.',
-  truncationInKafka:
-    'A follower compares leader epochs with the leader, and truncates its log where the two diverge.',
-  acksTopic: 'What acks=all waits for',
-  acksInMiniKafka:
-    'The write waits for the replicas that were in the ISR at the append, even if they leave. It never times out.',
-  acksInKafka:
-    'The write waits for the high watermark, so removing a slow follower can complete it. It can time out.',
-  belowMinimumTopic: 'An ISR below the minimum',
-  belowMinimumInMiniKafka:
-    'Waiting writes fail at once with NOT_ENOUGH_REPLICAS_AFTER_APPEND. The high watermark still advances.',
-  belowMinimumInKafka:
-    'The high watermark stops, so even acks=1 records stay invisible. Waiting writes normally fail with REQUEST_TIMED_OUT.',
-  leavingTopic: 'Leaving the ISR',
-  leavingInMiniKafka:
-    'A follower leaves if its last fetch is too old, if it lags by too many records, or if it is below the high watermark.',
-  leavingInKafka:
-    'A follower leaves if it has not caught up for replica.lag.time.max.ms, or if the controller fences its broker. No limit counts records.',
-  rejoiningTopic: 'Rejoining the ISR',
-  rejoiningInMiniKafka: 'The same three conditions apply, and the change takes effect immediately.',
-  rejoiningInKafka:
-    'The follower must reach the high watermark and the start of the current leader epoch. The controller must then accept the change.',
-  fencingTopic: 'Fencing',
-  fencingInMiniKafka:
-    'A write can carry a leader epoch, and an old one is rejected with FENCED_LEADER_EPOCH.',
-  fencingInKafka:
-    'Produce requests carry no leader epoch. FENCED_LEADER_EPOCH rejects other requests, such as Fetch and AlterPartition.',
-  retriesTopic: 'Idempotent retries',
-  retriesInMiniKafka: 'A duplicate batch succeeds at once, even if no follower has it.',
-  retriesInKafka: 'With acks=all, a duplicate batch succeeds only once the original is committed.',
-  clusterTopic: 'The cluster',
-  clusterInMiniKafka:
-    'One process holds all replicas and one high watermark. Followers fetch only when you tell them to.',
-  clusterInKafka:
-    'Brokers fail independently and fetch continuously. Each has its own high watermark, and learns of changes with a delay.',
+    'Leader election, truncation, what acks=all waits for and membership of the ISR all follow other rules in Kafka. Do not carry MiniKafka’s over to a real cluster.',
 
   scenariosHeading: 'The chapter’s scenarios',
 });

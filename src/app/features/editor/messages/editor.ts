@@ -72,9 +72,11 @@ export const editor = messages('editor', {
   useFirstStep: 'Use the first step',
   useLastStep: 'Use the last step',
 
-  commandsHint: 'Choose a command to change, move or remove it.',
+  commandsHint:
+    'Choose a command to change, move or remove it. To add one, you can also click the stage.',
   endsStep: (name: Value) => `Step: ${name}`,
   addCommand: 'Add a command here',
+  commandAdded: 'The command was added to the lesson.',
   commandNote: 'The rest of the lesson is recomputed.',
   apply: 'Apply',
   change: 'Change',

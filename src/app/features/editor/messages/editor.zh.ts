@@ -70,9 +70,10 @@ export const editor: Translation<typeof english> = {
   useFirstStep: '改用第一个步骤',
   useLastStep: '改用最后一个步骤',
 
-  commandsHint: '选择一条命令，即可修改、移动或删除。',
+  commandsHint: '选择一条命令，即可修改、移动或删除。也可以点击舞台来添加命令。',
   endsStep: (name) => `步骤：${name}`,
   addCommand: '在此添加命令',
+  commandAdded: '命令已加入课程。',
   commandNote: '课程的其余部分将重新计算。',
   apply: '应用',
   change: '修改',

@@ -39,7 +39,8 @@ export const library = messages('library', {
   begun: 'Started',
   finished: 'Finished',
   currentStep: (step: Value, count: Value) => `Open at step ${step} of ${count}`,
-  progressIsLocal: 'Your progress and your runs are stored only in this browser.',
+  progressIsLocal:
+    'Your progress, runs and lessons are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save what matters as a file.',
 
   myRuns: 'My runs',
   commandCount: (count: Value) => (count === 1 ? '1 command' : `${count} commands`),
@@ -48,5 +49,5 @@ export const library = messages('library', {
   deleteRun: (title: Value) => `Delete ${title}`,
   deleteTooltip: 'Delete',
   noRuns: 'Open the sandbox, or act on a lesson’s stage, to start a run of your own.',
-  openRunFile: 'Open a run file',
+  openFile: 'Open a file',
 });

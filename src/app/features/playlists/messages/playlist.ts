@@ -55,7 +55,7 @@ export const playlist = messages('playlist', {
     `This browser has no playlist “${id}”. It was deleted, or it was created in another browser.`,
   ownHeading: 'My playlists',
   introduction:
-    'A playlist is a sequence of steps from any scenarios, with your speaker notes. Playlists are stored in this browser. Share one as a link or a file.',
+    'A playlist is a sequence of steps from any scenarios, with your speaker notes. Playlists are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save yours as a file before a talk.',
   unreadable: (name: Value, problem: Value) =>
     `${name} cannot be read. ${problem}. It has not been changed.`,
   delete: 'Delete',

@@ -52,7 +52,7 @@ export const playlist: Translation<typeof english> = {
   notFound: (id) => `这个浏览器里没有播放列表“${id}”：它已被删除，或是在另一个浏览器里创建的。`,
   ownHeading: '我的播放列表',
   introduction:
-    '播放列表是取自任意场景的一串步骤，附有你的讲者备注。播放列表保存在这个浏览器里，可以用链接或文件分享。',
+    '播放列表是取自任意场景的一串步骤，附有你的讲者备注。播放列表只保存在这个浏览器里，浏览器可能会删除它们（Safari 会在七天未访问后删除）。演讲前请先存为文件。',
   unreadable: (name, problem) => `无法读取 ${name}。${problem}。它会原样保留。`,
   delete: '删除',
   noPlaylists: '你还没有播放列表。',
