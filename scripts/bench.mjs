@@ -9,10 +9,11 @@ import { preview } from 'vite';
 import { requireChromium } from './browsers.mjs';
 import { buildAll } from './bench/build.mjs';
 import { Figures } from './bench/figures.mjs';
+import { measureGrowth } from './bench/growth.mjs';
 import { installTools } from './bench/in-page.mjs';
 import { measureLive } from './bench/live.mjs';
 import { askModelWorker } from './bench/models.mjs';
-import { comparisonReport, liveReport, report, videoReport } from './bench/report.mjs';
+import { comparisonReport, growthTable, liveReport, report, videoReport } from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
 
@@ -21,11 +22,16 @@ const USAGE = `npm run bench -- [options]
   --frames N      length of the long runs, at least 1000 (100000); the short runs have a tenth of that
   --no-films      skip the video figures
   --live          measure only live play
+  --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated`;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const options = readOptions();
 const lengths = [Math.round(options.frames / 10), options.frames];
+if (options.growth) {
+  console.log(`${describeMachine()}\n\n${await growthReport()}`);
+  process.exit(0);
+}
 const workDir = mkdtempSync(join(tmpdir(), 'isrscope-bench-'));
 const servers = [];
 let context;
@@ -34,7 +40,7 @@ try {
   const builds = [await serve('This build', join(workDir, 'page'))];
   for (const folder of options.against) builds.push(await serve(folder, resolve(folder)));
   context = await launch();
-  console.log(`${describeMachine()}\n`);
+  console.log(`${describeMachine(context.browser())}\n`);
   await run(builds);
 } finally {
   await context?.close();
@@ -67,11 +73,18 @@ async function run(builds) {
   }
   console.log(report({ ...results, models, lengths }));
   console.log(`\n${await reportLive()}`);
+  console.log(`\n${await growthReport()}`);
   if (options['no-films']) return;
   console.error('Measuring video');
   const exported = await measureExport(context, url);
   const recorded = await measureRecorder(root, join(workDir, 'page'), join(workDir, 'videos'));
   console.log(`\n${videoReport({ exported, recorded })}`);
+}
+
+async function growthReport() {
+  // A command makes several frames.
+  const counts = lengths.map((frames) => Math.ceil(frames / 5));
+  return growthTable(await measureGrowth(counts), counts, (count) => count.toLocaleString('en'));
 }
 
 function readOptions() {
@@ -81,6 +94,7 @@ function readOptions() {
         frames: { type: 'string', default: '100000' },
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
+        growth: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
     });
@@ -90,6 +104,8 @@ function readOptions() {
     }
     if (values.live && values.against.length > 0)
       throw new Error('--live cannot be combined with --against.');
+    if (values.growth && (values.live || values.against.length > 0))
+      throw new Error('--growth cannot be combined with --live or --against.');
     const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
     if (missing !== undefined)
       throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);
@@ -124,8 +140,8 @@ async function launch() {
   return launched;
 }
 
-function describeMachine() {
+function describeMachine(browser) {
   const [{ model }] = cpus();
-  const chromiumVersion = context.browser().version();
-  return `${model.trim()}, ${cpus().length} cores, Node ${process.versions.node}, Chromium ${chromiumVersion}.`;
+  const chromiumVersion = browser === undefined ? '' : `, Chromium ${browser.version()}`;
+  return `${model.trim()}, ${cpus().length} cores, Node ${process.versions.node}${chromiumVersion}.`;
 }

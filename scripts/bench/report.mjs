@@ -76,9 +76,9 @@ export function sideBySideTable(samples) {
   );
 }
 
-function growthTable(rows, lengths) {
+export function growthTable(rows, lengths, label = (length) => `${number(length)} events`) {
   return table(
-    ['Growth (median)', ...lengths.map((length) => `${number(length)} events`), 'Factor'],
+    ['Growth (median)', ...lengths.map((length) => label(length)), 'Factor'],
     rows.map(({ name, unit, values }) => {
       const [short, long] = values.map(median);
       return [

@@ -34,6 +34,12 @@ export const PLAYLIST_NOTE_MAX = 2_000;
 export const PLAYLIST_BYTES_MAX = 1024 * 1024;
 /** Records of a message that the stage draws. */
 export const MESSAGE_RECORDS_SHOWN = 4;
+/** The waiting requests that a view lists. It only counts the others. */
+export const WAITERS_LISTED = { oldest: 8, newest: 200 } as const;
+/** The messages of one kind on one direction of a link that a view lists. It only counts the others. */
+export const MESSAGES_LISTED = { oldest: 24, newest: 24 } as const;
+/** Events after which a preview ends. */
+export const PREVIEW_EVENTS_MAX = 25_000;
 /** Records of the metadata log that a cluster remembers one by one. */
 export const METADATA_RECORDS_KEPT = 32;
 /** Records of one log that travel to the page for one frame. */

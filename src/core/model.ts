@@ -21,6 +21,21 @@ export interface StepContext<State> {
   emit(event: SimulationEvent): void;
   /** Only where somebody follows the messages: told of each thing that happens to one, in order. */
   readonly tell?: ((travel: MessageTransition) => void) | undefined;
+  /** Only where a long step is run in parts. */
+  readonly part?: StepPart<State> | undefined;
+}
+
+/**
+ * One part of a step. A model whose clock can run for long asks `suspend` before it handles a message or a timer. If
+ * the result is true, it returns at once, and is later given the same command again to continue. The frames must not
+ * depend on where a step is split.
+ */
+export interface StepPart<State> {
+  /** The state before the step if this part continues it; null in the first part. */
+  readonly start: State | null;
+  suspend(): boolean;
+  /** Counts a message or timer that was handled; a `trial` one was handled on a copy, to look ahead. */
+  count(kind: 'real' | 'trial'): void;
 }
 
 /** What a person points at. A record is named by its broker and offset. */

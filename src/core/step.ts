@@ -1,7 +1,7 @@
 import type { Command } from './command';
 import type { SimulationEvent } from './event';
 import type { StepNumber } from './ids';
-import type { Model, StepContext } from './model';
+import type { Model, StepContext, StepPart } from './model';
 import type { MessageTransition } from './message-transition';
 
 /** What one event did: the event and the state after it. */
@@ -22,15 +22,34 @@ export function takeStep<State>(
   command: Command | null,
   tell?: (travel: MessageTransition, frames: number) => void,
 ): readonly StepFrame<State>[] {
-  const turn = new StepTurn(before, step, tell);
-  const { frames } = turn;
+  return decideStep(model, new StepTurn(before, step, tell, undefined), command).frames;
+}
+
+/** Like {@link takeStep} for one part of a step. A part that was suspended can have no frames, and its state is later. */
+export function takePart<State>(
+  model: Model<State>,
+  before: State,
+  { step, command }: { readonly step: StepNumber; readonly command: Command | null },
+  part: StepPart<State> & { readonly isSuspended: boolean },
+  tell?: (travel: MessageTransition, frames: number) => void,
+): { readonly frames: readonly StepFrame<State>[]; readonly state: State } {
+  return decideStep(model, new StepTurn(before, step, tell, part), command);
+}
+
+function decideStep<State>(
+  model: Model<State>,
+  turn: StepTurn<State>,
+  command: Command | null,
+): StepTurn<State> {
   if (command === null) model.open(turn);
   else model.decide(turn, command);
+  if (turn.part?.isSuspended === true) return turn;
   // What was written after the last event is seen with it.
-  const last = frames.pop();
-  if (last !== undefined) frames.push({ event: last.event, state: turn.state });
-  if (frames.length === 0) throw new Error(`${model.id} answered step ${step} without an event`);
-  return frames;
+  const last = turn.frames.pop();
+  if (last === undefined)
+    throw new Error(`${model.id} answered step ${turn.step} without an event`);
+  turn.frames.push({ event: last.event, state: turn.state });
+  return turn;
 }
 
 /** A class: every turn has one shape, and reading its state costs nothing. An object with a getter is several times slower. */
@@ -42,6 +61,7 @@ class StepTurn<State> implements StepContext<State> {
     public state: State,
     readonly step: StepNumber,
     tell: ((travel: MessageTransition, frames: number) => void) | undefined,
+    readonly part: (StepPart<State> & { readonly isSuspended: boolean }) | undefined,
   ) {
     this.tell =
       tell === undefined

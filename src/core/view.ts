@@ -22,8 +22,11 @@ export interface ClusterView<L = Log> {
   readonly partition: PartitionView;
   /** Broker whose log answers ordinary reads; reads end at the lower of its log end and the high watermark. */
   readonly reader: BrokerId;
+  /** Of a long backlog, only both ends are listed (`WAITERS_LISTED`, `MESSAGES_LISTED`). */
   readonly waiters: readonly WaiterView[];
   readonly messages: readonly MessageView[];
+  /** How many more of each there are; absent for none. */
+  readonly unlisted?: { readonly waiters: number; readonly messages: number };
   readonly timers: readonly TimerView[];
   readonly saved: SavedMetadata;
   readonly producers: readonly ProducerView[];
@@ -304,4 +307,9 @@ export function effectiveMinIsrOf(view: ClusterView<unknown>): number {
   const { minInsyncReplicas } = view.settings;
   const isCapped = view.capabilities.cappedMinIsr;
   return isCapped ? Math.min(minInsyncReplicas, view.partition.replicas.length) : minInsyncReplicas;
+}
+
+/** How many produce requests wait, whether or not the view lists them. */
+export function waiterCount({ waiters, unlisted }: ClusterView<unknown>): number {
+  return waiters.length + (unlisted?.waiters ?? 0);
 }

@@ -1,7 +1,7 @@
 import { isLive, type Command } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { FrameIndex, StepNumber } from '../core/ids';
-import { endLiveAt } from './live';
+import { endClockAt, endLiveAt } from './live';
 import { endsFrom, runsClock } from './runs-clock';
 import type { TrackHandle } from './track-handle';
 
@@ -29,9 +29,13 @@ export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   if (isOver || !(inLiveStep || runsClock(track, step))) return { track, step, frame };
   const known = newest.get(track);
   if (known?.shown === shown) return known.fork;
-  const cut = track.upTo(inLiveStep ? step : step - 1);
+  const isSplit = track.isSplit(step);
+  const cut = track.upTo(inLiveStep || isSplit ? step : step - 1);
+  const { nowMs } = track.rows;
+  const ms = (nowMs[shown] ?? 0) - (nowMs[track.lastFrameOf(step - 1)] ?? 0);
   if (inLiveStep) endLiveAt(cut, { frame: shown });
-  else cut.perform(clockUpTo(cut, shown, track.frame(shown).after.view.nowMs - cut.end.view.nowMs));
+  else if (isSplit) endClockAt(cut, shown, { type: 'advanceClock', ms });
+  else cut.perform(clockUpTo(cut, shown, ms));
   // Its last frame says where the clock stopped, and is its own.
   const fork = { track: cut, step, frame: cut.frameCount - 2 };
   newest.set(track, { shown, fork });

@@ -84,14 +84,14 @@ export class FrameCache<State> {
     }
   }
 
-  /** The blocks of frames `first` to `last` (inclusive). In a live step, the way to a frame can begin blocks earlier. */
+  /** The blocks of frames `first` to `last` (inclusive). In a long step, the way to a frame can begin blocks earlier. */
   private blocksLeadingTo(first: FrameIndex, last: FrameIndex): readonly number[] {
     const { track } = this;
     const blocks: number[] = [];
     for (let index = first; index <= last;) {
       const own = blockOf(track, index);
-      const { frame = 0, step = 0, passedMs = 0 } = track.checkpoints[own] ?? {};
-      if (frame === index && passedMs > 0) {
+      const { frame = 0, step = 0, position = 0 } = track.checkpoints[own] ?? {};
+      if (frame === index && position > 0) {
         const before = blockOf(track, index - 1);
         const start = track.checkpoints[before]?.step === step ? before : before + 1;
         for (let block = start; block < own; block += 1) {

@@ -1,4 +1,4 @@
-import { isLive, type Command } from '../core/command';
+import { isLive, type Command, type CommandOf } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { FrameIndex, Ms } from '../core/ids';
 import { LIVE_FRAMES_MAX, LIVE_MS_MAX, NUMBER_MAX, RUN_STEPS_MAX } from '../core/limits';
@@ -35,7 +35,7 @@ export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number 
     const ms = Math.min(tickMs, until.nowMs - track.end.view.nowMs);
     if (ms <= 0) return;
     const last = track.commands.at(-1);
-    if (isLive(last)) track.replaceLive(liveFor(last.ms + ms));
+    if (isLive(last)) track.replaceClock(liveFor(last.ms + ms));
     else track.perform(liveFor(ms));
     tickMs = Math.min(2 * tickMs, TICK_MAX_MS);
   }
@@ -55,13 +55,25 @@ export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
   if (isLastFrame || ('nowMs' in moment && endMs >= track.end.view.nowMs)) return;
   const ms = Math.max(0, endMs - startMs);
   if (!('frame' in moment) || !capabilities.network) {
-    track.replaceLive(liveFor(ms));
+    track.replaceClock(liveFor(ms));
     return;
   }
+  endClockAt(track, moment.frame, { type: 'advanceClock', ms, live: true });
+}
+
+/** Replaces the last step by `clock`, which stops as soon as it has made frame `frame` in its last ms. */
+export function endClockAt(
+  track: TrackHandle,
+  frame: FrameIndex,
+  clock: CommandOf<'advanceClock'>,
+): void {
   // Frames do not tell how many things happened: background traffic makes none, and one message may make several.
+  let tried = 0;
   const reaches = (stopAfter: number): boolean => {
-    track.replaceLive({ type: 'advanceClock', ms, stopAfter, live: true });
-    return track.frameCount - 1 > moment.frame;
+    const { type, ms, ...rest } = clock;
+    if (stopAfter !== tried) track.replaceClock({ type, ms, stopAfter, ...rest });
+    tried = stopAfter;
+    return track.frameCount - 1 > frame;
   };
   let enough = 1;
   while (!reaches(enough)) enough *= 2;

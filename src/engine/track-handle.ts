@@ -2,21 +2,22 @@ import { isLive, type Command } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import type { Invariant, Situation } from '../core/invariant';
 import type { ClusterConfig, Explanation, Selection } from '../core/model';
-import { takeStep } from '../core/step';
 import type { ClusterView } from '../core/view';
 import { FrameCache } from './frame-cache';
 import { lastChanges } from './metric-changes';
 import type { Rows } from './rows';
 import {
+  appendingStep,
   appendStep,
   blockOf,
   createTrack,
   frameCount,
+  isSplit,
   lastFrameOf,
-  replaceLiveStep,
+  replaceClockStep,
   stateAt,
   stepOf,
   trackUpTo,
@@ -26,6 +27,7 @@ import {
 } from './track';
 import type { Traffic } from './traffic';
 import type { MessageExplainer, TimelineModel } from './timeline-model';
+import { previewSteps, type PreviewedEvent } from './preview';
 
 /** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
 export interface TrackHandle {
@@ -39,6 +41,8 @@ export interface TrackHandle {
   readonly rows: Rows;
   readonly breaks: readonly Violation[];
   readonly frameCount: number;
+  /** The messages and timers that the whole run has handled. */
+  readonly work: number;
   /** What stands after the last frame. */
   readonly end: Situation;
   stepOf(frame: FrameIndex): StepNumber;
@@ -53,8 +57,15 @@ export interface TrackHandle {
   frame(index: FrameIndex): Frame;
   /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
   perform(command: Command): void;
-  /** Makes the last step, which must be a live one, longer or shorter. Costs the difference, not the whole step. */
-  replaceLive(command: Command): void;
+  /**
+   * Like `perform`, but yields after each slice with the cluster time of the step that has passed. Until it is done, only
+   * `frameCount` and `work` may be read. Leaving it early removes the step again.
+   */
+  performing(command: Command): Iterable<Ms>;
+  /** Whether a step is so long that it was run in slices. */
+  isSplit(step: StepNumber): boolean;
+  /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
+  replaceClock(command: Command): void;
   /** The same track with the model's answers to Why, which are loaded on first use. */
   explained(): Promise<ExplainedTrack>;
   /** The frame that made this one happen, or null when its own command did. */
@@ -63,7 +74,7 @@ export interface TrackHandle {
   sentenceOf(event: SimulationEvent, before: ClusterView, after: ClusterView): string;
   /** The newest frame up to this one at which each metric changed, in the order of `listMetrics`; null: none did. */
   lastChanges(frame: FrameIndex): readonly (FrameIndex | null)[];
-  /** What commands would do after `step`, one after the other, on a copy. */
+  /** What commands would do after `step`, one after the other, on a copy. A very long preview ends early. */
   preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `step`, as a track of its own. */
   upTo(step: StepNumber): TrackHandle;
@@ -74,14 +85,6 @@ export interface ExplainedTrack extends TrackHandle {
   readonly messages: MessageExplainer | null;
   /** Why the selected thing is as it is after a frame. */
   explain(frame: FrameIndex, selection: Selection): Explanation | null;
-}
-
-/** An event that would happen and the views around it. */
-export interface PreviewedEvent {
-  readonly step: StepNumber;
-  readonly event: SimulationEvent;
-  readonly before: ClusterView;
-  readonly after: ClusterView;
 }
 
 /** A new track of a model. Throws InputError for a configuration that the model rejects. */
@@ -115,6 +118,9 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     get frameCount() {
       return frameCount(track);
     },
+    get work() {
+      return track.head.work;
+    },
     get end() {
       return { view: track.head.view, history: track.head.history };
     },
@@ -136,10 +142,12 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
     perform: (command) => {
       appendStep(track, model, command);
     },
-    replaceLive(command) {
+    performing: (command) => appendingStep(track, model, command),
+    isSplit: (step) => isSplit(track, step),
+    replaceClock(command) {
       const blocks = track.checkpoints.length;
       try {
-        replaceLiveStep(track, model, command);
+        replaceClockStep(track, model, command);
       } finally {
         cache.forgetFrom(Math.min(blocks - 1, blockOf(track, frameCount(track) - 1)));
         shown.frame = -1;
@@ -180,23 +188,4 @@ function simultaneousWith<State>(
     from: firstIndex(from, frame, (index) => timeOf(index) >= timeOf(frame)),
     to: firstIndex(frame, to, (index) => timeOf(index) > timeOf(frame)),
   };
-}
-
-function previewSteps<State>(
-  model: TimelineModel<State>,
-  start: State,
-  next: { after: StepNumber; commands: readonly Command[] },
-): readonly PreviewedEvent[] {
-  let state = start;
-  let before = model.view(state);
-  return next.commands.flatMap((command, index) => {
-    const step = next.after + index + 1;
-    return takeStep(model, state, step, command).map((frame) => {
-      ({ state } = frame);
-      const after = model.view(state);
-      const previewed = { step, event: frame.event, before, after };
-      before = after;
-      return previewed;
-    });
-  });
 }

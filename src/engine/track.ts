@@ -14,7 +14,7 @@ import type { TimelineModel } from './timeline-model';
 /**
  * One model's run: configuration, commands and what is needed to show any frame of it. Frames are not kept but
  * replayed from the nearest checkpoint, so a long run stays small. Plain data (structuredClone changes nothing);
- * `appendStep` and `replaceLiveStep` are its only writers, and change only its end.
+ * `appendingStep` and `replaceClockStep` are its only writers, and change only its end.
  */
 export interface Track<State> {
   readonly modelId: string;
@@ -36,11 +36,17 @@ export interface Checkpoint<State> {
   readonly state: State;
   readonly view: ClusterView;
   readonly history: History;
+  /** The messages and timers that have been handled so far. */
+  readonly work: number;
 }
 
-/** A checkpoint before a step, or inside a live step. Its view and history are those of the frame before it. */
+/** A checkpoint before a step, or inside a long one. Its view and history are those of the frame before it. */
 export interface StepCheckpoint<State> extends Checkpoint<State> {
   readonly step: StepNumber;
+  /** The state before that step; null if the checkpoint is before it too. */
+  readonly start: State | null;
+  /** The position in that step, as a {@link Slice} counts it. */
+  readonly position: number;
   /** The cluster time of that step that has passed. */
   readonly passedMs: Ms;
   /** The first frame after it. */
@@ -64,13 +70,15 @@ export interface Frame {
 }
 
 /**
- * A checkpoint stands before a step when so many steps, or so many frames, were made since the last one. Steps are
- * made whole, so a frame costs at most this many steps, and few frames more than its own step has, to replay.
+ * A checkpoint is kept before a step when this many steps, or {@link CHECKPOINT_FRAMES} frames, were made since the last
+ * one. A frame therefore costs at most this many slices to replay.
  */
 export const CHECKPOINT_STEPS = 16;
 const CHECKPOINT_FRAMES = 64;
 /** A live step runs in slices of this much cluster time. A checkpoint can be between any two. */
 const SLICE_MS = 100;
+/** Any other step runs in slices of this many messages and timers, with a checkpoint between any two. */
+const SLICE_WORK = 1_000;
 /** An idle cluster makes no frames, but its background traffic takes time to replay. */
 const CHECKPOINT_MS = 10_000;
 
@@ -81,7 +89,7 @@ export function createTrack<State>(
 ): Track<State> {
   const state = model.create(config);
   const view = model.view(state);
-  const head = { state, view, history: model.history.start(view) };
+  const head = { state, view, history: model.history.start(view), work: 0 };
   const track: Track<State> = {
     modelId: model.id,
     config,
@@ -93,7 +101,7 @@ export function createTrack<State>(
     breaks: [],
     head,
   };
-  runStep(track, model, null);
+  appendStep(track, model, null);
   return track;
 }
 
@@ -101,34 +109,91 @@ export function createTrack<State>(
 export function appendStep<State>(
   track: Track<State>,
   model: TimelineModel<State>,
-  command: Command,
+  command: Command | null,
 ): void {
-  runStep(track, model, command);
-  track.commands.push(command);
+  finish(appendingStep(track, model, command));
 }
 
 /**
- * Makes the last step, which must be a live one, longer or shorter. Only what follows the last checkpoint that both
- * lengths have in common is run again. Throws like {@link appendStep}, and then leaves the step as it was.
+ * Like {@link appendStep}, but yields after each slice with the cluster time of the step that has passed. Until it is
+ * done, only the size of the track may be read. Leaving it early removes the step again.
  */
-export function replaceLiveStep<State>(
+export function* appendingStep<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  command: Command | null,
+): Generator<Ms, void> {
+  const { checkpoints } = track;
+  const { length } = checkpoints;
+  const base = checkpointAt(track, { step: track.stepStarts.length, ...BEFORE_STEP });
+  checkpoints.push(base);
+  let isDone = false;
+  try {
+    yield* runSlices(track, model, command, base);
+    isDone = true;
+  } finally {
+    if (!isDone) {
+      rewind(track, base);
+      checkpoints.length = length;
+    }
+  }
+  // A live or split step keeps its checkpoint, so that it can be shortened without replaying the steps before it.
+  const isWhole = !isLive(command) && checkpoints.length === length + 1;
+  if (isWhole && !needsCheckpoint(checkpoints[length - 1], base)) checkpoints.pop();
+  track.stepStarts.push(base.frame);
+  if (command !== null) track.commands.push(command);
+}
+
+const BEFORE_STEP = { start: null, position: 0, passedMs: 0 };
+
+function checkpointAt<State>(
+  track: Track<State>,
+  place: Pick<StepCheckpoint<State>, 'step' | 'start' | 'position' | 'passedMs'>,
+): StepCheckpoint<State> {
+  const { state, view, history, work } = track.head;
+  const { step, start, position, passedMs } = place;
+  return { state, view, history, work, step, start, position, passedMs, frame: frameCount(track) };
+}
+
+function finish(slices: Iterator<Ms, void>): void {
+  while (slices.next().done !== true);
+}
+
+/** Whether a step has checkpoints inside it. */
+export function isSplit<State>(track: Track<State>, step: StepNumber): boolean {
+  const last = track.checkpoints[blockOf(track, lastFrameOf(track, step))];
+  return last?.step === step && last.position > 0;
+}
+
+/**
+ * Replaces the last step by a run of the clock of another length: a live step by a live one, or a split step by an
+ * ordinary one. Only what follows the last checkpoint that both have in common is run again. Throws like
+ * {@link appendStep}, and then leaves the step as it was.
+ */
+export function replaceClockStep<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command,
 ): void {
   const step = track.commands.length;
   const old = track.commands[step - 1];
-  if (!isLive(old) || !isLive(command)) throw new Error(`step ${step} is not a live step`);
+  if (
+    old === undefined ||
+    command.type !== 'advanceClock' ||
+    isLive(old) !== (command.live === true)
+  ) {
+    throw new Error(`step ${step} cannot be replaced by ${JSON.stringify(command)}`);
+  }
   const base = track.checkpoints.findLast(
-    ({ passedMs }) => passedMs === 0 || passedMs < command.ms,
+    ({ position, passedMs }) => position === 0 || passedMs < command.ms,
   );
-  if (base?.step !== step) throw new Error(`live step ${step} has no checkpoint`);
+  if (base?.step !== step) throw new Error(`step ${step} has no checkpoint`);
   try {
     rewind(track, base);
-    runSlices(track, model, { step, command, fromMs: base.passedMs });
+    finish(runSlices(track, model, command, base));
   } catch (error) {
     rewind(track, base);
-    runSlices(track, model, { step, command: old, fromMs: base.passedMs });
+    finish(runSlices(track, model, old, base));
     throw error;
   }
   track.commands[step - 1] = command;
@@ -136,12 +201,12 @@ export function replaceLiveStep<State>(
 
 /** Drops all frames and checkpoints after a checkpoint. */
 function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
-  const { frame, state, view, history } = base;
+  const { frame, state, view, history, work } = base;
   track.checkpoints.length = track.checkpoints.lastIndexOf(base) + 1;
   truncateRows(track.rows, frame);
   truncateChanges(track.metricChanges, frame);
   while ((track.breaks.at(-1)?.frame ?? -1) >= frame) track.breaks.pop();
-  track.head = { state, view, history };
+  track.head = { state, view, history, work };
 }
 
 /**
@@ -154,17 +219,21 @@ export function trackUpTo<State>(
   step: StepNumber,
 ): Track<State> {
   const end = lastFrameOf(track, step);
-  const { after } = frameAt(track, model, end);
+  const block = blockOf(track, end);
+  let head: Checkpoint<State> = track.checkpoints[block] ?? track.head;
+  for (const slice of slicesOfBlock(track, block)) {
+    if (slice.step <= step) head = framesOf(model, head, slice).end;
+  }
   return {
     modelId: track.modelId,
     config: track.config,
     commands: track.commands.slice(0, step),
     stepStarts: track.stepStarts.slice(0, step + 1),
-    checkpoints: track.checkpoints.slice(0, blockOf(track, end) + 1),
+    checkpoints: track.checkpoints.slice(0, block + 1),
     rows: rowsUpTo(track.rows, end + 1),
     metricChanges: changesUpTo(track.metricChanges, end + 1),
     breaks: track.breaks.filter(({ frame }) => frame <= end),
-    head: { state: stateAt(track, model, end), ...after },
+    head,
   };
 }
 
@@ -183,7 +252,7 @@ export function blockOf<State>(track: Track<State>, index: FrameIndex): number {
   return lastUpTo(track.checkpoints, index, ({ frame }) => frame);
 }
 
-/** Frames of a block: `from` inclusive, `to` exclusive. A block inside a live step can have none. */
+/** Frames of a block: `from` inclusive, `to` exclusive. A block inside a step can have none. */
 export function framesOfBlock<State>(
   { checkpoints, rows }: Track<State>,
   block: number,
@@ -198,17 +267,18 @@ export function framesOfBlock<State>(
 export function slicesOfBlock<State>(
   { checkpoints, commands }: Track<State>,
   block: number,
-): readonly Slice[] {
-  const { step: first = 0, passedMs = 0 } = checkpoints[block] ?? {};
-  const end = checkpoints[block + 1] ?? { step: commands.length + 1, passedMs: 0 };
-  const last = end.passedMs > 0 ? end.step : end.step - 1;
-  const slices: Slice[] = [];
+): readonly Slice<State>[] {
+  const { step: first = 0, position = 0, start = null } = checkpoints[block] ?? {};
+  const end = checkpoints[block + 1] ?? { step: commands.length + 1, position: 0 };
+  const last = end.position > 0 ? end.step : end.step - 1;
+  const slices: Slice<State>[] = [];
   for (let step = first; step <= last; step += 1) {
     slices.push({
       step,
       command: commands[step - 1] ?? null,
-      fromMs: step === first ? passedMs : 0,
-      toMs: step === end.step ? end.passedMs : null,
+      start: step === first ? start : null,
+      from: step === first ? position : 0,
+      to: step === end.step ? end.position : null,
     });
   }
   return slices;
@@ -219,49 +289,42 @@ export function lastFrameOf<State>(track: Track<State>, step: StepNumber): Frame
   return (track.stepStarts[step + 1] ?? frameCount(track)) - 1;
 }
 
-function runStep<State>(
+/** Runs a step from one of its checkpoints to its end, and records its frames. Yields like {@link appendingStep}. */
+function* runSlices<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
-): void {
-  const step = track.stepStarts.length;
-  const start = frameCount(track);
-  const { length } = track.checkpoints;
-  const base = { ...track.head, step, passedMs: 0, frame: start };
-  track.checkpoints.push(base);
-  try {
-    runSlices(track, model, { step, command, fromMs: 0 });
-  } catch (error) {
-    rewind(track, base);
-    track.checkpoints.length = length;
-    throw error;
+  base: StepCheckpoint<State>,
+): Generator<Ms, void> {
+  const { step } = base;
+  const start = base.start ?? base.state;
+  const live = isLive(command) ? command : null;
+  let startMs: Ms | undefined;
+  for (let from = base.position; ;) {
+    const position = from + (live === null ? SLICE_WORK : SLICE_MS);
+    const to = live !== null && position >= live.ms ? null : position;
+    if (record(track, model, { step, command, start: from === 0 ? null : start, from, to })) break;
+    from = position;
+    const passedMs =
+      live === null
+        ? model.view(track.head.state).nowMs - (startMs ??= model.view(start).nowMs)
+        : position;
+    const here = checkpointAt(track, { step, start, position, passedMs });
+    if (live === null || needsCheckpoint(track.checkpoints.at(-1), here)) {
+      track.checkpoints.push(here);
+    }
+    yield passedMs;
   }
-  // A live step keeps its checkpoint, so that it can be shortened without replaying the steps before it.
-  if (!isLive(command) && !needsCheckpoint(track.checkpoints[length - 1], base)) {
-    track.checkpoints.pop();
-  }
-  track.stepStarts.push(start);
+  yield track.head.view.nowMs - (startMs ?? base.view.nowMs);
 }
 
-/** Runs a step from `fromMs` to its end, and records its frames. */
-function runSlices<State>(
+/** Runs a slice and records its frames. Returns whether it ended its step. */
+function record<State>(
   track: Track<State>,
   model: TimelineModel<State>,
-  { step, command, fromMs }: Omit<Slice, 'toMs'>,
-): void {
-  const lengthMs = isLive(command) ? command.ms : 0;
-  let passedMs = fromMs;
-  while (passedMs + SLICE_MS < lengthMs) {
-    record(track, model, { step, command, fromMs: passedMs, toMs: passedMs + SLICE_MS });
-    passedMs += SLICE_MS;
-    const here = { ...track.head, step, passedMs, frame: frameCount(track) };
-    if (needsCheckpoint(track.checkpoints.at(-1), here)) track.checkpoints.push(here);
-  }
-  record(track, model, { step, command, fromMs: passedMs, toMs: null });
-}
-
-function record<State>(track: Track<State>, model: TimelineModel<State>, slice: Slice): void {
-  const { frames, end } = framesOf(model, track.head, slice);
+  slice: Slice<State>,
+): boolean {
+  const { frames, end, endsStep } = framesOf(model, track.head, slice);
   model.assertWellFormed(end.state);
   let index = frameCount(track);
   const noteChange = (place: number): void => {
@@ -277,6 +340,7 @@ function record<State>(track: Track<State>, model: TimelineModel<State>, slice: 
     index += 1;
   }
   track.head = end;
+  return endsStep;
 }
 
 function needsCheckpoint<State>(
@@ -296,11 +360,11 @@ type RawFrame = Pick<Frame, 'event' | 'before' | 'after'>;
 function framesOf<State>(
   model: TimelineModel<State>,
   from: Checkpoint<State>,
-  slice: Slice,
-): { readonly frames: readonly RawFrame[]; readonly end: Checkpoint<State> } {
+  slice: Slice<State>,
+): { frames: readonly RawFrame[]; end: Checkpoint<State>; endsStep: boolean } {
   let before: Situation = { view: from.view, history: from.history };
-  // Inside a live step, the state has moved on since the last view was taken.
-  let viewed = slice.fromMs === 0 ? from.state : null;
+  // Inside a step, the state has moved on since the last view was taken.
+  let viewed = slice.from === 0 ? from.state : null;
   const result = runSlice(model, from.state, slice);
   const frames = result.frames.map(({ event, state }) => {
     const view: ClusterView = state === viewed ? before.view : model.view(state);
@@ -313,7 +377,9 @@ function framesOf<State>(
     before = after;
     return frame;
   });
-  return { frames, end: { state: result.state, view: before.view, history: before.history } };
+  const { view, history } = before;
+  const end = { state: result.state, view, history, work: from.work + result.work };
+  return { frames, end, endsStep: result.endsStep };
 }
 
 function checkInvariants<State>(

@@ -32,7 +32,7 @@ export function trafficOfBlock<State>(
     for (const [travel, made] of told) {
       const { message, change, nowMs } = travel;
       // What is written after the last event of a step is seen with it.
-      const frame = start + (slice.toMs === null ? Math.min(made, frames.length - 1) : made);
+      const frame = start + (slice.to === null ? Math.min(made, frames.length - 1) : made);
       travels.push({ message, change, nowMs, frame });
       if (change === 'arrived') madeAtArrival = made;
       else if (change === 'handled') effects.set(message.id, made > madeAtArrival);

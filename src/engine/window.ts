@@ -30,7 +30,7 @@ export interface WindowedView {
 
 /**
  * Cuts every log to the last `columns` (at least 1) offsets; the last of them is the next free one of the longest
- * log. With `heldAt` the window begins there, if that is earlier. Of the waiting requests the newest stay.
+ * log. With `heldAt` the window begins there, if that is earlier.
  */
 export function windowOf(view: ClusterView, columns: number, heldAt = Infinity): WindowedView {
   const to = Math.max(0, ...view.brokers.map(({ log }) => log.endOffset)) + 1;
@@ -39,7 +39,7 @@ export function windowOf(view: ClusterView, columns: number, heldAt = Infinity):
     ...broker,
     log: cutLog(broker.log, from, from + columns),
   }));
-  return { from, view: { ...view, brokers, waiters: view.waiters.slice(-PENDING_SHOWN) } };
+  return { from, view: { ...view, brokers } };
 }
 
 function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
@@ -104,8 +104,9 @@ export function produceWindow(ledger: ProduceRequests, view: ClusterView): Produ
     if (wanted.lost + wanted.unknown + wanted.others === 0) break;
     const status = at(promises, index)?.status;
     const group = status === 'lost' || status === 'unknown' ? status : 'others';
-    if (status === 'pending') shown.add(index);
-    else if (wanted[group] > 0) {
+    if (status === 'pending') {
+      if (shown.size < PENDING_SHOWN) shown.add(index);
+    } else if (wanted[group] > 0) {
       wanted[group] -= 1;
       shown.add(index);
     }

@@ -219,7 +219,7 @@ export class ActiveRuns {
         const stored = await this.repository.store?.readSince(message.runId, settled);
         for (const [index, command] of (stored?.commands ?? []).entries()) {
           if (settled + index >= known) fullTrack.perform(command);
-          else if (!sameData(command, last)) fullTrack.replaceLive(command);
+          else if (!sameData(command, last)) fullTrack.replaceClock(command);
         }
       }
     } catch (error) {

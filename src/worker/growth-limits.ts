@@ -53,5 +53,5 @@ export function replayCommand(track: TrackHandle, next: Command, path: string): 
   if (track.end.view.nowMs < nowMs) {
     throw new InputError(`${path}.ms`, t().liveFramesLimit(REPLAYED_FRAMES_MAX));
   }
-  track.replaceLive(next);
+  track.replaceClock(next);
 }

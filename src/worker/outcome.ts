@@ -7,12 +7,14 @@ import { requestFacts as t } from './messages/request-facts';
 import { commandSentence } from '../models';
 import { forkAt } from '../engine/fork';
 import { runsClock } from '../engine/runs-clock';
-import type { PreviewedEvent, TrackHandle } from '../engine/track-handle';
+import type { TrackHandle } from '../engine/track-handle';
 import { checkCommand } from './check-input';
 import { errorOf } from './frame-data';
 import { checkGrowth } from './growth-limits';
 import type { Outcome, Preview } from './protocol';
 import { checkFrame } from './queries';
+import type { PreviewedEvent } from '../engine/preview';
+import { PREVIEW_EVENTS_MAX } from '../core/limits';
 
 /** How far ahead the clock is let run for a preview, in virtual ms: to look is to let it all happen. */
 const LOOK_AHEAD_MS = 60_000;
@@ -32,16 +34,18 @@ export function previewResponse(
   const nearer = track.rows.capabilities.network ? nearerOf(command) : command;
   const found = track.preview(step, nearer);
   const end = found.at(-1)?.event;
+  const isTooLong = found.length >= PREVIEW_EVENTS_MAX;
   // What ends the run before the look ahead does ends it as the command itself would.
-  const isCut = nearer !== command && !(end?.type === 'RunEnded' && end.met);
+  const isCut = isTooLong || (nearer !== command && !(end?.type === 'RunEnded' && end.met));
   const events = isCut ? found.slice(0, -1) : found;
   const [first, last] = [events[0], events.at(-1)];
+  const seenMs = isTooLong ? (last?.after.nowMs ?? 0) - (first?.before.nowMs ?? 0) : LOOK_AHEAD_MS;
   return {
     type: 'previewed',
     notBefore: frame === after ? null : frame,
     sentences: [
       ...events.map((one) => sentenceOf(track, one)),
-      ...(isCut ? [t().looksAhead(milliseconds(LOOK_AHEAD_MS))] : []),
+      ...(isCut ? [t().looksAhead(milliseconds(seenMs))] : []),
     ],
     error: ownError(track, events, command),
     changes:

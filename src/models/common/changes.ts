@@ -2,7 +2,7 @@ import { changes as t } from './messages/changes';
 import { linkStates } from './messages/link-state';
 import { processStates } from './messages/process-state';
 import type { BrokerId, Offset } from '../../core/ids';
-import { brokerOf, type BrokerView, type ClusterView } from '../../core/view';
+import { brokerOf, waiterCount, type BrokerView, type ClusterView } from '../../core/view';
 import { braces, milliseconds } from '../../i18n/words';
 
 /** A view with logs of any kind, as long as they have an end. */
@@ -18,7 +18,7 @@ export function changedNumbers(before: AnyView, after: AnyView): readonly string
     ...after.brokers.flatMap((broker) => brokerChanges(brokerOf(before, broker.brokerId), broker)),
     ...change(t().theController, stateOf(before.controller), stateOf(after.controller)),
     ...fencedChanges(before, after),
-    ...change(t().waiting, before.waiters.length, after.waiters.length),
+    ...change(t().waiting, waiterCount(before), waiterCount(after)),
     ...linkChanges(before, after),
     ...change('min.insync.replicas', ...minimums(before, after)),
     ...(after.nowMs === before.nowMs ? [] : [t().clock(milliseconds(after.nowMs - before.nowMs))]),

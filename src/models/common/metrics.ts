@@ -1,5 +1,5 @@
 import { readableEnd } from '../../core/history';
-import { effectiveMinIsrOf } from '../../core/view';
+import { effectiveMinIsrOf, waiterCount } from '../../core/view';
 import type { BrokerMetric, ClusterMetric, Reading } from '../../core/metric';
 
 /** Group of the numbers that no MBean has: what the model knows of the partition as a whole. */
@@ -68,7 +68,7 @@ export const SERVED: readonly (readonly ClusterMetric[])[] = [
     number('high watermark', ({ view }) => view.partition.highWatermark),
     number('readable end', ({ view }) => readableEnd(view)),
   ],
-  [number('waiting requests', ({ view }) => view.waiters.length)],
+  [number('waiting requests', ({ view }) => waiterCount(view))],
   [number('acknowledged and lost', ({ lost }) => lost)],
 ];
 
@@ -82,7 +82,7 @@ export function servedDiffering(before: Reading, after: Reading, ends: boolean):
     was.reader !== now.reader;
   return (
     (readable ? 1 : 0) |
-    (was.waiters.length !== now.waiters.length ? 2 : 0) |
+    (waiterCount(was) !== waiterCount(now) ? 2 : 0) |
     (before.lost !== after.lost ? 4 : 0)
   );
 }

@@ -15,6 +15,7 @@ import { RULES } from './rule-catalogue';
 import { Sim } from './sim';
 import type { BrokerState, Disk, KafkaState } from './state';
 import { initialTopology } from './zones/topology';
+import { messagesIn } from './in-flight';
 
 /** From the creation of the topic to the first frame: until everybody knows it and waits in a long poll. */
 export const SETTLE_MS = 600;
@@ -83,7 +84,7 @@ export function create(config: KafkaConfig): KafkaState {
       meters: NO_CONTROLLER_METERS,
     },
     brokers: ids.map((brokerId, index) => freshBroker(config, settings, { brokerId, index })),
-    messages: [],
+    inFlight: [],
     links: [],
     ...initialTopology(settings),
   };
@@ -135,16 +136,14 @@ const FIRST_METADATA_MS = 70;
  * the topic would still be backing off in the first frame.
  */
 function informLeaderFirst(sim: Sim): void {
-  const { messages, controller } = sim.state;
+  const { inFlight, controller } = sim.state;
+  const messages = messagesIn(inFlight);
   const latestMs = sim.nowMs + FIRST_METADATA_MS;
   const toLeader = messages.find(({ to }) => to === controller.image.partition?.leader);
   const leaderMs = toLeader?.dueMs ?? sim.nowMs;
-  sim.update({
-    messages: messages.map((message) => ({
-      ...message,
-      dueMs: Math.min(latestMs, Math.max(leaderMs, message.dueMs ?? leaderMs)),
-    })),
-  });
+  for (const message of messages) {
+    sim.reschedule(message, Math.min(latestMs, Math.max(leaderMs, message.dueMs ?? leaderMs)));
+  }
 }
 
 /** Step 0: the topic is created, and everybody learns of it; the first frame shows the cluster at rest. */

@@ -52,7 +52,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
 
   advanceClock(sim, { type, ms, stopAfter }) {
     if (ms < 0) reject(sim, type, null, 'VALUE_ERROR');
-    else passTime(sim, sim.nowMs + ms, stopAfter);
+    else passTime(sim, (sim.resumedFrom ?? sim.state).nowMs + ms, stopAfter);
   },
   runUntil(sim, command) {
     if (command.limitMs < 0 || isPast(sim, command)) reject(sim, command.type, null, 'VALUE_ERROR');

@@ -8,7 +8,6 @@ import { delayOf, leastDelayOf } from './rules/delays';
 import { messageView } from './message-view';
 import type { Content, Message } from './protocol';
 import { RULES } from './rule-catalogue';
-import { reportMessageChanges, reportLostMessage } from './report-messages';
 import {
   brokerState,
   type BrokerState,
@@ -20,6 +19,15 @@ import {
   type Leading,
   type ReplicaState,
 } from './state';
+import {
+  lastDueMsOf,
+  messagesIn,
+  queueOf,
+  replaceMessage,
+  withMessage,
+  type MessageQueue,
+} from './in-flight';
+import type { MessageTransition } from '../../core/message-transition';
 
 /** What routine there is: a frame only when the configuration asks for it. */
 type RoutineName = Extract<KafkaEvent, { type: 'Routine' }>['what'];
@@ -31,8 +39,6 @@ type RoutineName = Extract<KafkaEvent, { type: 'Routine' }>['what'];
 export class Sim {
   #state: KafkaState;
   #facts = 0;
-  /** The message that its receiver is about to act on. */
-  #arriving: Message | null = null;
 
   constructor(private readonly turn: StepContext<KafkaState>) {
     this.#state = turn.state;
@@ -52,6 +58,21 @@ export class Sim {
     return this.#state.nowMs;
   }
 
+  /** The state before the command if the engine suspended it and now continues it; otherwise null. */
+  get resumedFrom(): KafkaState | null {
+    return this.turn.part?.start ?? null;
+  }
+
+  /** Whether the clock must return now, without its closing event. See `StepPart`. */
+  suspend(): boolean {
+    return this.turn.part?.suspend() === true;
+  }
+
+  /** Counts a message or timer that was handled. */
+  countHandled(): void {
+    this.turn.part?.count('real');
+  }
+
   get step(): StepNumber {
     return this.turn.step;
   }
@@ -65,11 +86,7 @@ export class Sim {
   }
 
   update(change: Partial<KafkaState>): void {
-    const before = this.#state;
-    this.#state = { ...before, ...change };
-    const { tell } = this.turn;
-    if (tell !== undefined)
-      reportMessageChanges(tell, { before, after: this.#state }, this.#arriving);
+    this.#state = { ...this.#state, ...change };
   }
 
   updateController(change: Partial<ControllerState>): void {
@@ -125,38 +142,55 @@ export class Sim {
    * `notBeforeMs` plus that delay, and never overtakes one of its kind on the same link.
    */
   send(from: EndPoint, to: EndPoint, content: Content, notBeforeMs: Ms = this.nowMs): void {
-    const id = this.nextId();
-    const link = this.#state.links.find(
-      (candidate) => candidate.from === from && candidate.to === to,
+    const state = this.#state;
+    const { nextMessageId: id, nowMs, inFlight } = state;
+    const link = state.links.find((candidate) => candidate.from === from && candidate.to === to);
+    const delay = link?.delayMs ?? delayOf(state, { id, to, content });
+    const dueMs = Math.max(
+      Math.max(nowMs, notBeforeMs) + (delay || leastDelayOf(state, content)),
+      lastDueMsOf(queueOf(inFlight, from, to, content.kind)),
     );
-    const { tell } = this.turn;
+    const message: Message = { id, from, to, sentMs: nowMs, dueMs, content };
     const isCut = link?.state === 'cut';
-    if (isCut && tell === undefined) return;
-    const delay = link?.delayMs ?? delayOf(this.#state, { id, to, content });
-    let dueMs = Math.max(this.nowMs, notBeforeMs) + (delay || leastDelayOf(this.#state, content));
-    for (const other of this.#state.messages) {
-      if (other.from !== from || other.to !== to || other.content.kind !== content.kind) continue;
-      dueMs = Math.max(dueMs, other.dueMs ?? dueMs);
-    }
-    const message: Message = { id, from, to, sentMs: this.nowMs, dueMs, content };
-    if (isCut) {
-      if (tell !== undefined) reportLostMessage(tell, message, this.nowMs);
-      return;
-    }
-    this.update({ messages: [...this.#state.messages, message] });
+    this.update({
+      nextMessageId: id + 1,
+      inFlight: isCut ? inFlight : withMessage(inFlight, message),
+    });
+    this.tell(message, 'sent');
+    if (isCut) this.tell(message, 'lost');
   }
 
   /** Hands a message that has arrived to `handle`. */
   arrive(message: Message, handle: (sim: Sim, message: Message) => void): void {
-    this.#arriving = message;
-    this.removeMessage(message.id);
-    this.#arriving = null;
+    this.update({ inFlight: replaceMessage(this.#state.inFlight, message) });
+    this.tell(message, 'arrived');
     handle(this, message);
-    this.turn.tell?.({ message: messageView(message), change: 'handled', nowMs: this.nowMs });
+    this.tell(message, 'handled');
   }
 
-  removeMessage(id: number): void {
-    this.update({ messages: this.#state.messages.filter((message) => message.id !== id) });
+  loseMessage(message: Message): void {
+    this.update({ inFlight: replaceMessage(this.#state.inFlight, message) });
+    this.tell(message, 'lost');
+  }
+
+  /** Loses all messages of some queues, and returns them in the order of sending. */
+  loseQueues(isLost: (queue: MessageQueue) => boolean): readonly Message[] {
+    const { inFlight } = this.#state;
+    const lost = messagesIn(inFlight.filter(isLost));
+    this.update({ inFlight: inFlight.filter((queue) => !isLost(queue)) });
+    for (const message of lost) this.tell(message, 'lost');
+    return lost;
+  }
+
+  /** Sets when a message arrives. Null holds it. */
+  reschedule(message: Message, dueMs: Ms | null): void {
+    const rescheduled = { ...message, dueMs };
+    this.update({ inFlight: replaceMessage(this.#state.inFlight, message, rescheduled) });
+    this.tell(rescheduled, 'retimed');
+  }
+
+  private tell(message: Message, change: MessageTransition['change']): void {
+    this.turn.tell?.({ message: messageView(message), change, nowMs: this.nowMs });
   }
 
   /** Tells what happened: a frame. */
@@ -174,7 +208,8 @@ export class Sim {
   /** The same state to try things on: what happens there is neither kept nor told. */
   scratch(): Sim {
     const nowhere = (): void => undefined;
-    return new Sim({ state: this.#state, step: this.step, write: nowhere, emit: nowhere });
+    const part = { start: null, suspend: () => false, count: () => this.turn.part?.count('trial') };
+    return new Sim({ state: this.#state, step: this.step, write: nowhere, emit: nowhere, part });
   }
 
   /** Gives the state back, with what changed since the last event. */

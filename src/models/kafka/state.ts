@@ -5,7 +5,9 @@ import type { ControllerMeters, MetadataRecord } from '../../core/controller-vie
 import type { BrokerMeters, LinkView } from '../../core/view';
 import type { ClientsState } from './clients/state';
 import type { MetadataImage } from './metadata-image';
-import type { FetchRequest, Message } from './protocol';
+import type { FetchRequest } from './protocol';
+import type { InFlight } from './in-flight';
+import type { WaitingRequests } from './waiting-requests';
 import type { Topology } from './zones/topology';
 
 /**
@@ -21,8 +23,7 @@ export interface KafkaState {
   readonly controller: ControllerState;
   /** Ascending by id. */
   readonly brokers: readonly BrokerState[];
-  /** In the order of sending. */
-  readonly messages: readonly Message[];
+  readonly inFlight: InFlight;
   readonly links: readonly LinkView[];
   /** Absent until the first producer or consumer is created. */
   readonly clients?: ClientsState;
@@ -149,15 +150,16 @@ export interface Leading {
   readonly isr: readonly BrokerId[];
   readonly proposal: Proposal | null;
   readonly remotes: readonly Remote[];
-  readonly waiters: readonly Waiter[];
+  readonly waiters: WaitingRequests<Waiter>;
   readonly parked: readonly ParkedFetch[];
-  readonly deletions?: readonly Deletion[] | undefined;
+  readonly deletions?: WaitingRequests<Deletion> | undefined;
 }
 
 /** A DeleteRecords request that waits for the followers (LS-3). */
 export interface Deletion {
   readonly request: StepNumber;
-  readonly before: Offset;
+  /** The records below it are deleted. */
+  readonly requiredOffset: Offset;
   readonly deadlineMs: Ms;
 }
 

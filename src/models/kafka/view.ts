@@ -11,6 +11,7 @@ import type {
   Settings,
   TimerView,
   WaiterView,
+  MessageView,
 } from '../../core/view';
 import { clientsView } from './clients/view';
 import type { MetadataImage } from './metadata-image';
@@ -29,6 +30,10 @@ import { assignmentOf } from './assignment';
 import { visitTimers } from './rules/timers';
 import { CAPABILITIES } from './capabilities';
 import { topologyView } from './zones/view';
+import { endsOf } from '../../core/summary-list';
+import { MESSAGES_LISTED, WAITERS_LISTED } from '../../core/limits';
+import type { InFlight } from './in-flight';
+import type { Message } from './protocol';
 
 /** One list for every view: views are made for every frame. */
 const NONE: readonly never[] = [];
@@ -122,7 +127,7 @@ function brokerView(
       minInsyncReplicas: broker.minInsyncReplicas,
       applied: appliedView(image),
       meters: broker.meters,
-      waiting: leading?.waiters.length ?? 0,
+      waiting: leading?.waiters.size ?? 0,
       fetchLag: fetcher?.lag ?? null,
       fetchFailed: fetcher?.failed ?? false,
       producerIds: disk.producers.length,
@@ -184,14 +189,36 @@ function settingsView({ config, controller }: KafkaState): Settings {
 }
 
 function waiterViews({ brokerId, leading }: BrokerState): readonly WaiterView[] {
-  if (leading === null || leading.waiters.length === 0) return NONE;
-  return leading.waiters.map(({ request, requiredOffset, deadlineMs }) => ({
+  if (leading === null || leading.waiters.size === 0) return NONE;
+  return endsOf(leading.waiters, WAITERS_LISTED).map(({ request, requiredOffset, deadlineMs }) => ({
     request,
     broker: brokerId,
     target: requiredOffset,
     captured: null,
     deadlineMs,
   }));
+}
+
+/** The views of messages in a backlog, which stay the same for many frames. */
+const backlogViews = new WeakMap<Message, MessageView>();
+
+function backlogView(message: Message): MessageView {
+  const known = backlogViews.get(message);
+  if (known !== undefined) return known;
+  const made = messageView(message);
+  backlogViews.set(message, made);
+  return made;
+}
+
+/** In the order of sending. */
+function messageViews(queues: InFlight): readonly MessageView[] {
+  if (queues.length === 0) return NONE;
+  const views: MessageView[] = [];
+  for (const { messages } of queues) {
+    const viewOf = messages.size > MESSAGES_LISTED.oldest ? backlogView : messageView;
+    for (const message of endsOf(messages, MESSAGES_LISTED)) views.push(viewOf(message));
+  }
+  return queues.length === 1 ? views : views.sort((one, other) => one.id - other.id);
 }
 
 /** The broker whose log answers reads: the leader, else the last known one, else the first that was assigned. */
@@ -269,8 +296,17 @@ export function view(state: KafkaState): ClusterView {
   const remotes = leader?.leading?.remotes;
   const { behaviour } = state.settings;
   const counts = { maximal: behaviour.maximalIsr, uncapped: behaviour.uncappedMinIsr === true };
-  const waiting = state.brokers.filter(({ leading }) => (leading?.waiters.length ?? 0) > 0);
-  const cluster: ClusterView = {
+  let waiters: readonly WaiterView[] = NONE;
+  let unlistedWaiters = 0;
+  for (const broker of state.brokers) {
+    const own = waiterViews(broker);
+    if (own.length > 0) waiters = waiters.concat(own);
+    unlistedWaiters += (broker.leading?.waiters.size ?? 0) - own.length;
+  }
+  const messages = messageViews(state.inFlight);
+  const unlistedMessages =
+    state.inFlight.reduce((sum, queue) => sum + queue.messages.size, 0) - messages.length;
+  let cluster: ClusterView = {
     modelId: 'kafka',
     capabilities: counts.uncapped ? UNCAPPED : CAPABILITIES,
     nowMs: state.nowMs,
@@ -285,8 +321,8 @@ export function view(state: KafkaState): ClusterView {
     ),
     partition,
     reader,
-    waiters: waiting.length === 0 ? NONE : waiting.flatMap(waiterViews),
-    messages: state.messages.length === 0 ? NONE : state.messages.map(messageView),
+    waiters,
+    messages,
     timers: timerViewsOf(state),
     saved: SAVED,
     producers: NONE,
@@ -294,6 +330,9 @@ export function view(state: KafkaState): ClusterView {
     links: state.links,
     ...topologyView(state),
   };
+  if (unlistedWaiters + unlistedMessages > 0) {
+    cluster = { ...cluster, unlisted: { waiters: unlistedWaiters, messages: unlistedMessages } };
+  }
   const { clients, nowMs } = state;
   return clients === undefined ? cluster : { ...cluster, clients: clientsView(clients, nowMs) };
 }

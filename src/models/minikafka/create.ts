@@ -2,6 +2,7 @@ import { emptyLog } from '../../core/log';
 import { checkConfig } from './config';
 import type { MiniKafkaConfig } from './config-schema';
 import type { MiniKafkaState } from './state';
+import { EMPTY_LIST } from '../../core/summary-list';
 
 /** The state before the cluster is opened. Throws InputError for a configuration that MiniKafka rejects. */
 export function create(config: MiniKafkaConfig): MiniKafkaState {
@@ -23,7 +24,7 @@ export function create(config: MiniKafkaConfig): MiniKafkaState {
         stampEpoch: 0,
         lastFetchMs: config.startMs,
       })),
-    waiters: [],
+    waiters: EMPTY_LIST,
     producers: [],
     saved: { leader, leaderEpoch: 0, identities: [] },
     tampered: false,

@@ -4,6 +4,8 @@ import { appendBatch, newestEpoch, truncateTo } from '../../core/log';
 import { announceEpoch, producersFromLog, recordBatch } from './rules/producers';
 import { leaderReplica, type MiniKafkaState, type Replica } from './state';
 import type { MiniKafkaEvent } from './events';
+import { EMPTY_LIST } from '../../core/summary-list';
+import { withoutWaiter, withWaiter } from './waiter-list';
 
 /** The single writer: the state after `event`. Decides nothing and checks nothing. */
 export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafkaState {
@@ -25,18 +27,15 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
       };
     case 'ProduceWaiting': {
       const { request, baseOffset, target, captured, values } = event;
-      return {
-        ...state,
-        waiters: [
-          ...state.waiters,
-          { request, baseOffset, target, captured: captured ?? [], values },
-        ],
-      };
+      const waiter = { request, baseOffset, target, captured: captured ?? [], values };
+      return { ...state, waiters: withWaiter(state.waiters, waiter) };
     }
     case 'ProduceAcknowledged':
     case 'ProduceFailed':
-    case 'ProduceAbandoned':
-      return withoutWaiter(state, event.request);
+    case 'ProduceAbandoned': {
+      const waiters = withoutWaiter(state.waiters, event.request);
+      return waiters === state.waiters ? state : { ...state, waiters };
+    }
     case 'FollowerFetched':
       return withReplica(state, event.broker, (replica) => ({
         ...replica,
@@ -103,7 +102,7 @@ function opened(state: MiniKafkaState, event: ClusterOpened): MiniKafkaState {
       lastFetchMs: state.nowMs,
       stampEpoch: Math.max(event.leaderEpoch, newestEpoch(replica.log) ?? 0),
     })),
-    waiters: [],
+    waiters: EMPTY_LIST,
   };
   return { ...next, producers: producersFromLog(leaderReplica(next).log) };
 }
@@ -142,9 +141,4 @@ function replacing(
   const next = replicas.slice();
   next[index] = change(replica);
   return next;
-}
-
-function withoutWaiter(state: MiniKafkaState, request: number): MiniKafkaState {
-  if (!state.waiters.some((waiter) => waiter.request === request)) return state;
-  return { ...state, waiters: state.waiters.filter((waiter) => waiter.request !== request) };
 }

@@ -10,6 +10,7 @@ import { isrPredicates } from './rules/refresh-isr';
 import { RULES } from './rule-catalogue';
 import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState } from './state';
 import { captureComparisons } from './rules/waiters';
+import { findWaiter } from './waiter-list';
 
 /** Why the selected thing is as it is now, and what keeps it from moving. Null for the frame itself. */
 export function explain(state: MiniKafkaState, selection: Selection): Explanation | null {
@@ -175,7 +176,7 @@ function explainRecord(
 
 /** What a pending request still waits for. Null when it is not pending: the frame of its outcome explains it then. */
 function explainRequest(state: MiniKafkaState, request: StepNumber): Explanation | null {
-  const waiter = state.waiters.find((candidate) => candidate.request === request);
+  const waiter = findWaiter(state.waiters, request);
   if (waiter === undefined) return null;
   const reached = captureComparisons(state, waiter);
   const missing = waiter.captured.filter((_, index) => reached[index]?.holds === false);

@@ -1,7 +1,8 @@
 import type { Acks } from '../../core/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../core/ids';
 import type { Log, ProducerStamp, RecordValue } from '../../core/log';
 import type { MiniKafkaConfig } from './config-schema';
+import type { WaiterList } from './waiter-list';
 
 /** Everything MiniKafka knows of one replicated partition. Plain data. */
 export interface MiniKafkaState {
@@ -16,8 +17,7 @@ export interface MiniKafkaState {
   readonly highWatermark: Offset;
   /** Ascending by broker id, the order in which a round visits followers. */
   readonly replicas: readonly Replica[];
-  /** Oldest first. */
-  readonly waiters: readonly AckWaiter[];
+  readonly waiters: WaiterList;
   /** Ascending by producer id. */
   readonly producers: readonly ProducerState[];
   readonly saved: Saved;
@@ -32,17 +32,6 @@ export interface Replica {
   /** Epoch that this log stamps on batches it appends as leader. */
   readonly stampEpoch: LeaderEpoch;
   readonly lastFetchMs: Ms;
-}
-
-/** A pending acks=all request. */
-export interface AckWaiter {
-  readonly request: StepNumber;
-  readonly baseOffset: Offset;
-  /** Log end, exclusive, that every captured broker must reach. */
-  readonly target: Offset;
-  /** The ISR at the time of the append, ascending. */
-  readonly captured: readonly BrokerId[];
-  readonly values: readonly RecordValue[];
 }
 
 /** What the partition remembers of one producer id. */

@@ -7,8 +7,11 @@ import type {
   WaiterView,
 } from '../../core/view';
 import type { MiniKafkaConfig } from './config-schema';
-import type { AckWaiter, MiniKafkaState, ProducerState, Replica, Saved } from './state';
+import type { MiniKafkaState, ProducerState, Replica, Saved } from './state';
 import { CAPABILITIES } from './capabilities';
+import type { AckWaiter } from './waiter-list';
+import { endsOf } from '../../core/summary-list';
+import { WAITERS_LISTED } from '../../core/limits';
 
 const settingsOf = new WeakMap<MiniKafkaConfig, Settings>();
 
@@ -47,7 +50,9 @@ function brokerView(replica: Replica, state: MiniKafkaState): BrokerView {
 
 /** The state as it can be drawn. MiniKafka has one high watermark, no beliefs, no messages and no timers. */
 export function view(state: MiniKafkaState): ClusterView {
-  return {
+  const listed = endsOf(state.waiters, WAITERS_LISTED);
+  const unlisted = state.waiters.size - listed.length;
+  const cluster: ClusterView = {
     modelId: 'minikafka',
     capabilities: CAPABILITIES,
     nowMs: state.nowMs,
@@ -67,10 +72,7 @@ export function view(state: MiniKafkaState): ClusterView {
       highWatermark: state.highWatermark,
     },
     reader: state.saved.leader,
-    waiters:
-      state.waiters.length === 0
-        ? NONE
-        : state.waiters.map((waiter) => waiterView(waiter, state.leader)),
+    waiters: listed.length === 0 ? NONE : listed.map((waiter) => waiterView(waiter, state.leader)),
     messages: NONE,
     timers: NONE,
     saved: savedView(state.saved),
@@ -78,6 +80,7 @@ export function view(state: MiniKafkaState): ClusterView {
     controller: null,
     links: NONE,
   };
+  return unlisted === 0 ? cluster : { ...cluster, unlisted: { waiters: unlisted, messages: 0 } };
 }
 
 function waiterView({ request, target, captured }: AckWaiter, broker: number): WaiterView {

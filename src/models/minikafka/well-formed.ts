@@ -1,5 +1,6 @@
 import { slice } from '../../core/vector';
 import { leaderReplica, replicaOf, type MiniKafkaState } from './state';
+import { itemsOf } from '../../core/summary-list';
 
 function fail(message: string): never {
   throw new Error(`minikafka: ${message}`);
@@ -22,7 +23,8 @@ export function assertWellFormed(state: MiniKafkaState): void {
     previous = member;
   }
   if (!(highWatermark >= 0)) fail(`HW ${highWatermark} is negative`);
-  for (const { request, baseOffset, target } of waiters) {
+  // A command adds at most one waiter, so the older ones have been checked.
+  for (const { request, baseOffset, target } of itemsOf(waiters, waiters.size - 1)) {
     if (baseOffset >= target) fail(`request ${request} waits for nothing`);
   }
   if (state.tampered) return;
@@ -33,9 +35,8 @@ export function assertWellFormed(state: MiniKafkaState): void {
       fail(`ISR member ${brokerId}: LEO ${log.endOffset} < HW ${highWatermark}`);
     }
   }
-  for (const { request, target } of waiters) {
-    if (target > end) fail(`request ${request} waits for ${target} > LEO ${end}`);
-  }
+  const target = waiters.summary?.highestTarget ?? 0;
+  if (target > end) fail(`a request waits for ${target} > LEO ${end}`);
 }
 
 /** Throws when a log has a gap or its end is not that of its last batch. Reads every batch: for tests. */

@@ -68,6 +68,9 @@
     {:else}
       {@render lines(scheduled)}
     {/if}
+    {#if (view.unlisted?.messages ?? 0) > 0}
+      <p class="note">{t().unlistedMessages(view.unlisted?.messages ?? 0)}</p>
+    {/if}
     <h3>{t().backgroundHeading}</h3>
     {@render lines(quiet)}
     <p class="note">

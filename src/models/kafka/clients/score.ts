@@ -11,6 +11,7 @@ import { because, compare } from '../../../core/why';
 import type { Sim } from '../sim';
 import { CLIENT_RULES } from './rule-catalogue';
 import { clientsOf, updateClients } from './store';
+import { messagesIn } from '../in-flight';
 
 /** Brings the scoreboard up to date with the newest leader's log. */
 export function keepScore(sim: Sim): void {
@@ -37,8 +38,9 @@ export function expectRecord(sim: Sim, id: number): void {
 function confirmDeliveries(sim: Sim): void {
   const { unconfirmed } = clientsOf(sim);
   if (unconfirmed.length === 0) return;
+  const produces = messagesIn(sim.state.inFlight.filter(({ kind }) => kind === 'Produce'));
   const inFlight = new Set(
-    sim.state.messages.map(({ content }) => (content.kind === 'Produce' ? content.request : 0)),
+    produces.map(({ content }) => (content.kind === 'Produce' ? content.request : 0)),
   );
   const ended = unconfirmed.filter(({ request }) => !inFlight.has(request));
   if (ended.length === 0) return;

@@ -5,6 +5,8 @@ import type { Fact } from '../../../core/model';
 import { brokerState, type BrokerState, type KafkaState, type Leading } from '../state';
 import { fact, timeFact, word } from './facts';
 import { untilTimer } from './words';
+import { endsOf } from '../../../core/summary-list';
+import { WAITERS_LISTED } from '../../../core/limits';
 
 /** What a broker holds, believes and waits with, field by field; what a leader keeps of its followers included. */
 export function brokerFacts(state: KafkaState, brokerId: BrokerId): readonly Fact[] {
@@ -61,7 +63,7 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
     fact('committed ISR', braces(isr)),
     fact('pending ISR', proposal === null ? null : braces(proposal.isr)),
     ...remotes.map((remote) => fact(`view of broker ${remote.brokerId}`, bookOf(state, remote))),
-    ...waiters.map(({ requiredOffset, deadlineMs }, index) =>
+    ...endsOf(waiters, WAITERS_LISTED).map(({ requiredOffset, deadlineMs }, index) =>
       fact(
         `waiting write ${index + 1}`,
         t().waitsForHighWatermark(requiredOffset, left(deadlineMs - nowMs)),
@@ -73,7 +75,7 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
         t().parkedFrom(request.fetchOffset, untilTimer(broker, deadlineMs, nowMs)),
       ),
     ),
-    ...(waiters.length + parked.length === 0 ? [fact('purgatory', word('empty'))] : []),
+    ...(waiters.size + parked.length === 0 ? [fact('purgatory', word('empty'))] : []),
   ];
 }
 

@@ -6,6 +6,7 @@ import { linkOf } from '../rules/links';
 import { registrationOf } from '../metadata-image';
 import { brokerState, type BrokerState, type Fetcher, type KafkaState } from '../state';
 import { untilMs, untilTimer } from './words';
+import { messagesIn } from '../in-flight';
 
 /** Why a process does nothing, or null where it runs. */
 export function idleNote({
@@ -101,7 +102,7 @@ function linkNote(state: KafkaState, { brokerId }: BrokerState, leaderId: Broker
 
 /** Where a fetch or its answer is while the links are open. */
 function underWayNote(state: KafkaState, { id, sentMs }: NonNullable<Fetcher['inFlight']>): string {
-  const message = state.messages.find(
+  const message = messagesIn(state.inFlight).find(
     ({ content }) =>
       'request' in content && typeof content.request === 'object' && content.request.id === id,
   );

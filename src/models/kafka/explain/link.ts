@@ -7,6 +7,7 @@ import { kafkaLink as t } from '../messages/kafka-link';
 import { RULES } from '../rule-catalogue';
 import { linkOf } from '../rules/links';
 import type { KafkaState } from '../state';
+import { messagesIn } from '../in-flight';
 
 interface Direction {
   readonly from: EndPoint;
@@ -39,7 +40,9 @@ function directionFact(state: KafkaState, { from, to }: Direction): Fact {
   const link = linkOf(state, from, to);
   const name = t().direction(nodeNamed(from), nodeNamed(to));
   const status = linkStates()[link?.state ?? 'open'];
-  const { length } = state.messages.filter((message) => message.from === from && message.to === to);
+  const { length } = messagesIn(state.inFlight).filter(
+    (message) => message.from === from && message.to === to,
+  );
   const delayMs = link?.delayMs ?? null;
   const value =
     delayMs === null

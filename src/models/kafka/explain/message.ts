@@ -11,10 +11,11 @@ import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { fact, registrationFacts, timeFact, word } from './facts';
 import { untilMs } from './words';
+import { findMessage } from '../in-flight';
 
 /** What a message is, what it carries and when it arrives. Null when it is not on its way. */
 export function explainMessage(state: KafkaState, id: number): Explanation | null {
-  const message = state.messages.find((candidate) => candidate.id === id);
+  const message = findMessage(state.inFlight, id);
   if (message === undefined) return null;
   const { from, to, content, sentMs, dueMs } = message;
   const due =

@@ -10,14 +10,16 @@ import { explainLeaderMark } from './high-watermark';
 import { fact, timeFact } from './facts';
 import { explainMessage, whenOf } from './message';
 import { untilTimer } from './words';
+import { findWaiting } from '../waiting-requests';
+import { messagesIn } from '../in-flight';
 
 /** What a request still waits for. Null when it is over: then the frame of its end answers. */
 export function explainRequest(state: KafkaState, request: StepNumber): Explanation | null {
   for (const broker of state.brokers) {
-    const waiter = broker.leading?.waiters.find((candidate) => candidate.request === request);
+    const waiter = findWaiting(broker.leading?.waiters, request);
     if (waiter !== undefined) return explainWaiter(state, broker, waiter);
   }
-  const message = state.messages.find(
+  const message = messagesIn(state.inFlight).find(
     ({ content }) => 'request' in content && content.request === request,
   );
   return message === undefined ? null : explainUnderWay(state, message);

@@ -5,6 +5,7 @@ import { METADATA_RECORDS_KEPT } from '../../../core/limits';
 import { ask } from '../testing/ask';
 import { clock, produce, Run } from '../testing/play';
 import { view } from '../view';
+import { messagesIn } from '../in-flight';
 
 function factsOf(run: Run, selection: Selection): Readonly<Record<string, string>> {
   const { facts = [] } = ask(run, selection).said;
@@ -12,7 +13,7 @@ function factsOf(run: Run, selection: Selection): Readonly<Record<string, string
 }
 
 function messageOf(run: Run, kind: string): Selection {
-  const found = run.state.messages.find(({ content }) => content.kind === kind);
+  const found = messagesIn(run.state.inFlight).find(({ content }) => content.kind === kind);
   if (found === undefined) throw new Error(`no ${kind} on its way`);
   return { kind: 'message', message: found.id };
 }
@@ -26,7 +27,7 @@ const parkedAt = (broker: number, follower: number): Selection => ({
 describe('a message', () => {
   it('FF-1: says what a fetch carries', () => {
     const run = new Run().until(({ state }) =>
-      state.messages.some(({ content }) => content.kind === 'Fetch'),
+      messagesIn(state.inFlight).some(({ content }) => content.kind === 'Fetch'),
     );
     const facts = factsOf(run, messageOf(run, 'Fetch'));
     expect(facts).toMatchObject({ 'fetch offset': '0', 'leader epoch': '0' });
@@ -38,7 +39,9 @@ describe('a message', () => {
   it('FF-15: says which records and which high watermark a reply brings', () => {
     const run = new Run()
       .then(produce('1', 'a'))
-      .until(({ state }) => state.messages.some(({ content }) => content.kind === 'FetchReply'));
+      .until(({ state }) =>
+        messagesIn(state.inFlight).some(({ content }) => content.kind === 'FetchReply'),
+      );
     const selection = messageOf(run, 'FetchReply');
     expect(factsOf(run, selection)).toMatchObject({
       offsets: '0 to 0',

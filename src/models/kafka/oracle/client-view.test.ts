@@ -18,6 +18,7 @@ import type { Nudge } from './nudge';
 import { parseRecording, type Recording } from './recording';
 import { runRecording } from './replay';
 import { scheduleOf } from './schedule';
+import { messagesIn } from '../in-flight';
 
 // Random runs and recordings take their time on a busy machine.
 vi.setConfig({ testTimeout: 240_000 });
@@ -140,7 +141,7 @@ function served(
     lastFetchedEpoch: null,
     epoch: 0,
   });
-  const content = sim.state.messages.at(-1)?.content;
+  const content = messagesIn(sim.state.inFlight).at(-1)?.content;
   if (content?.kind !== 'ClientReply') throw new Error('the broker does not answer');
   return content.answer;
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { validateAlterPartition } from './alter-validation';
 import type { AlterPartitionContent } from '../protocol';
 import { Rig } from '../testing/rig';
+import { messagesIn } from '../in-flight';
 
 type Member = AlterPartitionContent['isr'][number];
 
@@ -108,7 +109,7 @@ describe('AP-2 row 14: what is written and answered', () => {
     expect(rig.sent('AlterPartitionReply')).toMatchObject([
       { error: null, registration: { isr: [1, 2], partitionEpoch: 10 } },
     ]);
-    const reply = rig.sim.state.messages.find(
+    const reply = messagesIn(rig.sim.state.inFlight).find(
       ({ content }) => content.kind === 'AlterPartitionReply',
     );
     const { commitMs, linkMs } = rig.sim.state.settings;

@@ -19,6 +19,7 @@ import { completeProduces, wakeParkedFetches } from './purgatory';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, sorted, type BrokerState, type Leading, type Remote } from '../state';
+import { EMPTY_LIST } from '../../../core/summary-list';
 
 /** BL-1 to BL-4: a broker applies metadata that names it as the leader. */
 export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registration): void {
@@ -52,7 +53,7 @@ function startEpoch(sim: Sim, brokerId: BrokerId, registration: Registration): v
     isr,
     proposal: null,
     remotes,
-    waiters: broker.leading?.waiters ?? [],
+    waiters: broker.leading?.waiters ?? EMPTY_LIST,
     parked: broker.leading?.parked ?? [],
     deletions: broker.leading?.deletions,
   };

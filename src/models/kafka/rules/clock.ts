@@ -36,8 +36,10 @@ function isDown(state: KafkaState, node: EndPoint): boolean {
 function nextOf(state: KafkaState, untilMs: Ms): Next | null {
   let message: Message | null = null;
   let dueMs = untilMs + 1;
-  for (const candidate of state.messages) {
-    if (candidate.dueMs === null || candidate.dueMs >= dueMs) continue;
+  for (const { messages } of state.inFlight) {
+    const candidate = messages.summary?.next ?? null;
+    if (candidate === null || candidate.dueMs === null || candidate.dueMs > dueMs) continue;
+    if (candidate.dueMs === dueMs && (message === null || message.id < candidate.id)) continue;
     if (isPaused(state, candidate.to)) continue;
     if (state.links.length > 0 && linkOf(state, candidate.from, candidate.to)?.state === 'held') {
       continue;
@@ -66,6 +68,7 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
   if (next.kind === 'timer') fire(sim, next);
   else if (next.kind === 'message') arrive(sim, next.message);
   runClients(sim);
+  sim.countHandled();
   return true;
 }
 
@@ -74,9 +77,13 @@ export function happenNext(sim: Sim, toMs: Ms): boolean {
  * `stopAfter` messages and timers are handled; the rest stay due.
  */
 export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
-  const fromMs = sim.nowMs;
-  let left = stopAfter;
-  while (left > 0 && happenNext(sim, toMs)) if (sim.nowMs === toMs) left -= 1;
+  const fromMs = (sim.resumedFrom ?? sim.state).nowMs;
+  for (let left = stopAfter; left > 0;) {
+    // A later part would not know how many are left.
+    if (left === stopAfter && sim.suspend()) return;
+    if (!happenNext(sim, toMs)) break;
+    if (sim.nowMs === toMs) left -= 1;
+  }
   sim.update({ nowMs: toMs });
   sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because(RULES.clock));
 }

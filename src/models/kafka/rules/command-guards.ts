@@ -9,6 +9,7 @@ import { kafkaRejections as t } from '../messages/kafka-rejections';
 import type { Message } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
+import { findMessage } from '../in-flight';
 
 /** Checks that a command can be carried out. A guard that fails emits the event that says why. */
 
@@ -42,7 +43,7 @@ export function messageOf(
   sim: Sim,
   command: { readonly type: CommandType; readonly message: number },
 ): Message | null {
-  const message = sim.state.messages.find(({ id }) => id === command.message);
+  const message = findMessage(sim.state.inFlight, command.message);
   if (message === undefined) notApplicable(sim, command.type, t().noMessage(command.message));
   return message ?? null;
 }

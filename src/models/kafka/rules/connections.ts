@@ -31,13 +31,11 @@ export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
     const delayMs = linkOf(sim.state, from, to)?.delayMs ?? null;
     return { from, to, state: 'cut', delayMs };
   };
-  const { messages } = sim.state;
   setLinkFaults(sim, [
     ...linkFaultsOf(sim.state).filter((link) => !isAffected(link)),
     ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
   ]);
-  sim.update({ messages: messages.filter((message) => !isAffected(message)) });
-  const lost = messages.length - sim.state.messages.length;
+  const lost = sim.loseQueues(isAffected).length;
   sim.emit(
     { type: 'ConnectionChanged', node, peer, connected: false, lost },
     because(RULES.network),

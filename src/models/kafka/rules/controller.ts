@@ -42,15 +42,12 @@ export function publish(sim: Sim): void {
 
 /** Sends the newest metadata to one broker, unless it is up to date or a message is in flight. */
 export function publishTo(sim: Sim, brokerId: BrokerId): void {
-  const { controller, messages } = sim.state;
+  const { controller, inFlight } = sim.state;
   const broker = sim.broker(brokerId);
   // A started process reads no metadata before it is registered (RG-6).
   if (controller.process !== 'running' || !isAlive(broker) || broker.brokerEpoch < 0) return;
   if (broker.image.offset >= controller.image.offset) return;
-  const underWay = messages.some(
-    ({ to, content }) => to === brokerId && content.kind === 'Metadata',
-  );
-  if (underWay) return;
+  if (inFlight.some(({ to, kind }) => to === brokerId && kind === 'Metadata')) return;
   const content = { kind: 'Metadata', image: controller.image } as const;
   sim.send('controller', brokerId, content, controller.committedMs);
 }

@@ -11,6 +11,7 @@ import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { logStartOf, type BrokerState, type Deletion } from '../state';
 import { advanceLogStart } from './log-start';
+import { takeWaiting, withWaiting } from '../waiting-requests';
 
 /** LS-2: the leader raises its log start offset at once, and then waits for the followers. */
 export function serveDeleteRecords(
@@ -31,8 +32,8 @@ export function serveDeleteRecords(
     return;
   }
   const deadlineMs = sim.nowMs + sim.state.settings.requestTimeoutMs;
-  const deletion = { request: content.request, before, deadlineMs };
-  sim.updateLeading(brokerId, { deletions: [...(leading.deletions ?? []), deletion] });
+  const deletion = { request: content.request, requiredOffset: before, deadlineMs };
+  sim.updateLeading(brokerId, { deletions: withWaiting(leading.deletions, deletion) });
   advanceLogStart(sim, brokerId, { to: before, cause: 'deleteRecords', why });
   completeDeletions(sim, brokerId);
 }
@@ -49,30 +50,27 @@ function lowWatermarkOf({ disk, leading, image }: BrokerState): Offset {
 export function completeDeletions(sim: Sim, leaderId: BrokerId): void {
   const leader = sim.broker(leaderId);
   const waiting = leader.leading?.deletions;
-  if (waiting === undefined || waiting.length === 0) return;
+  if (waiting === undefined || waiting.size === 0) return;
   const lowWatermark = lowWatermarkOf(leader);
-  const deletions: Deletion[] = [];
-  for (const deletion of waiting) {
-    const reached = compare(
-      'low watermark',
-      lowWatermark,
-      '>=',
-      'requested offset',
-      deletion.before,
-    );
-    const why = because(RULES.lowWatermark, reached);
-    if (reached.holds) respond(sim, leaderId, deletion, lowWatermark, why);
-    else if (deletion.deadlineMs <= sim.nowMs)
-      respond(sim, leaderId, deletion, 'REQUEST_TIMED_OUT', why);
-    else deletions.push(deletion);
+  const { taken, rest } = takeWaiting(waiting, { offset: lowWatermark, nowMs: sim.nowMs });
+  for (const { request, requiredOffset: before } of taken) {
+    const reached = compare('low watermark', lowWatermark, '>=', 'requested offset', before);
+    const result = reached.holds ? lowWatermark : 'REQUEST_TIMED_OUT';
+    respond(sim, leaderId, { request, before }, result, because(RULES.lowWatermark, reached));
   }
-  sim.updateLeading(leaderId, { deletions });
+  sim.updateLeading(leaderId, { deletions: rest });
 }
 
 /** Fails the requests that were waiting at a broker that is no longer the leader. */
 export function failDeletions(sim: Sim, brokerId: BrokerId, deletions: readonly Deletion[]): void {
-  for (const deletion of deletions) {
-    respond(sim, brokerId, deletion, 'NOT_LEADER_OR_FOLLOWER', because(RULES.lowWatermark));
+  for (const { request, requiredOffset: before } of deletions) {
+    respond(
+      sim,
+      brokerId,
+      { request, before },
+      'NOT_LEADER_OR_FOLLOWER',
+      because(RULES.lowWatermark),
+    );
   }
 }
 
@@ -80,7 +78,7 @@ export function failDeletions(sim: Sim, brokerId: BrokerId, deletions: readonly 
 function respond(
   sim: Sim,
   broker: BrokerId,
-  { request, before }: Pick<Deletion, 'request' | 'before'>,
+  { request, before }: { request: Deletion['request']; before: Offset },
   result: Offset | ErrorCode,
   why: Why,
 ): void {

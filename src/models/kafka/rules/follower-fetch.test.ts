@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { clock, link, produce, Run } from '../testing/play';
 import { Rig } from '../testing/rig';
 import { round, rounds } from '../testing/rounds';
+import { messagesIn } from '../in-flight';
 
 /** Two replicas on links without delay. */
 function twoReplicas(): Run {
@@ -142,7 +143,9 @@ describe('FF-13: the high watermark of the reply', () => {
     rig.sim.updateReplica(1, { highWatermark: 4 });
     round(rig, 2);
     rig.at(500).expireLongPoll(1);
-    const reply = rig.sim.state.messages.findLast(({ content }) => content.kind === 'FetchReply');
+    const reply = messagesIn(rig.sim.state.inFlight).findLast(
+      ({ content }) => content.kind === 'FetchReply',
+    );
     if (reply === undefined) throw new Error('no answer');
     rig.arrives(2, reply.content, 1);
     expect(rig.highWatermark(2)).toBe(4);
@@ -196,7 +199,9 @@ describe('FF-13: errors', () => {
         .lead(1, { leaderEpoch: 1 });
       rig.sim.update({ links: [{ from: 1, to: 2, state: 'open', delayMs: 0 }] });
       rig.fetch(1, 2, epochs.length, { lastFetchedEpoch: Math.max(...epochs) });
-      const reply = rig.sim.state.messages.find(({ content }) => content.kind === 'FetchReply');
+      const reply = messagesIn(rig.sim.state.inFlight).find(
+        ({ content }) => content.kind === 'FetchReply',
+      );
       expect(reply?.dueMs).toBe(rig.sim.nowMs + ms);
     },
   );

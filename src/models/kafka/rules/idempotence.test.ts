@@ -3,6 +3,7 @@ import { because } from '../../../core/why';
 import { leaderWith } from '../testing/leader';
 import type { Rig } from '../testing/rig';
 import { truncateReplica } from './truncation';
+import { itemsOf } from '../../../core/summary-list';
 
 function stamp(sequence: number, producerEpoch = 0) {
   return { producerId: 7, producerEpoch, sequence };
@@ -81,9 +82,9 @@ describe('ID-2: a duplicate with acks=all', () => {
     rig.produce(1, 'all', { producer: stamp(0), request: 1 });
     rig.produce(1, 'all', { producer: stamp(0), request: 2 });
     expect(rig.end(1)).toBe(1);
-    expect(rig.leading(1).waiters.map(({ request }) => request)).toEqual([1, 2]);
+    expect(itemsOf(rig.leading(1).waiters).map(({ request }) => request)).toEqual([1, 2]);
     rig.fetch(1, 2, 1);
-    expect(rig.leading(1).waiters).toEqual([]);
+    expect(itemsOf(rig.leading(1).waiters)).toEqual([]);
     expect(rig.sent('ProduceReply').map(({ duplicate }) => duplicate)).toEqual([false, true]);
   });
 });

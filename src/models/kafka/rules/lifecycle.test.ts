@@ -51,7 +51,7 @@ describe('CS-8: what an orderly stop leaves', () => {
   it('a crash abandons the writes that wait', () => {
     const run = new Run({ brokers: [1, 2], minIsr: 2 });
     run.then({ type: 'pause', node: 2 }, produce('all', 'a'), clock(20));
-    expect(run.broker(1).leading?.waiters).toHaveLength(1);
+    expect(run.broker(1).leading?.waiters.size).toBe(1);
     run.then({ type: 'crash', node: 1 });
     expect(run.told('ProduceAbandoned')).toMatchObject([{ request: 2 }]);
   });

@@ -26,11 +26,8 @@ export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   const others = faults.filter((link) => link !== known);
   const plain = state === 'open' && delayMs === null;
   setLinkFaults(sim, plain ? others : [...others, { from, to, state, delayMs }]);
-  const isThere = (message: Message): boolean => message.from === from && message.to === to;
-  const lost = state === 'cut' ? sim.state.messages.filter(isThere) : [];
-  if (lost.length > 0) {
-    sim.update({ messages: sim.state.messages.filter((message) => !isThere(message)) });
-  }
+  const lost =
+    state === 'cut' ? sim.loseQueues((queue) => queue.from === from && queue.to === to) : [];
   sim.emit(
     { type: 'LinkChanged', from, to, state, delayMs, lost: lost.length },
     because(RULES.network),
@@ -40,7 +37,7 @@ export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
 /** Drops one message in flight. Its sender gets no error. */
 export function dropMessage(sim: Sim, message: Message): void {
   const { id, from, to, content } = message;
-  sim.removeMessage(id);
+  sim.loseMessage(message);
   sim.emit(
     {
       type: 'MessageChanged',
@@ -59,10 +56,7 @@ export function dropMessage(sim: Sim, message: Message): void {
 export function delayMessage(sim: Sim, message: Message, ms: Ms | null): void {
   const { id, from, to, content } = message;
   const dueMs = ms === null ? null : sim.nowMs + ms;
-  const messages = sim.state.messages.map((other) =>
-    other === message ? { ...other, dueMs } : other,
-  );
-  sim.update({ messages });
+  sim.reschedule(message, dueMs);
   const change = ms === null ? 'held' : 'delayed';
   sim.emit(
     { type: 'MessageChanged', message: id, kind: content.kind, from, to, change, dueMs },
@@ -82,6 +76,6 @@ export function reportDelivery(sim: Sim, { id, from, to, content }: Message): vo
 
 /** Fails a message whose receiver is down. */
 export function rejectConnection(sim: Sim, message: Message): void {
-  sim.removeMessage(message.id);
+  sim.loseMessage(message);
   messageLost(sim, message);
 }

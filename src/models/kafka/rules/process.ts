@@ -34,6 +34,8 @@ import {
   type ReplicaState,
 } from '../state';
 import { truncateReplica } from './truncation';
+import { messagesIn } from '../in-flight';
+import { EMPTY_LIST, itemsOf } from '../../../core/summary-list';
 
 const NO_TIMERS: BrokerTimers = {
   heartbeatMs: null,
@@ -103,15 +105,14 @@ export function messageLost(sim: Sim, { content, from }: Message): void {
 
 /** Fails all requests that wait for this process, and drops the messages on their way to it. */
 export function closeConnections(sim: Sim, node: NodeId): void {
-  const arriving = sim.state.messages.filter(({ to }) => to === node);
-  sim.update({ messages: sim.state.messages.filter(({ to }) => to !== node) });
-  for (const message of arriving) messageLost(sim, message);
+  for (const message of sim.loseQueues(({ to }) => to === node)) messageLost(sim, message);
   if (node === 'controller') return;
   for (const { brokerId, fetcher } of sim.state.brokers) {
     if (fetcher?.inFlight?.to !== node) continue;
     const { id } = fetcher.inFlight;
     // A response that was already sent still arrives (FF-8).
-    const underWay = sim.state.messages.some(
+    const responses = sim.state.inFlight.filter(({ from, to }) => from === node && to === brokerId);
+    const underWay = messagesIn(responses).some(
       ({ content }) =>
         (content.kind === 'FetchReply' || content.kind === 'ListOffsetsReply') &&
         content.request.id === id,
@@ -131,7 +132,7 @@ export function crash(sim: Sim, node: NodeId, keep: Offset | null): void {
     closeConnections(sim, node);
     return;
   }
-  const waiters = sim.broker(node).leading?.waiters ?? [];
+  const waiters = itemsOf(sim.broker(node).leading?.waiters ?? EMPTY_LIST);
   sim.updateBroker(node, down(sim.broker(node), 'crashed'));
   const lostFrom = keep !== null && keep < sim.broker(node).disk.log.endOffset ? keep : null;
   sim.emit({ type: 'NodeChanged', node, change: 'crashed', lostFrom }, because(RULES.crashLog));
@@ -167,7 +168,7 @@ export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
     { type: 'NodeChanged', node: brokerId, change: 'stopped', lostFrom: null },
     because(RULES.shutdownStop),
   );
-  abandon(sim, leading?.waiters ?? []);
+  abandon(sim, itemsOf(leading?.waiters ?? EMPTY_LIST));
   closeConnections(sim, brokerId);
 }
 

@@ -3,6 +3,7 @@ import { expireProduces } from './purgatory';
 import { leaderWith } from '../testing/leader';
 import { clock, produce, Run } from '../testing/play';
 import { Rig } from '../testing/rig';
+import { itemsOf } from '../../../core/summary-list';
 
 /** The last answer to a producer. */
 function answer(rig: Rig) {
@@ -108,7 +109,7 @@ describe('PR-8: what ends the wait of acks=all', () => {
 
   it('the high watermark', () => {
     const rig = waiting();
-    expect(rig.leading(1).waiters).toMatchObject([{ requiredOffset: 1 }]);
+    expect(itemsOf(rig.leading(1).waiters)).toMatchObject([{ requiredOffset: 1 }]);
     rig.fetch(1, 2, 1);
     expect(answer(rig)).toMatchObject({ error: null, baseOffset: 0 });
   });
@@ -154,7 +155,7 @@ describe('PR-8: what ends the wait of acks=all', () => {
 
   it('PR-10: not an election in between that the broker never saw', () => {
     const rig = waiting().lead(1, { leaderEpoch: 7, partitionEpoch: 3 });
-    expect(rig.leading(1).waiters).toHaveLength(1);
+    expect(itemsOf(rig.leading(1).waiters)).toHaveLength(1);
   });
 });
 

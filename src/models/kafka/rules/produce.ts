@@ -25,6 +25,7 @@ import type { ProduceContent, ProduceResponseContent } from '../protocol';
 import { completeProduces, wakeParkedFetches } from './purgatory';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
+import { withWaiting } from '../waiting-requests';
 
 const ACKS: Readonly<Record<string, Acks>> = { all: 'all', '-1': 'all', '1': '1', '0': '0' };
 /** The stored size of a batch and of each record, accurate enough for the fetch size limit. */
@@ -250,7 +251,7 @@ function wait(
   const deadlineMs = sim.nowMs + timeoutMs;
   const requiredOffset = nextOffset;
   const waiter = { request, values, baseOffset, requiredOffset, deadlineMs, duplicate, original };
-  sim.updateLeading(brokerId, { waiters: [...leading.waiters, { ...waiter, client }] });
+  sim.updateLeading(brokerId, { waiters: withWaiting(leading.waiters, { ...waiter, client }) });
   const reached = compare('HW', replica.highWatermark, '>=', 'end of the batch', nextOffset);
   if (!reached.holds) {
     sim.emit(

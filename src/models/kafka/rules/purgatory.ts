@@ -15,16 +15,17 @@ import { minIsrOf } from './high-watermark';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { maximalIsr, type Leading, type ParkedFetch, type Waiter } from '../state';
+import { EMPTY_LIST, itemsOf } from '../../../core/summary-list';
+import { takeWaiting } from '../waiting-requests';
 
 /** PR-8: completes every waiting produce request whose batch is below the high watermark. */
 export function completeProduces(sim: Sim, leaderId: BrokerId): void {
   const leader = sim.broker(leaderId);
   const { leading, replica } = leader;
-  if (leading === null || leading.waiters.length === 0) return;
+  if (leading === null || leading.waiters.size === 0) return;
   const { highWatermark } = replica;
-  const done = leading.waiters.filter(({ requiredOffset }) => highWatermark >= requiredOffset);
+  const { taken: done, rest: waiters } = takeWaiting(leading.waiters, { offset: highWatermark });
   if (done.length === 0) return;
-  const waiters = leading.waiters.filter(({ requiredOffset }) => highWatermark < requiredOffset);
   sim.updateLeading(leaderId, { waiters });
   const members = maximalIsr(leading, { maximal: sim.behaviour.maximalIsr });
   const enough = compare(
@@ -75,8 +76,7 @@ function reply(
 export function expireProduces(sim: Sim, leaderId: BrokerId): void {
   const { leading, replica } = sim.broker(leaderId);
   if (leading === null) return;
-  const over = leading.waiters.filter(({ deadlineMs }) => deadlineMs <= sim.nowMs);
-  const waiters = leading.waiters.filter(({ deadlineMs }) => deadlineMs > sim.nowMs);
+  const { taken: over, rest: waiters } = takeWaiting(leading.waiters, { nowMs: sim.nowMs });
   sim.updateLeading(leaderId, { waiters });
   for (const waiter of over) {
     sim.mark(leaderId, 'expiredProduces');
@@ -102,10 +102,10 @@ export function failPurgatory(
   waiting: Pick<Leading, 'waiters' | 'parked' | 'deletions'>,
 ): void {
   const why = because(RULES.leadershipLost);
-  for (const waiter of waiting.waiters) {
+  for (const waiter of itemsOf(waiting.waiters)) {
     reply(sim, brokerId, waiter, { error: 'NOT_LEADER_OR_FOLLOWER', why });
   }
-  failDeletions(sim, brokerId, waiting.deletions ?? []);
+  failDeletions(sim, brokerId, itemsOf(waiting.deletions ?? EMPTY_LIST));
   for (const { request } of waiting.parked) {
     respondToFetch(sim, brokerId, request, readForFollower(sim.state, brokerId, request));
   }

@@ -3,6 +3,7 @@ import type { RunCondition } from '../commands/time';
 import { sentenceOf } from '../narration/events';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
+import { messagesIn } from '../in-flight';
 
 type Change = Exclude<RunCondition['kind'], 'time'>;
 
@@ -139,7 +140,7 @@ describe('a message that is delivered by hand', () => {
     run.then({ type: 'deliverMessage', message: held?.id ?? -1 });
     expect(run.told('MessageChanged').at(-1)?.change).toBe('delivered');
     expect(run.log(2)).toBe('a0');
-    expect(run.state.messages.some(({ id }) => id === held?.id)).toBe(false);
+    expect(messagesIn(run.state.inFlight).some(({ id }) => id === held?.id)).toBe(false);
   });
 
   it('waits for a receiver that is paused', () => {

@@ -13,6 +13,7 @@ import type { Sim } from '../sim';
 import { sameSet, type KafkaState } from '../state';
 import { timersOf, type TimerName } from './timers';
 import { partitionView } from '../view';
+import { lastDueMsOf } from '../in-flight';
 
 /** Whether the command asks to run until a time in the past. */
 export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
@@ -24,20 +25,24 @@ export function isPast(sim: Sim, { until }: CommandOf<'runUntil'>): boolean {
  * condition; anything else due at that time is left for the next command.
  */
 export function runUntil(sim: Sim, { until, limitMs }: CommandOf<'runUntil'>): void {
-  const fromMs = sim.nowMs;
-  const before = valuesOf(sim.state);
+  const start = sim.resumedFrom ?? sim.state;
+  const fromMs = start.nowMs;
+  const before = valuesOf(start);
   const lastMs = fromMs + limitMs;
-  let met = false;
+  let end: End;
   let quietMs: Ms | null = null;
-  if (until.kind === 'time') met = passTo(sim, Math.min(until.atMs, lastMs)) === until.atMs;
-  else if (until.kind === 'settled') {
-    quietMs = settle(sim, lastMs);
-    met = quietMs !== null;
+  if (until.kind === 'time') {
+    end = runTo(sim, Math.min(until.atMs, lastMs), () => false);
+    if (end === 'limit' && sim.nowMs === until.atMs) end = 'met';
+  } else if (until.kind === 'settled') {
+    end = settle(sim, lastMs);
+    if (end === 'met') quietMs = lookAheadMs(sim.state);
   } else {
-    const isSo = CHANGED[until.kind];
-    while (!met && happenNext(sim, lastMs)) met = isSo(before, valuesOf(sim.state));
-    if (!met) sim.update({ nowMs: lastMs });
+    const hasChanged = CHANGED[until.kind];
+    end = runTo(sim, lastMs, () => hasChanged(before, valuesOf(sim.state)));
   }
+  if (end === 'suspended') return;
+  const met = end === 'met';
   const after = valuesOf(sim.state);
   sim.emit(
     { type: 'RunEnded', until, met, fromMs, toMs: sim.nowMs, limitMs, before, after, quietMs },
@@ -62,27 +67,32 @@ function valuesOf(state: KafkaState): RunValues {
   return { isr, leader, highWatermark };
 }
 
-function passTo(sim: Sim, toMs: Ms): Ms {
-  while (happenNext(sim, toMs));
-  sim.update({ nowMs: toMs });
-  return toMs;
+/** Why the clock stopped. */
+type End = 'met' | 'limit' | 'suspended';
+
+/** Runs the clock until a condition holds after a message or timer, or else to `lastMs`. */
+function runTo(sim: Sim, lastMs: Ms, isMet: () => boolean): End {
+  while (!sim.suspend()) {
+    if (!happenNext(sim, lastMs)) {
+      sim.update({ nowMs: lastMs });
+      return 'limit';
+    }
+    if (isMet()) return 'met';
+  }
+  return 'suspended';
 }
 
-/**
- * Runs to the last event before an interval with only background traffic, and returns the minimum length of that
- * interval. Returns null if the limit is reached first.
- */
-function settle(sim: Sim, lastMs: Ms): Ms | null {
-  for (;;) {
-    const quietMs = lookAheadMs(sim.state);
-    if (staysQuiet(sim, sim.nowMs + quietMs)) return quietMs;
+/** Runs to the last event before an interval with only background traffic. */
+function settle(sim: Sim, lastMs: Ms): End {
+  // The step was suspended on the way to an event that an earlier part had foreseen.
+  let expectsEvent = sim.resumedFrom !== null;
+  while (expectsEvent || !staysQuiet(sim, sim.nowMs + lookAheadMs(sim.state))) {
     const { facts } = sim;
-    while (sim.facts === facts) {
-      if (happenNext(sim, lastMs)) continue;
-      sim.update({ nowMs: lastMs });
-      return null;
-    }
+    const end = runTo(sim, lastMs, () => sim.facts > facts);
+    if (end !== 'met') return end;
+    expectsEvent = false;
   }
+  return 'met';
 }
 
 /** Whether only background traffic happens until `untilMs`, tested on a copy of the state. */
@@ -108,11 +118,11 @@ const PERIODIC: ReadonlySet<TimerName> = new Set([
  * check needs to find something. That is 1.5 lag limits for the ISR, and 1.125 timeouts for a session.
  */
 function lookAheadMs(state: KafkaState): Ms {
-  const { nowMs, config, settings, controller, messages } = state;
+  const { nowMs, config, settings, controller, inFlight } = state;
   const timers = timersOf(state).filter(({ name }) => !PERIODIC.has(name));
   const dues = [
     ...timers.map(({ dueMs }) => dueMs),
-    ...messages.map(({ dueMs }) => dueMs ?? nowMs),
+    ...inFlight.map(lastDueMsOf),
     ...outcomeDeadlines(state),
   ];
   const leaderless =

@@ -10,6 +10,7 @@ import type { Sim } from '../sim';
 import { isAlive } from '../state';
 import { isKnown, reject } from './command-guards';
 import { parseAcks } from './produce';
+import { findMessage } from '../in-flight';
 
 /** Sends the requests of clients and administrators. They take effect when they arrive. */
 
@@ -84,7 +85,7 @@ export function sendToController(sim: Sim, content: Parameters<Sim['send']>[2]):
 /** Emits the request that was sent last; on a disconnected link it is lost already. */
 function sent(sim: Sim, to: NodeId, kind: string): void {
   const id = sim.state.nextMessageId - 1;
-  const message = sim.state.messages.find((candidate) => candidate.id === id);
+  const message = findMessage(sim.state.inFlight, id);
   sim.emit(
     {
       type: 'MessageChanged',

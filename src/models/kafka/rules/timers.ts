@@ -66,12 +66,12 @@ function visitBroker(
   visit(brokerId, 'fetch', fetcher?.dueMs ?? null);
   visit(brokerId, 'fetchTimeout', fetchTimeoutMs(fetcher, socketTimeoutMs));
   visit(brokerId, 'longPoll', soonest(leading?.parked));
-  visit(brokerId, 'produceTimeout', soonest(leading?.waiters));
+  visit(brokerId, 'produceTimeout', leading?.waiters.summary?.deadlineMs ?? null);
   visit(brokerId, 'alterPartitionRetry', alter?.retryMs ?? null);
   visit(brokerId, 'isrCheck', timers.isrCheckMs);
   visit(brokerId, 'checkpoint', timers.checkpointMs);
   visit(brokerId, 'retentionCheck', timers.retentionCheckMs ?? null);
-  visit(brokerId, 'deleteRecordsTimeout', soonest(leading?.deletions));
+  visit(brokerId, 'deleteRecordsTimeout', leading?.deletions?.summary?.deadlineMs ?? null);
 }
 
 /**

@@ -10,6 +10,7 @@ import type { BrokerRegistration, MetadataImage } from '../metadata-image';
 import type { BrokerState, Leading, Remote } from '../state';
 import { diskOf } from './disk';
 import { configOf, T0, type RigOptions } from './options';
+import { messagesIn } from '../in-flight';
 
 /** A state made by hand, with what it takes to look at it. No clock runs and no message arrives by itself. */
 export class Bench {
@@ -140,7 +141,7 @@ export class Bench {
 
   /** Contents of the messages of one kind that were sent so far. */
   sent<Kind extends Content['kind']>(kind: Kind): readonly Extract<Content, { kind: Kind }>[] {
-    return this.sim.state.messages.flatMap(({ content }) =>
+    return messagesIn(this.sim.state.inFlight).flatMap(({ content }) =>
       content.kind === kind ? [content as Extract<Content, { kind: Kind }>] : [],
     );
   }

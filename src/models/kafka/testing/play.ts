@@ -9,6 +9,7 @@ import { kafka } from '../model';
 import { brokerState, type BrokerState, type KafkaState } from '../state';
 import { assertWellFormed } from '../well-formed';
 import { configOf, T0, type RigOptions } from './options';
+import { messagesIn } from '../in-flight';
 
 /** Lets so many virtual ms pass. */
 export function clock(ms: Ms): Command {
@@ -91,7 +92,7 @@ export class Run {
 
   /** Messages of one kind that are on their way. */
   underWay(kind: Content['kind']): readonly Message[] {
-    return this.state.messages.filter(({ content }) => content.kind === kind);
+    return messagesIn(this.state.inFlight).filter(({ content }) => content.kind === kind);
   }
 
   private take(command: Command | null): void {

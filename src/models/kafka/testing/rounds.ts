@@ -3,6 +3,7 @@ import { deliver } from '../rules/deliver';
 import { sendFetch } from '../rules/follower-fetch';
 import type { Message, FetchResponse, FetchRequest } from '../protocol';
 import type { Rig } from './rig';
+import { messagesIn } from '../in-flight';
 
 /** One fetch of a follower and what came of it; the reply is null when the fetch was parked. */
 export interface Round {
@@ -11,8 +12,8 @@ export interface Round {
 }
 
 function take(rig: Rig, kind: Message['content']['kind']): Message | undefined {
-  const found = rig.sim.state.messages.findLast(({ content }) => content.kind === kind);
-  if (found !== undefined) rig.sim.removeMessage(found.id);
+  const found = messagesIn(rig.sim.state.inFlight).findLast(({ content }) => content.kind === kind);
+  if (found !== undefined) rig.sim.loseMessage(found);
   return found;
 }
 

@@ -5,6 +5,7 @@ import { wait } from './commands';
 import { Player } from './player';
 import { shows, walkOlder, type Target } from './search';
 import type { Walk, Wish } from './walk';
+import { messagesIn } from '../in-flight';
 
 /** A cluster and its commands. */
 export interface Run {
@@ -114,7 +115,7 @@ function waitMs(step: Step | undefined): number | null {
 
 /** The messages on their way, each with what tells it from others in a run that is a little different. */
 function routesOf({ state }: Player): readonly { id: number; route: string }[] {
-  return state.messages.map(({ id, from, to, content, dueMs }) => ({
+  return messagesIn(state.inFlight).map(({ id, from, to, content, dueMs }) => ({
     id,
     route: [from, to, content.kind, dueMs === null].join(),
   }));

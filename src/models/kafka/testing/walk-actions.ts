@@ -4,6 +4,7 @@ import type { BrokerId, EndPoint } from '../../../core/ids';
 import type { Message } from '../protocol';
 import { brokerState, isAlive, type BrokerState, type KafkaState } from '../state';
 import { pick, type Dice, type Move } from './walk-move';
+import { messagesIn } from '../in-flight';
 
 /** What producers do in a walk. */
 export const WRITES = {
@@ -190,7 +191,7 @@ function isHeld({ dueMs }: Message): boolean {
 /** A message on its way: every other time the newest, which is what the last event sent. */
 function toMessage(make: (message: number, delayMs: number) => Command): Move['command'] {
   return (state, { a, b }) => {
-    const moving = state.messages.filter((message) => !isHeld(message));
+    const moving = messagesIn(state.inFlight).filter((message) => !isHeld(message));
     const message = a % 2 === 0 ? moving.at(-1) : pick(moving, a >> 1);
     return message === undefined ? null : make(message.id, delayOf(state, b));
   };
@@ -214,7 +215,8 @@ function takeTurns(state: KafkaState, dice: Dice): readonly Command[] | null {
 }
 
 /** Repairs a link, or lets a held message arrive. */
-function heal({ links, messages }: KafkaState, { a }: Dice): Command | null {
+function heal({ links, inFlight }: KafkaState, { a }: Dice): Command | null {
+  const messages = messagesIn(inFlight);
   const repairs = links.map(({ from, to, delayMs }): Command => ({
     type: 'setLink',
     from,

@@ -6,6 +6,7 @@ import { Sim } from '../sim';
 import type { BrokerState, KafkaState } from '../state';
 import { wait } from './commands';
 import { pick, type Dice, type Move } from './walk-move';
+import { messagesIn } from '../in-flight';
 
 /** How a walk lets time pass. Lengths follow the cluster's settings, so that they fit short times and Kafka's own. */
 export const WAITS = {
@@ -70,7 +71,7 @@ function ambush(state: KafkaState, { a }: Dice): readonly Command[] | null {
     happenNext(copy, lastMs);
     nextId = copy.state.nextMessageId
   ) {
-    for (const message of copy.state.messages) {
+    for (const message of messagesIn(copy.state.inFlight)) {
       const sort = message.id < nextId ? null : sortOf(message);
       if (sort !== null && !firsts.has(sort)) firsts.set(sort, message);
     }

@@ -49,7 +49,7 @@ export function isAmong(links: readonly Ends[], { from, to }: Ends): boolean {
 
 /** Disconnects the links that cross a zone partition, and returns how many messages in flight that loses. */
 export function applyPartitions(sim: Sim): number {
-  const { topology, messages, links } = sim.state;
+  const { topology, links } = sim.state;
   if (topology === undefined) return 0;
   const { linkFaults } = topology;
   const crossing = partitionedLinks(sim.state);
@@ -64,6 +64,5 @@ export function applyPartitions(sim: Sim): number {
   sim.update({
     links: [...linkFaults.filter((link) => !isAmong(crossing, link)), ...disconnected],
   });
-  sim.update({ messages: messages.filter((message) => !isAmong(crossing, message)) });
-  return messages.length - sim.state.messages.length;
+  return sim.loseQueues((queue) => isAmong(crossing, queue)).length;
 }

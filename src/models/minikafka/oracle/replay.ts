@@ -6,6 +6,7 @@ import { miniKafka } from '../model';
 import { replicaOf, type MiniKafkaState } from '../state';
 import { firstUnequal, type Difference } from '../../common/difference';
 import { commandOf, configOf, type TraceHead, type TraceLine } from './trace';
+import { itemsOf } from '../../../core/summary-list';
 
 /** The first difference between a replay and its trace. `line` counts from 1. */
 export interface TraceDifference extends Difference {
@@ -112,7 +113,7 @@ function recordedState(state: MiniKafkaState): object {
     visibleEnd: state.highWatermark,
     leo: byBroker((id) => replicaOf(state, id)?.log.endOffset),
     lastFetch: byBroker((id) => replicaOf(state, id)?.lastFetchMs),
-    waiters: state.waiters.map(({ request, target, captured }) => ({
+    waiters: itemsOf(state.waiters).map(({ request, target, captured }) => ({
       n: request,
       target,
       captured,

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAcks } from './append';
 import { storedSize, utf8Bytes } from './batch';
 import { FETCH, numbered, produce, promote, REFRESH, remove, Run } from '../testing/play';
+import { itemsOf } from '../../../core/summary-list';
 
 describe('produce', () => {
   it('appends with acks=1 and answers at once', () => {
@@ -31,7 +32,7 @@ describe('produce', () => {
   it('waits with acks=all until the captured ISR has the batch', () => {
     const run = new Run({ minInsyncReplicas: 2 }).then(produce('all', 'a', 'b'));
     expect(run.kinds).toEqual(['RecordsAppended', 'ProduceWaiting']);
-    expect(run.state.waiters).toMatchObject([{ target: 2, captured: [1, 2] }]);
+    expect(itemsOf(run.state.waiters)).toMatchObject([{ target: 2, captured: [1, 2] }]);
     expect(run.then(FETCH).kinds).toContain('ProduceAcknowledged');
     expect(run.waiting).toEqual([]);
   });

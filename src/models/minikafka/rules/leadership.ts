@@ -14,6 +14,7 @@ import { because, compare, condition } from '../../../core/why';
 import { boundaryReason } from './fetch-round';
 import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState } from '../state';
+import { itemsOf } from '../../../core/summary-list';
 
 /**
  * Makes an ISR member the leader, which may be the current leader. Followers are not truncated, fetch times stay, and
@@ -77,7 +78,7 @@ function takeOver(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote
     const why = because(RULES.promoteIsr);
     turn.emit({ type: 'IsrChanged', before: isr, after: [broker], cause: 'promotion', why });
   }
-  for (const waiter of waiters) {
+  for (const waiter of itemsOf(waiters)) {
     turn.emit({
       type: 'ProduceFailed',
       request: waiter.request,

@@ -7,6 +7,7 @@ import type { StepContext } from '../../../core/model';
 import { about, because, compare } from '../../../core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
+import { itemsOf } from '../../../core/summary-list';
 
 /**
  * MK-1.1: opens the cluster. It also sets every fetch time to now and rebuilds the producer state from the leader's
@@ -47,7 +48,7 @@ export function restartCluster(
   command: Extract<Command, { type: 'restartCluster' }>,
 ): void {
   turn.emit({ type: 'ClusterClosed', how: command.how, why: because(RULES.close) });
-  for (const waiter of turn.state.waiters) {
+  for (const waiter of itemsOf(turn.state.waiters)) {
     turn.emit({ type: 'ProduceAbandoned', request: waiter.request, why: because(RULES.close) });
   }
   openCluster(turn, false);

@@ -6,7 +6,9 @@
 import type { StepContext } from '../../../core/model';
 import { about, because, compare, type Comparison } from '../../../core/why';
 import { RULES } from '../rule-catalogue';
-import { logEndOffset, type AckWaiter, type MiniKafkaState } from '../state';
+import { logEndOffset, type MiniKafkaState } from '../state';
+import { replicatedWaiters, type AckWaiter } from '../waiter-list';
+import { itemsOf } from '../../../core/summary-list';
 
 /** For each captured broker: has it reached the waiter's target? */
 export function captureComparisons(
@@ -32,7 +34,13 @@ export function captureComparisons(
  * every copy exists.
  */
 export function settleWaiters(turn: StepContext<MiniKafkaState>): void {
-  for (const waiter of turn.state.waiters) settle(turn, waiter);
+  const { state } = turn;
+  if (state.waiters.size === 0) return;
+  const over =
+    state.isr.length < state.config.minInsyncReplicas
+      ? itemsOf(state.waiters)
+      : replicatedWaiters(state.waiters, (broker) => logEndOffset(state, broker));
+  for (const waiter of over) settle(turn, waiter);
 }
 
 function settle(turn: StepContext<MiniKafkaState>, waiter: AckWaiter): void {
@@ -55,7 +63,6 @@ function settle(turn: StepContext<MiniKafkaState>, waiter: AckWaiter): void {
     return;
   }
   const reached = captureComparisons(turn.state, waiter);
-  if (!reached.every((comparison) => comparison.holds)) return;
   turn.emit({
     type: 'ProduceAcknowledged',
     request: waiter.request,

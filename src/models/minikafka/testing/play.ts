@@ -6,6 +6,7 @@ import { takeStep } from '../../../core/step';
 import { miniKafka } from '../model';
 import type { MiniKafkaState } from '../state';
 import { assertLogs, assertWellFormed } from '../well-formed';
+import { itemsOf } from '../../../core/summary-list';
 
 /** Two brokers and settings that keep everyone in the ISR. */
 const CONFIG: MiniKafkaConfig = {
@@ -107,7 +108,7 @@ export class Run {
 
   /** Steps of the requests that wait. */
   get waiting(): readonly number[] {
-    return this.state.waiters.map(({ request }) => request);
+    return itemsOf(this.state.waiters).map(({ request }) => request);
   }
 
   private take(command: Command | null): void {

@@ -10,6 +10,10 @@ export const nextPanel = messages('next-panel', {
     `${model} has no timers and no messages in flight. Nothing happens until the next command.`,
   scheduledHeading: 'Scheduled next',
   onlyBackgroundTraffic: 'Only background traffic is scheduled.',
+  unlistedMessages: (count: number) =>
+    count === 1
+      ? 'One more message is in flight but not shown.'
+      : `${count.toLocaleString('en')} more messages are in flight but not shown.`,
   backgroundHeading: 'Background traffic',
   backgroundShownNote: 'This run shows heartbeats, empty fetches and periodic checks as frames.',
   backgroundHiddenNote: 'This run hides heartbeats, empty fetches and periodic checks.',

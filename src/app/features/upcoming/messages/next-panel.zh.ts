@@ -9,6 +9,7 @@ export const nextPanel: Translation<typeof english> = {
   noTimersNote: (title) => `${title} 没有定时器，也没有在途的消息：接下来发生的就是下一条命令。`,
   scheduledHeading: '照目前看，预定发生',
   onlyBackgroundTraffic: '只有后台流量。',
+  unlistedMessages: (count) => `另有 ${count} 条在途消息未显示。`,
   backgroundHeading: '后台流量',
   backgroundShownNote: '心跳、空拉取和检查在这次运行中也是帧。',
   backgroundHiddenNote: '心跳、空拉取和检查在这次运行中没有帧。',

@@ -6,6 +6,7 @@ import { isAlive } from '../../state';
 import { updateConnection } from '../network/connections';
 import type { BusySocket } from '../state';
 import { clientsOf, updateClients } from '../store';
+import { findWaiting } from '../../waiting-requests';
 
 /** PC-7: a broker reads a connection's next request only after it has responded to the previous one. */
 export function receiveProduce(sim: Sim, broker: BrokerId, content: ProduceContent): void {
@@ -30,7 +31,7 @@ export function receiveProduce(sim: Sim, broker: BrokerId, content: ProduceConte
 }
 
 function isWaiting(sim: Sim, { broker, request }: BusySocket): boolean {
-  return sim.broker(broker).leading?.waiters.some((waiter) => waiter.request === request) === true;
+  return findWaiting(sim.broker(broker).leading?.waiters, request) !== undefined;
 }
 
 /** Lets the brokers read on from the connections whose request has left the purgatory. */

@@ -9,6 +9,7 @@ import { CLIENT_RULES } from '../rule-catalogue';
 import type { Client, Connection, OpenRequest } from '../state';
 import { clientOf, clientsOf, updateClient, updateClients } from '../store';
 import { backoffMs } from './backoff';
+import { messagesIn } from '../../in-flight';
 
 /** A request that ended without a response. */
 export interface LostRequest {
@@ -134,13 +135,14 @@ function isBroken(sim: Sim, connection: Connection): boolean {
   const broker = sim.broker(connection.broker);
   const isAccepted = isAlive(broker) && broker.incarnation === connection.incarnation;
   if (isAccepted && !connection.closedByBroker) return false;
-  const awaitsResponse = sim.state.messages.some(
-    ({ to, content }) =>
-      to === 'client' &&
-      'request' in content &&
-      connection.requests.some(({ id }) => id === content.request),
+  if (!isOpen(sim, connection.broker, 'client')) return false;
+  const responses = sim.state.inFlight.filter(
+    ({ from, to }) => from === connection.broker && to === 'client',
   );
-  return !awaitsResponse && isOpen(sim, connection.broker, 'client');
+  return !messagesIn(responses).some(
+    ({ content }) =>
+      'request' in content && connection.requests.some(({ id }) => id === content.request),
+  );
 }
 
 function close(

@@ -4,6 +4,7 @@ import type { Offset } from '../../../../core/ids';
 import type { Driver } from '../driver';
 import { eventsOf } from './observe';
 import { give, waitUntil } from './waiting';
+import { messagesIn } from '../../in-flight';
 
 /* The calls of Kafka's Admin client, with its default timeouts. */
 
@@ -41,8 +42,9 @@ export function deleteRecords(driver: Driver, before: Offset): object {
     const events = give(driver, { type: 'deleteRecords', before });
     const response = () => eventsOf(events(), 'DeleteRecordsAnswered')[0];
     const isLost = (): boolean =>
-      !driver.state.messages.some(({ content }) => content.kind.startsWith('DeleteRecords')) &&
-      driver.state.brokers.every(({ leading }) => (leading?.deletions ?? []).length === 0);
+      !messagesIn(driver.state.inFlight).some(({ content }) =>
+        content.kind.startsWith('DeleteRecords'),
+      ) && driver.state.brokers.every(({ leading }) => (leading?.deletions?.size ?? 0) === 0);
     waitUntil(
       driver,
       'the deletion',

@@ -1,0 +1,46 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { importTypeScript } from '../typescript.mjs';
+
+const ROUNDS = 5;
+
+/**
+ * Measures in Node how CPU time and retained memory grow from `counts[0]` to `counts[1]` of something. A short sample
+ * replays as many short runs as make up one long run and keeps them all, so that both sizes give the garbage collector
+ * the same work. Short and long samples alternate.
+ */
+export async function measureGrowth(counts) {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc');
+  const { GROWING_RUNS, replayGrowingRun } = await importTypeScript('src/bench/growth.ts');
+
+  async function sample(run, count) {
+    const commands = run.commands(count);
+    const copies = Math.round(counts[1] / count);
+    const tracks = [];
+    collect();
+    const heapBefore = process.memoryUsage().heapUsed;
+    const start = process.cpuUsage();
+    while (tracks.length < copies) tracks.push(await replayGrowingRun(run, commands));
+    const { user, system } = process.cpuUsage(start);
+    collect();
+    const bytes = process.memoryUsage().heapUsed - heapBefore;
+    return { ms: (user + system) / 1e3 / tracks.length, mb: bytes / 1e6 / tracks.length };
+  }
+
+  const rows = [];
+  for (const run of GROWING_RUNS) {
+    // Warm up, so that compilation is not measured.
+    await sample(run, counts[0]);
+    const samples = [[], []];
+    for (let round = 0; round < ROUNDS; round += 1) {
+      for (const [size, count] of counts.entries()) samples[size].push(await sample(run, count));
+    }
+    const values = (field) => samples.map((ofSize) => ofSize.map((one) => one[field]));
+    rows.push(
+      { name: `${run.name}: time`, unit: 'ms', values: values('ms') },
+      { name: `${run.name}: memory`, unit: 'MB', values: values('mb') },
+    );
+  }
+  return rows;
+}

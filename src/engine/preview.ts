@@ -1,0 +1,46 @@
+import { isLive, type Command } from '../core/command';
+import type { SimulationEvent } from '../core/event';
+import type { StepNumber } from '../core/ids';
+import { PREVIEW_EVENTS_MAX } from '../core/limits';
+import type { Model } from '../core/model';
+import type { ClusterView } from '../core/view';
+import { runSlice } from './slice';
+
+/** An event that would happen and the views around it. */
+export interface PreviewedEvent {
+  readonly step: StepNumber;
+  readonly event: SimulationEvent;
+  readonly before: ClusterView;
+  readonly after: ClusterView;
+}
+
+/** How far a slice reaches. A preview's size is checked between slices. */
+const SLICE_LENGTH = 1_000;
+
+/** What commands would do from a state on, up to {@link PREVIEW_EVENTS_MAX} events. */
+export function previewSteps<State>(
+  model: Model<State>,
+  first: State,
+  next: { after: StepNumber; commands: readonly Command[] },
+): readonly PreviewedEvent[] {
+  const events: PreviewedEvent[] = [];
+  let state = first;
+  let before = model.view(state);
+  for (const [index, command] of next.commands.entries()) {
+    const step = next.after + index + 1;
+    const start = state;
+    for (let from = 0, isOver = false; !isOver; from += SLICE_LENGTH) {
+      const to = isLive(command) ? null : from + SLICE_LENGTH;
+      const slice = { step, command, start: from === 0 ? null : start, from, to };
+      const result = runSlice(model, state, slice);
+      for (const frame of result.frames) {
+        const after = model.view(frame.state);
+        events.push({ step, event: frame.event, before, after });
+        if (events.length >= PREVIEW_EVENTS_MAX) return events;
+        before = after;
+      }
+      ({ state, endsStep: isOver } = result);
+    }
+  }
+  return events;
+}
