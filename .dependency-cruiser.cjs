@@ -48,13 +48,23 @@ const TABLE = [
     may: [...BASE, src('models', 'lessons'), npm('jsonc-parser')],
   },
   { name: 'check', path: src('check'), may: [...BASE, src('engine', 'models')] },
-  { name: 'evidence', path: src('evidence'), may: [...BASE, npm('fflate')] },
+  {
+    name: 'evidence',
+    path: src('evidence'),
+    except: src('evidence/reproduce', 'evidence/log-lines'),
+    may: [...BASE, npm('fflate')],
+  },
+  {
+    name: 'evidence-and-kafka',
+    path: src('evidence/reproduce', 'evidence/log-lines'),
+    may: [...BASE, src('evidence', 'engine', 'models/kafka')],
+  },
   {
     name: 'worker',
     path: src('worker'),
     may: [
       ...BASE,
-      src('engine', 'lessons', 'files', 'models/common'),
+      src('engine', 'lessons', 'files', 'evidence/reproduce', 'models/common'),
       '^src/models/(index|load|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
@@ -145,6 +155,12 @@ module.exports = {
         pathNot: TEST,
       },
       to: { path: MODEL_RULES },
+    },
+    {
+      name: 'reproduction-stays-in-its-worker',
+      severity: 'error',
+      from: { path: src('app'), pathNot: TEST },
+      to: { path: '^src/evidence/reproduce/(?!(goal|reproduction)[.]ts$)' },
     },
     {
       name: 'oracles-stay-out-of-the-page',

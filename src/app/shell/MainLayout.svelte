@@ -155,6 +155,7 @@
   <div class="top">
     {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
     {#if tools.module !== null && ending.part === null}<tools.module.BranchNotice />{/if}
+    {#if tools.module !== null}<tools.module.ReproductionNotice />{/if}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">

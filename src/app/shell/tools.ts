@@ -4,6 +4,7 @@ export { default as LessonConclusion } from '../features/lesson/LessonConclusion
 export { default as Prediction } from '../features/lesson/Prediction.svelte';
 export { default as ActionMenu } from '../features/sandbox/ActionMenu.svelte';
 export { default as BranchNotice } from '../features/sandbox/BranchNotice.svelte';
+export { default as ReproductionNotice } from '../features/incident/reproduce/ReproductionNotice.svelte';
 export { default as SandboxBar } from '../features/sandbox/SandboxBar.svelte';
 export { shareRun } from '../features/share/share';
 export { default as Tour } from '../features/tour/Tour.svelte';

@@ -2,6 +2,7 @@
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import Prediction from '../lesson/Prediction.svelte';
+  import BrokerLog from './BrokerLog.svelte';
   import DecidingFrames from './DecidingFrames.svelte';
   import { clockStepFrom } from './layout/clock-step';
   import WhyPanel from './WhyPanel.svelte';
@@ -31,4 +32,7 @@
 {/if}
 {#if stepFrom !== null && session.selection.kind === 'frame' && !player.dragging}
   <DecidingFrames from={stepFrom} {frame} />
+{/if}
+{#if run.capabilities.controller && session.selection.kind === 'frame'}
+  <BrokerLog {run} {moment} />
 {/if}

@@ -31,6 +31,7 @@ export const why = messages('why', {
   endOfStepLabel: 'By the end of this step:',
   replayStepEvents: (count: number) =>
     `← Go through this step’s ${count} earlier ${count === 1 ? 'event' : 'events'}`,
+  brokerLogSummary: 'In a real broker’s log',
   holds: 'true:',
   fails: 'false:',
 });

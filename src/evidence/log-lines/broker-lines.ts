@@ -1,0 +1,95 @@
+// What a broker writes to server.log about its process and its log.
+
+import type { EventOf } from '../../core/event';
+import { brokerOf } from '../../core/view';
+import {
+  isSince,
+  logged,
+  PARTITION,
+  serverLine,
+  silent,
+  usesKRaft,
+  type Logged,
+  type LogLine,
+  type Scene,
+} from './line';
+
+export function processLines(scene: Scene, { node, change }: EventOf<'NodeChanged'>): Logged {
+  if (change === 'crashed' || change === 'paused') return silent('crash');
+  if (
+    node === 'controller' ||
+    (change !== 'started' && change !== 'stopping' && change !== 'stopped')
+  ) {
+    return silent('notCovered');
+  }
+  if (!usesKRaft(scene)) {
+    const prefix = isSince(scene, '2.0') ? `[KafkaServer id=${node}] ` : `[Kafka Server ${node}], `;
+    const message = {
+      started: 'starting',
+      stopping: `${prefix}Starting controlled shutdown`,
+      stopped: `${prefix}Controlled shutdown succeeded`,
+    }[change];
+    return logged(serverLine(node, message, 'kafka.server.KafkaServer'));
+  }
+  const transition = (states: string): LogLine =>
+    serverLine(
+      node,
+      `[BrokerServer id=${node}] Transition from ${states}`,
+      'kafka.server.BrokerServer',
+    );
+  const manager = `${isSince(scene, '4.4') ? 'org.apache.kafka' : 'kafka'}.server.BrokerLifecycleManager`;
+  const lifecycle = (text: string): LogLine =>
+    serverLine(node, `[BrokerLifecycleManager id=${node}] ${text}`, manager);
+  const lines = {
+    started: [transition('SHUTDOWN to STARTING')],
+    stopping: [transition('STARTED to SHUTTING_DOWN'), lifecycle('Beginning controlled shutdown.')],
+    stopped: [
+      lifecycle('The controller has asked us to exit controlled shutdown.'),
+      transition('SHUTTING_DOWN to SHUTDOWN'),
+    ],
+  };
+  return logged(...lines[change]);
+}
+
+export function truncationLines(scene: Scene, event: EventOf<'LogTruncated'>): Logged {
+  const { broker, to, cause, belowHighWatermark } = event;
+  if (cause === 'lostLog') return silent('crash');
+  if (!isSince(scene, '2.0')) {
+    return logged(
+      serverLine(broker, `Truncating log ${PARTITION} to offset ${to}.`, 'kafka.log.Log'),
+    );
+  }
+  const leader = event.leader ?? brokerOf(scene.after, broker)?.believes?.leader ?? -1;
+  const fetcherLine = (text: string): LogLine =>
+    serverLine(
+      broker,
+      `[ReplicaFetcher replicaId=${broker}, leaderId=${leader}, fetcherId=0] Truncating ${text}`,
+      'kafka.server.ReplicaFetcherThread',
+    );
+  const lines: LogLine[] = [];
+  const reason = usesKRaft(scene) ? reasonOf(scene, event) : null;
+  if (reason !== null) {
+    lines.push(fetcherLine(`partition ${PARTITION} with ${reason}`));
+  }
+  const name = usesKRaft(scene) ? 'UnifiedLog' : 'Log';
+  const folder = isSince(scene, '4.4') ? 'org.apache.kafka.storage.internals' : 'kafka';
+  const message = `[${name} partition=${PARTITION}, dir=/var/lib/kafka/data] Truncating to offset ${to}`;
+  lines.push(serverLine(broker, message, `${folder}.log.${name}`));
+  if (belowHighWatermark !== undefined) {
+    const warning = fetcherLine(
+      `${PARTITION} to offset ${to} below high watermark ${belowHighWatermark}`,
+    );
+    lines.push({ ...warning, level: 'WARN' });
+  }
+  return logged(...lines);
+}
+
+/** Why the fetcher truncates, from the numbers that rule TR-4 compared. */
+function reasonOf({ event }: Scene, { to, cause }: EventOf<'LogTruncated'>): string | null {
+  const state = (completed: boolean): string =>
+    `TruncationState(offset=${to}, completed=${String(completed)})`;
+  if (cause === 'highWatermark') return `${state(true)} due to local high watermark ${to}`;
+  const [end, epoch] = event.why.compared;
+  if (cause !== 'divergence' || end === undefined || epoch?.left.name !== 'own epoch') return null;
+  return `${state(epoch.holds)} due to leader epoch and offset EpochEndOffset(errorCode=0, partition=0, leaderEpoch=${epoch.right.value}, endOffset=${end.right.value})`;
+}

@@ -1,0 +1,115 @@
+import type { ClusterConfig } from '../../core/config';
+import type { SimulationEvent } from '../../core/event';
+import type { BrokerId, Ms, NodeId } from '../../core/ids';
+import type { ClusterView } from '../../core/view';
+import type { KafkaBehaviour } from '../../models/kafka/config-schema';
+import { settingsOf } from '../../models/kafka/defaults';
+import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models/kafka/versions';
+
+/** A simulated event, and what is needed to word it as Kafka would. */
+export interface Scene {
+  readonly event: SimulationEvent;
+  readonly before: View;
+  readonly after: View;
+  readonly version: GenerationName;
+  /** The model time at which the run's clock shows 0. */
+  readonly startMs: Ms;
+}
+
+export type View = ClusterView<{ readonly endOffset: number }>;
+
+export interface LogLine {
+  readonly node: NodeId;
+  readonly file: 'server.log' | 'state-change.log' | 'controller.log';
+  readonly level: 'TRACE' | 'INFO' | 'WARN' | 'ERROR';
+  readonly message: string;
+  readonly logger: string;
+  /** The first line of the stack trace that follows. */
+  readonly exception?: string;
+}
+
+/** Why there is no line, or why the lines tell less than the event. */
+export type Remark =
+  | 'notLogged'
+  | 'notABrokerEvent'
+  | 'crash'
+  | 'expansionNotLogged'
+  | 'changeNotLogged'
+  | 'rejectionNotLogged'
+  | 'shownWithOutcome'
+  /** Kafka may well log something, but it is not among the lines that are known here. */
+  | 'notCovered';
+
+export interface Logged {
+  readonly lines: readonly LogLine[];
+  readonly remark: Remark | null;
+}
+
+// The model has no names, so these are made up.
+export const TOPIC = 'orders';
+export const PARTITION = `${TOPIC}-0`;
+export const TOPIC_ID = 'b3JkZXJzLXRvcGljLWlkIQ';
+
+/** Midnight on 1 January 2025, so that a line's time of day is the run's clock. */
+const ORIGIN_MS = 1_735_689_600_000;
+
+export function logged(...lines: readonly LogLine[]): Logged {
+  return { lines, remark: null };
+}
+
+export function silent(remark: Remark): Logged {
+  return { lines: [], remark };
+}
+
+export function serverLine(node: BrokerId, message: string, logger: string): LogLine {
+  return { node, file: 'server.log', level: 'INFO', message, logger };
+}
+
+export function partitionLine(scene: Scene, broker: BrokerId, message: string): LogLine {
+  const prefix = isSince(scene, '2.0')
+    ? `[Partition ${PARTITION} broker=${broker}]`
+    : `Partition [${TOPIC},0] on broker ${broker}:`;
+  return serverLine(broker, `${prefix} ${message}`, 'kafka.cluster.Partition');
+}
+
+/** The version whose rules are closest to the run's; the newest of several. */
+export function versionOfRun(config: ClusterConfig): GenerationName {
+  const { behaviour } = settingsOf(config);
+  const switches = Object.keys(GENERATIONS['0.10']) as (keyof KafkaBehaviour)[];
+  const distance = (name: GenerationName): number =>
+    switches.filter((key) => (behaviour[key] ?? false) !== (GENERATIONS[name][key] ?? false))
+      .length;
+  return GENERATION_NAMES.reduce((best, name) => (distance(name) <= distance(best) ? name : best));
+}
+
+export function isSince({ version }: Scene, first: GenerationName): boolean {
+  return GENERATION_NAMES.indexOf(version) >= GENERATION_NAMES.indexOf(first);
+}
+
+export function usesKRaft(scene: Scene): boolean {
+  return isSince(scene, '3.6');
+}
+
+export function controllerIdOf({ after }: Scene): number {
+  return Math.max(100, ...after.brokers.map(({ brokerId }) => brokerId + 1));
+}
+
+/** A model time as Java's `System.currentTimeMillis()`. */
+export function wallClockMs({ startMs }: Scene, modelMs: Ms): number {
+  return ORIGIN_MS + modelMs - startMs;
+}
+
+/** A line in Kafka's default layout. */
+export function textOf(line: LogLine, { after, startMs }: Scene): string {
+  const clockMs = after.nowMs - startMs;
+  const part = (unitMs: number, count: number, first = 0): string =>
+    String(first + (Math.floor(clockMs / unitMs) % count)).padStart(count > 100 ? 3 : 2, '0');
+  const time = `${part(3_600_000, 24)}:${part(60_000, 60)}:${part(1_000, 60)},${part(1, 1_000)}`;
+  const text = `[2025-01-${part(86_400_000, 31, 1)} ${time}] ${line.level} ${line.message} (${line.logger})`;
+  return line.exception === undefined ? text : `${text}\n${line.exception}`;
+}
+
+/** As Java prints a list. */
+export function javaList(items: readonly (number | string)[] = []): string {
+  return `[${items.join(', ')}]`;
+}

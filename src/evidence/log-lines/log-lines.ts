@@ -1,0 +1,99 @@
+import type { EventType } from '../../core/event';
+import { processLines, truncationLines } from './broker-lines';
+import {
+  creationLines,
+  partitionChangeLines,
+  registrationLines,
+  rejectionLines,
+} from './controller-lines';
+import { commitLines, failureLines, notEnoughReplicasLines, proposalLines } from './isr-lines';
+import { newEpochLines, skippedLines } from './leadership-lines';
+import { logged, silent, type Logged, type Scene } from './line';
+
+/** The ordinary work of replication, which brokers log only at DEBUG or TRACE. */
+const UNLOGGED: ReadonlySet<EventType> = new Set([
+  'RecordsAppended',
+  'ProduceWaiting',
+  'ProduceAcknowledged',
+  'RecordAcknowledged',
+  'RecordsPolled',
+  'FetchAnswered',
+  'FollowerFetched',
+  'FollowerProgressed',
+  'FollowerHighWatermarkMoved',
+  'HighWatermarkAdvanced',
+]);
+
+/** What happens to the clock, in the network or inside a client. */
+const OUTSIDE_BROKERS: ReadonlySet<EventType> = new Set([
+  'ClockAdvanced',
+  'RunEnded',
+  'LinkChanged',
+  'ConnectionChanged',
+  'MessageChanged',
+  'CommandRejected',
+  'CommandNotApplicable',
+  'ProduceSent',
+  'ProduceAbandoned',
+  'ClientConfigured',
+  'ClientConfigRejected',
+  'LeaderDiscovered',
+  'RecordQueued',
+  'RecordSent',
+  'ProducerEpochBumped',
+  'PollStarted',
+  'PollFailed',
+  'PositionChanged',
+]);
+
+/** The lines that real brokers and their controller would write for an event of the Kafka model. */
+export function logLinesOf(scene: Scene): Logged {
+  const { event, after } = scene;
+  switch (event.type) {
+    case 'ClusterOpened':
+      return logged(
+        ...creationLines(scene),
+        ...after.partition.replicas.flatMap((broker) => newEpochLines(scene, broker)),
+      );
+    case 'BecameLeader':
+    case 'BecameFollower':
+      return logged(...newEpochLines(scene, event.broker));
+    case 'IsrChangeProposed':
+      return proposalLines(scene, event);
+    case 'IsrCommitted':
+      return commitLines(scene, event);
+    case 'AlterPartitionAnswered':
+      return rejectionLines(scene, event);
+    case 'AlterPartitionFailed':
+      return failureLines(scene, event);
+    case 'PartitionChanged':
+      return partitionChangeLines(scene, event);
+    case 'BrokerRegistrationChanged':
+      return registrationLines(scene, event);
+    case 'NodeChanged':
+      return processLines(scene, event);
+    case 'LogTruncated':
+      return truncationLines(scene, event);
+    case 'ProduceRejected':
+      return produceErrorLines(scene, event.error, event.broker);
+    case 'RecordRetried':
+      return produceErrorLines(scene, event.brokerError, event.broker);
+    case 'RecordFailed':
+      if (event.reason !== 'error') return silent('notABrokerEvent');
+      return produceErrorLines(scene, event.brokerError, after.partition.leader);
+    case 'Routine':
+      if (event.what === 'metadataApplied' && event.node !== 'controller') {
+        return skippedLines(scene, event.node);
+      }
+      return silent(event.what === 'fetchFailedAgain' ? 'notCovered' : 'notLogged');
+    default:
+      if (UNLOGGED.has(event.type)) return silent('notLogged');
+      return silent(OUTSIDE_BROKERS.has(event.type) ? 'notABrokerEvent' : 'notCovered');
+  }
+}
+
+function produceErrorLines(scene: Scene, error: string | null, broker: number | null): Logged {
+  return error === 'NOT_ENOUGH_REPLICAS'
+    ? notEnoughReplicasLines(scene, broker)
+    : silent('notCovered');
+}

@@ -1,0 +1,117 @@
+import type {
+  BrokerEvent,
+  Brokers,
+  ClusterEvidence,
+  PartitionEvidence,
+  PartitionState,
+} from '../evidence';
+
+/** How a broker left the ISR: by the leader's shrink, by fencing, or by a controlled shutdown. */
+export type Departure = 'lag' | 'fenced' | 'shutdown';
+
+/** A state that the run must pass through. Null matches anything, and leader -1 is none. */
+export interface Target {
+  readonly leader: number | null;
+  readonly leaderEpoch: number | null;
+  readonly isr: Brokers | null;
+  readonly replicas?: Brokers | null;
+  /** The evidence leaves no room for another state between the previous one and this one. */
+  readonly followsDirectly?: boolean;
+  /** What the evidence says about the brokers that left, by broker id. */
+  readonly departures?: Readonly<Partial<Record<number, Departure>>>;
+  /** Whether the leader was elected uncleanly, if the evidence tells. */
+  readonly unclean?: boolean | null;
+  /** The ISR is known to be smaller than min.insync.replicas. */
+  readonly underMinIsr?: boolean;
+}
+
+export interface KnownValue<Value> {
+  readonly value: Value;
+  /** If not, the search may use another value that explains the states better. */
+  readonly certain: boolean;
+}
+
+/** What a reproduction is built from. It holds only numbers and switches: no line of the input, and no name. */
+export interface Goal {
+  readonly replicas: Brokers | null;
+  readonly states: readonly Target[];
+  readonly minIsr?: KnownValue<number> | null;
+  readonly uncleanElection?: KnownValue<boolean> | null;
+  readonly lagTimeMs?: number | null;
+  readonly version?: string | null;
+  readonly usesZooKeeper?: boolean;
+  /** Some state has eligible leader replicas. */
+  readonly usesElr?: boolean;
+}
+
+/** The controller logs a fencing just after the partition change that it causes. */
+const LOGGED_LATER_MS = 2_000;
+
+export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): Goal {
+  const { minIsr, uncleanElection, states } = partition;
+  const { lagTimeMs, version } = cluster.settings;
+  const shrinks = shrinksOf(partition);
+  return {
+    replicas: partition.replicas,
+    states: states.map((state, index) => {
+      const before = states[index - 1];
+      const { leader, leaderEpoch, isr, replicas, unclean, elr, partitionEpoch } = state;
+      const isShrink = [index - 1, index].some((at) => shrinks.has(`${at}:${String(isr)}`));
+      const previousEpoch = before?.partitionEpoch ?? null;
+      return {
+        leader,
+        leaderEpoch,
+        isr,
+        replicas,
+        unclean,
+        followsDirectly:
+          partition.fromMetadataDump ||
+          (previousEpoch !== null && partitionEpoch === previousEpoch + 1),
+        departures: before ? departuresOf(before, state, isShrink, cluster.brokerEvents) : {},
+        underMinIsr: state.underMinIsr === true || (elr ?? []).length > 0,
+      };
+    }),
+    minIsr: minIsr && { value: minIsr.value, certain: minIsr.certain },
+    uncleanElection: uncleanElection && {
+      value: uncleanElection.value,
+      certain: uncleanElection.certain,
+    },
+    lagTimeMs: lagTimeMs?.value ?? null,
+    version: /^\d+\.\d+/.exec(version?.value ?? '')?.[0] ?? null,
+    usesZooKeeper: cluster.mode === 'zookeeper',
+    usesElr: states.some(({ elr }) => (elr ?? []).length > 0),
+  };
+}
+
+/** The leader's shrinks that were not rejected, each as `state:isr`. */
+function shrinksOf({ facts }: PartitionEvidence): ReadonlySet<string> {
+  return new Set(
+    facts.flatMap((fact) =>
+      fact.kind === 'proposal' && fact.change === 'shrink' && fact.answer !== 'rejected'
+        ? [`${fact.afterState}:${String(fact.to)}`]
+        : [],
+    ),
+  );
+}
+
+function departuresOf(
+  before: PartitionState,
+  after: PartitionState,
+  isShrink: boolean,
+  events: readonly BrokerEvent[],
+): Record<number, Departure> {
+  const gone = (before.isr ?? []).filter((broker) => after.isr?.includes(broker) === false);
+  if (isShrink) return Object.fromEntries(gone.map((broker) => [broker, 'lag']));
+  const deposed = before.leader === null || before.leader === after.leader ? [] : [before.leader];
+  const [from, to] = [before.time, after.time];
+  if (from === null || to === null) return {};
+  const departures: Record<number, Departure> = {};
+  for (const { broker, kind, time } of events) {
+    if (time === null || time < from || time > to + LOGGED_LATER_MS) continue;
+    if (!gone.includes(broker) && !deposed.includes(broker)) continue;
+    // A controlled shutdown ends with a fencing too.
+    if (kind === 'controlledShutdown') departures[broker] = 'shutdown';
+    else if (kind === 'fenced' || kind === 'zkSessionLost') departures[broker] ??= 'fenced';
+  }
+  return departures;
+}
