@@ -36,8 +36,8 @@ test('a sandbox run opens from its link in an empty profile, paused at the same 
 test(
   'on plain HTTP, Share copies a link that opens when it is pasted',
   FULL,
-  async ({ page, baseURL = '' }) => {
-    const simulator = new SimulatorPage(page, baseURL.replace('127.0.0.1', INSECURE_HOST));
+  async ({ page, baseURL }) => {
+    const simulator = new SimulatorPage(page, baseURL?.replace('127.0.0.1', INSECURE_HOST));
     await branchWith(simulator, 'mine');
     const frame = await simulator.frame();
     await page.getByRole('button', { name: 'Share' }).click();
