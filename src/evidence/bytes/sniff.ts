@@ -1,0 +1,40 @@
+/** How much of a file decides what it is. */
+export const HEAD_BYTES = 4096;
+
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+export type Content = Encoding | 'gzip' | 'unsupportedArchive' | 'binary';
+
+const SIGNATURES: readonly (readonly [offset: number, bytes: string, content: Content])[] = [
+  [0, '\x1f\x8b', 'gzip'],
+  [0, '\xff\xfe', 'utf-16le'],
+  [0, '\xfe\xff', 'utf-16be'],
+  [0, 'PK\x03\x04', 'unsupportedArchive'],
+  [0, 'PK\x05\x06', 'unsupportedArchive'],
+  [0, '\x28\xb5\x2f\xfd', 'unsupportedArchive'], // zstd
+  [0, '\xfd7zXZ', 'unsupportedArchive'],
+  [0, '7z\xbc\xaf', 'unsupportedArchive'],
+  [4, '1AY&SY', 'unsupportedArchive'], // bzip2
+  [257, 'ustar\x00', 'unsupportedArchive'],
+  [257, 'ustar  \x00', 'unsupportedArchive'],
+];
+
+/** Backspace to carriage return, and escape. */
+const isTextControl = (byte: number) => (byte >= 7 && byte <= 13) || byte === 27;
+
+/** Judges by content alone: Kafka's binary segments are also named `.log`, and browsers may unpack a `.gz`. */
+export function contentOf(head: Uint8Array): Content {
+  const text = String.fromCharCode(...head.subarray(0, 300));
+  const signature = SIGNATURES.find(([offset, bytes]) => text.startsWith(bytes, offset));
+  if (signature !== undefined) return signature[2];
+  const controls = [0, 0];
+  for (const [index, byte] of head.entries()) {
+    if (byte < 32 && !isTextControl(byte)) controls[index % 2] = (controls[index % 2] ?? 0) + 1;
+  }
+  const [even = 0, odd = 0] = controls;
+  const few = Math.max(3, head.length / 100);
+  if (even + odd <= few) return 'utf-8';
+  // In UTF-16 without a byte order mark, every second byte of ASCII text is zero.
+  if (even <= few && odd > head.length * 0.4) return 'utf-16le';
+  if (odd <= few && even > head.length * 0.4) return 'utf-16be';
+  return 'binary';
+}

@@ -1,0 +1,71 @@
+import { NO_LEADER } from '../evidence';
+import { Report } from '../store/observation';
+import { detach } from '../text/detach';
+import { settingsIn } from './known-settings';
+import type { Family } from './line';
+import { isCutOff, LIST, matchAt, sticky, TOPIC } from './patterns';
+
+const ROW = sticky`(?<=Topic:\s*(${TOPIC})\s+Partition:\s*(\d{1,9})\s+Leader:\s*(-?\d+|none)\s+)Replicas:\s*(?:(${LIST})\s+)?Isr:\s*(${LIST})?`;
+const HEADER = sticky`(?<=Topic:\s*(${TOPIC})\s+(?:TopicId:\s*([\w-]{1,36})\s+)?)PartitionCount:`;
+const LABELLED_LIST = new RegExp(
+  String.raw`\b(Elr|LastKnownElr|Adding Replicas|Removing Replicas|Offline|Observers):\s*(N/A|${LIST})?`,
+  'g',
+);
+const CACHED_ENDINGS = 1000;
+
+/** `kafka-topics --describe`. A chat may have joined its lines into one. */
+export const describeOutput: Family = (findings, line) => {
+  /** Most rows end alike. */
+  const detailsByEnding = new Map<string, number>();
+
+  function detailsOf(ending: string): number {
+    const known = detailsByEnding.get(ending);
+    if (known !== undefined) return known;
+    const lists = new Map<string | undefined, string>();
+    for (const [, label, list = ''] of ending.matchAll(LABELLED_LIST)) {
+      if (list !== 'N/A') lists.set(label, list);
+    }
+    const details = findings.details({
+      elr: lists.get('Elr'),
+      lastKnownElr: lists.get('LastKnownElr'),
+      addingReplicas: lists.get('Adding Replicas'),
+      removingReplicas: lists.get('Removing Replicas'),
+      offlineReplicas: lists.get('Offline'),
+      observers: lists.get('Observers'),
+    });
+    if (detailsByEnding.size < CACHED_ENDINGS) detailsByEnding.set(detach(ending), details);
+    return details;
+  }
+
+  /** The text up to the next header or row. */
+  function restOf(text: string, from: number): string {
+    const next = text.indexOf('Topic:', from);
+    if (next >= 0) line.resumeAt = next;
+    return text.slice(from, next < 0 ? text.length : next);
+  }
+
+  return {
+    'Replicas:'(text, at) {
+      const match = matchAt(ROW, text, at);
+      if (match === null || isCutOff(text, ROW.lastIndex)) return false;
+      const report = new Report('describeRow');
+      report.leader = match[3] === 'none' ? NO_LEADER : Number(match[3]);
+      report.replicas = match[4] ?? '';
+      report.isr = match[5] ?? '';
+      report.details = detailsOf(restOf(text, ROW.lastIndex).slice(0, 1000));
+      findings.observe(`${match[1] ?? ''}-${match[2] ?? ''}`, report, line);
+      return true;
+    },
+
+    'PartitionCount:'(text, at) {
+      const [, topic, topicId] = matchAt(HEADER, text, at) ?? [];
+      if (topic === undefined) return false;
+      findings.saw('describeHeader');
+      if (topicId !== undefined) findings.nameTopic(topicId, topic);
+      for (const [key, value] of settingsIn(restOf(text, at))) {
+        findings.setting({ key, value, source: 'topic', topic }, 'describeHeader', line);
+      }
+      return true;
+    },
+  };
+};

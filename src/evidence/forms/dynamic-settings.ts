@@ -1,0 +1,35 @@
+import type { LineForm } from '../evidence';
+import { settingsIn } from './known-settings';
+import type { Family, LineReader } from './line';
+import { matchAt, sticky, TOPIC } from './patterns';
+
+const UPDATED = sticky`(?<=Updating (?:topic (${TOPIC})|broker \d+) )with new configuration`;
+const CLUSTER = sticky`Updating cluster configuration`;
+const CREATED = sticky`Created log for partition \[?(${TOPIC})[-,]\d+\]? in `;
+const REPLAYED = sticky`Replayed ConfigRecord for ConfigResource\(type=(?:TOPIC, name='(${TOPIC})'|BROKER)`;
+const ZOOKEEPER_TOOL = sticky`Configs for topic '(${TOPIC})' are`;
+
+/** Log lines that list a topic's settings, or those set at run time. The first group of a pattern is the topic. */
+export const dynamicSettings: Family = (findings, line) => {
+  const reader =
+    (pattern: RegExp, form: LineForm): LineReader =>
+    (text, at) => {
+      const match = matchAt(pattern, text, at);
+      if (match === null) return false;
+      const topic = match[1] ?? null;
+      const source = topic === null ? 'dynamic' : 'topic';
+      const settings = settingsIn(text.slice(at));
+      for (const [key, value] of settings) {
+        findings.setting({ key, value, source, topic }, form, line);
+      }
+      return settings.length > 0;
+    };
+
+  return {
+    'with new configuration': reader(UPDATED, 'setting'),
+    'Updating cluster configuration': reader(CLUSTER, 'setting'),
+    'Created log for': reader(CREATED, 'setting'),
+    'Replayed ConfigRecord': reader(REPLAYED, 'controllerConfig'),
+    'Configs for topic': reader(ZOOKEEPER_TOOL, 'setting'),
+  };
+};

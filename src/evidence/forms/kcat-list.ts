@@ -1,0 +1,56 @@
+import { Report } from '../store/observation';
+import type { Family } from './line';
+import { isCutOff, LIST, matchAt, sticky, TOPIC } from './patterns';
+
+const TOPIC_LINE = sticky`(?<=topic ["“](${TOPIC})["”] with \d+) partitions:`;
+const ROW = sticky`(?<=partition (\d{1,9}), leader (-?\d+)), replicas: ?(${LIST})?, isrs: ?(${LIST})?`;
+const BROKER_COUNT = sticky`(?<=(?:^|\s)(\d+)) brokers:\s*$`;
+const BROKER = /\bbroker (\d+) at \S/;
+
+/** `kcat -L`. A row belongs to the topic above it. */
+export const kcatList: Family = (findings, line) => {
+  let topic: string | undefined;
+
+  /** A list with a line missing would make a live broker look dead, so only a complete one counts. */
+  function expectBrokers(count: number): void {
+    const source = findings.sourceLine('kcatBrokers', line);
+    const brokers: number[] = [];
+    const readBroker = (): boolean => {
+      const [, id] = BROKER.exec(line.text) ?? [];
+      if (id === undefined) return false;
+      if (brokers.push(Number(id)) < count) line.readNextLine = readBroker;
+      else findings.brokers.addLive(brokers, source);
+      return true;
+    };
+    line.readNextLine = readBroker;
+  }
+
+  return {
+    ' partitions:'(text, at) {
+      const match = matchAt(TOPIC_LINE, text, at);
+      if (match === null) return false;
+      topic = match[1];
+      findings.saw('kcatRow');
+      line.resumeAt = TOPIC_LINE.lastIndex;
+      return true;
+    },
+
+    ', replicas:'(text, at) {
+      const match = matchAt(ROW, text, at);
+      if (match === null || topic === undefined || isCutOff(text, ROW.lastIndex)) return false;
+      const report = new Report('kcatRow');
+      report.leader = Number(match[2]);
+      report.replicas = match[3] ?? '';
+      report.isr = match[4] ?? '';
+      findings.observe(`${topic}-${match[1] ?? ''}`, report, line);
+      line.resumeAt = ROW.lastIndex;
+      return true;
+    },
+
+    ' brokers:'(text, at) {
+      const match = matchAt(BROKER_COUNT, text, at);
+      if (match !== null) expectBrokers(Math.min(Number(match[1]), 10_000));
+      return match !== null;
+    },
+  };
+};

@@ -1,0 +1,53 @@
+export const TOPIC = String.raw`[\w.-]{1,249}`;
+/** `t-0`, or `[t,0]` in old versions. `partitionName` turns both into the first. */
+export const PARTITION = String.raw`(?:${TOPIC}-\d{1,9}(?![\w-])|\[${TOPIC},\d{1,9}\])`;
+/** One or more broker ids. */
+export const LIST = String.raw`\d{1,10}(?:, ?\d{1,10}){0,99}`;
+
+/** A pattern that matches only at a given position, so that no line is searched more than once. */
+export function sticky(parts: TemplateStringsArray, ...values: string[]): RegExp {
+  return new RegExp(String.raw(parts, ...values), 'y');
+}
+
+export function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at;
+  return pattern.exec(text);
+}
+
+export function partitionName(printed: string): string {
+  return printed.startsWith('[') ? printed.slice(1, -1).replace(',', '-') : printed;
+}
+
+export function numberOrNull(digits: string | undefined): number | null {
+  return digits === undefined ? null : Number(digits);
+}
+
+const CUT_OFF = /,\s*$|(?:, ?)?(?:\.\.\.|…)/y;
+
+/** Whether the list that ends at this position is visibly incomplete. */
+export function isCutOff(text: string, end: number): boolean {
+  CUT_OFF.lastIndex = end;
+  return CUT_OFF.test(text);
+}
+
+const PARTITION_PREFIX = sticky`(?<=\[Partition (${TOPIC}-\d{1,9}) broker=(\d+)\]:?\s+|Partition (\[${TOPIC},\d{1,9}\]) on broker (\d+):\s+)`;
+const NODE_PREFIX = sticky`(?<=(?:\[(?:Broker|Controller|QuorumController) (?:id=)?(\d+)(?: epoch=\d+)?\]:?|Broker (\d+))\s+)`;
+
+/** `[Partition t-0 broker=1] `, or its form before 1.0, just before the position. */
+export function partitionPrefix(
+  text: string,
+  at: number,
+): { readonly partition: string; readonly broker: number } | null {
+  const match = matchAt(PARTITION_PREFIX, text, at);
+  if (match === null) return null;
+  return {
+    partition: match[1] ?? partitionName(match[3] ?? ''),
+    broker: Number(match[2] ?? match[4]),
+  };
+}
+
+/** The id in `[Broker id=1] ` or a controller's prefix, just before the position. */
+export function writerBefore(text: string, at: number): number | null {
+  const match = matchAt(NODE_PREFIX, text, at);
+  return numberOrNull(match?.[1] ?? match?.[2]);
+}

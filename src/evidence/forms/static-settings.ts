@@ -1,0 +1,76 @@
+import type { SettingSource } from '../evidence';
+import type { SettingKey } from '../store/settings';
+import { keyOfSetting, KNOWN_NAMES } from './known-settings';
+import type { Family, LineReader } from './line';
+import { matchAt, sticky, TOPIC } from './patterns';
+
+/** What may stand before a key: a wrapper's prefix or a bit of YAML or shell, but neither prose nor a comment. */
+const BEFORE_KEY =
+  /(?:^|[|:>\]\t-]|\dZ|\bexport|\bENV|\s-e|--env|--override)\s*["']?(?:KAFKA_(?:CFG_)?)?$/;
+const KEY = sticky`[\w.]+`;
+const VALUE = sticky`["']?(?:\s*[=:]\s*["']?(\w{1,20})["']?)?\s*(?:[,\\]\s*)?(?:$|#|(sensitive=\w+)(?: synonyms=\{(\w*))?)`;
+const VALUE_LINE = /\bvalue: ["']?(\w{1,20})["']?\s*$/;
+const DESCRIBED = sticky`configs for (?:topic (${TOPIC}) are|brokers? )`;
+const ROLES = sticky`process\.roles ?= ?\[?([a-z, ]*)`;
+const VERSION = sticky`Kafka version ?: (\d+(?:\.\d+){1,3}(?:-\w{1,12})?)`;
+
+/** Properties, "KafkaConfig values", environment variables, YAML, and the output of `kafka-configs --describe`. */
+export const staticSettings: Family = (findings, line) => {
+  /** The topic that `kafka-configs` is describing. */
+  let describedTopic: string | null = null;
+  let isControllerOnly = false;
+
+  function set(key: SettingKey, value: string, source: SettingSource, topic: string | null): true {
+    // A controller prints a lag time too, but only brokers apply it.
+    if (key !== 'lagTimeMs' || !isControllerOnly) {
+      findings.setting({ key, value, source, topic }, 'setting', line);
+    }
+    return true;
+  }
+
+  const readSetting: LineReader = (text, at) => {
+    const before = text.slice(Math.max(0, at - 300), at);
+    const key = keyOfSetting(matchAt(KEY, text, at)?.[0] ?? '');
+    if (key === null || !BEFORE_KEY.test(before) || before.includes('#')) return false;
+    const match = matchAt(VALUE, text.slice(KEY.lastIndex, KEY.lastIndex + 200), 0);
+    if (match === null) return false;
+    const [, value, described, origin = ''] = match;
+    if (value === undefined) {
+      if (!before.includes('name:')) return false;
+      line.readNextLine = () => {
+        const [, next] = VALUE_LINE.exec(line.text) ?? [];
+        return next !== undefined && set(key, next, 'static', null);
+      };
+      return true;
+    }
+    if (described === undefined) return set(key, value, 'static', null);
+    if (describedTopic !== null) return set(key, value, 'topic', describedTopic);
+    if (origin === 'DYNAMIC_TOPIC_CONFIG') return false;
+    return set(key, value, origin.startsWith('DYNAMIC') ? 'dynamic' : 'static', null);
+  };
+
+  const keywords = KNOWN_NAMES.flatMap((name) => [name, name.toUpperCase().replaceAll('.', '_')]);
+  return {
+    ...Object.fromEntries(keywords.map((keyword) => [keyword, readSetting])),
+
+    'configs for '(text, at) {
+      const match = matchAt(DESCRIBED, text, at);
+      if (match !== null) describedTopic = match[1] ?? null;
+      return match !== null;
+    },
+
+    'process.roles'(text, at) {
+      const [, roles] = matchAt(ROLES, text, at) ?? [];
+      if (roles !== undefined) isControllerOnly = roles.trim() === 'controller';
+      return false;
+    },
+
+    'Kafka version'(text, at) {
+      const [, value] = matchAt(VERSION, text, at) ?? [];
+      if (value === undefined) return false;
+      const found = { key: 'version', value, source: 'static', topic: null } as const;
+      findings.setting(found, 'kafkaVersion', line);
+      return true;
+    },
+  };
+};

@@ -1,0 +1,23 @@
+const MB = 1_000_000;
+
+/** What keeps time and memory bounded for any input. docs/logs.md lists these. */
+export const LIMITS = {
+  /** A longer line is skipped, unless it is kcat's JSON. */
+  lineCharacters: 1 * MB,
+  /** Of one gzip file. */
+  expandedBytes: 1000 * MB,
+  /** Logs compress by a factor of 10 to 50, and gzip reaches about 1,000. Small files may expand by any factor. */
+  expansionRatio: 500,
+  expandedBytesAtAnyRatio: 32 * MB,
+  /** Lines that say something about a partition. */
+  observations: 2_000_000,
+  partitions: 250_000,
+  brokerEvents: 20_000,
+  /** Of one partition, and of all together. The same numbers limit the facts. */
+  statesPerPartition: 10_000,
+  states: 60_000,
+  linesPerEvent: 8,
+  quotedCharacters: 1000,
+  /** Reserved twice: for the first lines of each partition, and for the latest lines of all. */
+  quotedBytes: 12 * MB,
+} as const;

@@ -1,0 +1,107 @@
+import { CHUNK_SIZE } from './bytes/decode';
+import { fileSink } from './bytes/file-sink';
+import type { ByteSink } from './bytes/sink';
+import {
+  evidenceOf,
+  FAMILY_OF_FORM,
+  type ClusterEvidence,
+  type Evidence,
+  type PartitionEvidence,
+  type SkipReason,
+} from './evidence';
+import { allowancesOf } from './states/allowance';
+import { partitionEvidence, type TopicEvidence } from './states/partition-evidence';
+import { partitionsOf } from './states/partitions';
+import { summaryOf, type PartitionSummary } from './states/summary';
+import { Findings } from './store/findings';
+import { LineBuffer } from './text/line-buffer';
+import { Scanner } from './text/scanner';
+
+/** Takes inputs one after another, and then gives what they prove, one partition at a time. */
+export class Reading {
+  private readonly findings = new Findings();
+
+  /** End each file before opening the next. */
+  openFile(name: string): ByteSink {
+    return fileSink(this.linesOf(name), (reason) => {
+      this.skip(name, reason);
+    });
+  }
+
+  addText(name: string, text: string): void {
+    const lines = this.linesOf(name);
+    const start = text.startsWith('\ufeff') ? 1 : 0;
+    for (let at = start; at < text.length; at += CHUNK_SIZE) {
+      lines.push(text.slice(at, at + CHUNK_SIZE));
+    }
+    lines.end(true);
+  }
+
+  skip(name: string, reason: SkipReason): void {
+    this.findings.skip(name, reason);
+  }
+
+  /** Includes the partitions that have facts but no state. */
+  *partitions(): Generator<PartitionEvidence> {
+    const { findings } = this;
+    const entries = partitionsOf(findings);
+    const allowanceOf = allowancesOf(
+      Int32Array.from(entries, ({ observed, dumped }) =>
+        dumped.reduce((sum, { count }) => sum + count, observed?.count ?? 0),
+      ),
+    );
+    const topicIds = new Map(Array.from(findings.topicNames, ([id, name]) => [name, id]));
+    let topic: (TopicEvidence & { readonly name: string }) | undefined;
+    for (const [index, entry] of entries.entries()) {
+      const name = entry.topic;
+      if (topic?.name !== name) {
+        topic = {
+          name,
+          topicId: topicIds.get(name) ?? null,
+          minIsr: findings.settings.minIsr(name),
+          uncleanElection: findings.settings.uncleanElection(name),
+          elrClearings: findings.elrClearings.filter((each) => (each.topic ?? name) === name),
+        };
+      }
+      yield partitionEvidence(findings, entry, topic, allowanceOf(index));
+    }
+  }
+
+  *summaries(): Generator<PartitionSummary> {
+    for (const entry of partitionsOf(this.findings)) {
+      const summary = summaryOf(this.findings.rows, entry);
+      if (summary !== null) yield summary;
+    }
+  }
+
+  /** Call this after going through `partitions`, which can reach further limits. */
+  cluster(): ClusterEvidence {
+    const { brokers, rows, settings, modes, forms, files, limitsReached, skipped } = this.findings;
+    if (brokers.isFull) limitsReached.add('brokerEvents');
+    if (rows.hasLostText) limitsReached.add('quotedText');
+    const [mode = null] = modes.size === 1 ? modes : [];
+    return {
+      brokerEvents: brokers.events(),
+      liveBrokers: brokers.liveBrokers(),
+      settings: settings.cluster(),
+      mode,
+      families: [...new Set(Array.from(forms, (form) => FAMILY_OF_FORM[form]))].sort(),
+      files: files.length,
+      recognisedLines: this.findings.recognisedLines,
+      unrecognisedLines: this.findings.unrecognisedLines,
+      skipped,
+      limitsReached: [...limitsReached],
+    };
+  }
+
+  evidence(): Evidence {
+    const partitions = [...this.partitions()];
+    return evidenceOf(this.cluster(), partitions);
+  }
+
+  private linesOf(name: string): LineBuffer {
+    return new LineBuffer(new Scanner(this.findings, name), () => {
+      this.skip(name, 'longLines');
+    });
+  }
+}

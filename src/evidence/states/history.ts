@@ -1,0 +1,201 @@
+import type { Brokers, PartitionFactDetails } from '../evidence';
+import type { Observation } from '../store/observation';
+import { Consistency } from './consistency';
+import { cite, trim, type Allowance, type Draft, type LineRef, type StateDraft } from './draft';
+import { factOf, observedOf, repeats } from './facts';
+import { differ } from './log-steps';
+import { replicasOf, type StateSummary, type Step } from './step';
+
+const CHANGING_LISTS = [
+  'replicas',
+  'elr',
+  'lastKnownElr',
+  'addingReplicas',
+  'removingReplicas',
+  'offlineReplicas',
+] as const;
+type Lists = Record<(typeof CHANGING_LISTS)[number], Brokers | null>;
+
+const NO_LISTS: Readonly<Lists> = {
+  replicas: null,
+  elr: null,
+  lastKnownElr: null,
+  addingReplicas: null,
+  removingReplicas: null,
+  offlineReplicas: null,
+};
+/** How far back a fact is compared with others that it may repeat. */
+const RECENT_FACTS = 6;
+
+/** Builds a partition's states and facts, with their lines, from its steps. */
+export class History {
+  replicas: Brokers | null = null;
+  private readonly draft: Draft = { states: [], facts: [], omittedStates: 0, omittedFacts: 0 };
+  private readonly consistency = new Consistency();
+  /** The latest values within the current state. */
+  private lists: Lists = { ...NO_LISTS };
+  private time: number | null = null;
+
+  /** In a dump, a list that a record does not mention is unchanged. Elsewhere it is unknown. */
+  constructor(
+    private readonly allowance: Allowance,
+    private readonly isDump: boolean,
+  ) {}
+
+  add(step: Step): void {
+    const { seen, verdict, state } = step;
+    this.time = seen.time;
+    this.replicas = replicasOf(step) ?? this.replicas;
+    if (verdict === 'appended' || verdict === 'merged') {
+      if (state !== null) this.keep(step, state);
+    } else if (verdict !== 'none') {
+      this.note({ kind: 'stale', reason: verdict, observed: observedOf(seen) }, [seen.row]);
+    }
+    const fact = factOf(step);
+    if (fact !== null) this.noteFact(fact, step);
+    const { states, facts } = this.draft;
+    const { entries } = this.allowance;
+    if (Math.max(states.length, facts.length) > 2 * entries + 100) trim(this.draft, entries);
+  }
+
+  clearElr(line: LineRef, time: number | null): void {
+    this.time = time;
+    const cleared = (list: Brokers | null) => (list !== null && list.length > 0 ? [] : null);
+    const [elr, lastKnownElr] = [cleared(this.lists.elr), cleared(this.lists.lastKnownElr)];
+    if (elr === null && lastKnownElr === null) return;
+    this.lists.elr = elr ?? this.lists.elr;
+    this.lists.lastKnownElr = lastKnownElr ?? this.lists.lastKnownElr;
+    this.note({ kind: 'detailsChanged', ...NO_LISTS, elr, lastKnownElr }, [line]);
+  }
+
+  deleteTopic(line: LineRef, time: number | null): void {
+    this.time = time;
+    this.note({ kind: 'topicDeleted' }, [line]);
+  }
+
+  finish(): Draft {
+    trim(this.draft, this.allowance.entries);
+    return this.draft;
+  }
+
+  private keep({ seen, verdict, isBelief }: Step, summary: StateSummary): void {
+    const { states } = this.draft;
+    const previous = states.at(-1);
+    this.consistency.findGap(seen, this.note);
+    const state = verdict === 'merged' && previous !== undefined ? previous : emptyState(seen);
+    const isNew = state !== previous;
+    if (isNew) states.push(state);
+    state.leader = summary.leader;
+    state.leaderEpoch = summary.leaderEpoch;
+    state.isr = summary.isr;
+    state.partitionEpoch ??= seen.partitionEpoch;
+    state.time ??= seen.time;
+    state.believed &&= isBelief;
+    state.observers ??= seen.details.observers ?? null;
+    if (isNew || !this.isDump) state.unclean ??= seen.details.unclean ?? null;
+    state.underMinIsr ??= seen.details.underMinIsr ?? null;
+    addOffsets(state, seen);
+    cite(state, seen.row, this.allowance);
+    this.updateLists(state, seen, isNew);
+    const isNewLeader = isNew && differ(state.leader, previous?.leader ?? null);
+    this.consistency.check(seen, isNew, isNewLeader, this.note);
+  }
+
+  private updateLists(state: StateDraft, seen: Observation, isNew: boolean): void {
+    if (isNew && !this.isDump) this.lists = { ...NO_LISTS };
+    if (seen.replicas === null && !this.isDump && !('elr' in seen.details)) {
+      if (!('addingReplicas' in seen.details)) return;
+    }
+    const { lists } = this;
+    let changes: Lists | null = null;
+    for (const name of CHANGING_LISTS) {
+      const printed = name === 'replicas' ? seen.replicas : seen.details[name];
+      const list = name === 'replicas' && printed?.length === 0 ? null : (printed ?? null);
+      if (!isNew && list !== null && lists[name] !== null && !isSameList(list, lists[name])) {
+        (changes ??= { ...NO_LISTS })[name] = list;
+      }
+      lists[name] = list ?? lists[name];
+      state[name] ??= lists[name];
+    }
+    if (changes !== null) this.note({ kind: 'detailsChanged', ...changes }, [seen.row]);
+  }
+
+  private noteFact(fact: PartitionFactDetails, { seen, answer }: Step): void {
+    if (seen.form === 'failedToAlter') this.rejectOpenProposal(seen);
+    const isAnswered =
+      fact.kind === 'proposal' && (fact.answer === 'committed' || fact.answer === 'rejected');
+    this.note(fact, isAnswered && answer !== null ? [seen.row, answer.row] : [seen.row]);
+  }
+
+  private rejectOpenProposal({ writer, isr, row }: Observation): void {
+    for (const fact of this.draft.facts.slice(-RECENT_FACTS).reverse()) {
+      const { details } = fact;
+      if (details.kind !== 'proposal' || details.broker !== writer) continue;
+      if (details.answer !== 'unanswered' || details.to !== isr) return;
+      fact.details = { ...details, answer: 'rejected' };
+      cite(fact, row, this.allowance);
+      return;
+    }
+  }
+
+  private readonly note = (details: PartitionFactDetails, lines: readonly LineRef[]): void => {
+    const { facts, states, omittedStates } = this.draft;
+    const afterState = omittedStates + states.length - 1;
+    for (let back = 1; back <= RECENT_FACTS && details.kind !== 'proposal'; back++) {
+      const earlier = facts.at(-back);
+      if (earlier?.afterState !== afterState) break;
+      if (!repeats(details, earlier.details)) continue;
+      earlier.details = details;
+      for (const line of lines) cite(earlier, line, this.allowance);
+      return;
+    }
+    facts.push({
+      details,
+      afterState,
+      time: this.time,
+      lines: [...lines],
+      lineCount: lines.length,
+    });
+  };
+}
+
+function emptyState({ time, timeInherited }: Observation): StateDraft {
+  return {
+    leader: null,
+    leaderEpoch: null,
+    isr: null,
+    partitionEpoch: null,
+    replicas: null,
+    elr: null,
+    lastKnownElr: null,
+    addingReplicas: null,
+    removingReplicas: null,
+    offlineReplicas: null,
+    observers: null,
+    highWatermark: null,
+    offsets: NO_OFFSETS,
+    unclean: null,
+    underMinIsr: null,
+    believed: true,
+    timeInherited: timeInherited && time !== null,
+    time,
+    lines: [],
+    lineCount: 0,
+  };
+}
+
+const NO_OFFSETS: StateDraft['offsets'] = [];
+
+function addOffsets(state: StateDraft, seen: Observation): void {
+  const { form, writer: broker, offset: endOffset, highWatermark } = seen;
+  if (form === 'leaderStarts' || form === 'skippedBecomeLeader')
+    state.highWatermark ??= highWatermark;
+  if (form !== 'leaderStarts' && form !== 'followerStarts') return;
+  if (broker === null || endOffset === null || state.offsets.length >= 100) return;
+  if (state.offsets.some((known) => known.broker === broker)) return;
+  state.offsets = [...state.offsets, { broker, endOffset, highWatermark }];
+}
+
+function isSameList(one: Brokers, other: Brokers): boolean {
+  return one === other || (one.length === 0 && other.length === 0);
+}

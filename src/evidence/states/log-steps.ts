@@ -1,0 +1,117 @@
+// The rules that turn log lines and command output into states. docs/logs.md states them in words.
+import type { LineForm } from '../evidence';
+import type { Observation } from '../store/observation';
+import type { Rows } from '../store/rows';
+import { sortRows, type StateSummary, type Step } from './step';
+
+/** The leader that ZooKeeper's controller announces for a topic that is being deleted. */
+export const DELETED = -2;
+
+const ISR_LINES = new Set<LineForm>([
+  'shrinkingIsr',
+  'expandingIsr',
+  'isrUpdated',
+  'cachedZkVersion',
+]);
+const STATELESS = new Set<LineForm>([
+  'cachedZkVersion',
+  'failedToAlter',
+  'failedElection',
+  'truncation',
+]);
+
+/** An update is a change that the leader made. A belief is what a broker held that may no longer have been the leader. */
+type Role = 'plain' | 'update' | 'belief';
+
+export function* logSteps(store: Rows, inReadingOrder: Int32Array): Generator<Step> {
+  const rows = sortRows(inReadingOrder, (row) => store.time(row));
+  const answers = answersOf(store, rows);
+  const states = new States();
+  for (let index = 0; index < rows.length; index++) {
+    const seen = store.get(rows[index] ?? 0);
+    if (seen.proposedIsr === null) {
+      yield states.step(seen, roleOf(seen), null);
+      continue;
+    }
+    const answerRow = answers[index] ?? -1;
+    const answer = answerRow < 0 ? null : store.get(answerRow);
+    if (answer?.form === 'cachedZkVersion') {
+      yield states.step(seen, states.last === null ? 'belief' : null, answer);
+    } else if (seen.details.synchronous) {
+      yield states.step(seen, 'plain', answer);
+      yield states.step({ ...seen, isr: seen.proposedIsr, proposedIsr: null }, 'update', null);
+    } else yield states.step(seen, commits(answer, seen) ? 'plain' : 'belief', answer);
+  }
+}
+
+export function commits(answer: Observation | null, proposal: Observation): boolean {
+  return answer?.form === 'isrUpdated' && answer.isr === proposal.proposedIsr;
+}
+
+function roleOf({ form, leader, isr }: Observation): Role | null {
+  if (form === 'isrUpdated') return 'update';
+  if (form === 'notEnoughReplicas') return isr === null ? null : 'belief';
+  return STATELESS.has(form) || leader === DELETED ? null : 'plain';
+}
+
+/** For each ISR line, the row of the same broker's next one, or -1. */
+function answersOf(store: Rows, rows: Int32Array): Int32Array {
+  const answers = new Int32Array(rows.length);
+  const nextOfBroker = new Map<number | null, number>();
+  for (let index = rows.length - 1; index >= 0; index--) {
+    const row = rows[index] ?? 0;
+    if (!ISR_LINES.has(store.form(row))) continue;
+    const writer = store.writer(row);
+    answers[index] = nextOfBroker.get(writer) ?? -1;
+    nextOfBroker.set(writer, row);
+  }
+  return answers;
+}
+
+class States {
+  last: StateSummary | null = null;
+  private highestLeaderEpoch = -Infinity;
+  private highestPartitionEpoch = -Infinity;
+
+  step(seen: Observation, role: Role | null, answer: Observation | null): Step {
+    const verdict = role === null ? 'none' : this.apply(seen, role);
+    return { seen, verdict, state: this.last, isBelief: role === 'belief', answer };
+  }
+
+  private apply(seen: Observation, role: Role): Step['verdict'] {
+    const { last } = this;
+    const { leader, partitionEpoch, isr } = seen;
+    let { leaderEpoch } = seen;
+    if (leaderEpoch !== null && leaderEpoch < this.highestLeaderEpoch) return 'olderLeaderEpoch';
+    if (partitionEpoch !== null && partitionEpoch < this.highestPartitionEpoch) {
+      return 'olderPartitionEpoch';
+    }
+    if (role === 'belief' && differ(leader, last?.leader ?? null)) return 'deposedLeader';
+    this.highestLeaderEpoch = leaderEpoch ?? this.highestLeaderEpoch;
+    this.highestPartitionEpoch = partitionEpoch ?? this.highestPartitionEpoch;
+
+    if (role === 'update' && last?.leader === leader) leaderEpoch = last.leaderEpoch;
+    const state = { leader, leaderEpoch, isr };
+    if (last === null || !merges(state, last)) {
+      this.last = state;
+      return 'appended';
+    }
+    last.leader ??= leader;
+    last.leaderEpoch ??= leaderEpoch;
+    last.isr ??= isr;
+    return 'merged';
+  }
+}
+
+/** Whether a state is the same as the one before, as far as both are known. */
+export function merges(state: StateSummary, last: StateSummary): boolean {
+  const { leader, leaderEpoch, isr } = state;
+  if (differ(leader, last.leader) || differ(leaderEpoch, last.leaderEpoch)) return false;
+  if (differ(isr, last.isr)) return false;
+  if (leaderEpoch !== null && last.leaderEpoch !== null) return true;
+  return isr !== null && (last.isr !== null || (leader !== null && last.leader !== null));
+}
+
+export function differ<Value>(one: Value | null, other: Value | null): boolean {
+  return one !== null && other !== null && one !== other;
+}

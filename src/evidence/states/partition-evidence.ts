@@ -1,0 +1,88 @@
+import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
+import { laggingReplicasIn } from '../forms/isr';
+import type { ElrClearing, Findings } from '../store/findings';
+import { annotateDump } from './annotate-dump';
+import type { Allowance, Draft, LineRef } from './draft';
+import { dumpSteps } from './dump-steps';
+import { History } from './history';
+import { logSteps } from './log-steps';
+import { rowsOf, type PartitionRows } from './partitions';
+
+/** What all partitions of a topic share. */
+export interface TopicEvidence extends Pick<
+  PartitionEvidence,
+  'topicId' | 'minIsr' | 'uncleanElection'
+> {
+  readonly elrClearings: readonly ElrClearing[];
+}
+
+export function partitionEvidence(
+  findings: Findings,
+  entry: PartitionRows,
+  topic: TopicEvidence,
+  allowance: Allowance,
+): PartitionEvidence {
+  const { rows } = findings;
+  const log = new History(allowance, false);
+  if (entry.observed !== null) {
+    for (const step of logSteps(rows, rowsOf(rows, [entry.observed]))) log.add(step);
+  }
+  const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
+  const draft = (dump ?? log).finish();
+  if (dump !== null) annotateDump(draft, log.finish(), allowance);
+  if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
+  return {
+    topic: entry.topic,
+    topicId: entry.topicId ?? topic.topicId,
+    partition: entry.partition,
+    replicas: (dump ?? log).replicas,
+    fromMetadataDump: dump !== null,
+    ...withLines(draft, findings),
+    omittedStates: draft.omittedStates,
+    minIsr: topic.minIsr,
+    uncleanElection: topic.uncleanElection,
+  };
+}
+
+function dumpHistory(
+  { rows, removedTopics }: Findings,
+  { dumped, topicId }: PartitionRows,
+  { elrClearings }: TopicEvidence,
+  allowance: Allowance,
+): History {
+  const history = new History(allowance, true);
+  let cleared = 0;
+  function clearBefore(row: number): void {
+    for (let next; (next = elrClearings[cleared]) && next.beforeRow <= row; cleared++) {
+      history.clearElr(next.line, next.line.time);
+    }
+  }
+  for (const step of dumpSteps(rows, rowsOf(rows, dumped))) {
+    clearBefore(step.seen.row);
+    history.add(step);
+  }
+  clearBefore(Infinity);
+  const removal = removedTopics.get(topicId ?? '');
+  if (removal !== undefined) history.deleteTopic(removal, removal.time);
+  return history;
+}
+
+function withLines(draft: Draft, { rows }: Findings): Pick<PartitionEvidence, 'states' | 'facts'> {
+  // A state and a fact often cite the same line, and then share it.
+  const known = new Map<number, SourceLine>();
+  function lineOf(line: LineRef): SourceLine {
+    if (typeof line !== 'number') return line;
+    const source = known.get(line) ?? rows.sourceLine(line);
+    known.set(line, source);
+    return source;
+  }
+  return {
+    states: draft.states.map((state) => ({ ...state, lines: state.lines.map(lineOf) })),
+    facts: draft.facts.map(({ details, time, lineCount, ...fact }): PartitionFact => {
+      const lines = fact.lines.map(lineOf);
+      const cited = { time, lines, lineCount, afterState: fact.afterState - draft.omittedStates };
+      if (details.kind !== 'proposal') return Object.assign(cited, details);
+      return Object.assign(cited, details, { outOfSync: laggingReplicasIn(lines[0]?.text ?? '') });
+    }),
+  };
+}

@@ -1,0 +1,97 @@
+import type { BrokerEvent, LiveBrokers, SourceLine } from '../evidence';
+import { LIMITS } from '../limits';
+
+type Kind = BrokerEvent['kind'];
+
+/** Reports of the same kind of event that are this close are one event. A start can take a while to register. */
+const SAME_EVENT_MS = 10_000;
+const SAME_START_MS = 60_000;
+/** Kafka 4.4 also logs an expired session seconds after a clean stop, when the broker is already fenced. */
+const SAME_MOMENT_MS = 1000;
+const LIVE_LISTS = 1000;
+
+interface Reported {
+  readonly kind: Kind;
+  readonly broker: number;
+  readonly line: SourceLine;
+  readonly sessionExpired: boolean;
+}
+
+interface Merged extends BrokerEvent {
+  readonly lines: SourceLine[];
+  lineCount: number;
+  sessionExpired: boolean | null;
+}
+
+/** What happened to the brokers. */
+export class BrokerLog {
+  isFull = false;
+  private readonly live: LiveBrokers[] = [];
+  private readonly reported: Reported[] = [];
+  private readonly incarnations = new Map<number, Set<string | null>>();
+
+  add(kind: Kind, broker: number, line: SourceLine, sessionExpired: boolean): void {
+    if (this.reported.length >= LIMITS.brokerEvents) this.isFull = true;
+    else this.reported.push({ kind, broker, line, sessionExpired });
+  }
+
+  addLive(brokers: number[], line: SourceLine): void {
+    if (this.live.length >= LIVE_LISTS) this.live.shift();
+    brokers.sort((a, b) => a - b);
+    this.live.push({ brokers, time: line.time, lines: [line], lineCount: 1 });
+  }
+
+  /** What a registration means: nothing if the same process has registered before. */
+  register(broker: number, incarnation: string | null): 'registered' | 'restarted' | null {
+    const known = this.incarnations.get(broker) ?? new Set();
+    if (known.has(incarnation) || this.isFull) return null;
+    this.incarnations.set(broker, known.add(incarnation));
+    return known.size > 1 ? 'restarted' : 'registered';
+  }
+
+  liveBrokers(): LiveBrokers[] {
+    return this.live.toSorted((a, b) => (a.time ?? 0) - (b.time ?? 0));
+  }
+
+  events(): BrokerEvent[] {
+    const events: Merged[] = [];
+    const byBroker = new Map<number, Merged[]>();
+    const inOrder = this.reported.toSorted((a, b) => (a.line.time ?? 0) - (b.line.time ?? 0));
+    for (const { kind, broker, line, sessionExpired } of inOrder) {
+      const earlier = byBroker.get(broker) ?? [];
+      byBroker.set(broker, earlier);
+      const same = sameEvent(earlier, kind, line.time ?? 0);
+      if (same === undefined) {
+        const event = {
+          kind: kind === 'registered' && earlier.length > 0 ? 'restarted' : kind,
+          broker,
+          sessionExpired: sessionExpired || null,
+          time: line.time,
+          lines: [line],
+          lineCount: 1,
+        };
+        earlier.push(event);
+        events.push(event);
+        continue;
+      }
+      if (++same.lineCount <= LIMITS.linesPerEvent) same.lines.push(line);
+      const isAtOnce = (line.time ?? 0) - (same.time ?? 0) <= SAME_MOMENT_MS;
+      if (sessionExpired && isAtOnce) same.sessionExpired = true;
+    }
+    return events;
+  }
+}
+
+const isStart = (kind: Kind) => kind === 'registered' || kind === 'restarted';
+const isStop = (kind: Kind) => !isStart(kind) && kind !== 'unfenced';
+
+/** The steps of one stop are reported in any order, so those of other kinds are looked past. */
+function sameEvent(earlier: readonly Merged[], kind: Kind, time: number): Merged | undefined {
+  for (const event of earlier.slice(-4).reverse()) {
+    const age = time - (event.time ?? 0);
+    if (isStart(kind) && isStart(event.kind)) return age <= SAME_START_MS ? event : undefined;
+    if (event.kind === kind) return age <= SAME_EVENT_MS ? event : undefined;
+    if (!isStop(kind) || !isStop(event.kind)) break;
+  }
+  return undefined;
+}

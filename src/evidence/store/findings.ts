@@ -1,0 +1,124 @@
+import type { Limit, LineForm, SkippedInput, SkipReason, SourceLine } from '../evidence';
+import type { Line } from '../forms/line';
+import { LIMITS } from '../limits';
+import { detach } from '../text/detach';
+import { BrokerLog } from './brokers';
+import type { Details, Report } from './observation';
+import { shortened } from './quotes';
+import { Rows } from './rows';
+import { Settings, type FoundSetting } from './settings';
+
+/** How many lines of a partition keep their text however many follow. */
+const FIRST_LINES = 40;
+
+/** The rows of one partition. */
+export interface Chain {
+  last: number;
+  count: number;
+}
+
+/** A record that empties the ELR of a topic, or of all topics. */
+export interface ElrClearing {
+  readonly topic: string | null;
+  /** The first row that follows it. */
+  readonly beforeRow: number;
+  readonly line: SourceLine;
+}
+
+/** Everything that the lines said, in reading order. Nothing in it refers to the text that was read. */
+export class Findings {
+  readonly files: string[] = [];
+  readonly rows = new Rows(this.files);
+  readonly settings = new Settings(this.files);
+  readonly brokers = new BrokerLog();
+  /** By `topic-partition`. */
+  readonly observed = new Map<string, Chain>();
+  /** By `topicId-partition`. */
+  readonly dumped = new Map<string, Chain>();
+  readonly topicNames = new Map<string, string>();
+  readonly removedTopics = new Map<string, SourceLine>();
+  readonly elrClearings: ElrClearing[] = [];
+  readonly forms = new Set<LineForm>();
+  readonly modes = new Set<'kraft' | 'zookeeper'>();
+  readonly limitsReached = new Set<Limit>();
+  readonly skipped: SkippedInput[] = [];
+  recognisedLines = 0;
+  unrecognisedLines = 0;
+
+  addFile(name: string): number {
+    return this.files.push(name) - 1;
+  }
+
+  skip(file: string, reason: SkipReason): void {
+    const last = this.skipped.at(-1);
+    if (last?.file !== file || last.reason !== reason) this.skipped.push({ file, reason });
+  }
+
+  saw(form: LineForm): void {
+    this.forms.add(form);
+  }
+
+  /** The value for `Report.details`. */
+  details(details: Details<string>): number {
+    return this.rows.pools.detailsId(details);
+  }
+
+  observe(partition: string, report: Report, line: Line): void {
+    this.append(this.observed, partition, report, line);
+  }
+
+  observeInDump(topicId: string, partition: number, report: Report, line: Line): void {
+    this.append(this.dumped, `${topicId}-${partition}`, report, line);
+  }
+
+  setting(found: FoundSetting, form: LineForm, line: Line): void {
+    this.saw(form);
+    this.settings.add(found, form, line);
+  }
+
+  nameTopic(topicId: string, name: string): void {
+    if (this.topicNames.has(topicId) || this.topicNames.size >= LIMITS.partitions) return;
+    this.topicNames.set(detach(topicId), detach(name));
+  }
+
+  removeTopic(topicId: string, line: Line): void {
+    if (this.removedTopics.size >= LIMITS.brokerEvents) return;
+    this.removedTopics.set(topicId, this.sourceLine('topicRecord', line));
+  }
+
+  clearElr(topic: string | null, line: Line): void {
+    if (this.elrClearings.length >= LIMITS.brokerEvents) return;
+    const source = this.sourceLine('clearElrRecord', line);
+    this.elrClearings.push({ topic, beforeRow: this.rows.count, line: source });
+  }
+
+  sourceLine(form: LineForm, line: Line, text = line.text): SourceLine {
+    this.saw(form);
+    return {
+      file: this.files[line.file] ?? '',
+      line: line.number,
+      text: detach(shortened(text)),
+      form,
+      writer: null,
+      time: line.time === null ? null : Math.floor(line.time),
+    };
+  }
+
+  private append(chains: Map<string, Chain>, key: string, report: Report, line: Line): void {
+    this.saw(report.form);
+    if (this.rows.count >= LIMITS.observations || this.rows.pools.isFull) {
+      this.limitsReached.add('observations');
+      return;
+    }
+    let chain = chains.get(key);
+    if (chain === undefined) {
+      if (this.observed.size + this.dumped.size >= LIMITS.partitions) {
+        this.limitsReached.add('partitions');
+        return;
+      }
+      chain = { last: -1, count: 0 };
+      chains.set(detach(key), chain);
+    }
+    chain.last = this.rows.add(report, line, chain.last, chain.count++ < FIRST_LINES);
+  }
+}

@@ -1,0 +1,157 @@
+import { FAMILY_OF_FORM, type LineForm, type SourceLine } from '../evidence';
+import type { Line } from '../forms/line';
+import type { Observation, Report } from './observation';
+import { Pools } from './pools';
+import { QuoteRing } from './quotes';
+
+const FORMS = Object.keys(FAMILY_OF_FORM) as LineForm[];
+const FORM_IDS = new Map(FORMS.map((form, id) => [form, id]));
+
+const BLOCK_BITS = 12;
+const BLOCK_ROWS = 1 << BLOCK_BITS;
+// The integer columns. TAG packs the file, the flags and the form.
+const [PREVIOUS, TAG, LINE, WRITER, LEADER, EPOCH, VERSION, ISR, LIST, DETAILS] = [
+  0, 1, 2, 3, 4, 5, 6, 7, 8, 9,
+];
+const INTEGERS = 10;
+const [TIME, OFFSET, HIGH_WATERMARK, QUOTE] = [0, 1, 2, 3];
+const FLOATS = 4;
+const [FORM_MASK, TIME_INHERITED, IS_PROPOSAL, IS_FIRST_QUOTE, FILE_SHIFT] = [63, 64, 128, 256, 9];
+const UNKNOWN = -(2 ** 31);
+
+interface Block {
+  readonly integers: Int32Array;
+  readonly floats: Float64Array;
+}
+
+/** Every observation, in 72 bytes. Each row points to the previous row of its partition. */
+export class Rows {
+  readonly pools = new Pools();
+  count = 0;
+  /** Whether `sourceLine` was asked for a text that is no longer stored. */
+  hasLostText = false;
+  private readonly blocks: Block[] = [];
+  /** The first lines of each partition are kept apart, so that a noisy partition cannot displace a quiet one. */
+  private readonly firstQuotes = new QuoteRing();
+  private readonly latestQuotes = new QuoteRing();
+
+  constructor(private readonly files: readonly string[]) {}
+
+  add(report: Report, line: Line, previous: number, isAmongFirst: boolean): number {
+    const row = this.count++;
+    const { integers, floats } = (this.blocks[row >> BLOCK_BITS] ??= {
+      integers: new Int32Array(BLOCK_ROWS * INTEGERS),
+      floats: new Float64Array(BLOCK_ROWS * FLOATS),
+    });
+    const { pools } = this;
+    const { isr, replicas, proposedIsr } = report;
+    const isFirstQuote = isAmongFirst && !this.firstQuotes.isFull;
+    const at = (row % BLOCK_ROWS) * INTEGERS;
+    integers[at + PREVIOUS] = previous;
+    integers[at + TAG] =
+      (line.file << FILE_SHIFT) |
+      (isFirstQuote ? IS_FIRST_QUOTE : 0) |
+      (proposedIsr === null ? 0 : IS_PROPOSAL) |
+      (line.timeInherited ? TIME_INHERITED : 0) |
+      (FORM_IDS.get(report.form) ?? 0);
+    integers[at + LINE] = line.number;
+    integers[at + WRITER] = packed(report.writer);
+    integers[at + LEADER] = packed(report.leader);
+    integers[at + EPOCH] = packed(report.leaderEpoch);
+    integers[at + VERSION] = packed(report.partitionEpoch);
+    integers[at + ISR] = isr === null ? -1 : pools.sortedId(isr);
+    if (proposedIsr !== null) integers[at + LIST] = pools.sortedId(proposedIsr);
+    else integers[at + LIST] = replicas === null ? -1 : pools.orderedId(replicas);
+    integers[at + DETAILS] = report.details;
+    const floatAt = (row % BLOCK_ROWS) * FLOATS;
+    floats[floatAt + TIME] = line.time ?? UNKNOWN;
+    floats[floatAt + OFFSET] = report.offset ?? UNKNOWN;
+    floats[floatAt + HIGH_WATERMARK] = report.highWatermark ?? UNKNOWN;
+    floats[floatAt + QUOTE] = (isFirstQuote ? this.firstQuotes : this.latestQuotes).add(line.text);
+    return row;
+  }
+
+  /** The `count` rows that end with `last`, in reading order. */
+  chain(last: number, count: number): Int32Array {
+    const rows = new Int32Array(count);
+    for (let index = count - 1, row = last; index >= 0; index--) {
+      rows[index] = row;
+      row = this.integer(row, PREVIOUS);
+    }
+    return rows;
+  }
+
+  form(row: number): LineForm {
+    return FORMS[this.integer(row, TAG) & FORM_MASK] ?? 'setting';
+  }
+
+  writer(row: number): number | null {
+    return unpacked(this.integer(row, WRITER));
+  }
+
+  /** Negative if unknown. */
+  time(row: number): number {
+    return this.float(row, TIME);
+  }
+
+  /** Negative if unknown. */
+  offset(row: number): number {
+    return this.float(row, OFFSET);
+  }
+
+  get(row: number): Observation {
+    const { pools } = this;
+    const tag = this.integer(row, TAG);
+    const list = pools.list(this.integer(row, LIST));
+    return {
+      row,
+      form: this.form(row),
+      time: unpacked(Math.floor(this.time(row))),
+      timeInherited: (tag & TIME_INHERITED) !== 0,
+      writer: this.writer(row),
+      leader: unpacked(this.integer(row, LEADER)),
+      leaderEpoch: unpacked(this.integer(row, EPOCH)),
+      partitionEpoch: unpacked(this.integer(row, VERSION)),
+      isr: pools.list(this.integer(row, ISR)),
+      replicas: tag & IS_PROPOSAL ? null : list,
+      proposedIsr: tag & IS_PROPOSAL ? list : null,
+      offset: unpacked(this.offset(row)),
+      highWatermark: unpacked(this.float(row, HIGH_WATERMARK)),
+      details: pools.details(this.integer(row, DETAILS)),
+    };
+  }
+
+  sourceLine(row: number): SourceLine {
+    const tag = this.integer(row, TAG);
+    const quotes = tag & IS_FIRST_QUOTE ? this.firstQuotes : this.latestQuotes;
+    const text = quotes.get(this.float(row, QUOTE));
+    if (text === null) this.hasLostText = true;
+    return {
+      file: this.files[tag >> FILE_SHIFT] ?? '',
+      line: this.integer(row, LINE),
+      text: text ?? '',
+      form: this.form(row),
+      writer: this.writer(row),
+      time: unpacked(Math.floor(this.time(row))),
+    };
+  }
+
+  private integer(row: number, column: number): number {
+    const at = (row & (BLOCK_ROWS - 1)) * INTEGERS + column;
+    return this.blocks[row >> BLOCK_BITS]?.integers[at] ?? UNKNOWN;
+  }
+
+  private float(row: number, column: number): number {
+    const at = (row & (BLOCK_ROWS - 1)) * FLOATS + column;
+    return this.blocks[row >> BLOCK_BITS]?.floats[at] ?? UNKNOWN;
+  }
+}
+
+/** Kafka's ids and epochs have 32 bits, so a larger number is none. */
+function packed(value: number | null): number {
+  return value !== null && value === (value | 0) ? value : UNKNOWN;
+}
+
+function unpacked(value: number): number | null {
+  return value === UNKNOWN ? null : value;
+}

@@ -1,0 +1,107 @@
+import type { ClusterSettings, LineForm, Setting, SettingSource } from '../evidence';
+import type { Line } from '../forms/line';
+import { LIMITS } from '../limits';
+import { detach } from '../text/detach';
+
+export const SETTING_NAMES = {
+  minIsr: 'min.insync.replicas',
+  uncleanElection: 'unclean.leader.election.enable',
+  lagTimeMs: 'replica.lag.time.max.ms',
+  version: 'Kafka version',
+} as const;
+
+export type SettingKey = keyof typeof SETTING_NAMES;
+
+const VALID: Readonly<Record<SettingKey, RegExp>> = {
+  minIsr: /^[1-9]\d{0,8}$/,
+  uncleanElection: /^(?:true|false)$/i,
+  lagTimeMs: /^\d{1,15}$/,
+  version: /^\d/,
+};
+
+export interface FoundSetting {
+  readonly key: SettingKey;
+  /** Null removes the value. */
+  readonly value: string | null;
+  readonly source: SettingSource;
+  readonly topic: string | null;
+}
+
+interface Entry {
+  readonly value: string;
+  /** Another value was seen from the same kind of source. */
+  readonly isDisputed: boolean;
+  readonly form: LineForm;
+  readonly file: number;
+  readonly line: number;
+  readonly time: number | null;
+}
+
+/** The latest value of each known setting, by source and topic. No line's text is kept, since it may hold passwords. */
+export class Settings {
+  private readonly entries = new Map<string, Entry>();
+
+  constructor(private readonly files: readonly string[]) {}
+
+  add({ key, value: printed, source, topic }: FoundSetting, form: LineForm, line: Line): void {
+    const id = idOf(key, source, topic);
+    if (printed === null) this.entries.delete(id);
+    if (printed === null || !VALID[key].test(printed)) return;
+    const value = key === 'version' ? printed : printed.toLowerCase();
+    const old = this.entries.get(id);
+    if (old === undefined ? this.entries.size >= LIMITS.partitions : old.value === value) return;
+    const { file, number } = line;
+    const time = line.time === null ? null : Math.floor(line.time);
+    // Within a properties file, the last value simply wins.
+    const overrides = source === 'static' && old?.file === file && time === null;
+    const isDisputed = old !== undefined && (old.isDisputed || !overrides);
+    const isOlder = old !== undefined && time !== null && time < (old.time ?? 0);
+    const entry = { value: detach(value), isDisputed, form, file, line: number, time };
+    this.entries.set(detach(id), isOlder ? { ...old, isDisputed } : entry);
+  }
+
+  cluster(): ClusterSettings {
+    return {
+      minIsr: this.minIsr(null),
+      uncleanElection: this.uncleanElection(null),
+      lagTimeMs: this.resolve('lagTimeMs', null, Number),
+      version: this.resolve('version', null, String),
+    };
+  }
+
+  minIsr(topic: string | null): Setting<number> | null {
+    return this.resolve('minIsr', topic, Number);
+  }
+
+  uncleanElection(topic: string | null): Setting<boolean> | null {
+    return this.resolve('uncleanElection', topic, (value) => value === 'true');
+  }
+
+  private resolve<Value>(
+    key: SettingKey,
+    topic: string | null,
+    parse: (value: string) => Value,
+  ): Setting<Value> | null {
+    if (this.entries.size === 0) return null;
+    const ofTopic = topic === null ? undefined : this.entries.get(idOf(key, 'topic', topic));
+    for (const source of ['enforced', 'topic', 'dynamic', 'static'] as const) {
+      const isOfTopic = source === 'enforced' || source === 'topic';
+      const entry = this.entries.get(idOf(key, source, isOfTopic ? topic : null));
+      if (entry === undefined) continue;
+      const { value, isDisputed, form, file, line, time } = entry;
+      const isFinal = isOfTopic || key === 'lagTimeMs' || key === 'version';
+      const text = `${SETTING_NAMES[key]}${key === 'version' ? ': ' : '='}${value}`;
+      return {
+        value: parse(value),
+        source,
+        certain: isFinal && !isDisputed && (ofTopic?.value ?? value) === value,
+        lines: [{ file: this.files[file] ?? '', line, text, form, writer: null, time }],
+      };
+    }
+    return null;
+  }
+}
+
+function idOf(key: SettingKey, source: SettingSource, topic: string | null): string {
+  return `${key} ${source} ${topic ?? ''}`;
+}

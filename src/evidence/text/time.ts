@@ -1,0 +1,90 @@
+const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+
+/** `Mar 4, 2025 @ `, before the time of day. */
+const NAMED_DATE = /(?<=([A-Z][a-z]{2})[a-z]{0,6} (\d\d?), (\d{4}),? (?:@ )?)/y;
+/** What `date` and `watch` print: `Mar  4 10:15:02 UTC 2025`. */
+const UNIX_DATE = /(?<=([A-Z][a-z]{2}) {1,2}(\d\d?) )[\d:]{8} (?:[A-Z]{3,5} )?(\d{4})(?![\w.-])/y;
+const ZONE = / ?([+-])(\d\d):?(\d\d)(?!\d)|([+-])(\d\d)(?![\d:])/y;
+
+/** The last date with a year and a time of day in the text, in milliseconds with a fraction. No zone means UTC. */
+export function lastTimeIn(text: string): number | null {
+  let time: number | null = null;
+  const last = text.length - 6;
+  for (let at = text.indexOf(':', 2); at >= 0 && at <= last; at = text.indexOf(':', at + 1)) {
+    if (text[at + 3] !== ':') continue;
+    time = timeAt(text, at - 2) ?? time;
+    at += 3;
+  }
+  return time;
+}
+
+/** The time in a JSON or CSV field, which may also count seconds or milliseconds since 1970. */
+export function timeOfField(value: unknown): number | null {
+  if (typeof value !== 'string' && typeof value !== 'number') return null;
+  const text = String(value);
+  if (/^\d{13}$/.test(text)) return Number(text);
+  return /^\d{10}(?:\.\d+)?$/.test(text) ? Number(text) * 1000 : lastTimeIn(text);
+}
+
+/** `at` is the first digit of `hh:mm:ss`. */
+function timeAt(text: string, at: number): number | null {
+  const seconds = (pair(text, at) * 60 + pair(text, at + 3)) * 60 + pair(text, at + 6);
+  if (Number.isNaN(seconds)) return null;
+  const day = numericDay(text, at) ?? namedDay(text, at);
+  if (day === null) return null;
+  let end = at + 8;
+  let fraction = 0;
+  if (text[end] === ',' || text[end] === '.') {
+    let scale = 100;
+    for (end++; end < text.length && isDigit(text.charCodeAt(end)); end++, scale /= 10) {
+      fraction += (text.charCodeAt(end) - 48) * scale;
+    }
+  }
+  return day * DAY_MS + seconds * 1000 - zoneOffsetMs(text, end) + fraction;
+}
+
+function numericDay(text: string, at: number): number | null {
+  if (at < 11) return null;
+  const separator = text[at - 4];
+  if ((separator !== '-' && separator !== '/') || text[at - 7] !== separator) return null;
+  const year = pair(text, at - 11) * 100 + pair(text, at - 9);
+  return dayNumber(year, pair(text, at - 6), pair(text, at - 3));
+}
+
+function namedDay(text: string, at: number): number | null {
+  NAMED_DATE.lastIndex = UNIX_DATE.lastIndex = at;
+  const match = NAMED_DATE.exec(text) ?? UNIX_DATE.exec(text);
+  if (match === null) return null;
+  const [, month = '', day, year] = match;
+  return dayNumber(Number(year), MONTHS.indexOf(month) / 3 + 1, Number(day));
+}
+
+function zoneOffsetMs(text: string, at: number): number {
+  if (at >= text.length || text[at] === ']') return 0;
+  ZONE.lastIndex = at;
+  const match = ZONE.exec(text);
+  if (match === null) return 0;
+  const minutes = Number(match[2] ?? match[5]) * 60 + Number(match[3] ?? 0);
+  return ((match[1] ?? match[4]) === '-' ? -minutes : minutes) * MINUTE_MS;
+}
+
+/** Days since 1970. Counting years from March puts the leap day at their end. */
+function dayNumber(year: number, month: number, day: number): number | null {
+  if (!(year >= 1970 && month >= 1 && month <= 12 && day >= 1 && day <= 31)) return null;
+  const years = month > 2 ? year : year - 1;
+  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 1;
+  return years * 365 + leapDays + dayOfYear - 719_468;
+}
+
+function pair(text: string, at: number): number {
+  const tens = text.charCodeAt(at);
+  const ones = text.charCodeAt(at + 1);
+  return isDigit(tens) && isDigit(ones) ? (tens - 48) * 10 + ones - 48 : NaN;
+}
+
+function isDigit(code: number): boolean {
+  return code >= 48 && code <= 57;
+}
