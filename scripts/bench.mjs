@@ -12,6 +12,7 @@ import { Figures } from './bench/figures.mjs';
 import { measureGrowth } from './bench/growth.mjs';
 import { installTools } from './bench/in-page.mjs';
 import { measureLive } from './bench/live.mjs';
+import { logsReport } from './bench/logs.mjs';
 import { askModelWorker } from './bench/models.mjs';
 import { comparisonReport, growthTable, liveReport, report, videoReport } from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
@@ -23,6 +24,7 @@ const USAGE = `npm run bench -- [options]
   --no-films      skip the video figures
   --live          measure only live play
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
+  --logs          measure only the log reader; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated`;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -30,6 +32,10 @@ const options = readOptions();
 const lengths = [Math.round(options.frames / 10), options.frames];
 if (options.growth) {
   console.log(`${describeMachine()}\n\n${await growthReport()}`);
+  process.exit(0);
+}
+if (options.logs) {
+  console.log(`${describeMachine()}\n\n${await logsReport(options.frames / 500)}`);
   process.exit(0);
 }
 const workDir = mkdtempSync(join(tmpdir(), 'isrscope-bench-'));
@@ -74,6 +80,7 @@ async function run(builds) {
   console.log(report({ ...results, models, lengths }));
   console.log(`\n${await reportLive()}`);
   console.log(`\n${await growthReport()}`);
+  console.log(`\n${await logsReport(options.frames / 500)}`);
   if (options['no-films']) return;
   console.error('Measuring video');
   const exported = await measureExport(context, url);
@@ -95,6 +102,7 @@ function readOptions() {
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
+        logs: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
     });
@@ -106,6 +114,8 @@ function readOptions() {
       throw new Error('--live cannot be combined with --against.');
     if (values.growth && (values.live || values.against.length > 0))
       throw new Error('--growth cannot be combined with --live or --against.');
+    if (values.logs && (values.live || values.growth || values.against.length > 0))
+      throw new Error('--logs cannot be combined with --live, --growth or --against.');
     const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
     if (missing !== undefined)
       throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);

@@ -33,6 +33,11 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     summary: 'Print a link that carries a run, a lesson or a playlist',
     load: () => import('./link'),
   },
+  read: {
+    usage: 'FILE|DIR... [--json]',
+    summary: 'Read a real cluster’s logs and print what happened',
+    load: () => import('./read'),
+  },
   record: {
     usage: '[FILE|LINK|SCENARIO...] [options]',
     summary: 'Record videos',

@@ -48,7 +48,6 @@ export const FAMILY_OF_FORM = {
   changedPartition: 'stateChangeLog',
   failedElection: 'stateChangeLog',
   uncleanChange: 'controllerLog',
-  partitionChange: 'controllerLog',
   replayedPartition: 'controllerLog',
   controllerBroker: 'controllerLog',
   controllerConfig: 'controllerLog',

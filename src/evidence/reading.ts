@@ -41,6 +41,11 @@ export class Reading {
     this.findings.skip(name, reason);
   }
 
+  /** An upper bound: a partition that is both in a dump and in a log counts twice. */
+  get partitionCount(): number {
+    return this.findings.observed.size + this.findings.dumped.size;
+  }
+
   /** Includes the partitions that have facts but no state. */
   *partitions(): Generator<PartitionEvidence> {
     const { findings } = this;

@@ -1,0 +1,53 @@
+import type { ClusterEvidence, Limit, SkipReason } from '../evidence/evidence';
+import { LIMITS } from '../evidence/limits';
+import { oneLine } from '../i18n/user-text';
+
+const FILES_NAMED = 5;
+const count = (value: number) => value.toLocaleString('en');
+
+export const USABLE_OUTPUT = `These commands produce usable output:
+  kafka-topics.sh --bootstrap-server HOST:9092 --describe
+  kcat -L -b HOST:9092
+  cat server.log state-change.log controller.log
+  kafka-dump-log.sh --cluster-metadata-decoder --files __cluster_metadata-0/00000000000000000000.log`;
+
+const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
+  binary: (files) =>
+    `Skipped binary data in ${files}. Convert a metadata segment with kafka-dump-log.sh --cluster-metadata-decoder first.`,
+  longLines: (files) =>
+    `Skipped lines of more than ${count(LIMITS.lineCharacters)} characters in ${files}.`,
+  unsupportedArchive: (files) =>
+    `Skipped ${files}: of archives, only a gzip of one text file is read. Unpack it, and read the folder.`,
+  expandsTooFar: (files) =>
+    `Read only the beginning of ${files}, which expands to more than ${count(LIMITS.expandedBytes / 1e6)} MB or ${LIMITS.expansionRatio} times its size. Unpack it to read it all.`,
+  damagedArchive: (files) =>
+    `Read only the beginning of ${files}, because the gzip data is truncated or damaged.`,
+  unreadable: (files) => `Cannot read ${files}. Check the path and its permissions.`,
+};
+
+const NARROW_DOWN = 'Use grep to select a topic or a period.';
+const LIMIT_REACHED: Readonly<Record<Limit, string | null>> = {
+  observations: `The input has too many lines about partitions, so the later ones were ignored. ${NARROW_DOWN}`,
+  partitions: `Only the first ${count(LIMITS.partitions)} partitions were read. ${NARROW_DOWN}`,
+  history: `Some partitions show only their latest events. --json prints every state. ${NARROW_DOWN}`,
+  brokerEvents: `Only the first ${count(LIMITS.brokerEvents)} lines about brokers were read. ${NARROW_DOWN}`,
+  // The command prints no line's text.
+  quotedText: null,
+};
+
+/** What was skipped or left out, and what to do about it. */
+export function noticesOf({ skipped, limitsReached }: ClusterEvidence): string[] {
+  const reasons = new Set(skipped.map(({ reason }) => reason));
+  const skips = [...reasons].map((reason) => {
+    const files = skipped.filter((each) => each.reason === reason).map(({ file }) => oneLine(file));
+    const more = files.length > FILES_NAMED ? ` and ${count(files.length - FILES_NAMED)} more` : '';
+    return SKIPPED[reason](files.slice(0, FILES_NAMED).join(', ') + more);
+  });
+  return [...skips, ...limitsReached.flatMap((limit) => LIMIT_REACHED[limit] ?? [])];
+}
+
+export function countsOf({ files, recognisedLines, unrecognisedLines }: ClusterEvidence): string {
+  const lines = recognisedLines + unrecognisedLines;
+  const inputs = files === 1 ? '' : ` in ${count(files)} files`;
+  return `Read ${count(lines)} ${lines === 1 ? 'line' : 'lines'}${inputs}: ${count(recognisedLines)} recognised, ${count(unrecognisedLines)} not recognised.`;
+}
