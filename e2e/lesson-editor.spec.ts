@@ -148,6 +148,8 @@ test(
 
     const folder = testInfo.outputPath('videos');
     expectSuccess(await record(folder, [link, '--size', '320x180', '--fps', '2']));
-    expect(readFileSync(join(folder, 'sandbox.lesson.vtt'), 'utf8')).toContain('Broker 2 is gone.');
+    expect(readFileSync(join(folder, 'sandbox-apache-kafka.lesson.vtt'), 'utf8')).toContain(
+      'Broker 2 is gone.',
+    );
   },
 );

@@ -3,6 +3,7 @@ import { INSECURE_HOST } from './insecure-host';
 import { savedFile } from './saved-file';
 import { sharedLink } from './shared-link';
 import { branchWith, expect, FULL, SimulatorPage, test } from './simulator-page';
+import { staticHost } from './static-host';
 
 test('a sandbox run opens from its link in an empty profile, paused at the same moment', async ({
   simulator,
@@ -14,6 +15,9 @@ test('a sandbox run opens from its link in an empty profile, paused at the same 
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(page).toHaveURL(/#\/run\//);
   const link = await sharedLink(page);
+  // A reload removes the focus ring from the stage.
+  await simulator.idle();
+  await page.reload();
   await simulator.idle();
 
   const recipient = new SimulatorPage(await browser.newPage());
@@ -33,21 +37,19 @@ test('a sandbox run opens from its link in an empty profile, paused at the same 
   await recipient.page.close();
 });
 
-test(
-  'on plain HTTP, Share copies a link that opens when it is pasted',
-  FULL,
-  async ({ page, baseURL }) => {
-    const simulator = new SimulatorPage(page, baseURL?.replace('127.0.0.1', INSECURE_HOST));
-    await branchWith(simulator, 'mine');
-    const frame = await simulator.frame();
-    await page.getByRole('button', { name: 'Share' }).click();
-    await expect(page.getByTestId('message')).toContainText('was copied');
-    await simulator.open('#/kafka/slow-follower');
-    await page.keyboard.press('ControlOrMeta+v');
-    await expect(simulator.title).toContainText('Branch 1');
-    expect(await simulator.frame()).toBe(frame);
-  },
-);
+test('on plain HTTP, Share copies a link that opens when it is pasted', FULL, async ({ page }) => {
+  const site = await staticHost('/');
+  const simulator = new SimulatorPage(page, site.url.replace('127.0.0.1', INSECURE_HOST));
+  await branchWith(simulator, 'mine');
+  const frame = await simulator.frame();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByTestId('message')).toContainText('was copied');
+  await simulator.open('#/kafka/slow-follower');
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(simulator.title).toContainText('Branch 1');
+  expect(await simulator.frame()).toBe(frame);
+  await site.close();
+});
 
 test(
   'a branch is embedded and compared in an empty profile',

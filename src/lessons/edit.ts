@@ -1,4 +1,4 @@
-import type { Command } from '../core/command';
+import { isLive, type Command } from '../core/command';
 import type { Ms, StepNumber } from '../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../core/limits';
 import type { LessonStep, Question, Scenario } from './scenario';
@@ -29,7 +29,9 @@ export function beatAt(lesson: Scenario, step: StepNumber): LessonStep | undefin
 export function splitAt(lesson: Scenario, { step, inside }: Cut): Scenario {
   const whole = lesson.steps[step - 1];
   if (inside === null || whole === undefined) return lesson;
-  const first: Step = { command: { type: 'advanceClock', ...inside } };
+  // In MiniKafka, only a live step writes and reads by itself.
+  const live = isLive(whole.command) ? ({ live: true } as const) : {};
+  const first: Step = { command: { type: 'advanceClock', ...inside, ...live } };
   const rest: Step = { ...whole, command: restOf(whole.command, inside) };
   return { ...lesson, steps: lesson.steps.toSpliced(step - 1, 1, first, rest) };
 }

@@ -268,7 +268,8 @@ export class Player {
   private get liveFrom(): number {
     const { run, lastFrame } = this.session;
     const from = run?.live.from ?? null;
-    if (from !== null) return from - 1;
+    // A lesson that was made from a live run must pause at its steps and questions.
+    if (from !== null && run?.isOwn === true) return from - 1;
     return this.canGoLive ? lastFrame : Infinity;
   }
 

@@ -36,6 +36,24 @@ function story(track: TrackHandle) {
     .map(({ event, after }) => [event.type, after.view.nowMs]);
 }
 
+const live = (ms: number) => ({ command: { type: 'advanceClock', ms, live: true } }) as const;
+
+test.each<Scenario>([
+  { ...template, checks: [], opensAt: 'start', steps: [live(4_200)] },
+  { ...failover, steps: [...failover.steps.slice(0, 1), live(700)] },
+])(
+  'a step can be marked inside live play of $modelId without changing what happens',
+  async (lesson) => {
+    const track = await replayLesson(lesson);
+    const cuts = Array.from({ length: track.frameCount }, (_, frame) => cutAt(track, frame));
+    const inside = cuts.filter((cut) => cut.inside !== null);
+    expect(inside.length).toBeGreaterThan(3);
+    for (const cut of inside) {
+      expect(story(await replayLesson(splitAt(lesson, cut)))).toEqual(story(track));
+    }
+  },
+);
+
 test('a step can be marked at any frame without changing what happens', async () => {
   const track = await replayLesson(failover);
   let splits = 0;
