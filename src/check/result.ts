@@ -53,7 +53,14 @@ export interface Bounds {
   readonly faults: number;
   /** The choices of brokers or zones, in every order, that the faults were applied to. */
   readonly choices: number;
-  /** The longest time that one run waits between two of its actions. */
+  /**
+   * How many actions of a run may come before the cluster has settled from the previous one. Null is no limit, which
+   * holds for up to three replicas.
+   */
+  readonly interruptions: number | null;
+  /** If false, repairs wait for a settled cluster, and after the first one the others are made together. */
+  readonly repairsAnywhere: boolean;
+  /** The longest time that a run waits for something new to happen before it counts as settled. */
   readonly waitMs: Ms;
   /** The number of states at which the search gives up. */
   readonly statesMax: number;
@@ -114,12 +121,12 @@ export interface SearchedRow {
   readonly id: RowId;
   /**
    * `loss`: a run loses an acknowledged record. `no-loss`: the search finished and no run does. `unfinished`: the search
-   * reached `bounds.statesMax` without finding a loss, which says nothing about safety.
+   * reached its limit of states or memory without finding a loss, which says nothing about safety.
    */
   readonly verdict: 'loss' | 'no-loss' | 'unfinished';
   /** The worst case among the runs that were tried. */
   readonly writes: Writes;
-  /** The longest time from a send to its callback in a run whose writes were not blocked. */
+  /** The longest time from a send to its callback. For blocked writes, it only reflects when the repair came. */
   readonly longestWaitMs: Ms;
   readonly runsTried: number;
   readonly states: number;
