@@ -44,7 +44,10 @@ export function sequenceOf(run: ReproducedRun): string {
 }
 
 /** Checks what the stage shows at each frame that the run names. */
-export function expectToPassThrough(run: ReproducedRun, targets: readonly Target[]): void {
+export function expectToPassThrough(
+  run: ReproducedRun,
+  targets: readonly Pick<Target, 'leader' | 'isr'>[],
+): void {
   const track = openTrackOf(kafka, run.config);
   for (const command of run.commands) track.perform(command);
   const frames = run.matches.map(({ frame }) => frame);

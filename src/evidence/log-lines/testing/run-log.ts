@@ -1,0 +1,49 @@
+import type { Command } from '../../../core/command';
+import type { Registration } from '../../../core/controller-view';
+import { takeStep } from '../../../core/step';
+import { defined } from '../../../core/testing/defined';
+import type { KafkaConfig } from '../../../models/kafka/config-schema';
+import { SETTLE_MS } from '../../../models/kafka/create';
+import { kafka } from '../../../models/kafka/model';
+import { textOf, versionOfRun, type Remark } from '../line';
+import { logLinesOf } from '../log-lines';
+
+export interface RunLog {
+  /** In the order of the frames. `file` is a path such as `1/server.log`. */
+  readonly lines: readonly { file: string; text: string }[];
+  readonly remarks: readonly { event: string; remark: Remark }[];
+  /** Every state that the controller stored, and the partition epochs of those that a leader applied. */
+  readonly registrations: readonly Registration[];
+  readonly appliedByLeader: ReadonlySet<number>;
+}
+
+/** Everything that the inspector would show for a run. */
+export function runLog(config: KafkaConfig, commands: readonly Command[]): RunLog {
+  const lines: RunLog['lines'][number][] = [];
+  const remarks: RunLog['remarks'][number][] = [];
+  const registrations: Registration[] = [];
+  const appliedByLeader = new Set<number>();
+  const [version, startMs] = [versionOfRun(config), config.startMs + SETTLE_MS];
+  let state = kafka.create(config);
+  let before = kafka.view(state);
+  for (const [step, command] of [null, ...commands].entries()) {
+    for (const frame of takeStep(kafka, state, step, command)) {
+      const { event } = frame;
+      ({ state } = frame);
+      const scene = { event, before, after: kafka.view(state), version, startMs };
+      const logged = logLinesOf(scene);
+      for (const line of logged.lines) {
+        lines.push({ file: `${line.node}/${line.file}`, text: textOf(line, scene) });
+      }
+      if (logged.remark !== null) remarks.push({ event: event.type, remark: logged.remark });
+      if (event.type === 'ClusterOpened')
+        registrations.push(defined(state.controller.image.partition));
+      if (event.type === 'PartitionChanged') registrations.push(event.after);
+      if (event.type === 'BecameLeader' || event.type === 'IsrCommitted') {
+        appliedByLeader.add(event.partitionEpoch);
+      }
+      before = scene.after;
+    }
+  }
+  return { lines, remarks, registrations, appliedByLeader };
+}
