@@ -1,4 +1,5 @@
 import { violations, violationsInBothThemes } from './axe';
+import { setAnimation } from './motion';
 import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
@@ -114,7 +115,7 @@ test('reduced motion shows the same frames without transitions', async ({ simula
   await simulator.enableAnimation();
   await simulator.open(`${EXPERIMENT}/6`);
   const moved = await simulator.stageContents();
-  await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
+  await setAnimation(simulator.page, false);
   await simulator.press('ArrowLeft');
   await simulator.page.keyboard.press('ArrowRight');
   await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');

@@ -129,7 +129,12 @@ test('the preview says when a command runs after a later frame', async ({ simula
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap previews a command, and Run carries it out', async ({ simulator, page }) => {
+  test('a tap previews a command, and Run carries it out', async ({
+    simulator,
+    page,
+    browserName,
+  }) => {
+    test.skip(browserName === 'firefox', 'Playwright cannot tap in it');
     await simulator.open(LESSON);
     await simulator.stage.getByTestId('broker-3').tap({ position: { x: 20, y: 20 } });
     await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });

@@ -48,6 +48,7 @@ test.describe('the storage of an embed', () => {
 
   test('does not include the preferences of the main page', async ({ page }) => {
     await page.addInitScript(() => {
+      if (origin === 'null') return;
       localStorage.setItem('isrscope.theme', 'dark');
       localStorage.setItem('isrscope.language', 'zh');
     });

@@ -17,7 +17,7 @@ test('in a run with more frames than pixels, timeline and stage name the same nu
     commands,
   };
   await page.addInitScript(() => {
-    localStorage.setItem('isrscope.detail', 'internals');
+    if (origin !== 'null') localStorage.setItem('isrscope.detail', 'internals');
   });
   await simulator.open();
   await simulator.showDetail('Internals');

@@ -1,5 +1,6 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { INSECURE_HOST } from './insecure-host';
+import { reduceMotionInFirefox, setAnimation } from './motion';
 import { SLOW_MS } from './slow';
 
 /** Details for a test that only `npm run test:full` runs: a repetition of another test, or a long video test. */
@@ -35,13 +36,14 @@ export class SimulatorPage {
 
   /** Tests run with reduced motion unless they call this. */
   async enableAnimation(): Promise<void> {
-    await this.page.emulateMedia({ reducedMotion: 'no-preference' });
+    await setAnimation(this.page, true);
   }
 
   /** Keeps the clock from starting after an action, for tests that give commands at exact times. Call it before `open`. */
   async stayPausedAfterActions(): Promise<void> {
     await this.page.addInitScript(() => {
-      localStorage.setItem('isrscope.playsAfterAction', 'off');
+      // Firefox also runs this on its first, blank page.
+      if (origin !== 'null') localStorage.setItem('isrscope.playsAfterAction', 'off');
     });
   }
 
@@ -224,7 +226,8 @@ function expectNoProblems(): void {
 
 /** Playwright's test with the page object; fails when the page logged an error or left its origin. */
 export const test = base.extend<{ simulator: SimulatorPage; noProblems: undefined }>({
-  context: async ({ context }, use) => {
+  context: async ({ context, browserName }, use) => {
+    if (browserName === 'firefox') await reduceMotionInFirefox(context);
     if (SLOW_MS > 0)
       await context.route('**/assets/*.js', async (route) => {
         await new Promise((resolve) => setTimeout(resolve, SLOW_MS));
