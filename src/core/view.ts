@@ -72,6 +72,8 @@ export interface LinkView {
   readonly to: EndPoint;
   readonly state: LinkState;
   readonly delayMs: Ms | null;
+  /** Present if the link has no fault of its own, and is disconnected by a zone partition. */
+  readonly byZone?: true;
 }
 
 /** What a leader keeps of one follower. */

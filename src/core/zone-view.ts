@@ -28,3 +28,14 @@ export interface VoterView {
   /** `unreachable`: it is up, but outside the largest group. */
   readonly state: 'connected' | 'unreachable' | 'paused' | 'down';
 }
+
+export function zoneOfBroker(
+  { zones }: { readonly zones?: readonly ZoneView[] },
+  broker: BrokerId,
+): ZoneView | undefined {
+  return zones?.find(({ brokers }) => brokers.includes(broker));
+}
+
+export function lacksQuorum({ quorum }: { readonly quorum?: QuorumView }): boolean {
+  return quorum !== undefined && quorum.connected < quorum.majority;
+}

@@ -9,6 +9,7 @@ import { kafkaDefinition } from '../models/kafka/definition';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
 import { isObject, type Fields } from './json';
 import { choose, fieldOf, normalize, withDefaults, withoutField } from './normalize';
+import { withPlacement } from './placement-shorthand';
 
 /** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
 export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfig {
@@ -16,7 +17,7 @@ export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfi
   if (!isObject(typed)) return validate(schema, typed, 'config');
   const isKafka = model.id === kafkaDefinition.id;
   const { config, version } = isKafka ? splitVersion(typed) : { config: typed, version: null };
-  const given = normalize(schema, config, 'config') as Fields;
+  const given = normalize(schema, isKafka ? withPlacement(config) : config, 'config') as Fields;
   // The validation reports malformed brokers.
   const brokers = v.is(commonConfigEntries.brokers, given['brokers'])
     ? given['brokers']

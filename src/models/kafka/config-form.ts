@@ -15,6 +15,7 @@ import { kafkaDefaults, settingsOf } from './defaults';
 import { kafkaConfig as t } from './messages/kafka-config';
 import { replicaCommands } from './messages/replica-commands';
 import { GENERATIONS } from './versions';
+import { parsePlacement, placementFields } from './zones/placement-form';
 
 export const configForm: ConfigForm<KafkaConfig> = {
   fields: (config) => [
@@ -31,7 +32,11 @@ export const configForm: ConfigForm<KafkaConfig> = {
     if ('problem' in common) return common;
     const own = parseSettings(values, { brokers: common.config.brokers, before: settingsOf(base) });
     if ('problem' in own) return own;
-    return { config: { ...common.config, kafka: atRestIfReordered(own.kafka, settingsOf(base)) } };
+    const placed = parsePlacement(values, { ...common.config, kafka: own.kafka }, base);
+    if ('problem' in placed) return placed;
+    return {
+      config: { ...common.config, kafka: atRestIfReordered(placed.kafka, settingsOf(base)) },
+    };
   },
 };
 
@@ -151,6 +156,7 @@ function settingsFields(
         : String(config.behaviour.eligibleLeaderReplicas),
       choices: [asUsual(), ...SWITCH],
     },
+    ...placementFields(config, brokers),
     ...numbers.filter(({ group }) => group === t().timesGroup),
     ...numbers.filter(({ group }) => group === t().delaysGroup),
     {

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { anyWalk, walk, WALK_STEPS } from './testing/walk';
+import { lacksQuorum } from '../../core/zone-view';
+import { kafka } from './model';
+import { anyWalk, anyZoneWalk, walk, WALK_STEPS } from './testing/walk';
 import { wholeOption } from './testing/whole-option';
 
 vi.setConfig({ testTimeout: 3_600_000 });
@@ -31,6 +33,31 @@ describe('any run of Kafka', () => {
         expect(JSON.stringify(other.state)).toBe(JSON.stringify(one.state));
       }),
       { numRuns: Math.ceil(RUNS / 10), ...SETTINGS },
+    );
+  });
+});
+
+describe('any run of Kafka with zones and voters', () => {
+  it('keeps the invariants, and the controller writes nothing without a majority', () => {
+    const seen = new Set<string>();
+    fc.assert(
+      fc.property(anyZoneWalk(WALK_STEPS), ({ config, wishes }) => {
+        const { unexcused, commands, events, state } = walk(config, wishes);
+        expect(unexcused, JSON.stringify(commands)).toEqual([]);
+        let hasMajority = true;
+        for (const event of events) {
+          if (event.type === 'QuorumChanged') hasMajority = event.connected >= event.majority;
+          if (!hasMajority)
+            expect(event.type).not.toMatch(/^(Partition|BrokerRegistration)Changed/);
+          if (/^(Zone|Voter|Quorum)Changed/.test(event.type) && 'change' in event)
+            seen.add(event.change);
+        }
+        expect(lacksQuorum(kafka.view(state))).toBe(!hasMajority);
+      }),
+      { numRuns: Math.ceil(RUNS / 3), ...SETTINGS },
+    );
+    expect([...seen]).toEqual(
+      expect.arrayContaining(['failed', 'partitioned', 'lost', 'regained']),
     );
   });
 });

@@ -15,6 +15,10 @@ const wordsByPath = (): Readonly<Record<string, string>> => ({
   'config.replicaLagTimeMaxMs': 'replica.lag.time.max.ms',
   'config.replicaFetchMaxBytes': 'replica.fetch.max.bytes',
   'config.startMs': t().configStartMs,
+  'config.kafka.zones': t().configZones,
+  'config.kafka.zones[]': t().configZonesItem,
+  'config.kafka.voters': t().configVoters,
+  'config.kafka.voters[]': t().configVotersItem,
   commands: t().commands,
   'commands[]': t().command,
   'commands[].type': t().commandType,
@@ -40,6 +44,8 @@ const wordsByPath = (): Readonly<Record<string, string>> => ({
   'commands[].offset': t().commandOffset,
   'commands[].max': t().commandMax,
   'commands[].name': t().commandName,
+  'commands[].zone': t().commandZone,
+  'commands[].voter': t().commandVoter,
   'commands[].to': t().commandTo,
 });
 

@@ -2,7 +2,8 @@
   import { onDestroy } from 'svelte';
   import { getRunContext } from '../../run/context';
   import CommandMenu from './CommandMenu.svelte';
-  import { callItem, menuOf } from './menu';
+  import { menuOf } from './menu';
+  import { callItem } from './menu-item';
   import { actionMenu as t } from './messages/action-menu';
 
   /** The menu of what the user clicked on the stage. `Selector.activate` opens it. */

@@ -14,7 +14,7 @@
   import { getRunContext } from '../../run/context';
   import { rememberFocus } from '../../ui/keep-focus';
   import { placePopup, type Box } from './layout/placement';
-  import type { MenuItem } from './menu';
+  import type { MenuItem } from './menu-item';
   import MenuPreview from './MenuPreview.svelte';
 
   /** A popup menu of commands, with one level of submenus and a preview of the focused item. */

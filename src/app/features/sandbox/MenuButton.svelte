@@ -1,6 +1,6 @@
 <script lang="ts">
   import CommandMenu from './CommandMenu.svelte';
-  import type { MenuItem } from './menu';
+  import type { MenuItem } from './menu-item';
 
   interface Props {
     readonly label: string;

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { Command } from '../../../core/command';
   import { getRunContext } from '../../run/context';
-  import type { MenuItem } from './menu';
+  import type { MenuItem } from './menu-item';
   import { actionMenu as t } from './messages/action-menu';
   import { sandbox } from './messages/sandbox';
   import PreviewText from './PreviewText.svelte';

@@ -6,7 +6,7 @@
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { quickCommands } from './command-groups';
-  import { callItem, commandItem, formItem, submenu, type MenuItem } from './menu';
+  import { callItem, commandItem, formItem, submenu, type MenuItem } from './menu-item';
   import MenuButton from './MenuButton.svelte';
   import { sandboxBar as t } from './messages/sandbox-bar';
   import OutcomeLine from './OutcomeLine.svelte';

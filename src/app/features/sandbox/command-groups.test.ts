@@ -13,6 +13,7 @@ test('Kafka’s commands are grouped, each once', () => {
     'Time',
     'Processes',
     'Network',
+    'Zones and controller voters',
     'Settings and elections',
     'Disks',
     'Producers and consumers',
@@ -21,7 +22,10 @@ test('Kafka’s commands are grouped, each once', () => {
 });
 
 test('a filter keeps only the groups of what it finds', () => {
-  expect(groupsOf('kafka', ' Crash')).toEqual([{ title: 'Processes', types: ['crash'] }]);
+  expect(groupsOf('kafka', ' Crash')).toEqual([
+    { title: 'Processes', types: ['crash'] },
+    { title: 'Zones and controller voters', types: ['crashVoter'] },
+  ]);
   expect(groupsOf('kafka', 'rejoin')).toEqual([]);
 });
 

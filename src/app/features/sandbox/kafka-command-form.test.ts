@@ -20,6 +20,12 @@ const VIEW: FormContext['view'] = {
     },
   ],
   timers: [{ owner: 'controller', name: 'sessions', dueMs: 9 }],
+  zones: [{ name: 'a', brokers: [1, 2, 3], down: 'none', partitioned: false }],
+  quorum: {
+    voters: [{ id: 1, broker: null, zone: 'a', state: 'connected' }],
+    connected: 1,
+    majority: 1,
+  },
 };
 
 function fields(type: CommandType, { view = VIEW, modelId = 'kafka' } = {}) {
@@ -188,5 +194,11 @@ test('converts a time on the timeline’s clock to model time', () => {
   const context = { view: VIEW, produced: 0, startMs: 100_000 };
   expect(commandFrom(offeredCommand('kafka', 'runUntil'), values, context)).toEqual({
     command: { type: 'runUntil', until: { kind: 'time', atMs: 100_500 }, limitMs: 60_000 },
+  });
+});
+
+test('a zone command says what to do in a run without zones', () => {
+  expect(filled('failZone', {}, { view: { ...VIEW, zones: [] } })).toEqual({
+    problem: { field: 'zone', reason: 'This run has no zones. Add them in its configuration.' },
   });
 });

@@ -4,7 +4,8 @@ import type { Selection } from '../../../core/model';
 import { modelOf, offeredCommand } from '../../../models';
 import { openTrack } from '../../../models/load';
 import { commandFrom, fieldsOf } from './command-form';
-import { menuOf, type MenuItem } from './menu';
+import { menuOf } from './menu';
+import { type MenuItem } from './menu-item';
 
 const BROKER: Selection = { kind: 'broker', broker: 2 };
 const LINK: Selection = { kind: 'link', from: 2, to: 1 };

@@ -1,4 +1,3 @@
-import type { Command, CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import type { Selection } from '../../../core/model';
 import {
@@ -8,27 +7,12 @@ import {
   type LinkView,
   type MessageView,
 } from '../../../core/view';
+import { lacksQuorum } from '../../../core/zone-view';
 import { capitalized, nodeNamed } from '../../../i18n/words';
-import type { FieldValues } from '../../../models/common/command-definition';
 import { nextRecordValue } from '../../../models/common/commands';
+import { commandItem, formItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
-
-/** What choosing an item does. */
-export type MenuAction =
-  | { readonly kind: 'command'; readonly command: Command }
-  /** Opens a command's form, with some inputs filled in. */
-  | { readonly kind: 'form'; readonly type: CommandType; readonly values: FieldValues }
-  | { readonly kind: 'submenu'; readonly items: readonly MenuItem[] }
-  | { readonly kind: 'call'; readonly call: () => void };
-
-export interface MenuItem {
-  readonly label: string;
-  readonly action: MenuAction;
-  /** What the item does, where no command can be previewed. */
-  readonly description?: string;
-  /** Why the item cannot be chosen now. It stays in the menu, so that the others keep their places. */
-  readonly unavailable?: string | undefined;
-}
+import { voterMenus, zoneMenus } from './zone-menu';
 
 export interface Menu {
   readonly title: string;
@@ -66,27 +50,6 @@ export function menuOf(selection: Selection, view: View, produced: number): Menu
   }
 }
 
-export function commandItem(label: string, command: Command, unavailable?: string): MenuItem {
-  return { label, action: { kind: 'command', command }, unavailable };
-}
-
-export function formItem(label: string, type: CommandType, fields: object = {}): MenuItem {
-  const values = Object.fromEntries(Object.entries(fields).map(([name, at]) => [name, `${at}`]));
-  return { label, action: { kind: 'form', type, values } };
-}
-
-export function callItem(label: string, call: () => void): MenuItem {
-  return { label, action: { kind: 'call', call } };
-}
-
-export function submenu(label: string, items: readonly MenuItem[]): MenuItem {
-  return { label, action: { kind: 'submenu', items } };
-}
-
-function unless(isAvailable: boolean, reason: string): string | undefined {
-  return isAvailable ? undefined : reason;
-}
-
 function endName(end: EndPoint): string {
   if (end === 'client') return t().clients;
   return end === 'controller' ? t().controller : capitalized(nodeNamed(end));
@@ -116,6 +79,7 @@ function brokerItems(found: View['brokers'][number], view: View): readonly MenuI
     commandItem(t().shutDown, { type: 'shutdown', broker }, needsRunning(state)),
     ...pauseAndRestart(broker, state),
     ...networkItems(broker, view),
+    ...zoneMenus(view, (zone) => zone.brokers.includes(broker)),
     submenu(t().diskFaults, [
       {
         ...formItem(t().crashAndLoseRecords, 'crash', { node: broker, keep }),
@@ -151,8 +115,13 @@ function controllerItems(view: View): readonly MenuItem[] {
       { type: 'crash', node },
       unless(isUp(state), t().needsUp),
     ),
-    ...pauseAndRestart(node, state),
+    ...pauseAndRestart(node, state).map((item) =>
+      lacksQuorum(view) ? { ...item, unavailable: t().needsQuorum } : item,
+    ),
     ...networkItems(node, view),
+    ...voterMenus(view),
+    // The other zones are in the menus of their brokers.
+    ...zoneMenus(view, (zone) => zone.brokers.length === 0),
     commandItem(t().electPreferred, { type: 'electLeader', election: 'preferred' }),
     commandItem(t().electUnclean, { type: 'electLeader', election: 'unclean' }),
     formItem(t().alterConfig, 'alterConfig', { name: 'min.insync.replicas', value: 1 }),
@@ -164,7 +133,7 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
   const others = nodes.filter((other) => other !== node);
   const peers: EndPoint[] = [...others, 'client'];
   const isIsolated = others.every((other) => isDisconnected(view, node, other));
-  const hasFault = view.links.some(({ from, to }) => from === node || to === node);
+  const faults = view.links.filter(({ from, to }) => from === node || to === node);
   const { leader } = view.partition;
   return [
     commandItem(t().isolate, { type: 'disconnect', node }, unless(!isIsolated, t().isIsolated)),
@@ -175,7 +144,7 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
         to: others.find((other) => other === leader) ?? others[0],
       }),
     ]),
-    commandItem(t().reconnectAll, { type: 'reconnect', node }, unless(hasFault, t().needsFault)),
+    commandItem(t().reconnectAll, { type: 'reconnect', node }, needsOwnFault(faults)),
   ];
 }
 
@@ -188,6 +157,16 @@ function faultOf({ links }: View, from: EndPoint, to: EndPoint): LinkView | unde
   return links.find((link) => link.from === from && link.to === to);
 }
 
+/** Restoring a link does not end a zone partition. */
+function needsOwnFault(links: readonly (LinkView | undefined)[]): string | undefined {
+  const faults = links.filter((link) => link !== undefined);
+  if (faults.length === 0) return t().needsFault;
+  return unless(
+    faults.some(({ byZone }) => byZone !== true),
+    t().needsZoneReconnected,
+  );
+}
+
 function isDisconnected(view: View, one: EndPoint, other: EndPoint): boolean {
   return faultOf(view, one, other)?.state === 'cut' && faultOf(view, other, one)?.state === 'cut';
 }
@@ -198,10 +177,10 @@ function linkItems(
 ): readonly MenuItem[] {
   const [node, peer] = from === 'client' ? [to, from] : [from, to];
   if (node === 'client' || !view.capabilities.network) return [];
-  const hasFault = (faultOf(view, from, to) ?? faultOf(view, to, from)) !== undefined;
+  const faults = [faultOf(view, from, to), faultOf(view, to, from)];
   return [
     disconnectItem(t().disconnect, node, peer, view),
-    commandItem(t().reconnect, { type: 'reconnect', node, peer }, unless(hasFault, t().needsFault)),
+    commandItem(t().reconnect, { type: 'reconnect', node, peer }, needsOwnFault(faults)),
     directionMenu(from, to, view),
     directionMenu(to, from, view),
   ];
@@ -222,11 +201,7 @@ function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
       unless(fault?.state !== 'held', t().isHeld),
     ),
     formItem(t().addDelay, 'setLink', { from, to, state: 'open', delayMs: 1_000 }),
-    commandItem(
-      t().reconnect,
-      { ...link, state: 'open', delayMs: null },
-      unless(fault !== undefined, t().needsFault),
-    ),
+    commandItem(t().reconnect, { ...link, state: 'open', delayMs: null }, needsOwnFault([fault])),
   ]);
 }
 

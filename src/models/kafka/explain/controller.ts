@@ -10,6 +10,7 @@ import type { KafkaState } from '../state';
 import { explainLeaderless } from './election';
 import { changedFacts, fact, listed, registrationFacts, timeFact, word } from './facts';
 import { untilMs } from './words';
+import { explainQuorum } from './zones';
 
 /** Newest records of the metadata log that the controller's answer lists. */
 const RECORDS_LISTED = 8;
@@ -20,20 +21,24 @@ export function explainController(state: KafkaState, registration: Registration)
   const { leader, leaderEpoch, partitionEpoch } = registration;
   const { controllerPaused, controllerCrashed } = t();
   const asleep = controller.process === 'paused' ? controllerPaused : controllerCrashed;
+  const quorum = explainQuorum(state);
   const idle = controller.process === 'running' ? [] : [asleep];
   const nobody = leader === null ? explainLeaderless(state, registration) : null;
+  const registered =
+    leader === null
+      ? t().registeredNobody(leaderEpoch, partitionEpoch)
+      : t().registeredLeader(leader, leaderEpoch, partitionEpoch);
+  const isLost = quorum?.isLost === true;
   return {
-    sentence:
-      leader === null
-        ? t().registeredNobody(leaderEpoch, partitionEpoch)
-        : t().registeredLeader(leader, leaderEpoch, partitionEpoch),
-    why: nobody?.why ?? because(RULES.publish),
+    sentence: isLost ? quorum.sentence : registered,
+    why: isLost ? quorum.why : (nobody?.why ?? quorum?.why ?? because(RULES.publish)),
     notes: [
-      ...idle,
+      ...(isLost ? [registered] : [...idle, ...(quorum === null ? [] : [quorum.sentence])]),
       ...(nobody === null ? [] : [nobody.sentence, ...nobody.notes]),
       t().whatBrokersDo,
     ],
     facts: [
+      ...(quorum?.facts ?? []),
       ...registrationFacts(registration),
       fact('min.insync.replicas', controller.image.minInsyncReplicas),
       fact('unclean election', controller.uncleanLeaderElection ? word('on') : word('off')),

@@ -12,6 +12,7 @@ import { explainMessage } from './message';
 import { explainParked } from './parked';
 import { explainRecord } from './record';
 import { explainRequest } from './request';
+import { zoneFacts, zoneNotes } from './zones';
 import type { KafkaState } from '../state';
 
 /** Why the selected thing is as it is now, and what keeps it from moving. Null for the frame itself. */
@@ -56,5 +57,10 @@ function brokerWithFacts(
   brokerId: BrokerId,
 ): Explanation | null {
   const said = explainBroker(state, partition, brokerId);
-  return said === null ? null : { ...said, facts: brokerFacts(state, brokerId) };
+  if (said === null) return null;
+  return {
+    ...said,
+    notes: [...said.notes, ...zoneNotes(state, brokerId)],
+    facts: [...zoneFacts(state, brokerId), ...brokerFacts(state, brokerId)],
+  };
 }

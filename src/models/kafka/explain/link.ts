@@ -4,10 +4,12 @@ import { because } from '../../../core/why';
 import { milliseconds, nodeNamed } from '../../../i18n/words';
 import { linkStates } from '../../common/messages/link-state';
 import { kafkaLink as t } from '../messages/kafka-link';
+import { zoneWhy } from '../messages/zone-why';
 import { RULES } from '../rule-catalogue';
 import { linkOf } from '../rules/links';
 import type { KafkaState } from '../state';
 import { messagesIn } from '../in-flight';
+import { isAmong, partitionedLinks } from '../zones/network';
 
 interface Direction {
   readonly from: EndPoint;
@@ -23,6 +25,7 @@ export function explainLink(state: KafkaState, { from, to }: Direction): Explana
   const [there, back] = directions.map((way) => linkOf(state, way.from, way.to)?.state ?? 'open');
   const sentence = there === back && there !== undefined ? t()[there] : t().asymmetric;
   const ends = [from, to];
+  const crossesPartition = isAmong(partitionedLinks(state), { from, to });
   const carries = ends.includes('client')
     ? t().carriesClientRequests
     : ends.includes('controller')
@@ -30,8 +33,12 @@ export function explainLink(state: KafkaState, { from, to }: Direction): Explana
       : t().carriesFetches(milliseconds(state.config.replicaLagTimeMaxMs));
   return {
     sentence: sentence(nodeNamed(from), nodeNamed(to)),
-    why: because(RULES.network),
-    notes: [carries, ...(there === 'cut' || back === 'cut' ? [t().senderIsNotTold] : [])],
+    why: because(crossesPartition ? RULES.zonePartition : RULES.network),
+    notes: [
+      ...(crossesPartition ? [zoneWhy().linkCrossesPartition] : []),
+      carries,
+      ...(there === 'cut' || back === 'cut' ? [t().senderIsNotTold] : []),
+    ],
     facts: directions.map((direction) => directionFact(state, direction)),
   };
 }

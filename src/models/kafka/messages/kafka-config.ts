@@ -32,4 +32,13 @@ export const kafkaConfig = messages('kafka-config', {
   metadataDelaysHint: (delays: string) => `One delay per broker, in order. Default: ${delays}.`,
   backgroundTrafficLabel: 'show background traffic',
   backgroundTrafficHint: 'Adds frames for heartbeats, empty fetches and periodic checks.',
+  zonesLabel: 'zones (broker.rack)',
+  zonesHint: 'Names such as “a, b, c”. The brokers take them in turn. Empty: no zones.',
+  votersLabel: 'controller voters',
+  votersHint: 'Three voters, spread over the zones or combined with the first brokers.',
+  noVoters: 'one controller',
+  dedicatedVoters: 'dedicated',
+  combinedVoters: 'combined',
+  customVoters: 'custom',
+  votersNeedZones: 'dedicated voters need at least one zone',
 });

@@ -31,4 +31,13 @@ export const kafkaConfig: Translation<typeof english> = {
   metadataDelaysHint: (delays) => `各 broker 得知的时间，按其顺序。留空：${delays}。`,
   backgroundTrafficLabel: '显示后台流量',
   backgroundTrafficHint: '心跳、空拉取和检查也成为帧。',
+  zonesLabel: '可用区（broker.rack）',
+  zonesHint: '名称，如“a, b, c”，各 broker 依次轮流使用。留空则没有可用区。',
+  votersLabel: 'controller 投票节点',
+  votersHint: '三个投票节点，分布在各可用区，或与前几个 broker 合并部署。',
+  noVoters: '单个 controller',
+  dedicatedVoters: '独立部署',
+  combinedVoters: '合并部署',
+  customVoters: '自定义',
+  votersNeedZones: '独立部署的投票节点至少需要一个可用区',
 };

@@ -11,8 +11,7 @@ export const zoneEvents = messages('zone-events', {
   restored: (zone: Value, members: Value) => `Zone ${zone} is restored. It starts ${members}.`,
   partitioned: (zone: Value, members: Value) =>
     `A network partition separates zone ${zone} from the other zones. The zone holds ${members}, and clients can still reach it.`,
-  healed: (zone: Value, members: Value) =>
-    `The network partition of zone ${zone} ends. The zone holds ${members}.`,
+  healed: (zone: Value, members: Value) => `Zone ${zone} is reconnected, with ${members}.`,
   voterCrashes: (voter: Value) => `Controller voter ${voter} crashes.`,
   voterStarts: (voter: Value) => `Controller voter ${voter} starts.`,
   quorumLost: (connected: number, voters: Value, majority: Value) =>
@@ -24,4 +23,6 @@ export const zoneEvents = messages('zone-events', {
     `The controller has ${connected} of ${voters} voters. It needs ${majority}, so the quorum holds.`,
   stillNoQuorum: (connected: Value, voters: Value, majority: Value) =>
     `The controller still has no quorum. It has ${connected} of ${voters} voters and needs ${majority}.`,
+  partitionRemains:
+    'Links that cross a zone partition stay disconnected until that zone is reconnected.',
 });

@@ -24,4 +24,5 @@ export const zoneEvents: Translation<typeof english> = {
     `controller 的 ${voters} 个投票节点中有 ${connected} 个可用。它需要 ${majority} 个，因此仍有多数派。`,
   stillNoQuorum: (connected, voters, majority) =>
     `controller 仍然没有多数派。${voters} 个投票节点中有 ${connected} 个可用，而它需要 ${majority} 个。`,
+  partitionRemains: '跨越可用区网络分区的链路保持断开，直到该可用区重新连接。',
 };

@@ -38,7 +38,7 @@ import { isClientEvent } from '../clients/marks';
 import { clientEventSentence } from './clients';
 import { replicaEventSentence } from './replicas';
 import { runEndedSentence } from './run-ended';
-import { zoneEventSentence } from './zones';
+import { withPartitionNote, zoneEventSentence } from './zones';
 import { braces, capitalized, nodeNamed, paragraph, roundedDuration } from '../../../i18n/words';
 import { commonSentenceOf } from '../../common/narration/events';
 
@@ -102,9 +102,9 @@ export function sentenceOf(
     case 'QuorumChanged':
       return zoneEventSentence(event);
     case 'LinkChanged':
-      return linkSentence(event);
+      return withPartitionNote(linkSentence(event), event, after);
     case 'ConnectionChanged':
-      return connectionSentence(event);
+      return withPartitionNote(connectionSentence(event), event, after);
     case 'MessageChanged':
       return messageSentence(event, after);
     case 'ClientAnswered':

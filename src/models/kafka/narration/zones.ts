@@ -1,4 +1,6 @@
+import type { ClusterView } from '../../../core/view';
 import { braces, paragraph } from '../../../i18n/words';
+import type { ConnectionChanged, LinkChanged } from '../events';
 import { clusterSentence } from '../messages/cluster-sentence';
 import { zoneEvents as t } from '../messages/zone-events';
 import type { QuorumChanged, ZoneChanged, ZoneEvent } from '../zones/events';
@@ -34,4 +36,20 @@ function quorumSentence({ change, connected, voters, majority }: QuorumChanged):
   if (change === 'regained') return t().quorumRegained(connected, voters);
   if (connected === voters) return t().allVotersConnected(voters);
   return (connected < majority ? t().stillNoQuorum : t().quorumHolds)(connected, voters, majority);
+}
+
+/** Adds that a link which a command restored is still disconnected by a zone partition, if one is. */
+export function withPartitionNote(
+  sentence: string,
+  event: LinkChanged | ConnectionChanged,
+  { links }: ClusterView,
+): string {
+  const [one, other, restores] =
+    event.type === 'LinkChanged'
+      ? [event.from, event.to, event.state !== 'cut']
+      : [event.node, event.peer, event.connected];
+  const remains = links.some(
+    ({ from, to, state }) => state === 'cut' && from === one && (other === null || to === other),
+  );
+  return restores && remains ? paragraph([sentence, t().partitionRemains]) : sentence;
 }

@@ -6,6 +6,7 @@ import { ACTIONS, WRITES } from './walk-actions';
 import { anyCluster } from './walk-clusters';
 import { pick, type Dice, type Move } from './walk-move';
 import { WAITS } from './walk-waits';
+import { anyZonedCluster, ZONE_ACTIONS } from './walk-zones';
 
 /** Most wishes in a walk that looks for broken claims. */
 export const WALK_STEPS = 60;
@@ -25,7 +26,7 @@ export interface Walk {
 }
 
 /** One table for all parts of a wish: no name is in two of them, and the action `nothing` may stand for any part. */
-const MOVES: Readonly<Record<string, Move>> = { ...WRITES, ...ACTIONS, ...WAITS };
+const MOVES: Readonly<Record<string, Move>> = { ...WRITES, ...ACTIONS, ...ZONE_ACTIONS, ...WAITS };
 const SIDES = 1_000;
 /** Four dice in one number. */
 const anyThrow = fc.nat(SIDES ** 4 - 1);
@@ -33,7 +34,11 @@ const anyThrow = fc.nat(SIDES ** 4 - 1);
 const anyScapegoat = fc.constantFrom({}, {}, { whom: 0 }, { whom: 1 }, { whom: 3 });
 
 /** A walk of at most `steps` wishes through one of `clusters`. */
-export function anyWalk(steps: number, clusters = anyCluster): fc.Arbitrary<Walk> {
+export function anyWalk(
+  steps: number,
+  clusters = anyCluster,
+  actions: Readonly<Record<string, Move>> = ACTIONS,
+): fc.Arbitrary<Walk> {
   const anyThrows = fc.array(fc.tuple(anyThrow, anyThrow, anyThrow), {
     minLength: Math.floor(steps / 2),
     maxLength: steps,
@@ -41,16 +46,21 @@ export function anyWalk(steps: number, clusters = anyCluster): fc.Arbitrary<Walk
   });
   return fc
     .noBias(
-      fc.tuple(clusters, anyUrn(WRITES), anyUrn(ACTIONS), anyUrn(WAITS), anyScapegoat, anyThrows),
+      fc.tuple(clusters, anyUrn(WRITES), anyUrn(actions), anyUrn(WAITS), anyScapegoat, anyThrows),
     )
-    .map(([config, writes, actions, waits, scapegoat, throws]) => ({
+    .map(([config, writes, faults, waits, scapegoat, throws]) => ({
       config,
       wishes: throws.map(([write, action, wait]) => ({
         write: draw(writes, write),
-        action: { ...draw(actions, action), ...scapegoat },
+        action: { ...draw(faults, action), ...scapegoat },
         wait: draw(waits, wait),
       })),
     }));
+}
+
+/** The same through a cluster with zones and voters, which fail too. */
+export function anyZoneWalk(steps: number): fc.Arbitrary<Walk> {
+  return anyWalk(steps, anyZonedCluster, { ...ACTIONS, ...ZONE_ACTIONS });
 }
 
 /** Plays wishes; stops after the command that makes `ends` true: by default where a claim breaks that must hold. */

@@ -16,7 +16,8 @@ import type { Sim } from '../sim';
 import { isAlive, sorted } from '../state';
 import { applyPartitions, updateTopology } from './network';
 import { majorityChecks } from './quorum';
-import { brokersIn, processOf, votersOf, zoneNames, type Voter } from './topology';
+import { zoneNames } from './placement';
+import { brokersIn, processOf, votersOf, type Voter } from './topology';
 
 /** What the zone and voter commands do. Their effect on the controller follows in `updateQuorum`. */
 export const ZONE_HANDLERS: CommandHandlers<Sim, CommandsOf<(typeof ZONE_COMMANDS)[number]>> = {

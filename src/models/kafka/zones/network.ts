@@ -58,8 +58,8 @@ export function applyPartitions(sim: Sim): number {
     return 0;
   }
   const disconnected = crossing.map((ends): LinkView => {
-    const delayMs = linkFaults.find((link) => isAmong([ends], link))?.delayMs ?? null;
-    return { ...ends, state: 'cut', delayMs };
+    const own = linkFaults.find((link) => isAmong([ends], link));
+    return { ...(own ?? { ...ends, delayMs: null, byZone: true }), state: 'cut' };
   });
   sim.update({
     links: [...linkFaults.filter((link) => !isAmong(crossing, link)), ...disconnected],

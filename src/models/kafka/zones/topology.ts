@@ -43,11 +43,6 @@ export function zoneOf({ config, settings }: KafkaState, broker: BrokerId): stri
   return settings.zones?.[config.brokers.indexOf(broker)] ?? null;
 }
 
-/** The zones of the brokers and then of the dedicated voters, each once. */
-export function zoneNames({ zones = [], voters = [] }: KafkaSettings): readonly string[] {
-  return [...new Set([...zones, ...voters.flatMap(({ zone }) => zone ?? [])])];
-}
-
 /** The brokers of a zone, ascending. */
 export function brokersIn(state: KafkaState, zone: string): readonly BrokerId[] {
   return state.brokers.map(({ brokerId }) => brokerId).filter((id) => zoneOf(state, id) === zone);

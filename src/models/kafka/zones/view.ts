@@ -1,15 +1,8 @@
 import type { ClusterView } from '../../../core/view';
 import type { VoterView, ZoneView } from '../../../core/zone-view';
 import { brokerState, isAlive, type KafkaState } from '../state';
-import {
-  brokersIn,
-  connectedVoters,
-  majorityOf,
-  processOf,
-  sideOf,
-  votersOf,
-  zoneNames,
-} from './topology';
+import { zoneNames } from './placement';
+import { brokersIn, connectedVoters, majorityOf, processOf, sideOf, votersOf } from './topology';
 
 type TopologyView = Pick<ClusterView, 'zones' | 'quorum'>;
 

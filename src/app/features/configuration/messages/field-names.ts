@@ -39,4 +39,10 @@ export const fieldNames = messages('field-names', {
   commandName: 'its producer name',
   commandTo: 'the new log end offset',
   numberedCommand: (number: number) => `command ${number}`,
+  configZones: 'the list of zones',
+  configZonesItem: 'a zone',
+  configVoters: 'the list of controller voters',
+  configVotersItem: 'a controller voter',
+  commandZone: 'its zone',
+  commandVoter: 'its voter',
 });

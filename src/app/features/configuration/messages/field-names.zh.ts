@@ -39,4 +39,10 @@ export const fieldNames: Translation<typeof english> = {
   commandName: '它的生产者名称',
   commandTo: '日志的新末端',
   numberedCommand: (number) => `第 ${number} 条命令`,
+  configZones: '可用区列表',
+  configZonesItem: '某个可用区',
+  configVoters: 'controller 投票节点列表',
+  configVotersItem: '某个 controller 投票节点',
+  commandZone: '它的可用区',
+  commandVoter: '它的投票节点',
 };

@@ -7,7 +7,7 @@
   } from '../../../../models/kafka/commands/client-settings';
   import type { RunInfo } from '../../../../worker/protocol';
   import { getRunContext } from '../../../run/context';
-  import { callItem, type MenuItem } from '../menu';
+  import { callItem, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { sandboxBar } from '../messages/sandbox-bar';

@@ -4,7 +4,7 @@
   import { getRunContext } from '../../../run/context';
   import { getUiContext } from '../../../ui/context';
   import { openComparison } from '../../compare/source';
-  import { callItem, type MenuItem } from '../menu';
+  import { callItem, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { replayChoices } from './replay-choices';

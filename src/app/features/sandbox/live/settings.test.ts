@@ -22,7 +22,7 @@ it('keeps what was changed in the running cluster when a choice starts a new one
   const chosen = ['min.insync.replicas=3', 'Unclean election on', 'acks=1', '5 records per second'];
   for (const label of [...chosen, '5 replicas', 'Kafka 3.6']) track = await choose(track, label);
   expect(track.commands).toEqual([]);
-  expect(labelsOf(track)).toEqual(['Kafka 3.6', '5 replicas', ...chosen]);
+  expect(labelsOf(track)).toEqual(['Kafka 3.6', '5 replicas', 'No zones', ...chosen]);
 });
 
 it('lowers min.insync.replicas with the number of replicas, in MiniKafka too', async () => {
@@ -32,4 +32,20 @@ it('lowers min.insync.replicas with the number of replicas, in MiniKafka too', a
     '1 replica',
     'min.insync.replicas=1',
   ]);
+});
+
+it('keeps zones and controllers when the number of replicas changes, and can remove them', async () => {
+  let track = await openTrack('kafka', newSandbox().config);
+  for (const label of ['3 zones, dedicated controllers', '2 replicas'])
+    track = await choose(track, label);
+  expect(track.config).toMatchObject({
+    kafka: { zones: ['a', 'b'], voters: [{ zone: 'a' }, { zone: 'b' }, { zone: 'c' }] },
+  });
+  for (const label of ['2 zones, controllers on the brokers', '4 replicas'])
+    track = await choose(track, label);
+  expect(track.config).toMatchObject({
+    kafka: { zones: ['a', 'b', 'a', 'b'], voters: [{ broker: 1 }, { broker: 2 }, { broker: 3 }] },
+  });
+  const { view } = (await choose(track, 'No zones')).end;
+  expect([view.zones, view.quorum]).toEqual([undefined, undefined]);
 });

@@ -16,7 +16,7 @@ export interface Cluster {
 
 /** One button of the settings bar. */
 export interface Setting {
-  readonly id: 'version' | 'replicas' | 'minIsr' | 'acks' | 'unclean' | 'rate';
+  readonly id: 'version' | 'replicas' | 'zones' | 'minIsr' | 'acks' | 'unclean' | 'rate';
   readonly label: string;
   /** The heading of its menu. */
   readonly title: string;
@@ -29,6 +29,8 @@ export interface Setting {
 }
 
 const REPLICA_COUNTS = [1, 2, 3, 4, 5, 6];
+const ZONE_NAMES = ['a', 'b', 'c'];
+const ZONE_COUNTS = [3, 2, 1];
 const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
@@ -88,6 +90,7 @@ export function settingsOf(run: Cluster, view: View): readonly Setting[] {
         }),
       })),
     },
+    ...(controller === null ? [] : [zonesSetting(view, restart)]),
     {
       id: 'minIsr',
       label: `min.insync.replicas=${minInsyncReplicas}`,
@@ -134,6 +137,33 @@ function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => C
   const choices = [...versions, mini];
   const label = (choices.find(({ isCurrent }) => isCurrent) ?? mini).label;
   return { id: 'version', label, title: t().startsNewCluster, choices };
+}
+
+function zonesSetting(view: View, restart: (changes: FieldValues) => () => Cluster): Setting {
+  const count = view.zones?.length ?? 0;
+  const voters = view.quorum?.voters ?? [];
+  const current = voters.some(({ broker }) => broker === null) ? 'dedicated' : 'combined';
+  const choices = (['dedicated', 'combined'] as const).flatMap((controllers) =>
+    ZONE_COUNTS.map((zones) => ({
+      label: t()[`${controllers}In`](zones),
+      isCurrent: zones === count && voters.length > 0 && controllers === current,
+      change: restart({
+        'kafka.zones': ZONE_NAMES.slice(0, zones).join(),
+        'kafka.voters': controllers,
+      }),
+    })),
+  );
+  const none = {
+    label: t().zones(0),
+    isCurrent: count === 0 && voters.length === 0,
+    change: restart({ 'kafka.zones': '', 'kafka.voters': '' }),
+  };
+  return {
+    id: 'zones',
+    label: t().zones(count),
+    title: t().startsNewCluster,
+    choices: [none, ...choices],
+  };
 }
 
 function uncleanSetting(isOn: boolean): Setting {

@@ -56,4 +56,20 @@ export const actionMenu = messages('action-menu', {
   isHeld: 'This link is already holding messages.',
   opensForm: 'Opens a form that previews the result.',
   startsBranch: 'Starts a branch. The original stays as it is.',
+  zone: (zone: Value) => `Zone ${zone}`,
+  failZone: 'Fail the whole zone',
+  restoreZone: 'Restore the zone',
+  partitionZone: 'Disconnect from the other zones',
+  healZone: 'Reconnect the zone',
+  voters: 'Voters',
+  crashVoter: (voter: Value, zone: Value) => `Crash voter ${voter} in zone ${zone}`,
+  startVoter: (voter: Value, zone: Value) => `Start voter ${voter} in zone ${zone}`,
+  zoneIsDown: 'The whole zone is already down.',
+  zoneIsUp: 'Nothing in this zone is down.',
+  zoneIsPartitioned: 'The zone is already disconnected.',
+  zoneIsConnected: 'The zone is not disconnected.',
+  needsZoneReconnected:
+    'A whole zone is disconnected. Reconnect it in the menu of one of its brokers.',
+  needsQuorum:
+    'The controller returns by itself when a majority of its voters is up and connected.',
 });

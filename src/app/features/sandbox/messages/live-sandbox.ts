@@ -60,4 +60,9 @@ export const liveSandbox = messages('live-sandbox', {
   chooseMoment: 'Choose a moment to go there.',
   earlierMoments: 'To see earlier moments, go to the oldest one and open this list again.',
   runIsFull: 'This run has reached its maximum length. You can still replay it.',
+  zones: (count: number) => (count === 0 ? 'No zones' : count === 1 ? '1 zone' : `${count} zones`),
+  dedicatedIn: (zones: number) =>
+    `${zones} ${zones === 1 ? 'zone' : 'zones'}, dedicated controllers`,
+  combinedIn: (zones: number) =>
+    `${zones} ${zones === 1 ? 'zone' : 'zones'}, controllers on the brokers`,
 });

@@ -56,4 +56,7 @@ export const liveSandbox: Translation<typeof english> = {
   chooseMoment: '选择一个时刻即可跳转过去。',
   earlierMoments: '要查看更早的时刻，请跳到最早的一条，再重新打开此列表。',
   runIsFull: '这次运行已达到长度上限，你仍然可以回放它。',
+  zones: (count) => (count === 0 ? '无可用区' : `${count} 个可用区`),
+  dedicatedIn: (zones) => `${zones} 个可用区，controller 独立部署`,
+  combinedIn: (zones) => `${zones} 个可用区，controller 与 broker 合并部署`,
 };

@@ -2,6 +2,7 @@
 import type { ControllerView, MetadataRecord } from '../../../../core/controller-view';
 import type { BrokerId, Ms } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
+import { lacksQuorum } from '../../../../core/zone-view';
 import { series } from '../../../../i18n/words';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
@@ -9,6 +10,7 @@ import type { CardContent, Row } from './cards';
 import { plainRow } from './clients';
 import { describeController } from './describe';
 import { seconds, type View } from './replicas';
+import { voterRows } from './zones';
 
 /** Heartbeats come four or five times per session, so a third of a session without one means that one was missed. */
 const SILENT_SHARE = 1 / 3;
@@ -29,7 +31,12 @@ export function silentBrokers({ controller, nowMs }: View): readonly BrokerId[] 
     .filter((brokerId) => (silenceMs(controller, brokerId, nowMs) ?? 0) >= limit);
 }
 
-export function controllerContent(view: View, internals: readonly Internal[]): CardContent {
+/** A `compact` card drops its last rows first, so it lists the voters after the warnings. */
+export function controllerContent(
+  view: View,
+  internals: readonly Internal[],
+  compact = false,
+): CardContent {
   const { controller, partition } = view;
   const producers = internals.includes('producerState') ? producerRows(view) : [];
   if (controller === null) return savedState(view, producers);
@@ -64,18 +71,36 @@ export function controllerContent(view: View, internals: readonly Internal[]): C
   const warnings = sessions.filter(({ bar }) => bar !== undefined);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : [];
   const { state } = controller;
+  const voters = voterRows(view);
   return {
     name: 'controller',
     title: t().controller,
     subtitle:
       state === 'running'
         ? null
-        : { text: stage()[state], bold: true, tone: state === 'crashed' ? 'bad' : 'warn' },
+        : {
+            text: lacksQuorum(view) ? t().noQuorum : stage()[state],
+            bold: true,
+            tone: state === 'crashed' ? 'bad' : 'warn',
+          },
     description: describeController(view),
     selection: { kind: 'controller' },
-    rows: [...rows, ...sessions, ...producers, ...log],
+    rows: [
+      ...rows,
+      ...(compact ? [...sessions, ...voters] : [...voters, ...sessions]),
+      ...producers,
+      ...log,
+    ],
     priority: [
-      ...new Set([...rows, ...warnings, ...log.slice(0, 3), ...sessions, ...producers, ...log]),
+      ...new Set([
+        ...rows,
+        ...warnings,
+        ...voters,
+        ...log.slice(0, 3),
+        ...sessions,
+        ...producers,
+        ...log,
+      ]),
     ].map(({ key }) => key),
   };
 }

@@ -1,5 +1,6 @@
 /** The picture in sentences, for screen readers and tooltips. */
 import { effectiveMinIsrOf } from '../../../../core/view';
+import { lacksQuorum, zoneOfBroker } from '../../../../core/zone-view';
 import { ended, paragraph, series } from '../../../../i18n/words';
 import { processStates } from '../../../../models/common/messages/process-state';
 import type { FrameData } from '../../../../worker/protocol';
@@ -8,6 +9,7 @@ import { stage } from '../messages/stage';
 import { describeApplications } from './applications';
 import type { Line } from './labels';
 import { epochKnownBy, isDown, roleOf, type Broker, type View } from './replicas';
+import { voterRows } from './zones';
 
 function describeLeader({ partition: { leader, leaderEpoch } }: View): string {
   return leader === null ? t().noLeader : t().leader(leader, leaderEpoch);
@@ -32,8 +34,10 @@ export function describeFrame({ view, sentence }: FrameData): string {
 export function describeBroker(view: View, broker: Broker, details: readonly Line[]): string {
   const { brokerId, state, log, highWatermark } = broker;
   const epoch = epochKnownBy(view, broker);
+  const zone = zoneOfBroker(view, brokerId);
   const facts = [
     stage().broker(brokerId),
+    ...(zone === undefined ? [] : [stage().zone(zone.name)]),
     processStates()[state],
     ...(isDown(broker) ? [] : [stage()[roleOf(view, broker)].toLowerCase()]),
     view.partition.isr.includes(brokerId) ? t().inIsr : t().notInIsr,
@@ -50,7 +54,10 @@ export function describeController(view: View): string {
   const { partitionEpoch, eligibleLeaderReplicas, lastKnownLeader, recovering } = view.partition;
   const { none, off } = stage();
   return paragraph([
-    t().controller(processStates()[view.controller?.state ?? 'running']),
+    lacksQuorum(view)
+      ? t().noQuorum
+      : t().controller(processStates()[view.controller?.state ?? 'running']),
+    ...voterRows(view).map(({ tooltip }) => tooltip),
     describeLeader(view),
     t().registration(
       partitionEpoch ?? 0,

@@ -20,6 +20,7 @@ import {
   type View,
 } from './replicas';
 import { shortenValue } from './shorten-value';
+import { withZone } from './zones';
 
 /** A record, in a log or in flight. */
 export interface Cell {
@@ -166,6 +167,7 @@ function headOf(given: {
     status: statusOf(frame, broker),
     epoch: epochLine(view, broker, layout),
     icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[roleOf(view, broker)],
+    zones: view.zones,
   });
 }
 
@@ -173,21 +175,36 @@ function headOf(given: {
 export function laneHead(
   lane: Lane,
   layout: StageLayout,
-  { status, epoch, icon }: { status: Line; epoch: Line | null; icon: Icon | undefined },
+  {
+    status,
+    epoch,
+    icon,
+    zones = [],
+  }: { status: Line; epoch: Line | null; icon: Icon | undefined; zones?: View['zones'] },
 ): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
   const hasBadge = layout.head === 'badge';
   const x = lane.box.x + (hasBadge ? 66 : 10);
   const y =
     layout.stacked && lane.details !== null ? lane.cellY + layout.cellSize / 2 : middleOf(lane.box);
   const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };
-  const lines =
-    epoch === null || layout.head === 'two-lines' ? [name, status] : [name, status, epoch];
+  const maxLines = layout.head === 'two-lines' ? 2 : 3;
+  const lines = withZone(
+    epoch === null || maxLines === 2 ? [name, status] : [name, status, epoch],
+    {
+      zones,
+      brokerId: lane.brokerId,
+      room: layout.log.x - 10 - x,
+      maxLines,
+    },
+  );
   const spacing = hasBadge ? 20 : 16;
-  const head = lines.map((line, index): Text => ({
-    ...line,
-    x,
-    y: y + (index - (lines.length - 1) / 2) * spacing,
-  }));
+  const head = lines.flatMap((phrases, index) =>
+    phrases.map(({ indent = 0, ...phrase }): Text => ({
+      ...phrase,
+      x: x + indent,
+      y: y + (index - (lines.length - 1) / 2) * spacing,
+    })),
+  );
   const badge = hasBadge ? { x: lane.box.x + 36, y: y + 2 } : null;
   const afterName = { x: x + widthOf(name) + 13, y: head[0]?.y ?? y };
   if (epoch !== null && layout.head === 'two-lines')

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { INTERNALS, type Internal } from '../../../../core/internals';
 import { scenarios } from '../../../../lessons/catalogue';
+import { roundRobinPlacement } from '../../../../models/kafka/zones/placement';
 import type { FrameData } from '../../../../worker/protocol';
 import { grow, type Box } from '../../../ui/layout/geometry';
 import { overlapArea, SMALLEST_TYPE, textBox, type Label, type Text } from './labels';
@@ -108,6 +109,18 @@ describe('nothing overlaps or is clipped', { timeout: 30_000 }, () => {
       expect(problemsIn(await framesOf(id, { brokers: SIX_BROKERS }))).toEqual([]);
     },
   );
+
+  test.each([3, 6])('with %i brokers in zones that have long names', async (count) => {
+    const brokers = SIX_BROKERS.slice(0, count);
+    const placement = roundRobinPlacement(brokers, ['eu-central-1a', 'eu-central-1b'], 'dedicated');
+    const commands = (['partitionZone', 'failZone'] as const).flatMap((type) => [
+      { type, zone: type === 'failZone' ? 'eu-central-1a' : 'eu-central-1b' },
+      { type: 'advanceClock', ms: 12_000 } as const,
+    ]);
+    expect(problemsIn(await framesOf('zone-failure', { brokers, commands, placement }))).toEqual(
+      [],
+    );
+  });
 
   test.each([[[7]], [[1, 2, 3]]])(
     'with a long log of long values on brokers %j',

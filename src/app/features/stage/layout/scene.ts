@@ -112,7 +112,7 @@ function cardsOf(frame: FrameData, layout: StageLayout): readonly Card[] {
     listCard(withConsumers(consumerContent(frame), frame.view), layout.consumer),
   ];
   if (controller === null) return clients;
-  const content = controllerContent(frame.view, internals);
+  const content = controllerContent(frame.view, internals, stacked);
   return [
     ...clients,
     stacked ? stripCard(content, controller) : listCard(content, controller, true),

@@ -79,4 +79,10 @@ export const cards = messages('cards', {
     'A restart keeps this and the logs. The ISR and the high watermark are computed again.',
   savedSummary: (leader: number, epoch: number) =>
     `Saved state: broker ${leader} is the leader in epoch ${epoch}.`,
+  noQuorum: 'No quorum',
+  voters: (connected: number, count: number) => `${connected} of ${count} voters`,
+  votersOnBrokers: (brokers: string) => `on brokers ${brokers}`,
+  votersInZones: (zones: string) => `in zones ${zones}`,
+  votersTooltip: (connected: number, count: number, majority: number) =>
+    `Voters up and connected: ${connected} of ${count}. The controller needs ${majority}.`,
 });

@@ -72,4 +72,10 @@ export const cards: Translation<typeof english> = {
   survivesRestart: '重启后保留',
   savedTooltip: '重启后保留这些内容和日志。ISR 和高水位会重新计算。',
   savedSummary: (leader, epoch) => `已保存的状态：broker ${leader} 是 epoch ${epoch} 的 leader。`,
+  noQuorum: '没有多数派',
+  voters: (connected, count) => `投票节点 ${connected}/${count}`,
+  votersOnBrokers: (brokers) => `位于 broker ${brokers}`,
+  votersInZones: (zones) => `位于可用区 ${zones}`,
+  votersTooltip: (connected, count, majority) =>
+    `${count} 个投票节点中有 ${connected} 个在线且连通。controller 需要 ${majority} 个。`,
 };

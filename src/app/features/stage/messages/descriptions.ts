@@ -40,4 +40,5 @@ export const descriptions = messages('descriptions', {
   windowName: 'Visible offsets',
   window: (first: number, last: number, count: number) =>
     `Offsets ${first} to ${last} of ${count} records`,
+  noQuorum: 'The controller has no quorum.',
 });

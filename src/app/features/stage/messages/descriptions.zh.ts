@@ -35,4 +35,5 @@ export const descriptions: Translation<typeof english> = {
   messagesInFlight: '在途消息',
   windowName: '日志窗口',
   window: (first, last, count) => `偏移量 ${first} 到 ${last}，共 ${count} 条记录`,
+  noQuorum: 'controller 没有多数派。',
 };

@@ -21,4 +21,5 @@ export const stage = messages('stage', {
   logEndsEarlier: (offset: number) => `← ends at ${offset}`,
   none: 'none',
   off: 'off',
+  zone: (name: string) => `zone ${name}`,
 });

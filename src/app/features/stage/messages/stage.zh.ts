@@ -22,4 +22,5 @@ export const stage: Translation<typeof english> = {
   logEndsEarlier: (offset) => `← 止于 ${offset}`,
   none: '无',
   off: '关闭',
+  zone: (name) => `可用区 ${name}`,
 };

@@ -2,6 +2,7 @@ import type { Command } from '../../../../../core/command';
 import type { BrokerId } from '../../../../../core/ids';
 import { scenarios } from '../../../../../lessons/catalogue';
 import { kafkaDefaults, settingsOf } from '../../../../../models/kafka/defaults';
+import type { Placement } from '../../../../../models/kafka/zones/placement';
 import { openTrack } from '../../../../../models/load';
 import { frameData } from '../../../../../worker/frame-data';
 import type { FrameData } from '../../../../../worker/protocol';
@@ -18,14 +19,22 @@ export const DESKTOP: Size = { width: 1366, height: 491 };
 /** Every frame of a scenario, optionally on other brokers or with other commands. */
 export async function framesOf(
   scenarioId: string,
-  { brokers, commands }: { brokers?: readonly BrokerId[]; commands?: readonly Command[] } = {},
+  {
+    brokers,
+    commands,
+    placement,
+  }: { brokers?: readonly BrokerId[]; commands?: readonly Command[]; placement?: Placement } = {},
 ): Promise<readonly FrameData[]> {
   const scenario = scenarios.find(({ id }) => id === scenarioId);
   if (scenario === undefined) throw new Error(`There is no scenario ${scenarioId}.`);
   let { config } = scenario;
   if (brokers !== undefined) {
     const { replicas, metadataMs } = kafkaDefaults(brokers);
-    config = { ...config, brokers, kafka: { ...settingsOf(config), replicas, metadataMs } };
+    config = {
+      ...config,
+      brokers,
+      kafka: { ...settingsOf(config), replicas, metadataMs, ...placement },
+    };
   }
   const track = await openTrack(scenario.modelId, config);
   for (const command of commands ?? scenario.steps.map((step) => step.command))

@@ -1,0 +1,40 @@
+import type { Command, CommandType } from '../../../core/command';
+import type { FieldValues } from '../../../models/common/command-definition';
+
+/** What choosing an item does. */
+export type MenuAction =
+  | { readonly kind: 'command'; readonly command: Command }
+  /** Opens a command's form, with some inputs filled in. */
+  | { readonly kind: 'form'; readonly type: CommandType; readonly values: FieldValues }
+  | { readonly kind: 'submenu'; readonly items: readonly MenuItem[] }
+  | { readonly kind: 'call'; readonly call: () => void };
+
+export interface MenuItem {
+  readonly label: string;
+  readonly action: MenuAction;
+  /** What the item does, where no command can be previewed. */
+  readonly description?: string;
+  /** Why the item cannot be chosen now. It stays in the menu, so that the others keep their places. */
+  readonly unavailable?: string | undefined;
+}
+
+export function commandItem(label: string, command: Command, unavailable?: string): MenuItem {
+  return { label, action: { kind: 'command', command }, unavailable };
+}
+
+export function formItem(label: string, type: CommandType, fields: object = {}): MenuItem {
+  const values = Object.fromEntries(Object.entries(fields).map(([name, at]) => [name, `${at}`]));
+  return { label, action: { kind: 'form', type, values } };
+}
+
+export function callItem(label: string, call: () => void): MenuItem {
+  return { label, action: { kind: 'call', call } };
+}
+
+export function submenu(label: string, items: readonly MenuItem[]): MenuItem {
+  return { label, action: { kind: 'submenu', items } };
+}
+
+export function unless(isAvailable: boolean, reason: string): string | undefined {
+  return isAvailable ? undefined : reason;
+}

@@ -1,0 +1,63 @@
+/** Zones and the controller's voters. A run without them gets nothing from this file. */
+import type { BrokerId } from '../../../../core/ids';
+import { lacksQuorum, zoneOfBroker, type ZoneView } from '../../../../core/zone-view';
+import { series } from '../../../../i18n/words';
+import { cards as t } from '../messages/cards';
+import { stage } from '../messages/stage';
+import type { Row } from './cards';
+import { fontOf, widthOf, type Line } from './labels';
+import type { View } from './replicas';
+import { shortenValue } from './shorten-value';
+
+const GAP = 9;
+const STATUS_LINE = 1;
+/** Enough for a name of one letter. */
+const LEAST_ROOM = 10;
+
+/**
+ * The lines of a lane's head with the broker's zone, which takes a line of its own or follows the status. Zones are named in each
+ * lane because the brokers of one zone need not be neighbours.
+ */
+export function withZone(
+  lines: readonly Line[],
+  given: { zones: readonly ZoneView[]; brokerId: BrokerId; room: number; maxLines: number },
+): readonly (readonly (Line & { readonly indent?: number })[])[] {
+  const { zones, brokerId, maxLines } = given;
+  const zone = zoneOfBroker(given, brokerId);
+  const plain = lines.map((line) => [line]);
+  const shared = lines.length < maxLines ? undefined : lines[STATUS_LINE];
+  const indent = shared === undefined ? 0 : widthOf(shared) + GAP;
+  const room = given.room - indent;
+  if (zone === undefined || room < LEAST_ROOM) return plain;
+  const look = { tone: zone.partitioned ? 'bad' : 'ink2', bold: zone.partitioned } as const;
+  const full = stage().zone(zone.name);
+  const others = () => zones.map(({ name }) => name);
+  const text =
+    widthOf({ ...look, text: full }) <= room
+      ? full
+      : shortenValue(zone.name, { room, font: fontOf(look) }, others);
+  const name = { ...look, text, indent };
+  return shared === undefined ? [...plain, [name]] : plain.with(STATUS_LINE, [shared, name]);
+}
+
+/** How many voters the controller has, and where they run. */
+export function voterRows(view: View): readonly Row[] {
+  if (view.quorum === undefined) return [];
+  const { voters, connected, majority } = view.quorum;
+  const brokers = voters.flatMap(({ broker }) => broker ?? []);
+  const zones = voters.flatMap(({ broker, zone }) => (broker === null ? (zone ?? []) : []));
+  const places = [
+    ...(brokers.length === 0 ? [] : [t().votersOnBrokers(series(brokers))]),
+    ...(zones.length === 0 ? [] : [t().votersInZones(series(zones))]),
+  ];
+  const isWhole = connected === voters.length;
+  const tone = isWhole ? 'ink2' : lacksQuorum(view) ? 'bad' : 'warn';
+  return [
+    {
+      key: 'voters',
+      name: { text: t().voters(connected, voters.length), tone, bold: !isWhole },
+      notes: places.map((text) => ({ text, tone: 'ink2' })),
+      tooltip: t().votersTooltip(connected, voters.length, majority),
+    },
+  ];
+}
