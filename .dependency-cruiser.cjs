@@ -15,7 +15,7 @@ const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide
 /** What the page may know of the models: their table, and what describes commands and words events. */
 const MODEL_FRONT = [
   MODEL_TABLE,
-  '^src/models/(common/|rule-references[.]ts$|[^/]+/(commands|messages|narration)/)',
+  '^src/models/(common/|(rule-references|config-forms)[.]ts$|[^/]+/(commands|messages|narration)/)',
 ];
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
 const PAGE = [...BASE, src('engine', 'lessons', 'files', 'evidence'), ...MODEL_FRONT, ...SVELTE];
@@ -65,7 +65,7 @@ const TABLE = [
     may: [
       ...BASE,
       src('engine', 'lessons', 'files', 'evidence/reproduce', 'models/common'),
-      '^src/models/(index|load|command-schema)[.]ts$',
+      '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
   },

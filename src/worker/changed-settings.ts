@@ -3,7 +3,7 @@ import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
 import type { Pair } from '../engine/comparison/axis';
 import { series } from '../i18n/words';
-import { modelOf } from '../models';
+import { configFormOf } from '../models/config-forms';
 import { comparisons as t } from './messages/comparisons';
 import type { SettingChanges } from './protocol';
 import { Rejection } from './rejection';
@@ -25,7 +25,7 @@ export function cannotCompare(reason: string): Rejection {
 
 /** The same commands with other settings. Throws a Rejection for an unknown setting or a malformed value. */
 export function withChanges(run: Replayable, changes: SettingChanges): Replayable {
-  const { configForm } = modelOf(run.modelId);
+  const configForm = configFormOf(run.modelId);
   const fields = configForm.fields(run.config);
   const values = Object.fromEntries(fields.map(({ name, start }) => [name, start]));
   let changed = run;
@@ -58,14 +58,14 @@ export function invalidSetting(
   problem: { field: string; reason: string },
 ): Rejection {
   const name = problem.field.replace(/^config\./, '');
-  const fields = modelOf(run.modelId).configForm.fields(run.config);
+  const fields = configFormOf(run.modelId).fields(run.config);
   const label = fields.find((field) => name.startsWith(field.name))?.label ?? name;
   return cannotCompare(t().invalidValue(label, problem.reason.replace(/[.。]$/, '')));
 }
 
 /** The changed settings as they were and as they are now, such as `min.insync.replicas=2` and `min.insync.replicas=3`. */
 export function changeNames(run: Replayable, changes: SettingChanges): Pair<string> {
-  const fields = modelOf(run.modelId).configForm.fields(run.config);
+  const fields = configFormOf(run.modelId).fields(run.config);
   const names = Object.entries(changes).map(([name, value]): Pair<string | null> => {
     const field = fields.find((each) => each.name === name);
     if (field === undefined) return [null, `${name.replace(CLIENT_SETTING, '$2')}=${value}`];

@@ -3,7 +3,6 @@ import type { Capabilities } from '../../core/capabilities';
 import type { ClusterConfig } from '../../core/config';
 import type { MetricSet } from '../../core/metric';
 import type { CommandGroup } from './command-definition';
-import type { ConfigForm } from './config-form';
 
 /** What the page and the worker know about a model without loading its rules. */
 export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
@@ -15,7 +14,6 @@ export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
   readonly metrics: MetricSet;
   /** Rejects a malformed configuration. Whether its values make sense is checked when the run is created. */
   readonly configSchema: v.GenericSchema<unknown, Config>;
-  readonly configForm: ConfigForm<Config>;
   /** The configuration of a new, empty run. */
   readonly defaultConfig: Config;
   /** Present if the model has background traffic, such as heartbeats, that a run may turn into frames. */

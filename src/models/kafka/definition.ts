@@ -1,7 +1,6 @@
 import type { ModelDefinition } from '../common/model-definition';
 import { CAPABILITIES } from './capabilities';
 import { COMMAND_GROUPS, type KafkaCommand } from './commands';
-import { configForm } from './config-form';
 import { configSchema, type KafkaConfig } from './config-schema';
 import { newRunSettings, settingsOf } from './defaults';
 import type { KafkaEvent } from './events';
@@ -20,7 +19,6 @@ export const kafkaDefinition: ModelDefinition<KafkaConfig> = {
   commandGroups: COMMAND_GROUPS,
   metrics: KAFKA_METRICS,
   configSchema,
-  configForm,
   defaultConfig: {
     brokers: [1, 2, 3],
     minInsyncReplicas: 2,

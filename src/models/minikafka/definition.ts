@@ -1,7 +1,6 @@
 import type { ModelDefinition } from '../common/model-definition';
 import { CAPABILITIES } from './capabilities';
 import { COMMANDS, type MiniKafkaCommand } from './commands';
-import { configForm } from './config-form';
 import { configSchema, type MiniKafkaConfig } from './config-schema';
 import type { MiniKafkaEvent } from './events';
 import { MINIKAFKA_METRICS } from './metrics';
@@ -19,7 +18,6 @@ export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
   commandGroups: [{ title: () => '', commands: COMMANDS }],
   metrics: MINIKAFKA_METRICS,
   configSchema,
-  configForm,
   defaultConfig: {
     brokers: [1, 2, 3],
     minInsyncReplicas: 2,

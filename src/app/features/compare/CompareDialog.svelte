@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { modelOf } from '../../../models';
+  import { configFormOf } from '../../../models/config-forms';
   import type { RunInfo, SettingChanges } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { RejectedRequest } from '../../run/simulator';
@@ -13,7 +13,7 @@
   const { session } = getRunContext();
   const { modelId, config, runId, family } = untrack(() => run);
 
-  const fields = modelOf(modelId).configForm.fields(config);
+  const fields = configFormOf(modelId).fields(config);
   const version = fields.find(({ name }) => name === 'generation');
   const versions =
     version?.choices.filter(({ value }) => value !== version.start && value !== 'mixed') ?? [];

@@ -3,7 +3,7 @@
   import { configuration as t } from './messages/configuration';
   import type { ClusterConfig } from '../../../core/model';
   import BreakableName from '../../ui/BreakableName.svelte';
-  import { modelOf } from '../../../models';
+  import { configFormOf } from '../../../models/config-forms';
   import type { FieldValues } from '../../../models/common/command-definition';
 
   const {
@@ -28,7 +28,7 @@
 
   let values = $state.raw<FieldValues>({});
   let keepCommands = $state(true);
-  const { configForm } = $derived(modelOf(modelId));
+  const configForm = $derived(configFormOf(modelId));
   const fields = $derived(configForm.fields(config));
   const filled = $derived({
     ...Object.fromEntries(fields.map((f) => [f.name, f.start])),

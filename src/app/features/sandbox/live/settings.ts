@@ -2,6 +2,7 @@ import type { Command } from '../../../../core/command';
 import type { ClusterConfig } from '../../../../core/model';
 import type { ClusterView } from '../../../../core/view';
 import { modelOf } from '../../../../models';
+import { configFormOf } from '../../../../models/config-forms';
 import type { FieldValues } from '../../../../models/common/command-definition';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { newSandbox } from '../new-sandbox';
@@ -40,7 +41,7 @@ export function currentConfig(
   view: View,
   changes: FieldValues = {},
 ): ClusterConfig {
-  const { configForm } = modelOf(modelId);
+  const configForm = configFormOf(modelId);
   const parsed = configForm.parse(
     {
       ...Object.fromEntries(configForm.fields(config).map(({ name, start }) => [name, start])),
@@ -111,8 +112,8 @@ export function settingsOf(run: Cluster, view: View): readonly Setting[] {
 
 function versionSetting(run: Cluster, restart: (changes: FieldValues) => () => Cluster): Setting {
   const versionField = ({ modelId, config }: Cluster) =>
-    modelOf(modelId)
-      .configForm.fields(config)
+    configFormOf(modelId)
+      .fields(config)
       .find(({ name }) => name === 'generation');
   const field = versionField(run);
   const mini = {
