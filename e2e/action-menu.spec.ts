@@ -141,9 +141,9 @@ test.describe('on a phone', () => {
     const pause = menuItem(simulator, 'Pause (long GC)');
     expect((await pause.boundingBox())?.height).toBeGreaterThanOrEqual(44);
     await pause.tap();
-    await expect(preview(simulator)).toContainText('running → paused');
+    await expect(preview(simulator)).toContainText('goes from running to paused');
     await expect(page.getByTestId('branch-notice')).toBeHidden();
     await preview(simulator).getByRole('button', { name: 'Run' }).tap();
-    await expect(page.getByTestId('said')).toContainText('running → paused');
+    await expect(page.getByTestId('said')).toContainText('goes from running to paused');
   });
 });

@@ -22,11 +22,11 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await runUntil(simulator, 'The cluster settles');
-  await expect(said(simulator)).toContainText('HW 0 → 1');
+  await expect(said(simulator)).toContainText('high watermark goes from 0 to 1');
   await give(simulator, 'network fault', { From: '3', To: '1', State: 'cut' });
   await give(simulator, 'produce', { Records: 'b', acks: 'all' });
   await runUntil(simulator, 'The ISR changes');
-  await expect(said(simulator)).toContainText('ISR {1, 2, 3} → {1, 2}');
+  await expect(said(simulator)).toContainText('ISR goes from {1, 2, 3} to {1, 2}');
   await expect(simulator.sentence).toContainText('The ISR has changed from {1, 2, 3} to {1, 2}.');
   // The timeline skips more than half a minute of idle time and marks the gap.
   await expect(
@@ -34,18 +34,22 @@ test('an incident is played by hand from an empty cluster', async ({ simulator }
   ).toBeAttached();
   // The menu of the broker says beforehand what a crash does.
   await openMenuOf(simulator, 'broker-1');
-  await expect(page.getByTestId('action-preview')).toContainText('broker 1 running → crashed');
+  await expect(page.getByTestId('action-preview')).toContainText(
+    'broker 1 goes from running to crashed',
+  );
   await choose(simulator, 'Crash broker 1');
   await runUntil(simulator, 'The leader changes');
-  await expect(said(simulator)).toContainText('leader 1 → 2 · leader epoch 0 → 1');
-  await expect(said(simulator)).toContainText('ISR {1, 2} → {2}');
+  await expect(said(simulator)).toContainText(
+    'leader goes from 1 to 2 · leader epoch goes from 0 to 1',
+  );
+  await expect(said(simulator)).toContainText('ISR goes from {1, 2} to {2}');
   await openMenuOf(simulator, 'broker-3');
   await choose(simulator, 'Restore all connections');
   await give(simulator, 'start', { Process: '1' });
   await runUntil(simulator, 'The cluster settles');
   await expect(simulator.sentence).toContainText('idle except for background traffic');
-  await expect(said(simulator)).toContainText('ISR {2} → {1, 2, 3}');
-  await expect(said(simulator)).toContainText('HW 1 → 2');
+  await expect(said(simulator)).toContainText('ISR goes from {2} to {1, 2, 3}');
+  await expect(said(simulator)).toContainText('high watermark goes from 1 to 2');
 });
 
 test('undo and redo survive a reload, and a new command starts a branch', async ({ simulator }) => {
@@ -159,7 +163,7 @@ test('on a phone the sandbox’s buttons are as high as a finger and nothing is 
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
   await runUntil(simulator, 'The cluster settles');
-  await expect(said(simulator)).toContainText('HW 0 → 1');
+  await expect(said(simulator)).toContainText('high watermark goes from 0 to 1');
   await expect(page.getByTestId('clock')).toBeVisible();
   await simulator.tab('Upcoming');
   const small = await page.locator('button:visible').evaluateAll((buttons) =>
@@ -181,9 +185,9 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await give(simulator, 'produce');
   const run = page.getByRole('button', { name: 'Run 1 s' });
   await run.click();
-  await expect(said(simulator)).toContainText('HW 0 → 1');
+  await expect(said(simulator)).toContainText('high watermark goes from 0 to 1');
   await simulator.command('crash');
-  await expect(said(simulator)).toContainText('running → crashed');
+  await expect(said(simulator)).toContainText('goes from running to crashed');
   await run.click();
   await expect(said(simulator)).toContainText('1 s passes');
   await expect(page.getByTestId('clock')).toContainText('2.000 s');

@@ -94,9 +94,9 @@ test('what changes at once is named before and after', async () => {
   const crash: Command = { type: 'crash', node: 1, keep: 0 };
   const before = await preview(tab, crash, frame);
   expect(before.changes).toEqual([
-    'HW 1 → 0',
-    'broker 1 running → crashed',
-    'broker 1’s LEO 1 → 0',
+    'high watermark goes from 1 to 0',
+    'broker 1 goes from running to crashed',
+    'broker 1’s log end offset goes from 1 to 0',
   ]);
   expect(before.later).toBeNull();
   const done = await give(tab, crash);
@@ -106,7 +106,9 @@ test('what changes at once is named before and after', async () => {
     changes: before.changes,
   });
   // Nothing was done by asking.
-  expect((await tab.ask({ type: 'outcome', at: frame })).changes).toContain('HW 0 → 1');
+  expect((await tab.ask({ type: 'outcome', at: frame })).changes).toContain(
+    'high watermark goes from 0 to 1',
+  );
 });
 
 test('a refusal is named, and a run of the clock says what stopped it', async () => {
@@ -115,18 +117,18 @@ test('a refusal is named, and a run of the clock says what stopped it', async ()
   expect(start.sentences[0]).toContain('broker 1 is not down');
   expect(start.changes).toEqual([]);
   const cut = await preview(tab, { type: 'setLink', from: 1, to: 2, state: 'cut' });
-  expect(cut.changes).toEqual(['link 1 → 2: open → disconnected']);
+  expect(cut.changes).toEqual(['link from 1 to 2 goes from open to disconnected']);
   const isolated = await preview(tab, { type: 'disconnect', node: 1, peer: 2 });
-  expect(isolated.changes).toEqual(['link 1–2: open → disconnected']);
+  expect(isolated.changes).toEqual(['link 1–2 goes from open to disconnected']);
   const until: Command = { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 20_000 };
   await give(tab, { type: 'crash', node: 1 });
   const end = await give(tab, until);
   const { changes, sentence } = await tab.ask({ type: 'outcome', at: end });
   expect(changes.slice(0, 4)).toEqual([
-    'leader 1 → 2',
-    'leader epoch 0 → 1',
-    'partition epoch 0 → 1',
-    'ISR {1, 2, 3} → {2, 3}',
+    'leader goes from 1 to 2',
+    'leader epoch goes from 0 to 1',
+    'partition epoch goes from 0 to 1',
+    'ISR goes from {1, 2, 3} to {2, 3}',
   ]);
   expect(sentence).toContain('Broker 2 is now the leader.');
 });
@@ -142,14 +144,14 @@ test('what an unclean election changes at the controller is named whole', async 
   const end = await give(tab, { type: 'advanceClock', ms: 500 });
   const { changes } = await tab.ask({ type: 'outcome', at: end });
   expect(changes).toEqual([
-    'leader none → 3',
-    'leader epoch 1 → 2',
-    'partition epoch 4 → 5',
-    'ISR {} → {3}',
-    'ELR {1} → {}',
-    'last known leader 1 → none',
-    'recovering no → yes',
-    'clock + 500 ms',
+    'leader goes from none to 3',
+    'leader epoch goes from 1 to 2',
+    'partition epoch goes from 4 to 5',
+    'ISR goes from {} to {3}',
+    'the set of eligible leader replicas goes from {1} to {}',
+    'last known leader goes from 1 to none',
+    'leader state goes from recovered to recovering',
+    'the clock advances by 500 ms',
   ]);
 });
 

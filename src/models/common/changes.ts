@@ -9,7 +9,7 @@ import { braces, milliseconds } from '../../i18n/words';
 type AnyView = ClusterView<{ readonly endOffset: Offset }>;
 
 /**
- * The numbers and states that differ between two situations of one cluster, each as `name before → after`: what the
+ * The numbers and states that differ between two situations of one cluster, each as a short sentence: what the
  * controller registered first, then each broker, then what waits, links and the clock. Empty when nothing differs.
  */
 export function changedNumbers(before: AnyView, after: AnyView): readonly string[] {
@@ -17,6 +17,7 @@ export function changedNumbers(before: AnyView, after: AnyView): readonly string
     ...partitionChanges(before, after),
     ...after.brokers.flatMap((broker) => brokerChanges(brokerOf(before, broker.brokerId), broker)),
     ...change(t().theController, stateOf(before.controller), stateOf(after.controller)),
+    ...change(t().voters, before.quorum?.connected, after.quorum?.connected),
     ...fencedChanges(before, after),
     ...change(t().waiting, waiterCount(before), waiterCount(after)),
     ...linkChanges(before, after),
@@ -48,10 +49,10 @@ function partitionChanges(
     ...change('leader epoch', before.leaderEpoch, after.leaderEpoch),
     ...change('partition epoch', before.partitionEpoch, after.partitionEpoch),
     ...change('ISR', braces(before.isr), braces(after.isr)),
-    ...change('ELR', elrOf(before), elrOf(after)),
+    ...change(t().eligible, elrOf(before), elrOf(after)),
     ...change(t().lastKnownLeader, before.lastKnownLeader, after.lastKnownLeader),
     ...change(t().recovering, recoveryOf(before), recoveryOf(after)),
-    ...change('HW', before.highWatermark, after.highWatermark),
+    ...change(t().highWatermark, before.highWatermark, after.highWatermark),
   ];
 }
 
@@ -60,7 +61,7 @@ function elrOf({ eligibleLeaderReplicas: elr }: AnyView['partition']): string {
 }
 
 function recoveryOf({ recovering }: AnyView['partition']): string | null {
-  return recovering === null ? null : recovering ? t().yes : t().no;
+  return recovering === null ? null : recovering ? t().isRecovering : t().isRecovered;
 }
 
 type AnyBroker = BrokerView<{ readonly endOffset: Offset }>;
