@@ -1,3 +1,5 @@
+import type { FrameIndex } from './ids';
+import type { Scoreboard } from './scoreboard';
 import { brokerOf, type ClusterView } from './view';
 
 /** The sandbox's ready-made faults, in the order in which it offers them. */
@@ -10,6 +12,15 @@ export const EXPERIMENTS = [
 ] as const;
 
 export type Experiment = (typeof EXPERIMENTS)[number];
+
+export interface StartedExperiment {
+  readonly experiment: Experiment;
+  readonly runId: string;
+  /** The scoreboard at its start. */
+  readonly before: Scoreboard;
+  /** The last frame of its commands. */
+  readonly lastFrame: FrameIndex;
+}
 
 type Obstacle = 'needsLeader' | 'needsFollower' | 'needsWrites' | 'needsFullIsr';
 

@@ -1,5 +1,5 @@
 import type { Command, CommandType } from '../../core/command';
-import type { Experiment } from '../../core/experiment';
+import type { Experiment, StartedExperiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
 import { run as t } from './messages/run';
@@ -31,6 +31,8 @@ export class Commands {
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock advances this far after each action, so that its effects show. */
   advanceAfterActionMs: number | null = null;
+  /** The newest experiment, until its conclusion is closed. */
+  experiment = $state.raw<StartedExperiment | null>(null);
   private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
   /** Set where something else decides when the clock runs, such as a recording script. */
   staysPaused = false;
@@ -99,7 +101,13 @@ export class Commands {
   readonly runExperiment = (experiment: Experiment): void => {
     this.enqueue(async () => {
       const after = this.session.index;
-      if (await this.session.open({ type: 'experiment', experiment, after })) this.player.playOn();
+      const before = this.session.moment?.frame.view.clients?.scoreboard;
+      if (!(await this.session.open({ type: 'experiment', experiment, after }))) return;
+      const { run, lastFrame } = this.session;
+      if (run !== null && before !== undefined) {
+        this.experiment = { experiment, before, lastFrame, runId: run.runId };
+      }
+      this.player.playOn();
     });
   };
 

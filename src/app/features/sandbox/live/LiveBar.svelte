@@ -12,6 +12,7 @@
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { sandboxBar } from '../messages/sandbox-bar';
   import SandboxBar from '../SandboxBar.svelte';
+  import Conclusion from './Conclusion.svelte';
   import ReplayWith from './ReplayWith.svelte';
   import Scoreboard from './Scoreboard.svelte';
   import { currentConfig, settingsOf, type Cluster, type Setting } from './settings';
@@ -93,6 +94,7 @@
     </SandboxBar>
   {/if}
   <div role="status">
+    <Conclusion runId={run.runId} />
     {#if run.live.isFull && session.index >= run.endsFrom}
       <p class="full">
         {t().runIsFull}

@@ -65,4 +65,14 @@ export const liveSandbox = messages('live-sandbox', {
     `${zones} ${zones === 1 ? 'zone' : 'zones'}, dedicated controllers`,
   combinedIn: (zones: number) =>
     `${zones} ${zones === 1 ? 'zone' : 'zones'}, controllers on the brokers`,
+  experimentOver: (experiment: Value) => `“${experiment}” is over.`,
+  recordsLost: (count: number) =>
+    `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
+  nothingLost: 'No acknowledged record was lost.',
+  recordsFailed: (count: number) => `${count} ${count === 1 ? 'write' : 'writes'} failed.`,
+  recordsDuplicated: (count: number) =>
+    `${count} ${count === 1 ? 'record was' : 'records were'} duplicated.`,
+  writesPaused: (duration: Value) => `Writes paused for ${duration}.`,
+  writesContinued: 'No write waited longer than 1 s.',
+  closeConclusion: 'Close',
 });

@@ -59,4 +59,12 @@ export const liveSandbox: Translation<typeof english> = {
   zones: (count) => (count === 0 ? '无可用区' : `${count} 个可用区`),
   dedicatedIn: (zones) => `${zones} 个可用区，controller 独立部署`,
   combinedIn: (zones) => `${zones} 个可用区，controller 与 broker 合并部署`,
+  experimentOver: (experiment) => `“${experiment}”已结束。`,
+  recordsLost: (count) => `${count} 条已确认的记录丢失。`,
+  nothingLost: '没有已确认的记录丢失。',
+  recordsFailed: (count) => `${count} 次写入失败。`,
+  recordsDuplicated: (count) => `${count} 条记录重复。`,
+  writesPaused: (duration) => `写入暂停了 ${duration}。`,
+  writesContinued: '没有写入等待超过 1 s。',
+  closeConclusion: '关闭',
 };
