@@ -14,6 +14,12 @@ export const BATCH_RECORDS_MAX = 100;
 export const VALUE_LENGTH_MAX = 200;
 /** Commands of one run; beyond it a run is refused, never cut. */
 export const RUN_STEPS_MAX = 200_000;
+/** Frames of one run. A command that would make more is rejected, and a larger stored run opens only on request. */
+export const RUN_FRAMES_MAX = 500_000;
+/** Likewise the messages and timers that one run handles. Most make no frame, but all of them are replayed. */
+export const RUN_WORK_MAX = 3_000_000;
+/** Messages and timers at which live play pauses, which leaves room for commands. */
+export const LIVE_WORK_MAX = 2_500_000;
 /** Frames at which live play pauses. Opening a run replays all of them. */
 export const LIVE_FRAMES_MAX = 150_000;
 /** Cluster time at which live play pauses: six hours. An idle cluster makes no frames, but its heartbeats are replayed. */

@@ -107,3 +107,6 @@ export class InputError extends Error {
     this.name = 'InputError';
   }
 }
+
+/** A command that would make a run larger than a limit allows. The reason names the limit and says what to do. */
+export class LimitError extends InputError {}

@@ -1,7 +1,13 @@
 import { isLive, type Command, type CommandOf } from '../core/command';
 import { firstIndex } from '../core/first-index';
 import type { FrameIndex, Ms } from '../core/ids';
-import { LIVE_FRAMES_MAX, LIVE_MS_MAX, NUMBER_MAX, RUN_STEPS_MAX } from '../core/limits';
+import {
+  LIVE_FRAMES_MAX,
+  LIVE_MS_MAX,
+  LIVE_WORK_MAX,
+  NUMBER_MAX,
+  RUN_STEPS_MAX,
+} from '../core/limits';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
 import type { TrackHandle } from './track-handle';
@@ -16,9 +22,10 @@ const TICK_MAX_MS = 5_000;
 export type LiveMoment = { readonly frame: FrameIndex } | { readonly nowMs: Ms };
 
 /** Whether live play has reached one of its limits. */
-export function isFull({ frameCount, rows, commands, end }: TrackHandle): boolean {
+export function isFull({ frameCount, work, rows, commands, end }: TrackHandle): boolean {
   return (
     frameCount >= LIVE_FRAMES_MAX ||
+    work >= LIVE_WORK_MAX ||
     end.view.nowMs >= latestMs(rows) ||
     commands.length >= RUN_STEPS_MAX
   );

@@ -10,6 +10,7 @@ import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from './m
 import { addRow, emptyRows, rowsUpTo, truncateRows, type Rows } from './rows';
 import { runSlice, type Slice } from './slice';
 import type { TimelineModel } from './timeline-model';
+import { finish } from './finish';
 
 /**
  * One model's run: configuration, commands and what is needed to show any frame of it. Frames are not kept but
@@ -153,10 +154,6 @@ function checkpointAt<State>(
   const { state, view, history, work } = track.head;
   const { step, start, position, passedMs } = place;
   return { state, view, history, work, step, start, position, passedMs, frame: frameCount(track) };
-}
-
-function finish(slices: Iterator<Ms, void>): void {
-  while (slices.next().done !== true);
 }
 
 /** Whether a step has checkpoints inside it. */

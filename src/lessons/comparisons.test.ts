@@ -5,13 +5,14 @@ import type { KafkaBehaviour } from '../models/kafka/config-schema';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
 import { kafka } from '../models/kafka/model';
 import { alignByTime } from '../engine/comparison/axis';
-import { findDifferences } from '../engine/comparison/differences';
+import { findingDifferences } from '../engine/comparison/differences';
 import type { Frame } from '../engine/track';
 import { openTrackOf } from '../engine/track-handle';
 import { configOfSide, timed, type Comparison, type Side } from './comparison';
 import { comparisons, recordedComparisons, ruleComparisons } from './comparisons';
 import { factsOf } from './facts';
 import { scenarios } from './catalogue';
+import { finish } from '../engine/finish';
 
 /** A comparison's commands under a behaviour, and the invariants that broke. */
 function run(comparison: Comparison, side: Pick<Side, 'behaviour'>) {
@@ -49,7 +50,7 @@ describe.each(comparisons.map((one) => [one.id, one] as const))('comparison %s',
   const before = run(one, one.before);
   const after = run(one, one.after);
   const tracks = [before.track, after.track] as const;
-  const { stops } = findDifferences(tracks, alignByTime(tracks));
+  const { stops } = finish(findingDifferences(tracks, alignByTime(tracks)));
 
   it('ends on both sides as it says', () => {
     expect(wrong(one.before, before.frames)).toEqual([]);

@@ -2,7 +2,8 @@ import { isLive, type Command } from '../core/command';
 import type { FrameIndex, StepNumber } from '../core/ids';
 import type { TrackHandle } from '../engine/track-handle';
 import type { Exercise } from '../lessons/exercise';
-import { checkGrowth } from './growth-limits';
+import { Cancelled } from './long-task';
+import { runCommand } from './run-commands';
 import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
 import { Rejection } from './rejection';
 import type { Run, RunSource } from './run';
@@ -84,12 +85,13 @@ export class ActiveRuns {
     runId: string,
     fresh: RunSource | null,
     frameOf: (track: TrackHandle) => FrameIndex | null,
+    ignoresSize = false,
   ): Promise<ActiveRun> {
     const active = this.find(runId);
     const puts = sessionPut(runId);
     if (active === null) {
       return await this.activate(runId, puts, async (role) => {
-        const open = await this.load(runId, fresh, role);
+        const open = await this.load(runId, fresh, role, ignoresSize);
         movePlayhead(open, frameOf(open.fullTrack));
         return open;
       });
@@ -137,9 +139,8 @@ export class ActiveRuns {
   /** Appends a command to a run that this tab writes. */
   async extend(active: ActiveRun, command: Command): Promise<ActiveRun> {
     const { open } = active;
-    checkGrowth(open.track, command, 'command');
     const from = open.track.frameCount;
-    open.track.perform(command);
+    await runCommand(open.track, command);
     open.playhead = open.track.frameCount - 1;
     await this.keep(active);
     await saveRun(
@@ -240,16 +241,23 @@ export class ActiveRuns {
       loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
       if (this.repository.memory.has(run.runId)) await saveRun(this.repository, active, []);
     } catch (error) {
-      fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
+      // After Cancel the run stays as it was followed, and a command starts a branch.
+      if (error instanceof Rejection && error.of.kind === 'cancelled') active.role = 'reader';
+      else fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
     }
     return true;
   }
 
-  /** Replays every open run in the current language. */
+  /** Replays every open run in the current language. After Cancel, its findings stay in the previous one. */
   async replayAll(): Promise<void> {
     for (const { open } of this.runs.values()) {
       const { run, fullTrack, track } = open;
-      open.fullTrack = await replay({ run, commands: fullTrack.commands });
+      try {
+        open.fullTrack = await replay({ run, commands: fullTrack.commands }, true);
+      } catch (error) {
+        if (error instanceof Cancelled) return;
+        throw error;
+      }
       open.track =
         track === fullTrack ? open.fullTrack : open.fullTrack.upTo(track.commands.length);
     }
@@ -261,8 +269,14 @@ export class ActiveRuns {
     return parent?.role === 'writer' && undoneCount(parent.open) > 0 ? parent : null;
   }
 
-  private async load(runId: string, fresh: RunSource | null, role: Role): Promise<OpenRun> {
-    const open = await loadRun(this.repository, runId, fresh);
+  /** A run that is open already is reloaded whatever its size. */
+  private async load(
+    runId: string,
+    fresh: RunSource | null,
+    role: Role,
+    ignoresSize = true,
+  ): Promise<OpenRun> {
+    const open = await loadRun(this.repository, runId, fresh, ignoresSize);
     if (role === 'reader') open.writer = null;
     else retryWriting(open);
     return open;

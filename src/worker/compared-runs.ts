@@ -1,7 +1,7 @@
 import type { Command } from '../core/command';
 import type { StepNumber } from '../core/ids';
 import type { Internal } from '../core/internals';
-import { InputError, type ClusterConfig } from '../core/model';
+import { InputError, LimitError, type ClusterConfig } from '../core/model';
 import {
   alignBySteps,
   alignByTime,
@@ -147,7 +147,8 @@ async function twoConfigurations(
   try {
     changed = await replay({ run: { ...run, config: checkConfig(run.modelId, config) }, commands });
   } catch (error) {
-    throw error instanceof InputError ? invalidSetting(track, error) : error;
+    const isInvalid = error instanceof InputError && !(error instanceof LimitError);
+    throw isInvalid ? invalidSetting(track, error) : error;
   }
   const tracks = [track, changed] as const;
   const names = changeNames(track, changes);

@@ -1,5 +1,5 @@
 import { mapPair, positionAt, type Pair } from '../engine/comparison/axis';
-import { findDifferences } from '../engine/comparison/differences';
+import { findingDifferences } from '../engine/comparison/differences';
 import { transitionTo } from '../engine/playback/transition-to';
 import type { Comparison, ComparisonSummary } from '../lessons/comparison';
 import { comparisons, recordedComparisons } from '../lessons/comparisons';
@@ -13,6 +13,8 @@ import type {
 } from './protocol';
 import { columnsOf } from './queries';
 import type { WorkerContext } from './worker-context';
+import { withProgress } from './long-task';
+import { worker as t } from './messages/worker';
 
 /** Instants per response. */
 const INSTANTS_MAX = 200;
@@ -33,7 +35,10 @@ export class ComparisonRunner {
     this.current = null;
     const runs = await this.runsOf(source);
     const { title, tracks, instants, names, outcomes, steps = [], internals, kip } = runs;
-    const { stops, opensAt } = findDifferences(tracks, instants, runs.focus);
+    const { stops, opensAt } = await withProgress(
+      findingDifferences(tracks, instants, runs.focus),
+      t().comparing,
+    );
     const comparison: ComparisonInfo = {
       title,
       sides: mapPair(tracks, ({ rows, end }, side) => ({

@@ -24,9 +24,6 @@ export interface NewRunOptions {
   readonly ephemeral?: boolean;
 }
 
-/** Describes the run that repeats the commands of an open run. */
-export type ReplayOptions = Pick<NewRunOptions, 'title' | 'config' | 'ephemeral'>;
-
 /** A run that has no id yet. */
 export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;
 
@@ -72,21 +69,6 @@ async function copiedRun(
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
   const result = await replayNew(scenarios, copy, track.commands);
   return { ...result, playhead: result.track.lastFrameOf(step) };
-}
-
-/** The commands of an open run under another configuration, with the playhead at the end. Rejects like `createdRun`. */
-export async function replayedRun(
-  scenarios: Scenarios,
-  { run, track }: OpenRun,
-  options: ReplayOptions,
-  named: (run: NewRun) => Run,
-): Promise<CreatedRun> {
-  const { scenarioId, modelId } = run;
-  const title = checkTitle(options.title);
-  const config = checkConfig(modelId, options.config);
-  const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
-  const result = await replayNew(scenarios, copy, timedCommands(track));
-  return { ...result, playhead: result.track.frameCount - 1 };
 }
 
 /**

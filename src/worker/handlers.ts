@@ -8,7 +8,7 @@ import { isShareCode } from '../input/share-code';
 import { choose, chosen, type Language } from '../i18n/messages';
 import { catalogueOf } from './catalogue';
 import { lastVisit } from './last-visit';
-import type { NewRunOptions, ReplayOptions } from './create-run';
+import type { NewRunOptions } from './create-run';
 import type * as lessonRequests from './lessons/requests';
 import type * as linkRequests from './links/requests';
 import { advanceLive, skipAheadResponse, trimLive } from './live-play';
@@ -28,6 +28,7 @@ import {
 import type * as sandboxRequests from './sandbox-requests';
 import { scenarioNotLoaded } from './scenarios';
 import type { WorkerContext } from './worker-context';
+import { cancelTask } from './long-task';
 
 /** The parameter of every request about one run. */
 interface OfRun {
@@ -92,6 +93,14 @@ export const handlers = {
   /** Opens the run that was open last, or else the first scenario. */
   openLast: opening(({ loader }) => loader.openLast()),
 
+  openFirst: opening(({ loader }) => loader.openFirst()),
+
+  /** Cancels a task that has reported progress. It is not queued, since the queue is running that task. */
+  cancel: (_context: WorkerContext, { task }: { task: number }) => {
+    cancelTask(task);
+    return Promise.resolve(DONE);
+  },
+
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can
    * also be a share code, which carries a lesson or a run.
@@ -113,17 +122,13 @@ export const handlers = {
     (await loadLinkRequests()).portableId(context, params),
   ),
 
-  /** Opens a run at a frame, or (null) at its saved playhead. */
-  openRun: opening(({ loader }, { runId, frame }: OfRun & { frame: FrameIndex | null }) =>
-    loader.openRun(runId, frame),
+  /** Opens a run at a frame, or (null) at its saved playhead. One that exceeds a limit opens only with `ignoresSize`. */
+  openRun: opening(
+    ({ loader }, params: OfRun & { frame: FrameIndex | null; ignoresSize?: boolean }) =>
+      loader.openRun(params.runId, params.frame, params.ignoresSize),
   ),
 
   createRun: opening(({ loader }, options: NewRunOptions) => loader.createRun(options)),
-
-  /** Creates a run that repeats this run's commands at the same cluster times, under another configuration. */
-  replayWith: opening(({ loader, runs }, params: OfRun & ReplayOptions) =>
-    loader.replayWith(runs.get(params.runId), params),
-  ),
 
   /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
   importRun: opening(({ loader }, { text, name }: { text: string; name?: string | null }) =>

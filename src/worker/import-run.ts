@@ -1,4 +1,4 @@
-import { InputError } from '../core/model';
+import { InputError, LimitError } from '../core/model';
 import { FormatVersionError } from '../files/file-error';
 import { files as t } from '../files/messages/files';
 import { locate, readAs, type Source } from '../files/read-file';
@@ -6,6 +6,11 @@ import { replayNew, type CreatedRun, type NewRun } from './create-run';
 import { Rejection } from './rejection';
 import type { Run } from './run';
 import type { Scenarios } from './scenarios';
+import { pause } from './long-task';
+import { worker } from './messages/worker';
+
+/** Characters of a file that take a noticeable time to read. */
+const LONG_TEXT = 500_000;
 
 /** The run in a file, replayed. Rejects with a Rejection that gives the line, the column and the cause. */
 export async function importedRun(
@@ -13,6 +18,8 @@ export async function importedRun(
   source: Source,
   named: (run: NewRun) => Run,
 ): Promise<CreatedRun> {
+  // Reading cannot pause, so the page is told beforehand.
+  if (source.text.length > LONG_TEXT) await pause({ activity: worker().readingFile, share: null });
   try {
     const { commands, ...head } = readAs('run', source);
     const scenarioId = (await scenarios.find(head.scenarioId))?.id ?? null;
@@ -20,7 +27,12 @@ export async function importedRun(
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const problem = locate(error, source.text);
-    const kind = problem instanceof FormatVersionError ? 'version' : 'input';
+    const kind =
+      problem instanceof FormatVersionError
+        ? 'version'
+        : error instanceof LimitError
+          ? 'limit'
+          : 'input';
     throw new Rejection({ kind, field: problem.field }, () => ({
       reason: problem.reason,
       sentence: problem.sentence(source.name ?? t().pastedText),

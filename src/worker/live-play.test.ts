@@ -7,6 +7,10 @@ import type { RunInfo } from './protocol';
 import type { KeyValue } from './storage/key-value';
 import { MemoryKeyValue } from './storage/memory-key-value';
 import { FakeBrowser, openTab, type Tab } from './testing/worlds';
+import type { Command } from '../core/command';
+import type { TrackHandle } from '../engine/track-handle';
+import { replay } from './storage/load-run';
+import { timedCommands } from './create-run';
 
 const CRASH = { type: 'crash', node: 1 } as const;
 
@@ -135,21 +139,23 @@ test('another tab follows a live step as it grows and shrinks', async () => {
 });
 
 test('a replay under another configuration has its actions at the same cluster times', async () => {
-  const { tab, run, startMs } = await sandbox();
+  const { tab, startMs } = await sandbox();
   const crashed = await act(tab, await playTo(tab, startMs + 3_210));
   const until = { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 60_000 } as const;
   const waited = await tab.ask({ type: 'perform', command: until, after: crashed.frames - 1 });
   const original = await act(tab, waited.run, { type: 'start', node: 1 });
-  const replayed = await tab.ask({
-    type: 'replayWith',
-    title: 'acks=1',
-    config: busyKafka(200, '1'),
+  const { text } = await tab.ask({ type: 'exportRun' });
+  const { commands } = JSON.parse(text) as { commands: Command[] };
+  const track = await replay({ run: { ...original, kind: 'own', createdSeq: 0 }, commands });
+  const replayed = await replay({
+    run: { ...original, kind: 'own', createdSeq: 0, config: busyKafka(200, '1') },
+    commands: timedCommands(track),
   });
-  expect(replayed.run.runId).not.toBe(run.runId);
-  expect(replayed.run.frames).not.toBe(original.frames);
-  expect(replayed.run.beats.map(({ nowMs }) => nowMs)).toEqual(
-    original.beats.map(({ nowMs }) => nowMs),
-  );
+  const endsOf = ({ rows, stepStarts }: TrackHandle) =>
+    [...stepStarts.slice(1), rows.nowMs.length].map((start) => rows.nowMs[start - 1]);
+  expect(replayed.config).not.toEqual(track.config);
+  expect(replayed.frameCount).not.toBe(original.frames);
+  expect(endsOf(replayed)).toEqual(endsOf(track));
 });
 
 test('live play stops at its limit, and a file that goes beyond it is rejected', async () => {

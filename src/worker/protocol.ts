@@ -12,7 +12,7 @@ export type * from './protocol-data';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 5;
+export const PROTOCOL_VERSION = 6;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';
@@ -105,18 +105,32 @@ export interface Crashed {
   readonly text: string | null;
 }
 
-/** A message that the worker sends without a request. */
-export type Notice = RunChanged | Crashed;
+/** How far a long task has come. */
+export interface Progress {
+  /** Names the task in a `cancel` request. */
+  readonly task: number;
+  /** What it does, as a message for the user. */
+  readonly activity: string;
+  /** From 0 to 1; null if unknown. */
+  readonly share: number | null;
+}
+
+/** A message that the worker sends without a request. A null `progress` means that the long task has ended. */
+export type Notice =
+  RunChanged | Crashed | { readonly type: 'progress'; readonly progress: Progress | null };
 
 /**
  * Why something could not be done. `field` names the input at fault (a path such as `steps[3].broker`), `reason`
  * says what is wrong with it, `advice` what to do.
  */
 export interface Failure {
-  readonly kind: 'input' | 'not-found' | 'reader' | 'version' | 'storage' | 'bug';
+  readonly kind:
+    'input' | 'not-found' | 'reader' | 'version' | 'storage' | 'limit' | 'cancelled' | 'bug';
   readonly field: string | null;
   readonly reason: string;
   readonly advice: string;
   /** For a file: the whole message with its line and column, shown in place of `field` and `reason`. */
   readonly sentence?: string;
+  /** A stored run of the user that was too large to open unasked, or whose opening was cancelled. */
+  readonly unopenedRunId?: string;
 }

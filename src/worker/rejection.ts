@@ -1,4 +1,4 @@
-import { InputError } from '../core/model';
+import { InputError, LimitError } from '../core/model';
 import { rejections } from './messages/rejections';
 import type { Failure } from './protocol';
 
@@ -7,7 +7,7 @@ type Messages = ReturnType<typeof rejections>;
 /** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
-    readonly of: Pick<Failure, 'kind' | 'field'>,
+    readonly of: Pick<Failure, 'kind' | 'field' | 'unopenedRunId'>,
     readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
@@ -67,6 +67,10 @@ function nameOf(error: unknown): string {
 export function failureOf(error: unknown): Failure {
   const t = rejections();
   if (error instanceof Rejection) return { ...error.of, ...error.describe(t) };
+  if (error instanceof LimitError) {
+    const sentence = t.limitReached(error.reason);
+    return { kind: 'limit', field: error.field, reason: sentence, sentence, advice: '' };
+  }
   if (error instanceof InputError) {
     const { field, reason } = error;
     return { kind: 'input', field, reason, advice: t.correctTheField };

@@ -1,3 +1,5 @@
+import { runAsTask, type ProgressOptions } from './long-task';
+
 /**
  * Runs the worker's tasks one at a time, in order of arrival. Tasks wait for storage, so without the queue:
  *
@@ -8,14 +10,20 @@
 export class RequestQueue {
   private last: Promise<unknown>;
 
-  /** No task runs before `ready` has resolved. */
-  constructor(ready: Promise<void>) {
+  /** No task runs before `ready` has resolved. Without `progress`, tasks cannot be cancelled. */
+  constructor(
+    ready: Promise<void>,
+    private readonly progress?: ProgressOptions,
+  ) {
     this.last = ready;
   }
 
   /** Runs a task after all earlier ones. A task that rejects does not hold up later ones. */
   run<Result>(task: () => Result | Promise<Result>): Promise<Result> {
-    const result = this.last.then(task);
+    const { progress } = this;
+    const result = this.last.then(() =>
+      progress === undefined ? task() : runAsTask(progress, task),
+    );
     this.last = result.catch(() => undefined);
     return result;
   }

@@ -8,17 +8,10 @@ import { scenarioCommandCount } from './lesson';
 import type { RunRepository } from './storage/run-repository';
 import type { Source } from '../files/read-file';
 import { checkCommand } from './check-input';
-import {
-  createdRun,
-  replayedRun,
-  type CreatedRun,
-  type NewRun,
-  type NewRunOptions,
-  type ReplayOptions,
-} from './create-run';
+import { createdRun, type CreatedRun, type NewRun, type NewRunOptions } from './create-run';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
 import type { StorageTrouble } from './protocol';
-import { checkGrowth } from './growth-limits';
+import { runCommand } from './run-commands';
 import { rejections } from './messages/rejections';
 import { checkFrame } from './queries';
 import {
@@ -56,7 +49,7 @@ export class RunLoader {
     this.newId = newId;
   }
 
-  /** The run that was open last; the first scenario if there is none or it cannot be opened. */
+  /** The run that was open last; the first scenario if there is none or it is damaged. Rejects if it is too large or the user cancels. */
   async openLast(): Promise<ActiveRun> {
     const last = await this.repository.store?.lastOpened().catch(() => null);
     const open = this.runs.lastOpened?.open.run.runId ?? last ?? null;
@@ -64,7 +57,8 @@ export class RunLoader {
     try {
       return await this.openRun(open, null);
     } catch (error) {
-      // Whatever is wrong with that run, the page must open.
+      if (error instanceof Rejection && ['limit', 'cancelled'].includes(error.of.kind)) throw error;
+      // Whatever else is wrong with that run, the page must open.
       const active = await this.openFirst();
       if (error instanceof Rejection) return active;
       return withTrouble(active, unplayable(error, open));
@@ -79,7 +73,7 @@ export class RunLoader {
   }
 
   /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
-  async openRun(runId: string, frame: FrameIndex | null): Promise<ActiveRun> {
+  async openRun(runId: string, frame: FrameIndex | null, ignoresSize = false): Promise<ActiveRun> {
     await this.repository.refresh();
     const frameOf = (track: TrackHandle): FrameIndex | null =>
       frame === null ? null : checkFrame(track, frame, 'frame');
@@ -91,7 +85,7 @@ export class RunLoader {
       );
     }
     try {
-      return await this.runs.open(runId, null, frameOf);
+      return await this.runs.open(runId, null, frameOf, ignoresSize);
     } catch (error) {
       if (error instanceof UnusableRun) return await this.openInstead(error);
       throw error;
@@ -106,20 +100,6 @@ export class RunLoader {
       options,
       (run) => this.named(run),
     );
-    return await this.runs.add(run, track, {
-      playhead,
-      from,
-      isEphemeral: options.ephemeral === true,
-    });
-  }
-
-  /** Creates a run with the commands of another one, at the same cluster times, and another configuration. */
-  async replayWith(source: ActiveRun, options: ReplayOptions): Promise<ActiveRun> {
-    const created = await replayedRun(this.scenarios, source.open, options, (run) =>
-      this.named(run),
-    );
-    if (options.ephemeral !== true) await this.runs.keep(source);
-    const { run, track, from, playhead } = created;
     return await this.runs.add(run, track, {
       playhead,
       from,
@@ -145,10 +125,7 @@ export class RunLoader {
     const fork = forkAt(track, checkFrame(track, after, 'after'));
     const branch = fork.track.upTo(fork.step);
     const from = branch.frameCount;
-    if (command !== undefined) {
-      checkGrowth(branch, command, 'command');
-      branch.perform(command);
-    }
+    if (command !== undefined) await runCommand(branch, command);
     await this.runs.keep(parent);
     return await this.runs.add(this.branchOf(parent.open.run, fork.step, fork.frame), branch, {
       playhead: branch.frameCount - 1,
@@ -201,7 +178,7 @@ export class RunLoader {
     return open;
   }
 
-  private async openFirst(): Promise<ActiveRun> {
+  async openFirst(): Promise<ActiveRun> {
     return await this.openScenario(this.scenarios.firstId, null);
   }
 

@@ -10,6 +10,8 @@ import type { ActiveRun } from './open-run';
 import { checkFrame } from './queries';
 import { Rejection } from './rejection';
 import type { WorkerContext } from './worker-context';
+import { Cancelled } from './long-task';
+import { LimitError } from '../core/model';
 
 /** The requests of the sandbox's experiments and scoreboard. They are loaded with the first one. */
 
@@ -31,7 +33,12 @@ export async function runExperiment(
     }));
   }
   const active = await loader.perform(source, first, after);
-  for (const command of rest) await runs.extend(active, command);
+  try {
+    for (const command of rest) await runs.extend(active, command);
+  } catch (error) {
+    // The commands so far are stored, so the page has to show them.
+    if (!(error instanceof Cancelled || error instanceof LimitError)) throw error;
+  }
   active.open.playhead = after;
   return active;
 }

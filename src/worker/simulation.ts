@@ -17,6 +17,7 @@ import type { KeyValue } from './storage/key-value';
 import { RunRepository } from './storage/run-repository';
 import type { TabCoordinator } from './tabs';
 import type { WorkerContext } from './worker-context';
+import type { ProgressOptions } from './long-task';
 
 /** The simulation's dependencies; tests pass their own. */
 export interface SimulationOptions {
@@ -27,6 +28,7 @@ export interface SimulationOptions {
   openStore(): Promise<KeyValue>;
   readonly tabs: TabCoordinator;
   notify(notice: Notice): void;
+  readonly progress?: ProgressOptions;
   /** Random hexadecimal digits for the id of a new run. */
   newId(): string;
 }
@@ -54,7 +56,10 @@ export class Simulation {
       sharedRunChanged: (active) => this.notifyChanged(active, null),
     });
     this.context = {
-      queue: new RequestQueue(repository.start(() => options.openStore(), exerciseIds)),
+      queue: new RequestQueue(
+        repository.start(() => options.openStore(), exerciseIds),
+        options.progress,
+      ),
       scenarios,
       exercises,
       repository,

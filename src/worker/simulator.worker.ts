@@ -27,6 +27,12 @@ const simulation = new Simulation({
   notify: (notice) => {
     send({ version: PROTOCOL_VERSION, id: null, notice });
   },
+  progress: {
+    report: (progress) => {
+      send({ version: PROTOCOL_VERSION, id: null, notice: { type: 'progress', progress } });
+    },
+    intervalMs: 100,
+  },
   newId: () => crypto.getRandomValues(new Uint32Array(1))[0]?.toString(16).padStart(8, '0') ?? '',
 });
 

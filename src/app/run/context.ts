@@ -50,7 +50,8 @@ export function createRunContext(options: RunOptions): RunContext {
   const player = new Player(session, { reducedMotion, asks: asksQuestions });
   const narrative = new Narrative(session);
   const clearInputFailure = (): void => {
-    if (session.failure?.kind === 'input') session.failure = null;
+    const kind = session.failure?.kind;
+    if (kind === 'input' || kind === 'limit' || kind === 'cancelled') session.failure = null;
   };
   const notify: RunContext['notify'] = (text, action) => {
     clearInputFailure();

@@ -19,11 +19,12 @@ export class RunActions {
     void this.session.open({ type: 'openScenario', scenarioId, at });
   };
 
+  /** Opens a run that the user chose, even one that exceeds a limit. */
   readonly openRun = (runId: string, frame: number | null = null): void => {
     this.leave();
     this.ui.dialogs.close();
     this.ui.toast.dismiss();
-    void this.session.open({ type: 'openRun', runId, frame });
+    void this.session.open({ type: 'openRun', runId, frame, ignoresSize: true });
   };
 
   readonly create = (...run: Parameters<Session['create']>): void => {

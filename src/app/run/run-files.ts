@@ -17,6 +17,7 @@ export async function deleteRun(session: Session, runId: string): Promise<void> 
   if (session.run?.runId === runId && !(await leave(session, session.run))) return;
   await session.attempt(async () => {
     await session.request({ type: 'deleteRun', runId });
+    if (session.failure?.unopenedRunId === runId) session.failure = null;
     await session.refreshCatalogue();
   });
 }

@@ -154,13 +154,21 @@ export class Session {
 
   /**
    * Opens a run, with fallbacks that keep the failure on screen. A scenario without the requested position opens at
-   * its start. Otherwise the open run stays, or the last run is opened.
+   * its start. Otherwise the open run stays, or the last run is opened, or else the first scenario.
    */
   async start(request: OpeningRequest): Promise<void> {
     if (await this.open(request)) return;
     if (request.type === 'openScenario' && this.failure?.field === 'at') {
       await this.open({ ...request, at: 0 }, { keepFailure: true });
-    } else if (this.run === null) await this.open({ type: 'openLast' }, { keepFailure: true });
+    }
+    // The last run may be the very one that was too large, or that the user did not want to wait for.
+    const skipsLast =
+      this.failure?.kind === 'cancelled' || this.failure?.unopenedRunId !== undefined;
+    for (const type of skipsLast
+      ? (['openFirst'] as const)
+      : (['openLast', 'openFirst'] as const)) {
+      if (this.run === null) await this.open({ type }, { keepFailure: true });
+    }
   }
 
   /** Sets the language of the worker, which all of its sessions share. */
@@ -238,11 +246,6 @@ export class Session {
     of: { scenarioId: string | null; title: string; copyAt?: number; ephemeral?: boolean },
   ): Promise<boolean> {
     return await this.open({ type: 'createRun', modelId, config, ...of });
-  }
-
-  /** Opens a new run that repeats this run's commands, at the same cluster times, under another configuration. */
-  async replayWith(config: ClusterConfig, title: string): Promise<boolean> {
-    return await this.open({ type: 'replayWith', config, title });
   }
 
   /** Runs the clock at the end of the run towards a cluster time. The position stays. */
@@ -438,6 +441,7 @@ export class Session {
   }
 
   private async onNotice(notice: Notice): Promise<void> {
+    if (notice.type === 'progress') return;
     if (notice.type === 'crashed') {
       if (notice.runId !== null && notice.runId !== this.run?.runId) return;
       this.failure = notice.failure;

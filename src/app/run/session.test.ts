@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
-import type { OpeningRequest, Request } from '../../worker/protocol';
+import type { OpeningRequest, Request, Progress } from '../../worker/protocol';
 import { lesson } from '../../worker/testing/lesson';
 import { Player } from './player.svelte';
 import { deleteRun } from './run-files';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';
+import { MemoryKeyValue } from '../../worker/storage/memory-key-value';
+import { busyRunFile } from '../../worker/testing/long-runs';
+import { openTab } from '../../worker/testing/worlds';
 
 /** A session on a real simulation whose replies of some type can be held back. */
 function world() {
@@ -151,4 +154,28 @@ test('steps count though their frames are still on their way', async () => {
   holding.clear();
   release();
   await expect.poll(() => session.index).toBe(15);
+});
+
+test('after a cancelled restore, the first scenario opens and the run is not tried again', async () => {
+  const store = new MemoryKeyValue();
+  const openStore = () => Promise.resolve(store);
+  const text = busyRunFile([{ type: 'advanceClock', ms: 5_000 }]);
+  const { runId } = (await openTab({ openStore }).ask({ type: 'importRun', text })).run;
+  const cancelled = new Set<number>();
+  const report = (progress: Progress | null): void => {
+    if (progress?.activity.includes('Busy') !== true) return;
+    cancelled.add(progress.task);
+    void simulator.ask({ type: 'cancel', task: progress.task });
+  };
+  const { simulator } = realSimulator(undefined, {
+    openStore,
+    progress: { report, intervalMs: 0 },
+  });
+  const session = new Session(simulator);
+  await session.start({ type: 'openRun', runId, frame: null });
+  expect(cancelled.size).toBe(1);
+  expect(session.run?.scenarioId).toBe(lesson.id);
+  expect(session.failure).toMatchObject({ kind: 'cancelled', unopenedRunId: runId });
+  await deleteRun(session, runId);
+  expect(session.failure).toBeNull();
 });

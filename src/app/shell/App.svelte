@@ -16,6 +16,7 @@
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
+  import ProgressHost from './ProgressHost.svelte';
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
   import { requestPersistentStorage } from '../ui/persistent-storage';
@@ -125,6 +126,7 @@
   class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
+  <ProgressHost />
   {#if sitePage !== undefined}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />

@@ -3,10 +3,12 @@
   import { fieldName } from '../features/configuration/field-names';
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';
+  import { getUiContext } from '../ui/context';
   import type { Updates } from './updates.svelte';
 
   const { updates }: { updates: Updates } = $props();
   const { session, runs } = getRunContext();
+  const { dialogs } = getUiContext();
   const { failure, rescued, run } = $derived(session);
   const { offer } = $derived(updates);
   const sentence = (reason: string): string => (/[.!?]$/.test(reason) ? reason : `${reason}.`);
@@ -14,7 +16,13 @@
 </script>
 
 {#if failure !== null}
-  <div class="banner bad" role="alert" data-testid="failure">
+  {@const { unopenedRunId: runId } = failure}
+  <div
+    class="banner"
+    class:bad={failure.kind !== 'cancelled' && runId === undefined}
+    role="alert"
+    data-testid="failure"
+  >
     <p>
       {#if failure.field !== null && failure.sentence === undefined}
         {@const words = fieldName(failure.field)}
@@ -22,6 +30,28 @@
       {/if}{failure.sentence ?? sentence(failure.reason)}
       {failure.advice}
     </p>
+    {#if runId !== undefined}
+      <span class="actions">
+        <button
+          type="button"
+          onclick={() => {
+            runs.openRun(runId);
+          }}>{t().openAnyway}</button
+        >
+        <button
+          type="button"
+          onclick={() => {
+            runs.exportRun(runId);
+          }}>{t().saveRun}</button
+        >
+        <button
+          type="button"
+          onclick={() => {
+            dialogs.open({ kind: 'confirm-delete', runId });
+          }}>{t().deleteRun}</button
+        >
+      </span>
+    {/if}
     {#if rescued !== null}
       <button
         type="button"
@@ -88,6 +118,20 @@
     margin: 0;
     flex: 1;
     overflow-wrap: anywhere;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+  @media (width < 700px) {
+    .banner:has(.actions) {
+      flex-wrap: wrap;
+    }
+    .actions {
+      order: 1;
+      width: 100%;
+    }
   }
   code {
     font: 13px var(--mono);

@@ -27,6 +27,8 @@ export const sitePages: Partial<
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 
+export const progressPanel = new Chunk(() => import('./ProgressPanel.svelte'));
+
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
 
 export const liveBar = new Chunk(() => import('../features/sandbox/live/LiveBar.svelte'));

@@ -6,7 +6,8 @@ import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { GENERATIONS } from '../../models/kafka/versions';
 import { openTrackOf, type TrackHandle } from '../track-handle';
 import { alignByTime, positionAt } from './axis';
-import { findDifferences } from './differences';
+import { findingDifferences } from './differences';
+import { finish } from '../finish';
 
 const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
 
@@ -30,7 +31,7 @@ function run(settings: Partial<KafkaSettings>, commands = BELOW_MINIMUM): TrackH
 
 function compare(...tracks: [TrackHandle, TrackHandle]) {
   const instants = alignByTime(tracks);
-  return { tracks, instants, ...findDifferences(tracks, instants) };
+  return { tracks, instants, ...finish(findingDifferences(tracks, instants)) };
 }
 
 describe('two runs aligned by time', () => {

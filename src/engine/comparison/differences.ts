@@ -48,18 +48,18 @@ interface Stretch {
 
 /**
  * Finds where two aligned runs differ in leader, leader epoch, ISR, high watermark, logs or what clients were told.
- * `focus` puts one kind of difference first wherever several appear together.
+ * `focus` puts one kind of difference first wherever several appear together. Yields the share that is done.
  */
-export function findDifferences(
+export function* findingDifferences(
   tracks: Pair<TrackHandle>,
   instants: readonly Instant[],
   focus?: Difference['kind'],
-): Divergence {
+): Generator<number, Divergence> {
   const finder = new DifferenceFinder(tracks, instants);
   const rank = ({ kind }: Difference): number => (kind === focus ? -1 : PRIORITY.indexOf(kind));
   const stops: { at: number; differences: [Difference, ...Difference[]] }[] = [];
   let lastOutcomes = '';
-  for (const { at, facts } of finder.find()) {
+  for (const { at, facts } of yield* finder.find()) {
     const difference = differenceOf(facts);
     if (difference === null) continue;
     if (difference.kind === 'produce') {
@@ -94,16 +94,18 @@ class DifferenceFinder {
     this.hasNetwork = tracks.every(({ rows }) => rows.capabilities.network);
   }
 
-  find(): readonly Candidate[] {
+  *find(): Generator<number, readonly Candidate[]> {
     const end = this.instants.findLastIndex(({ isSettled }) => isSettled);
-    this.instants.slice(0, end + 1).forEach((instant, at) => {
+    for (const [at, instant] of this.instants.slice(0, end + 1).entries()) {
       const changed = mapPair(this.readers, (reader, side) =>
         reader.advanceTo(instant.frames[side]),
       );
       for (const key of new Set(changed.flat())) this.compare(key, at);
       if (instant.isSettled) this.settle(instant, at);
-    });
-    for (const { reported } of this.stretches.values()) this.found.push(...reported);
+      yield at / (end + 1);
+    }
+    for (const { reported } of this.stretches.values())
+      for (const one of reported) this.found.push(one);
     return this.found.sort((a, b) => a.at - b.at);
   }
 

@@ -28,6 +28,7 @@ import {
   type MessageQueue,
 } from './in-flight';
 import type { MessageTransition } from '../../core/message-transition';
+import { changedBroker, changedState } from './copy-state';
 
 /** What routine there is: a frame only when the configuration asks for it. */
 type RoutineName = Extract<KafkaEvent, { type: 'Routine' }>['what'];
@@ -86,7 +87,7 @@ export class Sim {
   }
 
   update(change: Partial<KafkaState>): void {
-    this.#state = { ...this.#state, ...change };
+    this.#state = changedState(this.#state, change);
   }
 
   updateController(change: Partial<ControllerState>): void {
@@ -95,7 +96,7 @@ export class Sim {
 
   updateBroker(brokerId: BrokerId, change: Partial<BrokerState>): void {
     const brokers = this.#state.brokers.map((broker) =>
-      broker.brokerId === brokerId ? { ...broker, ...change } : broker,
+      broker.brokerId === brokerId ? changedBroker(broker, change) : broker,
     );
     this.update({ brokers });
   }

@@ -26,9 +26,9 @@ export interface KafkaState {
   readonly inFlight: InFlight;
   readonly links: readonly LinkView[];
   /** Absent until the first producer or consumer is created. */
-  readonly clients?: ClientsState;
+  readonly clients?: ClientsState | undefined;
   /** Absent unless the configuration has zones or voters. */
-  readonly topology?: Topology;
+  readonly topology?: Topology | undefined;
 }
 
 /** The controller: what it registered, and what only it remembers of the brokers' sessions. */

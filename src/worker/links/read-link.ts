@@ -1,4 +1,4 @@
-import { InputError } from '../../core/model';
+import { InputError, LimitError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import { FileError, FormatVersionError } from '../../files/file-error';
 import { links as t } from '../../files/messages/links';
@@ -46,6 +46,7 @@ function contentOf({ text, lessonText }: Shared): LinkContent {
 }
 
 function rejectionOf(error: unknown): Rejection | null {
+  if (error instanceof LimitError) return null;
   const problem = error instanceof FormatVersionError ? new LinkError('newer') : error;
   if (problem instanceof LinkError) {
     return rejection(problem.problem === 'newer' ? 'version' : 'input', problem.reason);

@@ -29,6 +29,13 @@ export const rejections = messages('rejections', {
     'This is a bug in isrscope. Save the run as a file, report the bug and reload the page.',
   lastNotReplayed: (reason: Value) =>
     `Your last run cannot be replayed (${reason}). Its saved data is unchanged, and you can save it as a file.`,
+  cancelled: 'Cancelled. Nothing was changed.',
+  limitReached: (reason: Value) => `Nothing was changed, because ${reason}.`,
+  openingCancelled: (title: Value) => `You cancelled opening “${title}”. The run is still saved.`,
+  storedTooManyFrames: (title: Value, most: Value) =>
+    `“${title}” is still saved, but was not opened because it exceeds the limit of ${most} frames. Opening it may take a while.`,
+  storedTooMuchWork: (title: Value, most: Value) =>
+    `“${title}” is still saved, but was not opened because it exceeds the limit of ${most} messages and timers. Opening it may take a while.`,
   newerStored: `This run was saved by a newer version of isrscope. ${KEPT}`,
   damaged: (field: Value, reason: Value) =>
     `The stored run is damaged (${field} ${reason}). ${KEPT}`,

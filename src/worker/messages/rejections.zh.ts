@@ -27,6 +27,13 @@ export const rejections: Translation<typeof english> = {
   internalError: '这是 isrscope 的错误。请把运行存为文件并报告，然后重新加载。',
   lastNotReplayed: (reason) =>
     `上次打开的运行无法重放（${reason}）。保存的内容没有改变；要保留它，请存为文件。`,
+  cancelled: '已取消，没有任何改动。',
+  limitReached: (reason) => `没有任何改动，因为${reason}。`,
+  openingCancelled: (title) => `你取消了打开“${title}”。这次运行仍保存着。`,
+  storedTooManyFrames: (title, most) =>
+    `“${title}”仍保存着，但因超过 ${most} 帧的上限而没有打开。打开它可能需要一些时间。`,
+  storedTooMuchWork: (title, most) =>
+    `“${title}”仍保存着，但因超过 ${most} 条消息和定时器的上限而没有打开。打开它可能需要一些时间。`,
   newerStored: `这次运行是由更新版本的 isrscope 保存的。${KEPT}`,
   damaged: (field, reason) => `保存的运行已损坏（${field}：${reason}）。${KEPT}`,
   different: (field, stored, replayed) =>

@@ -5,10 +5,20 @@ export const worker = messages('worker', {
   guestChapter: 'Lessons from links',
   opening: 'opening',
   branchOf: (number: Value, title: string) => `Branch ${number} of ${title}`,
-  commandsMost: (most: Value) => `a run can have at most ${most} commands`,
+  commandsMost: (most: Value) =>
+    `a run can have at most ${most} commands. Use fewer commands, or start a new run`,
   timeMost: (time: Value) => `one command can advance the clock by at most ${time}`,
   nothingToStopAfter: 'this model has no messages or timers to stop after',
   liveTimeLimit: (hours: Value) => `live play can cover at most ${hours} hours of cluster time`,
-  liveFramesLimit: (most: Value) => `live play would make more than ${most} frames`,
+  tooManyFrames: (most: Value) =>
+    `the run would exceed the limit of ${most} frames. Advance the clock by less time, use fewer commands, or hide background traffic (showRoutine)`,
+  tooMuchWork: (most: Value) =>
+    `the run would exceed the limit of ${most} messages and timers. Advance the clock by less time, or use longer heartbeat and fetch intervals`,
+  largerThanLimit: (most: Value) =>
+    `This run has more than ${most} frames, so it opens only when you choose it.`,
+  readingFile: 'Reading the file…',
+  replaying: (title: string) => `Replaying “${title}”…`,
+  runningCommand: 'Running the command…',
+  comparing: 'Comparing the runs…',
   clockMost: (most: Value) => `the clock would exceed ${most}`,
 });

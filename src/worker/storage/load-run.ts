@@ -1,24 +1,30 @@
-import { InputError } from '../../core/model';
+import { InputError, LimitError } from '../../core/model';
 import { openTrack } from '../../models/load';
 import type { TrackHandle } from '../../engine/track-handle';
-import { replayCommand } from '../growth-limits';
+import { Cancelled } from '../long-task';
+import { worker as t } from '../messages/worker';
+import { runCommands } from '../run-commands';
 import type { RunRepository } from './run-repository';
 import { showUpTo, type OpenRun } from '../open-run';
 import type { StorageTrouble } from '../protocol';
-import { notFound } from '../rejection';
+import { notFound, Rejection } from '../rejection';
 import type { Run, RunSource } from '../run';
 import { compareStored } from './compare-logs';
 import type { StoredRun } from './stored-run';
 import { RunWriter } from './run-writer';
 import { anyTrouble, damageOf, UnusableRun } from './store-problem';
 import { headKey, type Head } from './stored-format';
+import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '../../core/limits';
+import { number } from '../../i18n/format';
 
-/** Replays a run. Rejects with an InputError if the model rejects the configuration. */
-export async function replay({ run, commands }: RunSource): Promise<TrackHandle> {
+/** Replays a run. Rejects with an InputError if the model rejects it or it exceeds a limit, or with Cancelled. */
+export async function replay(
+  { run, commands }: RunSource,
+  ignoresSize = false,
+): Promise<TrackHandle> {
   const track = await openTrack(run.modelId, run.config);
-  for (const [index, command] of commands.entries()) {
-    replayCommand(track, command, `commands[${index}]`);
-  }
+  const pathOf = (index: number): string => `commands[${index}]`;
+  await runCommands(track, commands, { activity: t().replaying(run.title), pathOf, ignoresSize });
   return track;
 }
 
@@ -44,18 +50,19 @@ export function newRun(repository: RunRepository, run: Run, track: TrackHandle):
  * Loads a run from memory if it fell back there, and otherwise from the store, checked against its replay.
  * Stored data that cannot be used is left untouched, and the run continues in memory: from its commands if
  * they can be read, otherwise from `fresh`, a scenario's own run. Throws UnusableRun if there is neither, and
- * a Rejection for an unknown run.
+ * a Rejection for an unknown run, after Cancel, or for one that exceeds a limit unless `ignoresSize` is set.
  */
 export async function loadRun(
   repository: RunRepository,
   runId: string,
   fresh: RunSource | null,
+  ignoresSize = false,
 ): Promise<OpenRun> {
   const kept = repository.memory.get(runId);
   if (kept !== undefined) return kept;
   if (repository.store === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(repository, fresh.run, await replay(fresh));
+    return newRun(repository, fresh.run, await replay(fresh, ignoresSize));
   }
   let stored: StoredRun | null;
   try {
@@ -63,24 +70,31 @@ export async function loadRun(
   } catch (error) {
     const trouble = anyTrouble(error, runId);
     if (fresh !== null)
-      return inMemory(repository, fresh.run, { track: await replay(fresh), trouble });
+      return inMemory(repository, fresh.run, { track: await replay(fresh, ignoresSize), trouble });
     throw new UnusableRun(trouble, scenarioIdOf(repository, runId));
   }
   if (stored === null) {
     if (fresh === null) throw notFound('run', runId);
-    return newRun(repository, fresh.run, await replay(fresh));
+    return newRun(repository, fresh.run, await replay(fresh, ignoresSize));
   }
   try {
-    return await compared(repository, stored);
+    return await compared(repository, stored, ignoresSize);
   } catch (error) {
     if (fresh === null || !(error instanceof UnusableRun)) throw error;
-    return inMemory(repository, fresh.run, { track: await replay(fresh), trouble: error.trouble });
+    return inMemory(repository, fresh.run, {
+      track: await replay(fresh, ignoresSize),
+      trouble: error.trouble,
+    });
   }
 }
 
-async function compared(repository: RunRepository, stored: StoredRun): Promise<OpenRun> {
+async function compared(
+  repository: RunRepository,
+  stored: StoredRun,
+  ignoresSize: boolean,
+): Promise<OpenRun> {
   const run = runOf(stored.head);
-  const track = await replayStored({ run, commands: stored.commands });
+  const track = await replayStored(stored, ignoresSize);
   const playhead = Math.min(stored.playhead ?? Infinity, track.frameCount - 1);
   const { store } = repository;
   try {
@@ -97,15 +111,34 @@ async function compared(repository: RunRepository, stored: StoredRun): Promise<O
 }
 
 /** Replays a stored run. Input that the model rejects counts as damage to the head. */
-async function replayStored(source: RunSource): Promise<TrackHandle> {
+async function replayStored(
+  { head, commands }: StoredRun,
+  ignoresSize: boolean,
+): Promise<TrackHandle> {
+  const { runId, scenarioId, kind, frames } = head;
+  if (!ignoresSize && frames > RUN_FRAMES_MAX) throw notOpened(head, 'frames');
   try {
-    return await replay(source);
+    return await replay({ run: runOf(head), commands }, ignoresSize);
   } catch (error) {
+    if (error instanceof Cancelled && kind === 'own') throw notOpened(head, 'cancelled');
+    if (error instanceof LimitError) throw notOpened(head, 'work');
     if (!(error instanceof InputError)) throw error;
-    const { runId, scenarioId } = source.run;
     const named = new InputError(`${headKey(runId)}.${error.field}`, error.reason);
     throw new UnusableRun(anyTrouble(damageOf(runId, named), runId), scenarioId);
   }
+}
+
+/** Says why a stored run stays closed. The page offers to open, export or delete it. */
+function notOpened({ runId, title }: Head, cause: 'frames' | 'work' | 'cancelled'): Rejection {
+  const kind = cause === 'cancelled' ? cause : 'limit';
+  return new Rejection({ kind, field: null, unopenedRunId: runId }, (words) => {
+    const sentence = {
+      frames: words.storedTooManyFrames(title, number(RUN_FRAMES_MAX)),
+      work: words.storedTooMuchWork(title, number(RUN_WORK_MAX)),
+      cancelled: words.openingCancelled(title),
+    }[cause];
+    return { reason: sentence, sentence, advice: '' };
+  });
 }
 
 function inMemory(

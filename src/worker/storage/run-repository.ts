@@ -1,5 +1,5 @@
 import { localizeScenario } from '../../lessons/localize';
-import { TITLE_LENGTH_MAX } from '../../core/limits';
+import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
 import type { KeyValue } from './key-value';
 import type { OpenRun } from '../open-run';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
@@ -10,6 +10,7 @@ import type { ListedRun, Solution } from './stored-run';
 import type { Scenarios } from '../scenarios';
 import { browserTrouble } from './store-problem';
 import { headOf, type Head } from './stored-format';
+import { number } from '../../i18n/format';
 
 /** The runs there are: those stored in this browser, and those of this tab that go on in memory. */
 export class RunRepository {
@@ -93,7 +94,9 @@ export class RunRepository {
             ? null
             : { runId: head.forkedFrom.runId, step: head.forkedFrom.step },
         steps: head.steps,
-        problem: this.memory.get(head.runId)?.trouble?.sentence ?? null,
+        problem:
+          this.memory.get(head.runId)?.trouble?.sentence ??
+          (head.frames > RUN_FRAMES_MAX ? t().largerThanLimit(number(RUN_FRAMES_MAX)) : null),
       }));
     return [...own, ...this.unusable()];
   }

@@ -268,7 +268,7 @@ export class Presentation {
     const { scenarioId, runId, isOwn } = run;
     const request: OpeningRequest =
       isOwn || scenarioId === null
-        ? { type: 'openRun', runId, frame }
+        ? { type: 'openRun', runId, frame, ignoresSize: true }
         : { type: 'openScenario', scenarioId, at: frame };
     await this.navigation.hold(() => session.open(request));
   }

@@ -22,6 +22,7 @@
   import { setRunContext } from '../../run/context';
   import { setUiContext } from '../../ui/context';
   import { LessonProgress } from '../../features/library/progress.svelte';
+  import ProgressHost from '../ProgressHost.svelte';
   import { firstFrameSettled, tools } from '../chunks';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
@@ -133,6 +134,7 @@
   data-testid="embed"
   bind:clientWidth={width}
 >
+  <ProgressHost />
   {#if embedding.problems.length > 0 || failure !== null}
     <div class="problems" role="alert">
       <ul>

@@ -24,6 +24,8 @@ export const shell = messages('shell', {
   switchTo: 'ZH: 切换到中文',
   languageNotLoaded: 'The language could not be loaded. Check your connection and try again.',
   saveRun: 'Save the run as a file',
+  openAnyway: 'Open anyway',
+  deleteRun: 'Delete…',
   updateReady: 'A new version of isrscope is ready. Updating keeps your runs and your position.',
   updatedInAnotherTab:
     'Another tab is using a newer version of isrscope. Reloading updates this tab and keeps your runs and your position.',

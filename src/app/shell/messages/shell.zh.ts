@@ -22,6 +22,8 @@ export const shell: Translation<typeof english> = {
   switchTo: 'EN: Switch to English',
   languageNotLoaded: '语言没能加载。请检查网络后重试。',
   saveRun: '把运行存为文件',
+  openAnyway: '仍然打开',
+  deleteRun: '删除…',
   updateReady: 'isrscope 有新版本可用。更新后，你的运行和当前位置都会保留。',
   updatedInAnotherTab:
     '另一个标签页在用较新的 isrscope。重新加载即可更新本页，你的运行和当前位置都会保留。',

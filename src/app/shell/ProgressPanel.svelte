@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Progress } from '../../worker/protocol';
+  import { getRunContext } from '../run/context';
+  import { rememberFocus } from '../ui/keep-focus';
+  import { common } from '../ui/messages/common';
+  import { progressPanel as t } from './messages/progress-panel';
+
+  /** The progress of one long task, and the button that cancels it. */
+  const { progress }: { progress: Progress } = $props();
+  const { simulator } = getRunContext();
+
+  /** A task that ends sooner than this after its first report is never shown. */
+  const DELAY_MS = 600;
+  let isShown = $state(false);
+  let isCancelling = $state(false);
+
+  onMount(() => {
+    const timer = setTimeout(() => (isShown = true), DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+    };
+  });
+
+  function cancel(): void {
+    isCancelling = true;
+    void simulator.ask({ type: 'cancel', task: progress.task });
+  }
+
+  /** Leaves the focus and the page alone, except above a modal dialog, which would block Cancel. */
+  function open(node: HTMLDialogElement): (() => void) | undefined {
+    if (document.querySelector('dialog:modal') === null) {
+      node.open = true;
+      return undefined;
+    }
+    const restoreFocus = rememberFocus();
+    node.showModal();
+    return () => {
+      node.close();
+      restoreFocus();
+    };
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    if (!isShown || event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    cancel();
+  }
+</script>
+
+<svelte:window onkeydowncapture={keydown} />
+
+{#if isShown}
+  <dialog {@attach open} aria-labelledby="progress-activity" data-testid="progress">
+    <p id="progress-activity" role="alert">{isCancelling ? t().cancelling : progress.activity}</p>
+    {#if progress.share === null}
+      <progress aria-labelledby="progress-activity"></progress>
+    {:else}
+      <progress aria-labelledby="progress-activity" value={progress.share}></progress>
+      <span aria-hidden="true">{t().percent(Math.floor(100 * progress.share))}</span>
+    {/if}
+    <button type="button" aria-keyshortcuts="Escape" onclick={cancel}>{common().cancel}</button>
+  </dialog>
+{/if}
+
+<style>
+  dialog[open] {
+    position: fixed;
+    z-index: 20;
+    inset: 30% 0 auto;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 10px 12px;
+    box-sizing: border-box;
+    width: min(420px, calc(100vw - 24px));
+    margin: 0 auto;
+    padding: 14px 18px;
+    border: 1px solid var(--accent);
+    border-radius: 12px;
+    background: var(--surface);
+    color: var(--ink);
+    box-shadow: 0 8px 30px rgb(10 16 24 / 25%);
+  }
+  p {
+    width: 100%;
+    margin: 0;
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  progress {
+    flex: 1;
+    min-width: 0;
+    accent-color: var(--accent);
+  }
+  span {
+    min-width: 4ch;
+    color: var(--ink2);
+    font-variant-numeric: tabular-nums;
+    text-align: end;
+  }
+</style>
