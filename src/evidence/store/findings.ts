@@ -44,6 +44,7 @@ export class Findings {
   readonly skipped: SkippedInput[] = [];
   recognisedLines = 0;
   unrecognisedLines = 0;
+  private lastForm: LineForm | null = null;
 
   addFile(name: string): number {
     return this.files.push(name) - 1;
@@ -105,7 +106,7 @@ export class Findings {
   }
 
   private append(chains: Map<string, Chain>, key: string, report: Report, line: Line): void {
-    this.saw(report.form);
+    if (report.form !== this.lastForm) this.saw((this.lastForm = report.form));
     if (this.rows.count >= LIMITS.observations || this.rows.pools.isFull) {
       this.limitsReached.add('observations');
       return;

@@ -10,6 +10,7 @@ const FAILED_ATTEMPTS = 16;
 export class LineDispatcher {
   private readonly finder: KeywordFinder<LineReader>;
   private readonly line: Line;
+  private nextReader: LineReader | undefined;
 
   constructor(
     private readonly findings: Findings,
@@ -35,6 +36,7 @@ export class LineDispatcher {
   /** The position of the next keyword, or the end of the text. */
   nextKeyword(text: string, from: number): number {
     const at = this.finder.find(text, from);
+    this.nextReader = this.finder.found?.value;
     return at < 0 ? text.length : at;
   }
 
@@ -44,39 +46,50 @@ export class LineDispatcher {
     if (!isBlank) this.findings.unrecognisedLines++;
   }
 
-  read(text: string, number: number, time: number | null, timeInherited: boolean): void {
-    if (this.dispatch(text, number, time, timeInherited)) this.findings.recognisedLines++;
+  /** `keywordAt` is where `nextKeyword` found one in this text, which saves searching again, or -1. */
+  read(text: string, number: number, time: number | null, inherited: boolean, keywordAt: number) {
+    this.moveTo(text, number, time, inherited);
+    if (this.dispatch(keywordAt)) this.findings.recognisedLines++;
     else if (text.trim() !== '') this.findings.unrecognisedLines++;
   }
 
   /** Reads a part of a long line, which is counted with its last part. */
   readPart(text: string, number: number, time: number | null): void {
-    this.dispatch(text, number, time, true);
+    this.moveTo(text, number, time, true);
+    this.dispatch(-1);
   }
 
-  private dispatch(text: string, number: number, time: number | null, inherited: boolean): boolean {
-    const { line, finder } = this;
-    const { readNextLine } = line;
+  private moveTo(text: string, number: number, time: number | null, inherited: boolean): void {
+    const { line } = this;
     line.ordinal++;
     line.number = number;
     line.text = text;
     line.time = time;
     line.timeInherited = inherited;
+  }
+
+  private dispatch(keywordAt: number): boolean {
+    const { line, finder } = this;
+    const { text, readNextLine } = line;
     line.readNextLine = null;
     let isRecognised = readNextLine?.() ?? false;
-    let from: number | null = 0;
-    for (let failures = 0; from !== null && failures < FAILED_ATTEMPTS;) {
-      const at = finder.find(text, from);
-      if (at < 0) break;
+    let at = keywordAt < 0 ? finder.find(text, 0) : keywordAt;
+    let reader = keywordAt < 0 ? finder.found?.value : this.nextReader;
+    for (let failures = 0; at >= 0 && failures < FAILED_ATTEMPTS; reader = finder.found?.value) {
       line.resumeAt = null;
-      if (finder.found?.value(text, at) === true) {
+      if (reader?.(text, at) === true) {
         isRecognised = true;
-        from = line.resumeAt;
+        at = this.nextOnLine();
       } else {
         failures++;
-        from = at + 1;
+        at = finder.find(text, at + 1);
       }
     }
     return isRecognised;
+  }
+
+  private nextOnLine(): number {
+    const { text, resumeAt } = this.line;
+    return resumeAt === null ? -1 : this.finder.find(text, resumeAt);
   }
 }

@@ -61,7 +61,10 @@ export class Scanner {
       const mayBeHeader = mayBeCsvHeader(text, start, end);
       if (wantsLine || keywordAt < end || mayBeHeader) {
         this.passed = passedFrom < start ? text.slice(passedFrom, start) : '';
-        this.readRaw(text.slice(start, end), mayBeHeader);
+        const line = text.slice(start, end);
+        if (mayBeHeader || this.csv !== null || line.includes('{'))
+          this.readWrapped(line, mayBeHeader);
+        else this.readPlain(line, this.lineNumber, null, keywordAt < end ? keywordAt - start : -1);
         passedFrom = next;
       } else dispatcher.pass(isBlank(text, start, end));
     }
@@ -69,7 +72,7 @@ export class Scanner {
     this.inheritedTime();
   }
 
-  private readRaw(text: string, mayBeHeader: boolean): void {
+  private readWrapped(text: string, mayBeHeader: boolean): void {
     const table = mayBeHeader ? CsvTable.withHeader(text, this.read) : null;
     if (table !== null) {
       this.endCsv();
@@ -93,13 +96,15 @@ export class Scanner {
       for (const [index, line] of text.trimEnd().split(/\r?\n/).entries()) {
         this.read(line, number, index === 0 ? wrapperTime : null);
       }
-    } else {
-      const ownTime = lastTimeIn(text) ?? wrapperTime;
-      this.lastTime = ownTime ?? this.inheritedTime();
-      this.passed = '';
-      this.dispatcher.read(text, number, this.lastTime, ownTime === null);
-    }
+    } else this.readPlain(text, number, wrapperTime, -1);
   };
+
+  private readPlain(text: string, number: number, wrapperTime: number | null, keywordAt: number) {
+    const ownTime = lastTimeIn(text) ?? wrapperTime;
+    this.lastTime = ownTime ?? this.inheritedTime();
+    this.passed = '';
+    this.dispatcher.read(text, number, this.lastTime, ownTime === null, keywordAt);
+  }
 
   private inheritedTime(): number | null {
     const { passed } = this;

@@ -1,4 +1,5 @@
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
+const COLON = 58;
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 
@@ -13,7 +14,7 @@ export function lastTimeIn(text: string): number | null {
   let time: number | null = null;
   const last = text.length - 6;
   for (let at = text.indexOf(':', 2); at >= 0 && at <= last; at = text.indexOf(':', at + 1)) {
-    if (text[at + 3] !== ':') continue;
+    if (text.charCodeAt(at + 3) !== COLON) continue;
     time = timeAt(text, at - 2) ?? time;
     at += 3;
   }

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { readEvidence } from '../read-evidence';
+import { filesOfSample } from '../testing/sample-files';
+import { at, record, row } from '../testing/short-states';
+
+const minIsrIn = (...lines: string[]) =>
+  readEvidence([...lines, row(1, '1')].join('\n')).partitions[0]?.minIsr ?? null;
+
+test.each([
+  ['min.insync.replicas=3\nmin.insync.replicas = 2\n# min.insync.replicas=4', 'static'],
+  ['kafka-1  | \tmin.insync.replicas = 2', 'static'],
+  ['      KAFKA_MIN_INSYNC_REPLICAS: "2"', 'static'],
+  ['  - KAFKA_CFG_MIN_INSYNC_REPLICAS=2', 'static'],
+  ['  - name: KAFKA_MIN_INSYNC_REPLICAS\n    value: "2"', 'static'],
+  ['    min.insync.replicas: 2 # for durability', 'static'],
+  [
+    'All configs for topic t are:\n  min.insync.replicas=2 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=2, DEFAULT_CONFIG:min.insync.replicas=1}',
+    'topic',
+  ],
+  [
+    'Default configs for brokers in the cluster are:\n  min.insync.replicas=2 sensitive=false synonyms={DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=2}\nmin.insync.replicas=1',
+    'dynamic',
+  ],
+  ['Topic:t PartitionCount:1 ReplicationFactor:3 Configs:a=b,min.insync.replicas=2', 'topic'],
+  ["Configs for topic 't' are min.insync.replicas=2", 'topic'],
+  ['Updating topic t with new configuration : min.insync.replicas -> 2,a -> b', 'topic'],
+  [
+    record(1, 'CONFIG', {
+      resourceType: 4,
+      resourceName: '',
+      name: 'min.insync.replicas',
+      value: '2',
+    }),
+    'dynamic',
+  ],
+  ['Number of insync replicas for partition t-0 is [1], below required minimum [2]', 'enforced'],
+])('reads the minimum ISR in %s', (text, source) => {
+  const certain = source === 'topic' || source === 'enforced';
+  expect(minIsrIn(text)).toMatchObject({ value: 2, source, certain });
+});
+
+test.each([
+  '#min.insync.replicas=2',
+  '  # - KAFKA_MIN_INSYNC_REPLICAS=2',
+  'Should I set min.insync.replicas=2',
+  'my.min.insync.replicas=2',
+  'min.insync.replicas=${MIN_ISR}',
+  'transaction.state.log.min.isr=2',
+  'Topic: other PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2',
+  '  min.insync.replicas=2 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:min.insync.replicas=2}',
+])('finds no minimum ISR of the topic in %s', (text) => {
+  expect(minIsrIn(text)).toBeNull();
+});
+
+test('a value that changed is the latest one, and is not certain', () => {
+  const update = (value: number) =>
+    `Updating topic t with new configuration : min.insync.replicas -> ${value}`;
+  expect(minIsrIn(at(9, update(3)), at(1, update(2)))).toMatchObject({ value: 3, certain: false });
+});
+
+test('a deleted topic setting no longer applies', () => {
+  const config = { resourceType: 2, resourceName: 't', name: 'min.insync.replicas' };
+  const [set, deleted] = ['2', null].map((value) => record(1, 'CONFIG', { ...config, value }));
+  expect(minIsrIn(set ?? '', deleted ?? '')).toBeNull();
+});
+
+test('the topic’s value beats what the recorded brokers print, and the controller’s lag time is ignored', () => {
+  const { partitions, settings, mode } = readEvidence(filesOfSample('clusters/lag-shrink'));
+  expect(partitions[0]?.minIsr).toMatchObject({ value: 2, certain: true });
+  expect(settings).toMatchObject({
+    minIsr: { value: 1, certain: false },
+    lagTimeMs: { value: 3000, certain: true },
+    version: { value: '4.4.0' },
+  });
+  expect(mode).toBe('kraft');
+});
+
+test('keeps nothing of the other settings', () => {
+  const text = [
+    'ssl.key.password=hunter2',
+    'Topic: t PartitionCount: 1 ReplicationFactor: 3 Configs: secret=hunter2,min.insync.replicas=2',
+    'Updating cluster configuration : ssl.key.password -> hunter2,unclean.leader.election.enable -> true',
+    record(1, 'CONFIG', { resourceType: 4, resourceName: '1', name: 'password', value: 'hunter2' }),
+    row(1, '1'),
+  ].join('\n');
+  const evidence = readEvidence(text);
+  expect(evidence.settings.uncleanElection?.value).toBe(true);
+  expect(JSON.stringify(evidence)).not.toContain('hunter2');
+});
