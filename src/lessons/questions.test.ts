@@ -92,6 +92,7 @@ const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
     '6.12 restart',
   ],
   'A fetch round that fails halfway never reaches the last follower': ['6.13 half done'],
+  'without a controller quorum, the high watermark stays where it is': ['K4.13 timeout'],
 };
 
 /** These read the events of the step, so they have no value on the stage before it. */

@@ -31,7 +31,7 @@ export class Commands {
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock advances this far after each action, so that its effects show. */
   advanceAfterActionMs: number | null = null;
-  /** The newest experiment, until its conclusion is closed. */
+  /** The newest experiment, until its conclusion has been shown. */
   experiment = $state.raw<StartedExperiment | null>(null);
   private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
   /** Set where something else decides when the clock runs, such as a recording script. */

@@ -74,5 +74,4 @@ export const liveSandbox = messages('live-sandbox', {
     `${count} ${count === 1 ? 'record was' : 'records were'} duplicated.`,
   writesPaused: (duration: Value) => `Writes paused for ${duration}.`,
   writesContinued: 'No write waited longer than 1 s.',
-  closeConclusion: 'Close',
 });

@@ -66,5 +66,4 @@ export const liveSandbox: Translation<typeof english> = {
   recordsDuplicated: (count) => `${count} 条记录重复。`,
   writesPaused: (duration) => `写入暂停了 ${duration}。`,
   writesContinued: '没有写入等待超过 1 s。',
-  closeConclusion: '关闭',
 };
