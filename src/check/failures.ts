@@ -4,7 +4,8 @@ import type { Command } from '../core/command';
 import type { BrokerId } from '../core/ids';
 import { isActive } from '../models/kafka/metadata-image';
 import { brokerState, type KafkaState } from '../models/kafka/state';
-import { brokersIn, zoneNames } from '../models/kafka/zones/topology';
+import { zoneNames } from '../models/kafka/zones/placement';
+import { brokersIn } from '../models/kafka/zones/topology';
 import { PRODUCER } from './cluster';
 import type { MomentData, RowId } from './result';
 
