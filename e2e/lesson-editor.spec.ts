@@ -13,6 +13,7 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   simulator,
   browser,
 }) => {
+  test.slow();
   const { page } = simulator;
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { fileStemOf } from '../../run/file-stem';
   import { saveFile } from '../../run/run-files';
   import Dialog from '../../ui/Dialog.svelte';
   import { readSaved, writeSaved } from '../../ui/local-storage';
@@ -34,7 +35,7 @@
   }
 
   async function download(format: Format): Promise<void> {
-    const name = `${run.scenarioId?.match(/^[\w-]{1,60}$/)?.[0] ?? 'isrscope'}-${index}.${format.toLowerCase()}`;
+    const name = `${fileStemOf(run)}-${index}.${format.toLowerCase()}`;
     try {
       saveFile(name, await fileOf(format));
       status = t().downloaded(name);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import type { PresentationNavigator } from './navigator.svelte';
-  import { audienceSentence } from './stops';
+  import { audienceSentenceIn } from './stops';
   import type { RunInfo } from '../../../worker/protocol';
   import PresenterPane from './PresenterPane.svelte';
   import { getRunContext } from '../../run/context';
@@ -22,7 +22,7 @@
     const { sentences } = await session.request(request);
     const [first] = sentences;
     const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
-    return first === undefined ? '' : audienceSentence(first, narration, session.run?.questions);
+    return first === undefined ? '' : audienceSentenceIn(session.run, first, narration);
   }
 </script>
 

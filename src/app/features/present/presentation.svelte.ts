@@ -18,7 +18,7 @@ import type {
   WindowRole,
   PresentationState,
 } from './window-messages';
-import { audienceSentence } from './stops';
+import { audienceSentenceIn } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
@@ -52,11 +52,7 @@ export class Presentation {
     if (takeaway !== undefined && index === lastFrame) {
       return `${captionText(narration ?? sentence).headline} ${lessonEnding().takeaway(takeaway)}`;
     }
-    return audienceSentence(
-      { index, kind: event.type, sentence },
-      narration,
-      session.run?.questions,
-    );
+    return audienceSentenceIn(run, { index, kind: event.type, sentence }, narration);
   });
   /** The speaker notes: the playlist's note, or else the narration of the last step reached. */
   readonly spoken: string = $derived.by(

@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../../core/ids';
+import { isUserLessonId } from '../../../lessons/user-lesson';
 import { captionText } from '../caption/layout/caption-text';
 import { present as t } from './messages/present';
 import type { StepInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
@@ -103,4 +104,14 @@ export function audienceSentence(
   return questions.some(({ answeredAt }) => answeredAt === index)
     ? narration
     : captionText(narration).headline;
+}
+
+/** The audience's caption in a run. A user writes captions for the audience, so they are shown whole. */
+export function audienceSentenceIn(
+  run: Pick<RunInfo, 'scenarioId' | 'questions'> | null,
+  frame: Pick<FrameSentence, 'index' | 'kind' | 'sentence'>,
+  narration: string | null,
+): string {
+  if (narration !== null && isUserLessonId(run?.scenarioId ?? '')) return narration;
+  return audienceSentence(frame, narration, run?.questions);
 }

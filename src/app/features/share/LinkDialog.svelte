@@ -13,7 +13,8 @@
 
   function select(): void {
     field?.focus();
-    field?.setSelectionRange(0, url.length, 'backward');
+    field?.select();
+    field?.scrollTo(0, 0);
   }
 
   async function copy(): Promise<void> {

@@ -4,6 +4,7 @@ import type {
   RunInfo,
   StepInfo,
 } from '../../../../worker/protocol';
+import { fileStemOf } from '../../../run/file-stem';
 import { Moments } from '../../../run/moments';
 import type { Session } from '../../../run/session.svelte';
 import { ComparedMoments } from '../../compare/compared-moments';
@@ -37,7 +38,7 @@ export interface Painter {
 
 export function runSubject(session: Session, run: RunInfo, step: StepInfo | null): VideoSubject {
   return {
-    fileName: run.scenarioId ?? 'isrscope',
+    fileName: fileStemOf(run),
     lastFrame: run.frames - 1,
     step,
     async script() {
