@@ -45,7 +45,7 @@ const TABLE = [
   {
     name: 'files',
     path: src('files'),
-    may: [...BASE, src('models', 'lessons'), npm('jsonc-parser')],
+    may: [...BASE, src('models', 'lessons', 'evidence'), npm('jsonc-parser')],
   },
   { name: 'check', path: src('check'), may: [...BASE, src('engine', 'models')] },
   {
@@ -95,7 +95,13 @@ const TABLE = [
     // Pure functions from data to what is drawn: no Svelte and no state.
     name: 'layout',
     path: '^src/app/features/[^/]+/layout/',
-    may: [src('core', 'engine', 'i18n', 'app/ui/layout'), ...MODEL_FRONT, MESSAGES, D3, MOTION],
+    may: [
+      src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
+      ...MODEL_FRONT,
+      MESSAGES,
+      D3,
+      MOTION,
+    ],
     types: [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$', '/encoder/protocol[.]ts$'],
   },
   {

@@ -49,6 +49,10 @@ interface FileInput {
 const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonly Playable[]>> = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
   lesson: (source, label) => Promise.resolve([{ lesson: readAs('lesson', source), source, label }]),
+  incident: () =>
+    Promise.reject(
+      new InputError('file', 'it is an incident, not a run. Drop it on the page “Read your logs”'),
+    ),
   async playlist(source, label) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map(({ scenarioId }) => scenarioId);

@@ -1,4 +1,5 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX } from '../core/limits';
+import { INCIDENT_BYTES_MAX, readIncident } from '../evidence/incident/incident-file';
 import { LESSON_BYTES_MAX } from '../lessons/lesson-limits';
 import type { Fields } from './json';
 import { readLesson } from './lesson-format';
@@ -28,6 +29,12 @@ export const KINDS = {
     read: readPlaylistFields,
   },
   lesson: { versions: [1], identifiedBy: 'steps', bytesMax: LESSON_BYTES_MAX, read: readLesson },
+  incident: {
+    versions: [1],
+    identifiedBy: 'brokerEvents',
+    bytesMax: INCIDENT_BYTES_MAX,
+    read: readIncident,
+  },
 } satisfies Readonly<Record<string, KindDefinition>>;
 
 export type Kind = keyof typeof KINDS;

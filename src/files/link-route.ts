@@ -5,7 +5,7 @@ import { MODELS } from '../models';
 export interface LinkRoute {
   /** Its part from `#` on. */
   readonly hash: string;
-  readonly kind: 'scenario' | 'shared' | 'playlist' | 'comparison';
+  readonly kind: 'scenario' | 'shared' | 'playlist' | 'comparison' | 'incident';
   /** A scenario's id, or a code. */
   readonly id: string;
 }
@@ -26,6 +26,7 @@ export function linkRouteOf(text: string): LinkRoute | null {
 
 function kindOf(page: string, id: string): LinkRoute['kind'] | null {
   if (page === 'playlists') return /^\w\./.test(id) ? 'playlist' : null;
+  if (page === 'logs') return /^\w\./.test(id) ? 'incident' : null;
   if (['kips', 'versus', 'compare'].includes(page)) return 'comparison';
   if (!MODELS.some((model) => model.id === page)) return null;
   return isShareCode(id) ? 'shared' : 'scenario';

@@ -103,7 +103,7 @@ function located<Result>(text: string, read: () => Result): Result {
 
 async function textOfLink({ kind, id }: LinkRoute): Promise<string> {
   if (kind === 'shared') return (await readShareCode(id)).text;
-  if (kind !== 'playlist') throw new FileError('file', t().unknownKind);
+  if (kind !== 'playlist' && kind !== 'incident') throw new FileError('file', t().unknownKind);
   try {
     return await textOfCode(id);
   } catch (error) {

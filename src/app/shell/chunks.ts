@@ -24,6 +24,7 @@ export const sitePages: Partial<
   home: new Chunk(() => import('./HomePage.svelte')),
   library: new Chunk(() => import('./LibraryPage.svelte')),
   check: new Chunk(() => import('./CheckPage.svelte')),
+  logs: new Chunk(() => import('./LogsPage.svelte')),
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 

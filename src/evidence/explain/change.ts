@@ -18,6 +18,7 @@ export interface Change {
   readonly isDirect: boolean;
   /** The values last seen, which `before` itself may not have. */
   readonly lastLeader: number | null;
+  readonly lastEpoch: number | null;
   readonly lastIsr: Brokers | null;
   readonly lastElr: Brokers | null;
   readonly removed: Brokers;

@@ -55,6 +55,7 @@ class History {
   private situation = UNKNOWN;
   private before: PartitionState | null = null;
   private lastLeader: number | null = null;
+  private lastEpoch: number | null = null;
   private lastIsr: Brokers | null = null;
   private readonly outages = new Map<number, BrokerEvent>();
   private readonly leftAt = new Map<number, PartitionState>();
@@ -74,7 +75,13 @@ class History {
         ? explainFirstState(after, partition)
         : explainChange({
             ...{ partition, cluster, before, after, lastLeader, lastIsr, removed, added },
-            ...{ proposal, outages, leftAt, lastElr: this.situation.elr },
+            ...{
+              proposal,
+              outages,
+              leftAt,
+              lastEpoch: this.lastEpoch,
+              lastElr: this.situation.elr,
+            },
             isDirect: isNextState(before, after, partition),
           });
 
@@ -89,6 +96,7 @@ class History {
     this.markOffline(after.offlineReplicas);
     this.before = after;
     this.lastLeader = leader ?? lastLeader;
+    this.lastEpoch = leaderEpoch ?? this.lastEpoch;
     this.lastIsr = isr ?? lastIsr;
     this.situation = {
       ...{ leader, leaderEpoch, partitionEpoch, isr, elr, observers, believed },

@@ -6,6 +6,8 @@
 import type { ClusterEvidence, PartitionEvidence } from '../evidence';
 import { explainEvents } from './events';
 import type { ExplainedEvent, Finding } from './explanation';
+import { withCausesDated } from './late-reports';
+import { withMinIsrMarks } from './partition';
 import { summarize } from './summary';
 
 export interface ExplainedPartition {
@@ -17,6 +19,7 @@ export function explainPartition(
   partition: PartitionEvidence,
   cluster: ClusterEvidence,
 ): ExplainedPartition {
-  const events = explainEvents(partition, cluster);
-  return { summary: summarize(partition, events), events };
+  const dated = withCausesDated(withMinIsrMarks(partition), cluster);
+  const events = explainEvents(dated, cluster);
+  return { summary: summarize(dated, events), events };
 }

@@ -3,6 +3,7 @@ import { brokersNamed, capitalized, series } from '../../i18n/words';
 import type { Brokers } from '../evidence';
 import { absences, causeOf, type Change } from './change';
 import type { Explanation } from './explanation';
+import { groupBy } from './group-by';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
 import { without } from './partition';
@@ -56,6 +57,7 @@ function explainShrink(change: Change): Explanation {
   const has = (form: string): boolean => after.lines.some((line) => line.form === form);
   // The controller's own changes never produce “ISR updated”.
   if (proposal !== null || (isDirect && has('isrUpdated'))) {
+    const { lagTimeMs } = cluster.settings;
     const wasAll = removed.length > 1 && after.isr?.length === 1;
     return {
       kind: 'leaderShrink',
@@ -63,7 +65,7 @@ function explainShrink(change: Change): Explanation {
       headline: t().leaderShrinks(named),
       details: [
         ...(proposal === null ? [] : lagOf(proposal)),
-        t().lagRule,
+        lagTimeMs === null ? t().lagRule : t().lagRuleWithLimit(lengthText(lagTimeMs.value)),
         ...(wasAll ? [t().allFollowersAtOnce] : []),
         ...(proposal?.answer === 'assumed' ? [t().commitAssumed] : []),
       ],
@@ -105,12 +107,14 @@ function explainShrink(change: Change): Explanation {
 
 /** How far behind the leader saw each follower. */
 export function lagOf({ outOfSync, endOffset }: Proposal): readonly string[] {
-  return outOfSync.flatMap(({ broker, endOffset: fetched }) => {
-    if (fetched < 0) return t().neverFetched(broker);
-    return endOffset === null || endOffset <= fetched
-      ? []
-      : t().wasBehind(broker, endOffset - fetched);
-  });
+  return [...groupBy(outOfSync, (follower) => follower.endOffset)].flatMap(
+    ([fetched, followers]) => {
+      const named = capitalized(brokersNamed(followers.map(({ broker }) => broker)));
+      if (fetched < 0) return t().neverFetched(named);
+      if (endOffset === null || endOffset <= fetched) return [];
+      return t().wasBehind(named, endOffset - fetched, followers.length);
+    },
+  );
 }
 
 function lagCauses(removed: Brokers): NonNullable<Explanation['causes']> {

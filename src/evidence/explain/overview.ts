@@ -10,7 +10,7 @@ import {
 import type { Finding } from './explanation';
 import { LESSONS, type Lesson } from './lessons';
 import { logOverview as t } from './messages/log-overview';
-import { isBelowMinIsr, lastStateOf, missingFromIsr, without } from './partition';
+import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr, without } from './partition';
 import { finding } from './summary';
 
 export type Health = 'noLeader' | 'belowMinIsr' | 'underReplicated' | 'healthy' | 'unknown';
@@ -95,7 +95,7 @@ export function summarizeCluster(overviews: readonly PartitionOverview[]): reado
     'warning',
     t().underReplicated,
     LESSONS.shrink,
-    ({ health }) => health === 'underReplicated',
+    ({ last }) => last !== null && last.leader !== NO_LEADER && missingFromIsr(last).length > 0,
   );
   findings.push(...missingBrokers(overviews));
   report('neutral', t().leaderChanged, LESSONS.failover, (each) => each.leaderChanges > 0);
@@ -111,7 +111,8 @@ function missingBrokers(overviews: readonly PartitionOverview[]): readonly Findi
   const missing = new Map<number, number>();
   const inSync = new Set<number>();
   for (const { last } of overviews) {
-    if (last === null) continue;
+    // The last states of a log can be hours apart.
+    if (last === null || !isSnapshot(last)) continue;
     for (const broker of missingFromIsr(last)) missing.set(broker, (missing.get(broker) ?? 0) + 1);
     if (last.leader !== NO_LEADER) for (const broker of last.isr ?? []) inSync.add(broker);
   }

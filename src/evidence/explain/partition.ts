@@ -1,5 +1,11 @@
 /** Plain facts about a partition and its states. No texts. */
-import { NO_LEADER, type Brokers, type PartitionEvidence, type PartitionState } from '../evidence';
+import {
+  NO_LEADER,
+  type Brokers,
+  type PartitionEvidence,
+  type PartitionState,
+  type SourceLine,
+} from '../evidence';
 
 export function partitionName({ topic, partition }: PartitionEvidence): string {
   return `${topic}-${partition}`;
@@ -71,7 +77,11 @@ export function isBelowMinIsr(state: PartitionState, partition: PartitionEvidenc
 
 /** Whether the state was printed by a tool that asks the cluster, rather than logged when it changed. */
 export function isSnapshot({ lines }: PartitionState): boolean {
-  return lines.some(({ form }) => form === 'describeRow' || form === 'kcatRow');
+  return lines.some(isSnapshotLine);
+}
+
+export function isSnapshotLine({ form }: SourceLine): boolean {
+  return form === 'describeRow' || form === 'kcatRow';
 }
 
 /** Whether `after` is proven to be the very next state, with no change in between. */
@@ -82,4 +92,19 @@ export function isNextState(
 ): boolean {
   if (partition.fromMetadataDump) return true;
   return before.partitionEpoch !== null && after.partitionEpoch === before.partitionEpoch + 1;
+}
+
+/** Once a broker has marked an ISR `(under-min-isr)`, its version is known to do so, and an unmarked one is large enough. */
+export function withMinIsrMarks(partition: PartitionEvidence): PartitionEvidence {
+  const isUpdate = ({ lines }: PartitionState): boolean =>
+    lines.some(({ form }) => form === 'isrUpdated');
+  const marked = partition.states.filter((state) => state.underMinIsr === true && isUpdate(state));
+  if (partition.minIsr !== null || marked.length === 0) return partition;
+  const largest = marked.reduce((size, { isr }) => Math.max(size, isr?.length ?? 0), 0);
+  const states = partition.states.map((state) =>
+    isUpdate(state) && (state.isr?.length ?? 0) > largest
+      ? { ...state, underMinIsr: false }
+      : state,
+  );
+  return { ...partition, states };
 }

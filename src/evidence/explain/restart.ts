@@ -76,8 +76,8 @@ export function adviseRestart(partitions: readonly PartitionEvidence[]): Restart
     hasSnapshot ||= isSnapshot(state);
     for (const broker of replicas ?? []) impactOn(broker);
     if (leader === NO_LEADER) {
-      for (const broker of new Set([...isr, ...(elr ?? [])]))
-        impactOn(broker).awaited.push(partition);
+      const candidates = replicas?.length === 1 ? replicas : [...isr, ...(elr ?? [])];
+      for (const broker of new Set(candidates)) impactOn(broker).awaited.push(partition);
       continue;
     }
     const remaining = isr.length - 1;
@@ -128,7 +128,7 @@ function verdictOf(impact: Impact): { verdict: Verdict; answer: string; reason: 
     return { verdict, answer, reason: t()[`${verdict}Reason`](affected) };
   }
   if (!impact.isInSync)
-    return { verdict: 'outOfSync', answer: t().answerNoEffect, reason: t().outOfSyncReason };
+    return { verdict: 'outOfSync', answer: t().answerYes, reason: t().outOfSyncReason };
   const { smallest } = impact;
   if (smallest === Infinity)
     return { verdict: 'safe', answer: t().answerYes, reason: t().safeReason };

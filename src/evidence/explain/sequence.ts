@@ -112,10 +112,7 @@ function partitionEntries({ states, facts }: PartitionEvidence): readonly Entry[
   for (let index = 0; index <= states.length; index += 1) {
     const state = states[index];
     const between = factsAfter.get(index - 1) ?? [];
-    const proposal =
-      between.findLast(
-        (fact): fact is Proposal => state !== undefined && isFulfilled(fact, state),
-      ) ?? null;
+    const proposal = state === undefined ? null : proposalFor(state, between);
     for (const item of folded(between.filter((fact) => fact !== proposal))) {
       entries.push({ type: 'fact', item });
     }
@@ -124,9 +121,17 @@ function partitionEntries({ states, facts }: PartitionEvidence): readonly Entry[
   return entries;
 }
 
-function isFulfilled(fact: PartitionFact, { leader, isr }: PartitionState): boolean {
-  if (fact.kind !== 'proposal' || fact.answer === 'rejected') return false;
-  return fact.broker === leader && sameBrokers(fact.to, isr);
+/** Among the facts just before a state, the leader's proposal of exactly its ISR. */
+export function proposalFor(
+  { leader, isr }: PartitionState,
+  facts: readonly PartitionFact[],
+): Proposal | null {
+  const isFulfilled = (fact: PartitionFact): fact is Proposal =>
+    fact.kind === 'proposal' &&
+    fact.answer !== 'rejected' &&
+    fact.broker === leader &&
+    sameBrokers(fact.to, isr);
+  return facts.findLast(isFulfilled) ?? null;
 }
 
 /** Makes one fact of neighbours that report the same thing, and drops truncations that removed nothing. */
@@ -164,6 +169,7 @@ function combined(last: PartitionFact, next: PartitionFact): PartitionFact | nul
         ? last
         : null;
     case 'stale':
+      if (next.kind === 'proposal' && next.broker === last.observed.leader) return last;
       return next.kind === last.kind && next.reason === last.reason ? last : null;
     case 'gap':
     case 'failedElection':

@@ -7,7 +7,7 @@ import { explainIsrChange } from './isr-change';
 import { explainElection, explainLeaderLoss, leaderlessDetails } from './leader-change';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { isBelowMinIsr, isSnapshot, missingFromIsr } from './partition';
+import { isBelowMinIsr, isSnapshotLine, missingFromIsr } from './partition';
 
 /** The leader and the ISR in one sentence. */
 export function stateSentence({ leader, leaderEpoch, isr, believed }: PartitionState): string {
@@ -36,7 +36,7 @@ export function explainFirstState(
     ...(missing.length > 0 ? [t().underReplicated(capitalized(named), missing.length)] : []),
     ...(isBelow ? [belowMinIsr(state, partition)] : []),
     ...(isMoving ? [t().reassignmentAdds(brokersNamed(addingReplicas))] : []),
-    isSnapshot(state) ? t().snapshotOnly : t().firstInLogs,
+    state.lines.every(isSnapshotLine) ? t().snapshotOnly : t().firstInLogs,
   ];
   if (missing.length === 0) {
     const lesson = isBelow ? LESSONS.minIsr : isMoving ? LESSONS.reassignment : LESSONS.roles;
@@ -76,10 +76,10 @@ export function explainChange(change: Change): Explanation {
 }
 
 function mainChange(change: Change): Explanation {
-  const { before, after, lastLeader, removed, added } = change;
+  const { after, lastLeader, removed, added } = change;
   const { leader, leaderEpoch } = after;
   if (leader === NO_LEADER && lastLeader !== NO_LEADER) return explainLeaderLoss(change);
-  const epochRose = leaderEpoch !== null && leaderEpoch > (before.leaderEpoch ?? Infinity);
+  const epochRose = leaderEpoch !== null && leaderEpoch > (change.lastEpoch ?? Infinity);
   // A dump names a leader only when it elects one.
   const wasElected =
     lastLeader !== null || after.unclean === true || change.partition.fromMetadataDump;

@@ -8,13 +8,15 @@ import { leaderlessDetails } from './leader-change';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
-import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr } from './partition';
+import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr, without } from './partition';
 import { belowMinIsr, stateSentence } from './state';
 import { lengthText, msBetween } from './time';
 
 /** A broker flaps if it leaves the ISR twice within this time. Without times, it takes three departures. */
 const FLAPPING_MS = 10 * 60_000;
 const LEADERS_NAMED = 6;
+/** An election removes the old leader from the ISR too, but is summed up as an election. */
+const SHRINKS: readonly EventKind[] = ['leaderShrink', 'controllerRemoval', 'shrink', 'isrChange'];
 
 export function finding(tone: Tone, text: string, lesson: Lesson | null = null): Finding {
   return { tone, text, lesson };
@@ -41,6 +43,7 @@ export function summarize(
   );
   return [
     ...(unclean > 0 ? [finding('bad', t().unclean(unclean), LESSONS.uncleanElection)] : []),
+    ...lostLeaders(events),
     ...(hasHistory ? outages(partition) : []),
     ...(count('rejectedWrite') > 0 ? [finding('bad', t().writesRejected, LESSONS.minIsr)] : []),
     ...(count('truncation') > 0 ? [finding('warning', t().truncated, LESSONS.truncation)] : []),
@@ -59,8 +62,12 @@ export function summarize(
 /** The periods that have ended. One that lasts is part of the last state. */
 function outages(partition: PartitionEvidence): readonly Finding[] {
   const { states, minIsr } = partition;
-  const leaderless = periods(states, ({ leader }) => leader === NO_LEADER);
-  const below = periods(states, (state) => isBelowMinIsr(state, partition) === true);
+  const leaderless = periods(states, ({ leader }) =>
+    leader === null ? null : leader === NO_LEADER,
+  );
+  const below = periods(states, (state) =>
+    state.leader === NO_LEADER ? false : isBelowMinIsr(state, partition),
+  );
   const findings: Finding[] = [];
   if (leaderless.count > 0) {
     const text =
@@ -81,21 +88,43 @@ function outages(partition: PartitionEvidence): readonly Finding[] {
 /** How often a condition held and ended, and for how long in all; `ms` is null if a time is missing. */
 function periods(
   states: readonly PartitionState[],
-  holds: (state: PartitionState) => boolean,
+  holds: (state: PartitionState) => boolean | null,
 ): { count: number; ms: number | null } {
   let count = 0;
   let ms: number | null = 0;
   let start: PartitionState | null = null;
   for (const state of states) {
-    if (holds(state)) start ??= state;
-    else if (start !== null) {
+    const held = holds(state);
+    if (held === true) start ??= state;
+    else if (held === false && start !== null) {
       const length = msBetween(start, state);
       count += 1;
       ms = ms === null || length === null ? null : ms + length;
       start = null;
     }
   }
-  return { count, ms };
+  const last = states.at(-1);
+  const mayHaveEnded = start !== null && last !== undefined && holds(last) === null;
+  return mayHaveEnded ? { count: count + 1, ms: null } : { count, ms };
+}
+
+/** The leaders that lost their session, which is the usual start of an incident. */
+function lostLeaders(events: readonly ExplainedEvent[]): readonly Finding[] {
+  const lost = events.flatMap(({ kind, causes, situation: { leader, statuses } }, index) => {
+    const isUnplanned = (kind === 'fenced' || kind === 'sessionLost') && causes !== undefined;
+    const wasServing =
+      leader !== null && events[index - 1]?.situation.statuses.has(leader) === false;
+    return isUnplanned && wasServing && statuses.has(leader) ? leader : [];
+  });
+  if (lost.length === 0) return [];
+  const brokers = [...new Set(lost)];
+  return [
+    finding(
+      'warning',
+      t().leaderLost(capitalized(brokersNamed(brokers)), brokers.length),
+      LESSONS.failover,
+    ),
+  ];
 }
 
 function leaders(states: readonly PartitionState[]): readonly Finding[] {
@@ -112,7 +141,7 @@ function leaders(states: readonly PartitionState[]): readonly Finding[] {
 
 function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
   const left = events
-    .filter(({ kind }) => kind !== 'reassignment')
+    .filter(({ kind }) => SHRINKS.includes(kind))
     .flatMap((event) => event.removed.map((broker) => ({ broker, event })));
   const findings: Finding[] = [];
   const others = new Map<EventKind, number[]>();
@@ -173,6 +202,17 @@ function endState(state: PartitionState, partition: PartitionEvidence): readonly
   ];
   const tone = isBelow ? 'bad' : missing.length > 0 ? 'warning' : isFull ? 'good' : 'neutral';
   const findings = [finding(tone, say(sentences), isBelow ? LESSONS.minIsr : null)];
+  const absent =
+    replicas === null
+      ? without(
+          states.flatMap((each) => each.isr ?? []),
+          isr,
+        )
+      : [];
+  if (absent.length > 0)
+    findings.push(
+      finding('warning', t().notBack(brokersNamed([...new Set(absent)])), LESSONS.rejoin),
+    );
   if (isr === null || replicas === null || isBelow) return findings;
   if (minIsr !== null && minIsr.value > replicas.length) {
     findings.push(
@@ -180,6 +220,8 @@ function endState(state: PartitionState, partition: PartitionEvidence): readonly
     );
   } else if (replicas.length === 1)
     findings.push(finding('warning', t().singleReplica, LESSONS.reassignment));
+  else if (minIsr?.value === 1 && isr.length === 1)
+    findings.push(finding('warning', t().lastInSync, LESSONS.noLeader));
   else if (minIsr?.value === isr.length)
     findings.push(finding('warning', t().atMinIsr(minIsr.value), LESSONS.minIsr));
   else if (minIsr === null && missing.length > 0 && isSnapshot(state)) {

@@ -20,7 +20,14 @@
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void openFiles(files, context, onopen);
+    const entries = [...(event.dataTransfer?.items ?? [])].flatMap(
+      (item) => item.webkitGetAsEntry() ?? [],
+    );
+    void openFiles(
+      entries.some(({ isDirectory }) => isDirectory) ? entries : files,
+      context,
+      onopen,
+    );
   }
 
   function paste({ target, clipboardData }: ClipboardEvent): void {

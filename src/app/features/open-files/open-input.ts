@@ -8,6 +8,9 @@ import type { RunContext } from '../../run/context';
 import { editing } from '../editor/editing.svelte';
 import { adoptPlaylist } from '../playlists/carried-lessons';
 import { playlistStore } from '../playlists/store.svelte';
+import { isLog } from './is-log';
+import { openFiles } from './messages/open-files';
+import { readerNotLoaded, type Input } from './input';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
@@ -26,23 +29,48 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
       if (problems > 0) editing.open(id);
       runs.openScenario(id);
     }),
+  async incident(source) {
+    const evidence = readAs('incident', source);
+    const reader = await loadLogReader();
+    if (reader === null) throw new FileError('file', openFiles().notLoaded);
+    reader.logs.openShared(evidence);
+    return true;
+  },
 };
+
+function loadLogReader() {
+  return import('../incident/open-logs').catch(() => null);
+}
 
 /**
  * Opens files in order, and stops at the first that fails so that its error stays on screen. A string is pasted text,
  * which is ignored unless it is meant for isrscope. `beforeOpen` is called for each input that is not ignored.
+ * Folders, and inputs among which there is a Kafka log, all go to “Read your logs”.
  */
 export async function openInputs(
-  inputs: readonly (File | string)[],
+  inputs: readonly Input[],
   context: RunContext,
   beforeOpen: () => void,
 ): Promise<void> {
-  for (const input of inputs) {
+  const plain = inputs.filter((input) => typeof input === 'string' || input instanceof File);
+  if (plain.length < inputs.length || (await hasLog(plain))) {
+    beforeOpen();
+    const reader = await loadLogReader();
+    context.session.failure = reader === null ? readerNotLoaded() : null;
+    return reader?.openLogs(inputs);
+  }
+  for (const input of plain) {
     if (typeof input === 'string' && !looksLikeOurs(input)) continue;
     beforeOpen();
     context.session.failure = null;
     if (!(await openInput(input, context))) return;
   }
+}
+
+async function hasLog(inputs: readonly (File | string)[]): Promise<boolean> {
+  for (const input of inputs)
+    if (await isLog(input, location.hash.startsWith('#/logs'))) return true;
+  return false;
 }
 
 async function openInput(input: File | string, context: RunContext): Promise<boolean> {

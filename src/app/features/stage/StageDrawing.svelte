@@ -33,8 +33,9 @@
     readonly phone: boolean;
     /** The offset below which a broker's records are solid. */
     readonly solidBelow?: (brokerId: number) => number;
-    readonly selection: Selection;
-    readonly onselect: (selection: Selection, anchor?: Point) => void;
+    readonly selection?: Selection;
+    /** Without it, nothing can be selected. */
+    readonly onselect?: (selection: Selection, anchor?: Point) => void;
     readonly onwindow?: ((offset?: number) => void) | undefined;
     /** More marks, drawn on the lanes and under the labels. */
     readonly children?: Snippet;
@@ -48,7 +49,7 @@
     height,
     phone,
     solidBelow,
-    selection,
+    selection = { kind: 'frame' },
     onselect,
     onwindow,
     children,
@@ -63,8 +64,8 @@
     get touch() {
       return phone;
     },
-    select: (selected, anchor) => {
-      onselect(selected, anchor);
+    get select() {
+      return onselect;
     },
   });
 

@@ -27,9 +27,11 @@ export const logChanges = messages('log-changes', {
 
   leaderShrinks: (brokers: string) => `The leader removes ${brokers} from the ISR.`,
   lagRule: 'A leader does this when a follower has not caught up for replica.lag.time.max.ms.',
-  wasBehind: (broker: number, count: number) =>
-    `Broker ${broker} was ${count} ${count === 1 ? 'offset' : 'offsets'} behind.`,
-  neverFetched: (broker: number) => `Broker ${broker} had not fetched from this leader yet.`,
+  lagRuleWithLimit: (limit: string) =>
+    `A leader does this when a follower has not caught up for replica.lag.time.max.ms, here ${limit}.`,
+  wasBehind: (brokers: string, count: number, size: number) =>
+    `${brokers} ${size === 1 ? 'was' : 'were'} ${count} ${count === 1 ? 'offset' : 'offsets'} behind.`,
+  neverFetched: (brokers: string) => `${brokers} had not fetched from this leader yet.`,
   allFollowersAtOnce: 'All followers left at once, which points to the leader or its network.',
   commitAssumed: 'This Kafka version logs only a failure of the change, and none follows.',
   causeSlowFollower: (brokers: string) =>

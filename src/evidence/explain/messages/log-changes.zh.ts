@@ -24,8 +24,10 @@ export const logChanges: Translation<typeof english> = {
 
   leaderShrinks: (brokers) => `Leader 将 ${brokers} 移出 ISR。`,
   lagRule: '当 follower 超过 replica.lag.time.max.ms 仍未追上时，leader 就会这样做。',
-  wasBehind: (broker, count) => `Broker ${broker} 落后 ${count} 个偏移量。`,
-  neverFetched: (broker) => `Broker ${broker} 还没有从这个 leader 拉取过。`,
+  lagRuleWithLimit: (limit) =>
+    `当 follower 超过 replica.lag.time.max.ms（这里是 ${limit}）仍未追上时，leader 就会这样做。`,
+  wasBehind: (brokers, count) => `${brokers} 落后 ${count} 个偏移量。`,
+  neverFetched: (brokers) => `${brokers} 还没有从这个 leader 拉取过。`,
   allFollowersAtOnce: '所有 follower 同时离开，这指向 leader 本身或它的网络。',
   commitAssumed: '这个 Kafka 版本只在变更失败时记录日志，而后面没有失败记录。',
   causeSlowFollower: (brokers) => `${brokers} 磁盘慢、GC 停顿长或发生故障。`,

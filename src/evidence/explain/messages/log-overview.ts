@@ -24,9 +24,9 @@ export const logOverview = messages('log-overview', {
 
   answerYes: 'Yes',
   answerNo: 'No',
-  answerIf: (size: number) => `If min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
+  answerIf: (size: number) =>
+    `Only if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
   answerStartIt: 'Bring it back',
-  answerNoEffect: 'No effect on any ISR',
   safeReason: 'Every partition keeps enough in-sync replicas.',
   conditionalReason: (size: number) =>
     `The smallest ISR would have ${size} ${size === 1 ? 'member' : 'members'}.`,
@@ -36,11 +36,11 @@ export const logOverview = messages('log-overview', {
     `Writes with acks=all would be rejected for ${partitions}.`,
   awaitedReason: (partitions: string) =>
     `It can end the outage of ${partitions} with a clean election.`,
-  outOfSyncReason: 'It is in no ISR, so it is already down or behind.',
+  outOfSyncReason: 'No ISR here would shrink, but a restart delays any catching up.',
   andOtherPartitions: (name: string, count: string, size: number) =>
     `${name} and ${count} other ${size === 1 ? 'partition' : 'partitions'}`,
   restartScope: (count: string, size: number) =>
-    `This holds for one broker at a time, and only for the ${count} ${size === 1 ? 'partition' : 'partitions'} here as last seen. Describe all topics just before you restart.`,
+    `This holds for one broker at a time, and only for the ${size === 1 ? 'partition' : `${count} partitions`} here as last seen. Describe all topics just before you restart.`,
   restartUnjudged: (count: string) => `Partitions left out because their ISR is unknown: ${count}.`,
   restartAssumes: (minimum: number) =>
     `It assumes that the broker setting min.insync.replicas=${minimum} applies to every topic.`,

@@ -20,7 +20,7 @@ export const logSummary = messages('log-summary', {
   leaderMoved: (order: string) => `The leadership moved: broker ${order}.`,
   leaderMovedOften: (count: number) => `The leadership moved ${count} times.`,
   flapping: (broker: number, count: number) =>
-    `Broker ${broker} was flapping: it left the ISR ${count} times.`,
+    `Broker ${broker} was flapping: it left the ISR ${count === 2 ? 'twice' : `${count} times`}.`,
   lagged: (brokers: string) => `The leader removed ${brokers} from the ISR for lagging.`,
   removed: (brokers: string) => `The controller removed ${brokers} from the ISR.`,
   left: (brokers: string) => `${brokers} left the ISR.`,
@@ -36,6 +36,10 @@ export const logSummary = messages('log-summary', {
   writesIfMinIsr: (size: number) =>
     `min.insync.replicas is unknown. Writes with acks=all succeed only if it is ${size === 1 ? '1' : `at most ${size}`}.`,
   singleReplica: 'The partition has one replica, so it is offline whenever that broker is.',
+  lastInSync: 'Only the leader is in sync, so the partition goes offline if that broker fails.',
+  notBack: (brokers: string) => `No line shows ${brokers} back in the ISR.`,
+  leaderLost: (brokers: string, count: number) =>
+    `${brokers} lost ${count === 1 ? 'its session' : 'their sessions'} while leading.`,
   minIsrTooHigh: (minimum: number, replicas: number) =>
     `min.insync.replicas=${minimum} exceeds the replication factor of ${replicas}. Older Kafka versions then reject every acks=all write.`,
   gaps: (count: number) =>

@@ -29,6 +29,9 @@ export const logSummary: Translation<typeof english> = {
   writesIfMinIsr: (size) =>
     `min.insync.replicas 未知。只有它不超过 ${size} 时，acks=all 的写入才会成功。`,
   singleReplica: '分区只有一个副本，该 broker 离线时分区也会离线。',
+  lastInSync: '只有 leader 处于同步状态，该 broker 故障时分区就会离线。',
+  notBack: (brokers) => `没有任何日志行显示 ${brokers} 回到了 ISR。`,
+  leaderLost: (brokers) => `${brokers} 在担任 leader 时丢失了会话。`,
   minIsrTooHigh: (minimum, replicas) =>
     `min.insync.replicas=${minimum} 大于副本因子 ${replicas}。较旧的 Kafka 版本会因此拒绝所有 acks=all 的写入。`,
   gaps: (count) => `这些日志行有 ${count} 处缺口，实际发生的事比显示的更多。`,

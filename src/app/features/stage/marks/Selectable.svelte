@@ -46,44 +46,50 @@
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === 'Enter' || event.key === ' ') {
       const { x, y, width, height } = event.currentTarget.getBoundingClientRect();
-      stage.select(selection, { x: x + Math.min(width / 2, 120), y: y + height / 2 });
+      stage.select?.(selection, { x: x + Math.min(width / 2, 120), y: y + height / 2 });
     } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
   }
 </script>
 
-<g
-  role="button"
-  {tabindex}
-  aria-label={description}
-  aria-pressed={selected}
-  data-testid={testId}
-  onclick={({ clientX, clientY }) => {
-    stage.select(selection, { x: clientX, y: clientY });
-  }}
-  {onkeydown}
-  onpointerover={() => (visited = true)}
-  onfocusin={() => (visited = true)}
->
-  <title>{description}</title>
-  {#if stage.touch && Math.min(box.width, box.height) < FINGER}
-    {@const width = Math.max(FINGER, box.width)}
-    {@const height = Math.max(FINGER, box.height)}
-    <rect
-      x={box.x - (width - box.width) / 2}
-      y={box.y - (height - box.height) / (spare === 'above' ? 1 : 2)}
-      {width}
-      {height}
-      fill="transparent"
-    />
-  {/if}
-  {@render children()}
-  {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
-</g>
+{#if stage.select === undefined}
+  <g role="img" aria-label={description} data-testid={testId}
+    ><title>{description}</title>{@render children()}</g
+  >
+{:else}
+  <g
+    role="button"
+    {tabindex}
+    aria-label={description}
+    aria-pressed={selected}
+    data-testid={testId}
+    onclick={({ clientX, clientY }) => {
+      stage.select?.(selection, { x: clientX, y: clientY });
+    }}
+    {onkeydown}
+    onpointerover={() => (visited = true)}
+    onfocusin={() => (visited = true)}
+  >
+    <title>{description}</title>
+    {#if stage.touch && Math.min(box.width, box.height) < FINGER}
+      {@const width = Math.max(FINGER, box.width)}
+      {@const height = Math.max(FINGER, box.height)}
+      <rect
+        x={box.x - (width - box.width) / 2}
+        y={box.y - (height - box.height) / (spare === 'above' ? 1 : 2)}
+        {width}
+        {height}
+        fill="transparent"
+      />
+    {/if}
+    {@render children()}
+    {#if selected || visited}<rect class="ring" {...grow(box, 2.5)} rx="11" />{/if}
+  </g>
+{/if}
 
 <style>
-  g {
+  [role='button'] {
     cursor: pointer;
     outline: none;
   }

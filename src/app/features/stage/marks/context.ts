@@ -9,8 +9,8 @@ export interface StageContext {
   readonly selection: Selection;
   /** Whether the stage is laid out for a phone, where a target must be large enough for a finger. */
   readonly touch: boolean;
-  /** `anchor` is a point of the viewport. */
-  readonly select: (selection: Selection, anchor: Point) => void;
+  /** `anchor` is a point of the viewport. Without it, marks are only pictures. */
+  readonly select?: ((selection: Selection, anchor: Point) => void) | undefined;
 }
 
 export const [getStage, setStage] = createContext<StageContext>();

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { Finding } from '../../../evidence/explain/explanation';
+  import type { RestartAdvice as Advice } from '../../../evidence/explain/restart';
+  import Findings from './Findings.svelte';
+  import { incidentPage as t } from './messages/incident-page';
+  import RestartAdvice from './RestartAdvice.svelte';
+
+  const { summary, advice }: { summary: readonly Finding[]; advice: Advice | null } = $props();
+</script>
+
+<Findings findings={summary} />
+{#if advice !== null}
+  <h2>{t().restartTitle}</h2>
+  <RestartAdvice {advice} />
+{/if}
+
+<style>
+  h2 {
+    margin: 16px 0 8px;
+    font-size: 16px;
+  }
+</style>

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { Incident } from './incident.svelte';
+  import { incidentPage as t } from './messages/incident-page';
+  import ReadCounts from './ReadCounts.svelte';
+
+  /** Where what is shown comes from. */
+  const { incident }: { incident: Incident } = $props();
+</script>
+
+{#if incident.origin === 'own'}
+  <ReadCounts evidence={incident.evidence} />
+{:else}
+  <p>{incident.origin === 'example' ? t().exampleNote : t().sharedNote}</p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,42 @@
+import { NO_LEADER, type Brokers } from '../../../../evidence/evidence';
+import type { PartitionOverview } from '../../../../evidence/explain/overview';
+import { partitionName } from '../../../../evidence/explain/partition';
+import { series } from '../../../../i18n/words';
+import { partitionList as t } from '../messages/partition-list';
+
+/** The positions of the partitions whose name contains every word of the query. */
+export function matching(
+  overviews: readonly PartitionOverview[],
+  query: string,
+): readonly number[] {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  return overviews.flatMap(({ partition }, index) => {
+    const name = partitionName(partition).toLowerCase();
+    return words.every((word) => name.includes(word)) ? index : [];
+  });
+}
+
+/** The cells of a partition's row. */
+export function cellsOf(
+  overview: PartitionOverview,
+): Record<'name' | 'health' | 'leader' | 'isr' | 'replicas' | 'history', string> {
+  const { partition, last, health, leaderChanges, uncleanElections, shrinks, expansions } =
+    overview;
+  const { leader = null, isr = null, replicas = null } = last ?? {};
+  const listed = (brokers: Brokers | null): string =>
+    brokers === null ? t().unknown : series(brokers) || t().none;
+  const history = [
+    ...(uncleanElections > 0 ? [t().uncleanElections(uncleanElections)] : []),
+    ...(leaderChanges > 0 ? [t().leaderChanges(leaderChanges)] : []),
+    ...(shrinks > 0 ? [t().shrinks(shrinks)] : []),
+    ...(expansions > 0 ? [t().expansions(expansions)] : []),
+  ];
+  return {
+    name: partitionName(partition),
+    health: t()[health],
+    leader: leader === null ? t().unknown : leader === NO_LEADER ? t().none : `${leader}`,
+    isr: listed(isr),
+    replicas: listed(replicas),
+    history: series(history),
+  };
+}

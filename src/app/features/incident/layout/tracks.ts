@@ -1,0 +1,163 @@
+/** Lays out the events of a real partition as the timeline's own bands and markers, one frame for each event. */
+import type { Brokers } from '../../../../evidence/evidence';
+import type {
+  EventKind,
+  ExplainedEvent,
+  Situation,
+} from '../../../../evidence/explain/explanation';
+import { lengthText, msBetween } from '../../../../evidence/explain/time';
+import { PADDING, thinned, type Segment } from '../../timeline/layout/bands';
+import { idleMarks } from '../../timeline/layout/idle-time';
+import { firstThatFits, layoutOf } from '../../timeline/layout/layout';
+import { frameScale, type FrameScale } from '../../timeline/layout/scale';
+import type { Marker } from '../../timeline/layout/steps';
+import type { Drawn } from '../../timeline/layout/target';
+import { timeline } from '../../timeline/messages/timeline';
+import { eventLabels } from '../messages/event-labels';
+import { incidentStage as t } from '../messages/incident-stage';
+
+/** The events that get a label first. */
+const KEY_EVENTS: readonly EventKind[] = [
+  'uncleanElection',
+  'noLeader',
+  'eligibleElection',
+  'cleanElection',
+  'election',
+  'contradiction',
+  'gap',
+  'leaderShrink',
+  'controllerRemoval',
+  'shrink',
+  'rejoin',
+  'rejectedWrite',
+];
+const TONES = { neutral: 'accent', good: 'good', warning: 'warning', bad: 'bad' } as const;
+/** A longer time between two events gets a mark. */
+const LONG_MS = 60_000;
+
+export function tracksOf(
+  events: readonly ExplainedEvent[],
+  { brokers, width, touch }: { brokers: Brokers; width: number; touch: boolean },
+): Omit<Drawn, 'labels'> & { readonly names: readonly string[] } {
+  const names = brokers.map((broker) => timeline().brokerRow(broker));
+  const layout = layoutOf({ width, names, detailed: false, touch });
+  const scale = frameScale({ left: layout.left, width: layout.width, frames: events.length });
+  const gaps = events.flatMap((event, frame) => {
+    const ms = msBetween(events[frame - 1] ?? event, event) ?? 0;
+    return ms > LONG_MS ? { frame, ms } : [];
+  });
+  return {
+    names,
+    layout,
+    scale,
+    until: events.length,
+    bands: brokers.map((broker) => bandOf(events, broker, scale)),
+    idle: idleMarks(gaps, scale).map((mark) => ({
+      ...mark,
+      description: t().timePasses(lengthText(mark.ms)),
+    })),
+    markers: events.map(({ kind, tone }, frame): Marker => {
+      const rank = KEY_EVENTS.indexOf(kind);
+      const name = eventLabels()[kind];
+      return {
+        frame,
+        x: scale.center(frame),
+        kind: 'event',
+        name,
+        tone: TONES[tone],
+        hasQuestion: false,
+        rank: rank < 0 ? KEY_EVENTS.length : rank,
+      };
+    }),
+  };
+}
+
+type Standing = Pick<Segment, 'state' | 'role' | 'leaderEpoch'> & {
+  readonly wordings: readonly [string, ...string[]];
+};
+
+function bandOf(
+  events: readonly ExplainedEvent[],
+  broker: number,
+  scale: FrameScale,
+): readonly Segment[] {
+  const standings = events.map(({ situation }) => standingOf(situation, broker));
+  const changes = standings.flatMap(({ wordings }, frame) =>
+    wordings[0] === standings[frame - 1]?.wordings[0] ? [] : frame,
+  );
+  const starts = thinned(changes, scale, (frame) => standings[frame]?.state !== 'leader');
+  let previousLabel: string | null = null;
+  return starts.flatMap((from, index) => {
+    const standing = standings[from];
+    if (standing === undefined) return [];
+    const { wordings, ...look } = standing;
+    const to = starts[index + 1] ?? events.length;
+    const x = scale.start(from);
+    const width = scale.start(to) - x;
+    const fitting = firstThatFits(wordings, width - PADDING);
+    const label = look.state === 'fenced' && fitting === previousLabel ? null : fitting;
+    previousLabel = fitting;
+    const description = timeline().bandDescription(broker, from, wordings[0]);
+    return {
+      ...look,
+      from,
+      to,
+      x,
+      width,
+      label,
+      description,
+    };
+  });
+}
+
+function standingOf(
+  { leader, leaderEpoch, isr, replicas, statuses }: Situation,
+  broker: number,
+): Standing {
+  const words = timeline();
+  const status = statuses.get(broker);
+  const role =
+    leader === broker
+      ? 'leader'
+      : isr === null
+        ? 'unknown'
+        : isr.includes(broker)
+          ? 'in-sync'
+          : 'out-of-sync';
+  const common = { role, leaderEpoch: role === 'leader' ? leaderEpoch : null } as const;
+  if (status !== undefined) {
+    const word = t()[status].toLowerCase();
+    const full =
+      role === 'leader'
+        ? words.stillLeader(word)
+        : role === 'in-sync'
+          ? words.stillInIsr(word)
+          : word;
+    return { ...common, state: 'fenced', wordings: [full, word] };
+  }
+  switch (role) {
+    case 'leader':
+      return {
+        ...common,
+        state: role,
+        wordings: [
+          leaderEpoch === null ? t().leaderOfUnknownEpoch : words.leaderInEpoch(leaderEpoch),
+          words.leader,
+        ],
+      };
+    case 'in-sync':
+      return {
+        ...common,
+        state: role,
+        wordings: [leader !== null && leader < 0 ? t().lastInIsr : words.inSync],
+      };
+    case 'out-of-sync':
+      return {
+        ...common,
+        state: role,
+        wordings: [replicas?.includes(broker) === false ? t().noReplica : words.outOfSync],
+      };
+    case 'unknown':
+      return { ...common, state: role, wordings: [t().unknown, '?'] };
+  }
+}

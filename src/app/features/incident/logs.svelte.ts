@@ -1,0 +1,151 @@
+import { InputError } from '../../../core/model';
+import type { Evidence } from '../../../evidence/evidence';
+import { isLinkCode } from '../../../files/link-code';
+import { Incident } from './incident.svelte';
+import { incidentOfCode } from './incident-link';
+import { logInput as t } from './messages/log-input';
+import type { ReadInput, ReadProgress } from './reading/protocol';
+import { read } from './reading/read';
+
+const OWN = 'partition';
+const EXAMPLE = 'example';
+const FILE = 'file';
+
+/** The logs of this visit. They are only ever in memory. */
+class Logs {
+  /** The text in the paste box, which stays until it has been read. */
+  draft = $state('');
+  progress = $state.raw<ReadProgress | null>(null);
+  /** Why the last input or link led nowhere. A function, so that it follows the language. */
+  problem = $state.raw<(() => string) | null>(null);
+  /** The last input, if no line of it was recognised. */
+  unrecognised = $state.raw<Evidence | null>(null);
+  private own = $state.raw<Incident | null>(null);
+  /** The example or someone's incident, which leaves the user's own logs as they are. */
+  private other = $state.raw<Incident | null>(null);
+  private inputs: readonly ReadInput[] = [];
+  private pending: readonly ReadInput[] = [];
+  private reading: AbortController | null = null;
+
+  /** What the URL `#/logs/ID` shows; null while it loads or if there is nothing. */
+  incidentAt(id: string | null): Incident | null {
+    if (id === null || id === OWN) return this.own;
+    return this.other?.id === id ? this.other : null;
+  }
+
+  /** Loads what a URL names. */
+  async follow(id: string | null): Promise<void> {
+    if (id === null) return;
+    this.problem = null;
+    if (this.incidentAt(id) !== null) return;
+    if (id === EXAMPLE) {
+      const evidence = await this.read(async () => (await import('./example/example')).EXAMPLE);
+      if (evidence !== null) this.other = new Incident(evidence, 'example', id);
+    } else if (isLinkCode(id)) {
+      try {
+        this.other = new Incident(await incidentOfCode(id), 'shared', id);
+      } catch (error) {
+        if (!(error instanceof InputError)) throw error;
+        this.problem = () => t().linkFailed(error.reason);
+      }
+    } else this.problem = () => t().notKept;
+  }
+
+  /** Reads files or pasted texts together with what was read before. */
+  async add(added: readonly (ReadInput | string)[]): Promise<void> {
+    location.hash = '#/logs';
+    const inputs = [...this.inputs, ...this.pending];
+    for (const input of added) {
+      if (inputs.some((other) => isSame(input, other))) continue;
+      const pasted = inputs.filter((other) => 'text' in other).length;
+      inputs.push(
+        typeof input === 'string' ? { name: t().pastedText(pasted + 1), text: input } : input,
+      );
+    }
+    const pending = inputs.slice(this.inputs.length);
+    if (pending.length === 0) {
+      this.problem = () => (added.length === 0 ? t().noFiles : t().alreadyRead);
+      return;
+    }
+    const evidence = await this.read(() => Promise.resolve(inputs), pending);
+    if (evidence === null) return;
+    const before = this.own?.evidence;
+    if (evidence.recognisedLines === (before?.recognisedLines ?? 0)) {
+      this.unrecognised = {
+        ...evidence,
+        files: evidence.files - (before?.files ?? 0),
+        recognisedLines: 0,
+        unrecognisedLines: evidence.unrecognisedLines - (before?.unrecognisedLines ?? 0),
+        skipped: evidence.skipped.slice(before?.skipped.length),
+      };
+      return;
+    }
+    this.inputs = inputs;
+    this.own = new Incident(evidence, 'own', OWN);
+    if (added.includes(this.draft)) this.draft = '';
+  }
+
+  /** Shows an incident file. */
+  openShared(evidence: Evidence): void {
+    this.other = new Incident(evidence, 'shared', FILE);
+    location.hash = this.other.hash;
+  }
+
+  readonly cancel = (): void => {
+    this.reading?.abort();
+    this.reading = null;
+    this.pending = [];
+    this.progress = null;
+  };
+
+  readonly dismiss = (): void => {
+    this.problem = null;
+    this.unrecognised = null;
+  };
+
+  readonly clear = (): void => {
+    this.cancel();
+    this.dismiss();
+    this.inputs = [];
+    this.own = null;
+    location.hash = '#/logs';
+  };
+
+  /** Null if it was cancelled or has failed. A later call cancels an earlier one. */
+  private async read(
+    load: () => Promise<readonly ReadInput[]>,
+    pending: readonly ReadInput[] = [],
+  ): Promise<Evidence | null> {
+    this.cancel();
+    this.dismiss();
+    const reading = (this.reading = new AbortController());
+    this.pending = pending;
+    this.progress = { bytesRead: 0, totalBytes: 0, name: '' };
+    try {
+      return await read(await load(), (progress) => (this.progress = progress), reading.signal);
+    } catch {
+      if (!reading.signal.aborted) this.problem = () => t().readFailed;
+      return null;
+    } finally {
+      if (this.reading === reading) this.cancel();
+    }
+  }
+}
+
+function isSame(input: ReadInput | string, other: ReadInput): boolean {
+  if (typeof input === 'string') return 'text' in other && other.text === input;
+  if (!(
+    'file' in input &&
+    'file' in other &&
+    input.file instanceof File &&
+    other.file instanceof File
+  ))
+    return false;
+  return (
+    input.name === other.name &&
+    input.file.size === other.file.size &&
+    input.file.lastModified === other.file.lastModified
+  );
+}
+
+export const logs = new Logs();

@@ -1,0 +1,36 @@
+import type { Translation } from '../../../../i18n/messages';
+import type { eventLabels as english } from './event-labels';
+
+/** Chinese of event-labels.ts. */
+export const eventLabels: Translation<typeof english> = {
+  firstState: '最早的状态',
+  sameState: '状态',
+  newEpoch: '新 epoch',
+  leaderShrink: 'ISR 收缩',
+  controllerRemoval: 'ISR 收缩',
+  shrink: 'ISR 收缩',
+  rejoin: 'ISR 扩张',
+  isrChange: 'ISR 变化',
+  reassignment: '重新分配',
+  cleanElection: '选举',
+  eligibleElection: '选举',
+  uncleanElection: 'Unclean 选举',
+  election: '选举',
+  noLeader: '没有 leader',
+  proposal: '提议',
+  rejectedProposal: '提议被拒绝',
+  rejectedWrite: '写入被拒绝',
+  truncation: '截断',
+  failedElection: '选举失败',
+  restartBlocked: '重启被推迟',
+  details: '副本列表',
+  stale: '过时的日志行',
+  gap: '缺口',
+  contradiction: '矛盾',
+  topicDeleted: '主题被删除',
+  fenced: '被隔离',
+  unfenced: '解除隔离',
+  shutdown: '关闭',
+  sessionLost: '会话丢失',
+  start: 'Broker 启动',
+};

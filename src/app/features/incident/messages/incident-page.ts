@@ -1,0 +1,32 @@
+import { messages } from '../../../../i18n/messages';
+
+/** The screens that show what logs prove. */
+export const incidentPage = messages('incident-page', {
+  overviewTitle: (count: string) => `${count} partitions found`,
+  summaryTitle: 'Summary',
+  restartTitle: 'Which broker can be restarted?',
+  restartAnswer: (brokers: string, answer: string) => `${brokers}: ${answer}.`,
+  allBrokersButton: 'All brokers',
+  exampleNote: 'Example: three brokers of a real Kafka 4.4 cluster go down, one after another.',
+  sharedNote: 'A shared incident, which holds states but no log lines.',
+  addButton: 'Add more logs',
+  shareButton: 'Share',
+  ownLogsLink: 'Read your own logs',
+  allPartitionsLink: (count: string) => `All ${count} partitions`,
+  backButton: 'Back',
+  nextButton: 'Next',
+  evidenceTitle: 'Evidence',
+  panelName: 'Details',
+  thisEvent: 'This event',
+  allEvents: (count: string) => `All ${count} events`,
+  earlierButton: 'Earlier events',
+  laterButton: 'Later events',
+  causesTitle: 'Possible causes',
+  checkTitle: 'To tell them apart:',
+  lessonLink: 'Lesson',
+  namedLessonLink: (title: string) => `Lesson: ${title}`,
+  linePlace: (file: string, line: string) => `${file}, line ${line}`,
+  lineNotKept: '(The text of this line was not kept.)',
+  moreLines: (count: string, size: number) => `${count} more ${size === 1 ? 'line' : 'lines'}`,
+  linesNotListed: (count: string) => `Further lines that say the same: ${count}.`,
+});

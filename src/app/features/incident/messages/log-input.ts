@@ -1,0 +1,65 @@
+import { messages } from '../../../../i18n/messages';
+
+/** Giving logs to the page, and what became of them. */
+export const logInput = messages('log-input', {
+  intro: 'See what happened to your partitions: who led, who left the ISR, and why.',
+  pasteLabel: 'Paste kafka-topics --describe output or broker logs, or drop files here',
+  pasteFirst: 'Paste some text first, or choose files.',
+  placeholder: (sample: string) => `For example:\n${sample}`,
+  readButton: 'Read',
+  filesButton: 'Choose files…',
+  folderButton: 'Choose a folder…',
+  exampleLink: 'Try an example',
+  privacy: 'Nothing leaves your browser.',
+  privacyDetail: 'Your logs are read on this computer and are not stored.',
+  clearButton: 'Start over',
+  pastedText: (position: number) => (position === 1 ? 'Pasted text' : `Pasted text ${position}`),
+
+  usableTitle: 'Which commands produce usable output?',
+  usableIntro:
+    'Any mixture of these works, from Kafka 0.10 to 4.x. Whole log files and .gz files are fine, and so is output from Docker, kubectl, journald or a log search.',
+  forDescribe: 'What is wrong now, and which broker can be restarted',
+  forKcat: 'The same with kcat',
+  forLogs: 'What happened, from the logs of every broker and controller',
+  forDump: 'Every change in order, from the metadata log of a KRaft cluster',
+
+  reading: 'Reading…',
+  cancelButton: 'Cancel',
+  counts: (recognised: string, unrecognised: string) =>
+    `Lines recognized: ${recognised}. Not recognized: ${unrecognised}.`,
+  nothingRecognised:
+    'No line of this input says anything about Kafka replication that the page can read.',
+  noPartitions:
+    'The input shows no partition’s leader or ISR yet. Add describe output or more logs.',
+  alreadyRead: 'This input has been read already.',
+  noFiles: 'The folder has no files.',
+  folderFailed: 'The folder could not be read. Check its permissions, or choose its files instead.',
+  readFailed: 'Reading failed. Try again, with fewer files if they are very large.',
+  notKept:
+    'Logs are never stored, so this URL no longer shows them. Add them again, or ask the sender to use Share.',
+  linkFailed: (reason: string) =>
+    `The shared incident cannot be opened: ${reason}. Ask for the whole link, or for the incident as a file.`,
+
+  skippedFiles: (count: number) =>
+    `${count} ${count === 1 ? 'file was' : 'files were'} skipped, in whole or in part`,
+  moreSkipped: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} not listed.`,
+  binary: (file: string) =>
+    `${file} is not a text file. Run kafka-dump-log on a log segment first.`,
+  longLines: (file: string) =>
+    `${file} has lines that are too long to be log lines. The rest was read.`,
+  unsupportedArchive: (file: string) =>
+    `${file} is an archive that the page cannot open. Unpack it first.`,
+  expandsTooFar: (file: string) =>
+    `${file} expands past the size limit. Only its beginning was read.`,
+  damagedArchive: (file: string) =>
+    `${file} is incomplete or damaged. Only its beginning was read.`,
+  unreadable: (file: string) =>
+    `${file} could not be read. It may have changed since you chose it.`,
+  observationsLimit:
+    'There were too many lines to keep, so later ones were ignored. Filter the logs by topic or time.',
+  partitionsLimit:
+    'There were too many partitions, so some were ignored. Filter the input by topic.',
+  historyLimit: 'Some histories were too long, so only their latest events were kept.',
+  quotedTextLimit: 'Later events show a file and a line number, but not the line’s text.',
+  brokerEventsLimit: 'There were too many broker events, so later ones were ignored.',
+});

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { linkCode } from '../../files/link-code';
+import { identify, readAs } from '../../files/read-file';
+import type { Evidence } from '../evidence';
+import { explainPartition } from '../explain/explain';
+import { adviseRestart } from '../explain/restart';
+import { readEvidence } from '../read-evidence';
+import { filesOfSample, inExpectedShape, SAMPLE_NAMES } from '../testing/sample-files';
+import { neutralNames, writeIncident } from './incident-file';
+
+const all = (evidence: Evidence) => [...evidence.partitions, ...evidence.statelessPartitions];
+const open = (text: string) => readAs('incident', { text, name: null });
+
+function explained(evidence: Evidence) {
+  return all(evidence).map((partition) => {
+    const { summary, events } = explainPartition(partition, evidence);
+    return { summary, events: events.map((event) => ({ ...event, lines: [], lineCount: 0 })) };
+  });
+}
+
+test.each(SAMPLE_NAMES)('%s is explained in the same way after sharing', (name) => {
+  const evidence = readEvidence(filesOfSample(name));
+  const shared = open(writeIncident(all(evidence), evidence));
+  expect(inExpectedShape(shared)).toEqual(inExpectedShape(evidence));
+  expect(explained(shared)).toEqual(explained(evidence));
+  expect(adviseRestart(shared.partitions)).toEqual(adviseRestart(evidence.partitions));
+});
+
+test.each(SAMPLE_NAMES)('a file of %s with replaced names has no text from its input', (name) => {
+  const evidence = readEvidence(filesOfSample(name));
+  const texts: string[] = [];
+  JSON.parse(
+    writeIncident(all(evidence), evidence, neutralNames(all(evidence))),
+    (key, value: unknown) => {
+      if (typeof value === 'string') texts.push(`${key}=${value}`);
+      return value;
+    },
+  );
+  const fixed =
+    /^(format=isrscope-incident\/1|topic=topic\d+|value=[\d.]+|error=[A-Z_]+|(\d+|kind|source|mode|change|answer|outcome|reason|counter)=[a-zA-Z]+)$/;
+  expect(texts.filter((text) => !fixed.test(text))).toEqual([]);
+});
+
+test('a link is recognised, and one that is incomplete says so', async () => {
+  const evidence = readEvidence(filesOfSample('clusters/leader-crash'));
+  const link = `https://example.org/#/logs/${await linkCode(writeIncident(evidence.partitions, evidence))}`;
+  expect(await identify(link, null)).toMatchObject({ kind: 'incident' });
+  await expect(identify(link.slice(0, -40), null)).rejects.toThrow('incomplete');
+});
+
+test('a damaged file names the field', () => {
+  const text =
+    '{"format":"isrscope-incident/1","partitions":[{"topic":"t","partition":0,"states":[{"isr":"1"}]}]}';
+  expect(() => open(text)).toThrow('partitions[0].states[0].isr');
+});

@@ -1,0 +1,111 @@
+/** An incident to share: the states that were read from logs, without the logs. */
+import { validate } from '../../input/validate';
+import type {
+  ClusterEvidence,
+  Evidence,
+  LineForm,
+  PartitionEvidence,
+  Setting,
+  Sourced,
+} from '../evidence';
+import { brokersOf } from '../explain/partition';
+import { incidentSchema } from './schema';
+
+export const INCIDENT_BYTES_MAX = 32 * 1024 * 1024;
+
+interface Shared {
+  readonly time: number | null;
+  readonly forms: readonly LineForm[];
+  readonly order: number | null;
+}
+
+/** The text of a file with these partitions. `names` replaces the names of topics. */
+export function writeIncident(
+  partitions: readonly PartitionEvidence[],
+  cluster: ClusterEvidence,
+  names: ReadonlyMap<string, string> = new Map(),
+): string {
+  const brokers = new Set(partitions.flatMap(brokersOf));
+  const fields = {
+    partitions: partitions.map((partition) => ({
+      ...partition,
+      topic: names.get(partition.topic) ?? partition.topic,
+      states: partition.states.map(withoutLines),
+      facts: partition.facts.map(withoutLines),
+    })),
+    brokerEvents: cluster.brokerEvents
+      .filter(({ broker }) => brokers.has(broker))
+      .map(withoutLines),
+    ...cluster.settings,
+    mode: cluster.mode,
+  };
+  return JSON.stringify(
+    { format: 'isrscope-incident/1', ...validate(incidentSchema, fields, '') },
+    (_, value: unknown) => value ?? undefined,
+  );
+}
+
+/** Reads the fields of an incident file other than `format`. Throws InputError. */
+export function readIncident(fields: unknown): Evidence {
+  const file = validate(incidentSchema, fields, '');
+  const all = file.partitions.map((partition): PartitionEvidence => ({
+    ...partition,
+    topicId: null,
+    states: partition.states.map(withBlankLines),
+    facts: partition.facts.map((fact) => withBlankLines(fact)),
+    minIsr: settingOf(partition.minIsr),
+    uncleanElection: settingOf(partition.uncleanElection),
+  }));
+  return {
+    partitions: all.filter(({ states }) => states.length > 0),
+    statelessPartitions: all.filter(({ states }) => states.length === 0),
+    brokerEvents: file.brokerEvents.map(withBlankLines),
+    liveBrokers: [],
+    settings: {
+      minIsr: settingOf(file.minIsr),
+      uncleanElection: settingOf(file.uncleanElection),
+      lagTimeMs: settingOf(file.lagTimeMs),
+      version: settingOf(file.version),
+    },
+    mode: file.mode,
+    families: [],
+    files: 0,
+    recognisedLines: 0,
+    unrecognisedLines: 0,
+    skipped: [],
+    limitsReached: [],
+  };
+}
+
+/** A neutral name for each topic, in the order of their first appearance. */
+export function neutralNames(
+  partitions: readonly PartitionEvidence[],
+): ReadonlyMap<string, string> {
+  const topics = [...new Set(partitions.map(({ topic }) => topic))];
+  return new Map(topics.map((topic, index) => [topic, `topic${index + 1}`]));
+}
+
+function withoutLines<Item extends Sourced>(item: Item): Item & Shared {
+  return {
+    ...item,
+    forms: [...new Set(item.lines.map(({ form }) => form))],
+    order: item.time === null ? (item.lines[0]?.line ?? null) : null,
+  };
+}
+
+function withBlankLines<Item extends Shared>(item: Item): Item & Sourced {
+  const { time, forms, order } = item;
+  const lines = forms.map((form) => ({
+    file: '',
+    line: order ?? 0,
+    text: '',
+    form,
+    writer: null,
+    time,
+  }));
+  return { ...item, lines, lineCount: lines.length };
+}
+
+function settingOf<Value>(setting: Omit<Setting<Value>, 'lines'> | null): Setting<Value> | null {
+  return setting === null ? null : { ...setting, lines: [] };
+}

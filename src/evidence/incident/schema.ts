@@ -1,0 +1,174 @@
+/**
+ * The fields of `isrscope-incident/1`. Writing passes through this schema too, and drops whatever it does not list, so
+ * the only free text that can leave the browser is a topic's name.
+ */
+import * as v from 'valibot';
+import { list, signed, text, whole } from '../../input/schemas';
+import { FAMILY_OF_FORM, type LineForm } from '../evidence';
+
+const ITEMS_MAX = 1_000_000;
+/** Kafka's own limit. */
+export const TOPIC_LENGTH_MAX = 249;
+
+/** A field that is left out when it is unknown. */
+function known<Schema extends v.GenericSchema>(schema: Schema) {
+  return v.nullish(schema, null);
+}
+
+function many<Item extends v.GenericSchema>(item: Item) {
+  return v.optional(list(item, ITEMS_MAX), []);
+}
+
+const broker = whole(-1);
+const brokers = list(whole(0), 200);
+const offset = v.number();
+const epoch = whole(-2);
+const flag = v.optional(v.boolean(), false);
+const change = v.picklist(['shrink', 'expand']);
+
+const sourced = {
+  time: known(signed),
+  /** The kinds of line that prove it, on which its explanation depends. */
+  forms: many(v.picklist(Object.keys(FAMILY_OF_FORM) as LineForm[])),
+  /** Orders events that have no time. */
+  order: known(whole(0)),
+};
+
+const details = {
+  replicas: known(brokers),
+  elr: known(brokers),
+  lastKnownElr: known(brokers),
+  addingReplicas: known(brokers),
+  removingReplicas: known(brokers),
+  offlineReplicas: known(brokers),
+};
+
+const observed = {
+  leader: known(broker),
+  leaderEpoch: known(epoch),
+  partitionEpoch: known(epoch),
+  isr: known(brokers),
+};
+
+const state = v.object({
+  ...observed,
+  ...details,
+  ...sourced,
+  observers: known(brokers),
+  highWatermark: known(offset),
+  offsets: many(v.object({ broker, endOffset: offset, highWatermark: known(offset) })),
+  unclean: known(v.boolean()),
+  underMinIsr: known(v.boolean()),
+  believed: flag,
+  timeInherited: flag,
+});
+
+function fact<const Kind extends string, const Fields extends v.ObjectEntries>(
+  kind: Kind,
+  fields: Fields,
+) {
+  return v.object({ kind: v.literal(kind), afterState: whole(-1), ...sourced, ...fields });
+}
+
+const anyFact = v.variant('kind', [
+  fact('proposal', {
+    change,
+    broker,
+    from: brokers,
+    to: brokers,
+    highWatermark: known(offset),
+    endOffset: known(offset),
+    outOfSync: many(v.object({ broker, endOffset: offset, lastCaughtUpTime: known(v.number()) })),
+    answer: v.picklist(['committed', 'assumed', 'rejected', 'unanswered']),
+  }),
+  fact('rejectedProposal', {
+    broker,
+    change: known(change),
+    isr: known(brokers),
+    error: v.fallback(known(v.pipe(v.string(), v.regex(/^[A-Z_]{1,60}$/))), null),
+  }),
+  fact('notEnoughReplicas', {
+    broker: known(broker),
+    isr: known(brokers),
+    isrSize: whole(0),
+    minIsr: whole(0),
+    lastTime: known(signed),
+  }),
+  fact('truncation', {
+    outcome: v.picklist(['attempted', 'removed', 'noEffect', 'belowHighWatermark']),
+    broker: known(broker),
+    leader: known(broker),
+    offset,
+    highWatermark: known(offset),
+  }),
+  fact('failedElection', { strategy: v.fallback(v.null(), null) }),
+  fact('restartBlocked', { broker: known(broker), minIsr: known(whole(0)) }),
+  fact('detailsChanged', details),
+  fact('stale', {
+    reason: v.picklist(['olderLeaderEpoch', 'olderPartitionEpoch', 'deposedLeader']),
+    observed: v.object(observed),
+  }),
+  fact('gap', { counter: v.picklist(['leaderEpoch', 'partitionEpoch']), from: epoch, to: epoch }),
+  fact('contradiction', {
+    reason: v.picklist([
+      'twoLeadersInEpoch',
+      'twoIsrsInPartitionEpoch',
+      'leaderOutsideIsr',
+      'isrOutsideReplicas',
+    ]),
+    observed: v.object(observed),
+  }),
+  fact('topicDeleted', {}),
+]);
+
+function setting<Value extends v.GenericSchema>(value: Value) {
+  return v.object({
+    value,
+    source: v.picklist(['enforced', 'topic', 'dynamic', 'static']),
+    certain: flag,
+  });
+}
+
+const topicSettings = {
+  minIsr: known(setting(whole(0))),
+  uncleanElection: known(setting(v.boolean())),
+};
+
+export const incidentSchema = v.object({
+  partitions: v.pipe(
+    v.array(
+      v.object({
+        topic: text(TOPIC_LENGTH_MAX, 1),
+        partition: whole(0),
+        replicas: known(brokers),
+        fromMetadataDump: flag,
+        omittedStates: v.optional(whole(0), 0),
+        ...topicSettings,
+        states: many(state),
+        facts: many(anyFact),
+      }),
+    ),
+    v.minLength(1),
+  ),
+  brokerEvents: many(
+    v.object({
+      kind: v.picklist([
+        'fenced',
+        'unfenced',
+        'controlledShutdown',
+        'stopped',
+        'zkSessionLost',
+        'registered',
+        'restarted',
+      ]),
+      broker,
+      sessionExpired: known(v.boolean()),
+      ...sourced,
+    }),
+  ),
+  ...topicSettings,
+  lagTimeMs: known(setting(whole(0))),
+  /** Only the numbers, since a vendor's suffix could name anything. */
+  version: v.fallback(known(setting(v.pipe(v.string(), v.regex(/^[\d.]{1,20}$/)))), null),
+  mode: known(v.picklist(['kraft', 'zookeeper'])),
+});
