@@ -28,6 +28,7 @@
 
 <div
   class="room"
+  data-testid="stage"
   style:min-height="{leastStageHeight(brokers.length, phone)}px"
   {@attach observeSize((measured) => {
     size = measured;
