@@ -14,14 +14,14 @@ export async function measureGrowth(counts) {
   const collect = runInNewContext('gc');
   const { GROWING_RUNS, replayGrowingRun } = await importTypeScript('src/bench/growth.ts');
 
-  async function sample(run, count) {
+  function sample(run, count) {
     const commands = run.commands(count);
     const copies = Math.round(counts[1] / count);
     const tracks = [];
     collect();
     const heapBefore = process.memoryUsage().heapUsed;
     const start = process.cpuUsage();
-    while (tracks.length < copies) tracks.push(await replayGrowingRun(run, commands));
+    while (tracks.length < copies) tracks.push(replayGrowingRun(run, commands));
     const { user, system } = process.cpuUsage(start);
     collect();
     const bytes = process.memoryUsage().heapUsed - heapBefore;
@@ -31,10 +31,10 @@ export async function measureGrowth(counts) {
   const rows = [];
   for (const run of GROWING_RUNS) {
     // Warm up, so that compilation is not measured.
-    await sample(run, counts[0]);
+    sample(run, counts[0]);
     const samples = [[], []];
     for (let round = 0; round < ROUNDS; round += 1) {
-      for (const [size, count] of counts.entries()) samples[size].push(await sample(run, count));
+      for (const [size, count] of counts.entries()) samples[size].push(sample(run, count));
     }
     const values = (field) => samples.map((ofSize) => ofSize.map((one) => one[field]));
     rows.push(

@@ -1,8 +1,9 @@
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
-import type { TrackHandle } from '../engine/track-handle';
+import { openTrackOf, type TrackHandle } from '../engine/track-handle';
 import { kafkaDefaults } from '../models/kafka/defaults';
-import { openTrack } from '../models/load';
+import { kafka } from '../models/kafka/model';
+import { miniKafka } from '../models/minikafka/model';
 import { kafkaLoad, MINIKAFKA_LOAD, type Workload } from './long-run';
 
 /** A run in which one quantity grows, and everything else stays the same. */
@@ -89,11 +90,11 @@ export const GROWING_RUNS: readonly GrowingRun[] = [
 ];
 
 /** Replays a run completely, with views, history and invariants. */
-export async function replayGrowingRun(
+export function replayGrowingRun(
   { modelId, config }: GrowingRun,
   commands: readonly Command[],
-): Promise<TrackHandle> {
-  const track = await openTrack(modelId, config);
+): TrackHandle {
+  const track = modelId === 'kafka' ? openTrackOf(kafka, config) : openTrackOf(miniKafka, config);
   for (const command of commands) track.perform(command);
   return track;
 }

@@ -62,6 +62,15 @@ describe.each(CLOCKS)('a long %j', (clock) => {
     expect(eventsOf(track)).toEqual(eventsOf(trackOf(commands)));
   });
 
+  test('tells from its middle how many frames it will have', () => {
+    const track = trackOf(commands.slice(0, 2));
+    const foreseen = new Set<number | undefined>();
+    for (const passedMs of track.performing(clock)) {
+      if (passedMs < 5_000) foreseen.add([...track.frameCountsAhead(clock)].at(-1));
+    }
+    expect([...foreseen]).toEqual([track.frameCount]);
+  });
+
   test('can be branched in the middle, and the branch replays', () => {
     const track = trackOf(commands);
     const shown = track.lastFrameOf(3) - 2;

@@ -15,6 +15,7 @@ import {
   blockOf,
   createTrack,
   frameCount,
+  frameCountsAhead,
   isSplit,
   lastFrameOf,
   replaceClockStep,
@@ -62,6 +63,8 @@ export interface TrackHandle {
    * `frameCount` and `work` may be read. Leaving it early removes the step again.
    */
   performing(command: Command): Iterable<Ms>;
+  /** While `performing` is inside a long step: the number of frames after each further slice, found quickly. */
+  frameCountsAhead(command: Command): Iterable<number>;
   /** Whether a step is so long that it was run in slices. */
   isSplit(step: StepNumber): boolean;
   /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
@@ -143,6 +146,7 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
       appendStep(track, model, command);
     },
     performing: (command) => appendingStep(track, model, command),
+    frameCountsAhead: (command) => frameCountsAhead(track, model, command),
     isSplit: (step) => isSplit(track, step),
     replaceClock(command) {
       const blocks = track.checkpoints.length;

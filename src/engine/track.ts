@@ -145,6 +145,36 @@ export function* appendingStep<State>(
   if (command !== null) track.commands.push(command);
 }
 
+/**
+ * While {@link appendingStep} is inside a long step, yields how many frames the track will have after each further slice.
+ * It runs the rules alone, which is several times faster than recording the frames.
+ */
+export function* frameCountsAhead<State>(
+  track: Track<State>,
+  model: TimelineModel<State>,
+  command: Command,
+): Generator<number, void> {
+  const base = track.checkpoints.at(-1);
+  if (base?.step !== track.stepStarts.length || base.start === null) return;
+  const { step, start } = base;
+  let { state, frame, position: from } = base;
+  for (;;) {
+    const to = sliceEnd(command, from);
+    const result = runSlice(model, state, { step, command, start, from, to });
+    frame += result.frames.length;
+    yield frame;
+    if (result.endsStep || to === null) return;
+    ({ state } = result);
+    from = to;
+  }
+}
+
+/** Where the slice that begins at a position of a step ends at the latest; null for the end of a live step. */
+function sliceEnd(command: Command | null, from: number): number | null {
+  if (!isLive(command)) return from + SLICE_WORK;
+  return from + SLICE_MS < command.ms ? from + SLICE_MS : null;
+}
+
 const BEFORE_STEP = { start: null, position: 0, passedMs: 0 };
 
 function checkpointAt<State>(
@@ -298,9 +328,9 @@ function* runSlices<State>(
   const live = isLive(command) ? command : null;
   let startMs: Ms | undefined;
   for (let from = base.position; ;) {
-    const position = from + (live === null ? SLICE_WORK : SLICE_MS);
-    const to = live !== null && position >= live.ms ? null : position;
-    if (record(track, model, { step, command, start: from === 0 ? null : start, from, to })) break;
+    const position = sliceEnd(command, from);
+    const slice = { step, command, start: from === 0 ? null : start, from, to: position };
+    if (record(track, model, slice) || position === null) break;
     from = position;
     const passedMs =
       live === null

@@ -39,7 +39,10 @@ export function checkGrowth(track: TrackHandle, next: Command, path: string): vo
 }
 
 /** Throws LimitError if the command that is running has made the run too large. `path` names the command. */
-export function checkSize({ frameCount, work }: TrackHandle, path: string): void {
+export function checkSize(
+  { frameCount, work }: Pick<TrackHandle, 'frameCount' | 'work'>,
+  path: string,
+): void {
   if (frameCount > RUN_FRAMES_MAX)
     throw new LimitError(path, t().tooManyFrames(number(RUN_FRAMES_MAX)));
   if (work > RUN_WORK_MAX) throw new LimitError(path, t().tooMuchWork(number(RUN_WORK_MAX)));

@@ -4,9 +4,13 @@ import type { TrackHandle } from '../engine/track-handle';
 import { checkGrowth, checkSize } from './growth-limits';
 import { isPauseDue, pause } from './long-task';
 import { worker as t } from './messages/worker';
+import { RUN_FRAMES_MAX } from '../core/limits';
 
 /** For the estimate of progress, a command costs as much as this much cluster time. */
 const COMMAND_COST_MS = 100;
+
+/** The frames of one command from which their rate is trusted. */
+const FRAMES_FOR_ESTIMATE = 10_000;
 
 interface Options {
   /** What the progress message says. */
@@ -32,10 +36,21 @@ export async function runCommands(
     const path = pathOf(index);
     const spanMs = spanOf(command);
     checkGrowth(track, command, path);
+    const firstFrame = track.frameCount;
+    let mayLookAhead = !ignoresSize;
     for (const passedMs of track.performing(command)) {
+      const share = (done + Math.min(passedMs, spanMs)) / total;
       if (!ignoresSize) checkSize(track, path);
-      if (!isPauseDue()) continue;
-      await pause({ activity, share: (done + Math.min(passedMs, spanMs)) / total });
+      if (isPauseDue()) await pause({ activity, share });
+      const made = track.frameCount - firstFrame;
+      if (!mayLookAhead || made < FRAMES_FOR_ESTIMATE) continue;
+      if (firstFrame + (made * spanMs) / Math.max(1, passedMs) <= RUN_FRAMES_MAX) continue;
+      // At this rate the command will exceed the limit. Counting its frames settles that sooner than recording them.
+      mayLookAhead = false;
+      for (const frameCount of track.frameCountsAhead(command)) {
+        checkSize({ frameCount, work: track.work }, path);
+        if (isPauseDue()) await pause({ activity, share: null });
+      }
     }
     done += COMMAND_COST_MS + spanMs;
   }

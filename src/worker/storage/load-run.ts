@@ -16,6 +16,7 @@ import { anyTrouble, damageOf, UnusableRun } from './store-problem';
 import { headKey, type Head } from './stored-format';
 import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '../../core/limits';
 import { number } from '../../i18n/format';
+import { isolate } from '../../i18n/user-text';
 
 /** Replays a run. Rejects with an InputError if the model rejects it or it exceeds a limit, or with Cancelled. */
 export async function replay(
@@ -24,7 +25,11 @@ export async function replay(
 ): Promise<TrackHandle> {
   const track = await openTrack(run.modelId, run.config);
   const pathOf = (index: number): string => `commands[${index}]`;
-  await runCommands(track, commands, { activity: t().replaying(run.title), pathOf, ignoresSize });
+  await runCommands(track, commands, {
+    activity: t().replaying(isolate(run.title)),
+    pathOf,
+    ignoresSize,
+  });
   return track;
 }
 
@@ -129,9 +134,10 @@ async function replayStored(
 }
 
 /** Says why a stored run stays closed. The page offers to open, export or delete it. */
-function notOpened({ runId, title }: Head, cause: 'frames' | 'work' | 'cancelled'): Rejection {
+function notOpened(head: Head, cause: 'frames' | 'work' | 'cancelled'): Rejection {
+  const title = isolate(head.title);
   const kind = cause === 'cancelled' ? cause : 'limit';
-  return new Rejection({ kind, field: null, unopenedRunId: runId }, (words) => {
+  return new Rejection({ kind, field: null, unopenedRunId: head.runId }, (words) => {
     const sentence = {
       frames: words.storedTooManyFrames(title, number(RUN_FRAMES_MAX)),
       work: words.storedTooMuchWork(title, number(RUN_WORK_MAX)),
