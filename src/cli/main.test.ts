@@ -12,6 +12,7 @@ import { runCli } from './main';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
 import type { Context } from './subcommand';
+import { busyRunFile, TEN_MINUTES } from '../worker/testing/long-runs';
 
 const folder = mkdtempSync(join(tmpdir(), 'isrscope-cli-'));
 const page = join(folder, 'page');
@@ -104,6 +105,12 @@ describe('run', () => {
     ];
     const text = JSON.stringify({ config: { brokers: [1] }, commands });
     expect((await cli(['run', '-', '--json'], text)).lines.at(-1)).toContain('{"leader":-1,');
+  });
+
+  test('rejects a run that exceeds a limit, and names the limit', async () => {
+    const { code, stdout, stderr } = await cli(['run', '-'], busyRunFile([TEN_MINUTES], true));
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toContain('the limit of 500,000 frames. Advance the clock by less time');
   });
 
   test('replays the scenarios of a playlist', async () => {

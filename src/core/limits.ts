@@ -41,7 +41,7 @@ export const PLAYLIST_BYTES_MAX = 1024 * 1024;
 /** Records of a message that the stage draws. */
 export const MESSAGE_RECORDS_SHOWN = 4;
 /** The waiting requests that a view lists. It only counts the others. */
-export const WAITERS_LISTED = { oldest: 8, newest: 200 } as const;
+export const WAITERS_LISTED = { oldest: 8, newest: 40 } as const;
 /** The messages of one kind on one direction of a link that a view lists. It only counts the others. */
 export const MESSAGES_LISTED = { oldest: 24, newest: 24 } as const;
 /** Events after which a preview ends. */

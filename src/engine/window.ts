@@ -84,7 +84,7 @@ export interface ProduceWindow {
 }
 
 /**
- * The promises to draw: pending ones (the newest 200), the newest lost and unknown ones, and the newest of the others. Looks
+ * The promises to draw: pending ones (at most 200), the newest lost and unknown ones, and the newest of the others. Looks
  * back only until it has them all; pending ones are found through the view's waiters.
  */
 export function produceWindow(ledger: ProduceRequests, view: ClusterView): ProduceWindow {
@@ -96,7 +96,7 @@ export function produceWindow(ledger: ProduceRequests, view: ClusterView): Produ
     others: OTHERS_SHOWN,
   };
   const shown = new Set<number>();
-  for (const { request } of waiters.slice(-PENDING_SHOWN)) {
+  for (const { request } of waiters) {
     if (isClientRequest(request)) continue;
     shown.add(search(promises, (promise) => promise.request >= request));
   }
