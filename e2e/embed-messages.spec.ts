@@ -150,7 +150,7 @@ test('a page under another path embeds a scenario with the HTML from Share', asy
   await page.goto(`${site.url}${KAFKA_SCENARIO}/38`);
   await expect(page.locator('[data-idle="true"]')).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
+  await page.getByRole('button', { name: 'Embed' }).click();
   const dialog = page.getByRole('dialog', { name: 'Embed this scenario' });
   await dialog.getByLabel('Why').check();
   await dialog.getByLabel('Theme').selectOption('dark');

@@ -156,7 +156,7 @@ test('axe finds nothing in an embed or in the embed dialog', async ({ page }) =>
   await expect(page.locator('[data-idle]')).toBeVisible();
   await page.getByTestId('more').click();
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByTestId('message').getByRole('button', { name: 'Embed' }).click();
+  await page.getByRole('button', { name: 'Embed' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await violationsInBothThemes(page)).toEqual([]);
 });
