@@ -17,6 +17,8 @@ const MODEL_FRONT = [
   MODEL_TABLE,
   '^src/models/(common/|(rule-references|config-forms)[.]ts$|[^/]+/(commands|messages|narration)/)',
 ];
+/** What the page may know of the configuration check. The search itself brings the model's rules along. */
+const CHECK_FRONT = '^src/check/(settings[.]ts$|result[.]ts$|settings-text/)';
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
 const PAGE = [...BASE, src('engine', 'lessons', 'files', 'evidence'), ...MODEL_FRONT, ...SVELTE];
 
@@ -64,7 +66,7 @@ const TABLE = [
     path: src('worker'),
     may: [
       ...BASE,
-      src('engine', 'lessons', 'files', 'evidence/reproduce', 'models/common'),
+      src('engine', 'lessons', 'files', 'check', 'evidence/reproduce', 'models/common'),
       '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
@@ -88,7 +90,7 @@ const TABLE = [
     path: src('app/features'),
     except: '^src/app/features/([^/]+/layout|video/encoder)/',
     // virtual: data that a plugin in vite/ makes when the page is built.
-    may: [...PAGE, src('app/ui', 'app/run'), '^virtual:'],
+    may: [...PAGE, src('app/ui', 'app/run'), CHECK_FRONT, '^virtual:'],
     types: [PROTOCOL],
   },
   {

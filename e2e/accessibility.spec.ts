@@ -61,7 +61,16 @@ test.describe('axe', () => {
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
-  await simulator.press('Tab', 4);
+  // Past the top bar's links, Share and Present to the menu, which has the library.
+  await simulator.press('Tab', 8);
+  await page.keyboard.press('Enter');
+  const library = page.getByTestId('more-menu').getByRole('link', { name: 'Library' });
+  for (
+    let stop = 0;
+    stop < 20 && !(await library.evaluate((link) => link.matches(':focus')));
+    stop += 1
+  )
+    await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Library', level: 1 })).toBeFocused();
   await expect(page.locator('a[data-scenario]').first()).toBeVisible();

@@ -1,8 +1,19 @@
 <script lang="ts">
-  import { contentTitle } from '../ui/routes/content-pages';
+  import Check from '../features/check/Check.svelte';
+  import { visit } from '../features/check/visit';
+  import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
+  import { untrack } from 'svelte';
+
+  const { router }: SitePageProps = $props();
+
+  // Without settings, the URL continues with those that were shown last.
+  untrack(() => {
+    if (router.content?.query === undefined && visit.query !== '')
+      router.content = { page: 'check', id: null, at: null, query: visit.query };
+  });
 </script>
 
 <SitePage page="check">
-  <h1 tabindex="-1">{contentTitle('check')}</h1>
+  <Check query={router.content?.page === 'check' ? (router.content.query ?? '') : visit.query} />
 </SitePage>

@@ -192,6 +192,11 @@
     }
   }
   /* The menu offers the tools where the bar has no room for them. */
+  @media (width < 1200px) {
+    .shows-run .tool {
+      display: none;
+    }
+  }
   @media (width < 1024px) {
     header:not(.home) .tool:not([aria-current]) {
       display: none;
@@ -201,6 +206,7 @@
   @media (width < 700px) {
     header:not(.home) .name,
     .home .tool,
+    header:has(a.title) .tool,
     .run-action,
     .shows-run .sandbox {
       display: none;

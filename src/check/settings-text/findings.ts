@@ -186,7 +186,7 @@ function structureStatement(line: Line, index: number, lines: readonly Line[]): 
   const logged = /\bKafka version ?: (\d\S*)/.exec(line.text)?.[1];
   if (logged !== undefined)
     return line.isClientLog ? null : say('release', 'Kafka version', logged);
-  const replicas = /\bPartition: .*\bReplicas: ([\d,]+)/.exec(line.text)?.[1];
+  const replicas = /\bPartition: .*\bReplicas: (\d+(?:, ?\d+)*)/.exec(line.text)?.[1];
   if (replicas !== undefined && !/Adding Replicas: \d/.test(line.text))
     return say('replicas', 'Replicas', String(replicas.split(',').length), 'broker');
   const release = releaseNamedIn(line.text);

@@ -25,7 +25,7 @@ const COLOUR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 const CONTAINER_PREFIX = /^(?:[\w.-]+ +\| |\[pod\/[^\]]+\] )/;
 const COMMENT = /^\s*(?:[#!;]|\/\/)/;
 const SECRET =
-  /^[\s"'-]*(?:export )?[\w.-]*(?:password|secret|jaas|token|credential)[\w.-]*["']?\s*[=:]/i;
+  /^[\s"'-]*(?:export )?(?:\w[\w.-]{0,120})?(?:password|secret|jaas|token|credential)[\w.-]*["']?\s*[=:]/i;
 const BLOCK_KEY = /^(\s*(?:- +)*)["']?([\w./-]+)["']?:(?:\s+(.*))?$/;
 /** What follows the key of a block: nothing, an anchor, a bracket or the mark of a multi-line string. */
 const OPENS_BLOCK = /^(?:&\S+|[|>][+-]?|[{[])?$/;

@@ -206,6 +206,7 @@ describe('problems', () => {
     ['unclean.leader.election.enable=yes', /^error: .* true or false/],
     ['min.insync.replicas: {{ .Values.minIsr }}', /^error: .* Replace the variable/],
     ['- name: KAFKA_MIN_INSYNC_REPLICAS\n  valueFrom:', /^error: .* Replace the variable/],
+    ['Topic: a ReplicationFactor: 3\nTopic: b ReplicationFactor: 3', /^warning: .* several topics/],
     ['min.in.sync.replicas=2', /^warning: .* Kafka ignores it/],
     ['acks=1\nenable.idempotence=true', /^warning: A producer does not start/],
   ])('%s', (text, expected) => {

@@ -92,6 +92,8 @@ export function resolveSettings(findings: readonly Finding[]): SettingsReading {
     problems.push({ severity: 'error', setting: null, message: t().nothingFound });
   else if (findings.every(({ fact }) => fact !== 'replicas'))
     warn('replicas', t().noReplicationFactor);
+  const topics = valuesOf(findings, 'replicas').filter(({ level }) => level === 'topic');
+  if (new Set(topics.map(({ owner }) => owner)).size > 1) warn('minIsr', t().severalTopics);
   if (zones.origin.kind === 'assumed') warn('zones', t().zonesAssumed(zones.count));
   if (idempotence?.value === true && acksValue !== 'all')
     warn('idempotence', t().idempotenceNeedsAcksAll(acksValue));

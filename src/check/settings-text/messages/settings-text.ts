@@ -24,6 +24,8 @@ export const settingsText = messages('settings-text', {
     `${key} is ${other} on ${otherPlace}, and then ${used} on ${place}. As in Kafka, the last value counts.`,
   noReplicationFactor:
     'No replication factor was found, and Kafka’s default is 1. If your topic has more replicas, set their number.',
+  severalTopics:
+    'The text describes several topics, and a setting of one may not hold for the others. For an exact result, use one topic at a time.',
   zonesAssumed: (zones: Value) =>
     `Racks are configured, but the text does not show how many there are. The check assumes ${zones}.`,
   idempotenceNeedsAcksAll: (acks: string) =>

@@ -20,6 +20,8 @@ export const settingsText: Translation<typeof english> = {
     `${key} 在${otherPlace}是 ${other}，随后在${place}是 ${used}。与 Kafka 一样，以最后的值为准。`,
   noReplicationFactor:
     '没有找到副本因子，Kafka 的默认值是 1。如果你的 topic 有更多副本，请设置副本数。',
+  severalTopics:
+    '文本描述了多个 topic，一个 topic 的配置未必适用于其他 topic。要得到准确的结果，请每次只用一个 topic。',
   zonesAssumed: (zones) => `配置了机架，但文本没有说明有几个。检查假定为 ${zones} 个。`,
   idempotenceNeedsAcksAll: (acks) =>
     `enable.idempotence=true 且 acks=${acks} 时，生产者无法启动。检查会关闭幂等性。`,

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import type { CheckSettings } from '../../../check/settings';
+  import { listed } from '../../../i18n/words';
+  import type { Row } from './check-search.svelte';
+  import { checkRows as t } from './messages/check-rows';
+  import { compareHash } from './run-links';
+  import { labelsOf } from './setting-choices';
+
+  /** The smallest change of settings under which a row has no loss. */
+  interface Props {
+    readonly row: Row;
+    readonly settings: CheckSettings;
+    /** The link code of the row's run. */
+    readonly code: Promise<string> | null;
+    /** The element with the row's name. */
+    readonly nameId: string;
+    readonly isCancelled: boolean;
+    readonly onapply: (change: Partial<CheckSettings>) => void;
+  }
+  const { row, settings, code, nameId, isCancelled, onapply }: Props = $props();
+  const { result, fix, hasFailed } = $derived(row);
+  const isBlocked = $derived(result !== null && 'writes' in result && result.writes === 'blocked');
+  const id = $props.id();
+</script>
+
+<p data-testid="fix">
+  {#if fix === null}
+    {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
+  {:else if fix.kind === 'found'}
+    {@const { change, writes } = fix}
+    {@const changes = listed(labelsOf(change))}
+    <span {id} class="found">
+      {writes === 'blocked' && !isBlocked ? t().fixFoundBlocking(changes) : t().fixFound(changes)}
+    </span>
+    <span class="actions">
+      <button
+        type="button"
+        aria-describedby={`${nameId} ${id}`}
+        onclick={() => {
+          onapply(change);
+        }}>{t().applyFix}</button
+      >
+      {#await code then known}
+        {@const href = known === null ? null : compareHash(known, settings, change)}
+        {#if href !== null}<a {href} aria-describedby={`${nameId} ${id}`}>{t().compareFix}</a>{/if}
+      {/await}
+    </span>
+  {:else}
+    {fix.kind === 'none' ? t().noFix : t().fixUnfinished}
+  {/if}
+</p>
+
+<style>
+  p {
+    margin: 0;
+    color: var(--ink2);
+    font-size: 13px;
+    line-height: 1.3;
+  }
+  .found {
+    margin-right: 6px;
+    color: var(--ink);
+  }
+  .actions {
+    display: inline-flex;
+    gap: 12px;
+  }
+  button,
+  a {
+    display: grid;
+    place-items: center;
+    min-height: 24px;
+    padding: 0;
+    border: 0;
+    color: var(--accent);
+    font-weight: 600;
+    text-decoration: underline;
+  }
+  @media (width < 1024px) {
+    button,
+    a {
+      min-width: 44px;
+      min-height: 44px;
+    }
+  }
+</style>

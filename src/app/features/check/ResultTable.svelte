@@ -1,0 +1,75 @@
+<script lang="ts">
+  import type { CheckSettings } from '../../../check/settings';
+  import { keepFocus } from '../../ui/keep-focus';
+  import type { CheckSearch } from './check-search.svelte';
+  import { checkRows as t } from './messages/check-rows';
+  import ResultRow from './ResultRow.svelte';
+
+  interface Props {
+    readonly search: CheckSearch;
+    readonly onapply: (change: Partial<CheckSettings>) => void;
+  }
+  const { search, onapply }: Props = $props();
+</script>
+
+<div tabindex="-1" {@attach keepFocus}>
+  <table>
+    <thead>
+      <tr>
+        <th scope="col" class="failure">{t().failureColumn}</th>
+        <th scope="col">{t().recordsColumn}</th>
+        <th scope="col" class="writes">{t().writesColumn}</th>
+        <th scope="col" class="run"><span class="visually-hidden">{t().runColumn}</span></th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each search.rows as row (row.id)}
+        <ResultRow
+          {row}
+          settings={search.settings}
+          isCancelled={search.status === 'cancelled'}
+          {onapply}
+        />
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  div {
+    border: 1px solid var(--line2);
+    border-radius: 12px;
+    background: var(--surface);
+    outline: none;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    table-layout: fixed;
+  }
+  th {
+    padding: 10px 0 8px 20px;
+    color: var(--ink2);
+    font-size: 14px;
+    font-weight: 600;
+    text-align: left;
+  }
+  .failure {
+    width: 34%;
+  }
+  .writes {
+    width: 16%;
+  }
+  .run {
+    width: 172px;
+  }
+  @media (width < 900px) {
+    table,
+    tbody {
+      display: block;
+    }
+    thead {
+      display: none;
+    }
+  }
+</style>

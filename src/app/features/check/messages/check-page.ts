@@ -1,0 +1,44 @@
+import { messages, type Value } from '../../../../i18n/messages';
+
+/** The configuration check: its URL, its progress and its bounds. */
+export const checkPage = messages('check-page', {
+  heading: 'Can this configuration lose data?',
+  unknownParameter: (parameter: Value, known: Value) =>
+    `The URL’s parameter ${parameter} is unknown and was ignored. The parameters are ${known}.`,
+  invalidParameter: (parameter: Value, value: Value, choices: Value, used: Value) =>
+    `The URL sets ${parameter} to ${value}, which is not one of ${choices}. The check uses ${used} instead.`,
+  minIsrAboveReplicas:
+    'min.insync.replicas is larger than the number of replicas. From Kafka 3.7 on, the number of replicas counts instead. Older versions reject every write with acks=all.',
+  searching: 'Searching…',
+  progressLabel: 'Progress of the search',
+  rowsDone: (done: Value, total: Value) => `${done} of ${total}`,
+  searchingFixes: 'Searching for safer settings…',
+  cancelled: (done: Value, total: Value) =>
+    `The search was cancelled after ${done} of ${total} failures. Nothing is known about the others.`,
+  failed:
+    'The search could not finish. Check your connection, close other tabs to free memory, and try again.',
+  searchingButton: 'Cancel',
+  cancelledButton: 'Resume',
+  failedButton: 'Try again',
+  lossCount: (count: Value, total: Value) =>
+    `Acknowledged records can be lost in ${count} of ${total} kinds of failure.`,
+  unfinishedCount: (count: Value, total: Value) =>
+    `The search reached its limit in ${count} of ${total}, where a loss is still possible.`,
+  noLossAnywhere: 'No loss was found within the bounds of each row.',
+  method:
+    'Each row tries its faults at every point of a short run, on every broker and in every order. “No loss was found” holds only within that row’s bounds.',
+  boundsSummary: 'Bounds, and the number of runs tried',
+  bounds: (records: Value, faults: Value, choices: Value, wait: Value) =>
+    `A run has at most ${records} ${records === 1 ? 'record' : 'records'} and ${faults} ${faults === 1 ? 'fault' : 'faults'}, in ${choices} ${choices === '1' ? 'choice' : 'choices'} of brokers and order. The cluster counts as settled after ${wait} without a change.`,
+  limitedInterruptions: (count: Value) =>
+    `Only ${count} actions of a run may come before the cluster has settled.`,
+  lateRepairs: 'Repairs are tried only after the cluster has settled.',
+  methodLimited:
+    'With this many replicas, the rows marked “fewer timings” try only some of the points.',
+  effort: (runs: Value, states: Value) =>
+    `The search tried ${runs} runs and visited ${states} states.`,
+  meaning: (limit: Value) =>
+    `A loss is judged after everything is repaired and has settled. With acks=0, a successful callback counts as an acknowledgement. Writes continue if no send waits longer than ${limit}, and pause if they resume by themselves while the failure lasts.`,
+  modelLimits:
+    'The search runs a model of one partition with Kafka’s default timeouts, not your cluster.',
+});

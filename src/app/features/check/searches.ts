@@ -1,0 +1,39 @@
+import type { CheckSettings } from '../../../check/settings';
+import { CheckSearch } from './check-search.svelte';
+import { effective } from './setting-choices';
+import { queryOf } from './settings-query';
+
+/** Each worker holds the visited states of one row, so more workers would need too much memory. */
+const WORKERS_MAX = 4;
+const SEARCHES_KEPT = 30;
+
+/** By their settings, least recently used first. They outlive the page, so that Back from a run finds its table. */
+const searches = new Map<string, CheckSearch>();
+
+function startWorker(): Worker {
+  // Written literally, so that the bundler finds the worker.
+  return new Worker(new URL('../../../worker/check.worker.ts', import.meta.url), {
+    type: 'module',
+  });
+}
+
+/** The search of these settings, with whatever it has found so far. */
+export function searchOf(settings: CheckSettings): CheckSearch {
+  const key = queryOf(effective(settings));
+  const size = Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 2);
+  const search =
+    searches.get(key) ?? new CheckSearch(effective(settings), { size, start: startWorker });
+  searches.delete(key);
+  searches.set(key, search);
+  for (const old of [...searches.keys()].slice(0, -SEARCHES_KEPT)) searches.delete(old);
+  return search;
+}
+
+/** Lets only this search run. Returns a function that pauses it. */
+export function runOnly(search: CheckSearch): () => void {
+  for (const other of searches.values()) if (other !== search) other.release();
+  search.run();
+  return () => {
+    search.pause();
+  };
+}

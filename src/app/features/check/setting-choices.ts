@@ -1,0 +1,78 @@
+import {
+  ACKS,
+  CONTROLLER_PLACEMENTS,
+  isIdempotent,
+  KAFKA_VERSIONS,
+  SETTING_MAX,
+  type CheckSettings,
+} from '../../../check/settings';
+import type { SettingName } from '../../../check/settings-text/read-settings';
+import { capitalized } from '../../../i18n/words';
+import { checkSettings as t } from './messages/check-settings';
+
+const upTo = (max: number) => Array.from({ length: max }, (_, index) => index + 1);
+
+/** The values of each setting. Both are in the order of the page. */
+export const CHOICES: { readonly [Name in SettingName]: readonly CheckSettings[Name][] } = {
+  kafka: KAFKA_VERSIONS.toReversed(),
+  replicas: upTo(SETTING_MAX.replicas),
+  zones: upTo(SETTING_MAX.zones),
+  controllers: CONTROLLER_PLACEMENTS,
+  minIsr: upTo(SETTING_MAX.minIsr),
+  acks: ACKS.toReversed(),
+  idempotence: [true, false],
+  unclean: [false, true],
+};
+
+export const SETTING_NAMES = Object.keys(CHOICES) as SettingName[];
+
+/** The releases that each checked version stands for. */
+const RELEASES: Readonly<Record<CheckSettings['kafka'], string>> = {
+  '0.10': '0.10',
+  '0.11': '0.11–1.1',
+  '2.0': '2.0–2.6',
+  '2.7': '2.7–3.5',
+  '3.6': '3.6–3.9',
+  '4.0': '4.0',
+  '4.4': '4.1–4.4',
+};
+
+const LABELS: { readonly [Name in SettingName]: (value: CheckSettings[Name]) => string } = {
+  kafka: (version) => `Kafka ${RELEASES[version]}`,
+  replicas: (count) => t().replicaCount(count),
+  zones: (count) => t().zoneCount(count),
+  controllers: (placement) => t()[`${placement}Controllers`],
+  minIsr: (count) => `min.insync.replicas=${count}`,
+  acks: (acks) => `acks=${acks}`,
+  idempotence: (isOn) => (isOn ? t().idempotenceOn : t().idempotenceOff),
+  unclean: (isOn) => (isOn ? t().uncleanOn : t().uncleanOff),
+};
+
+/** A value with the name of its setting, as it appears inside a sentence: "3 replicas", "acks=all". */
+export function choiceLabel<Name extends SettingName>(
+  name: Name,
+  value: CheckSettings[Name],
+): string {
+  return LABELS[name](value);
+}
+
+/** A value as it stands alone. Kafka's own keys stay in lower case. */
+export function choiceTitle<Name extends SettingName>(
+  name: Name,
+  value: CheckSettings[Name],
+): string {
+  const label = choiceLabel(name, value);
+  return label.includes('=') ? label : capitalized(label);
+}
+
+export function labelsOf(settings: Partial<CheckSettings>): string[] {
+  return SETTING_NAMES.flatMap((name) => {
+    const value = settings[name];
+    return value === undefined ? [] : choiceLabel(name, value);
+  });
+}
+
+/** The settings as they take effect. */
+export function effective(settings: CheckSettings): CheckSettings {
+  return { ...settings, idempotence: isIdempotent(settings) };
+}
