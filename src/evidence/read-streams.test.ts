@@ -141,18 +141,23 @@ test('reads kcat’s JSON on a line of any length', async () => {
   expect(new Set(evidence.partitions.map(shortStates))).toEqual(new Set(['1/?/1,2,3']));
 });
 
-test('a long history keeps its latest states and says so, while its summary has them all', async () => {
-  const count = LIMITS.statesPerPartition + 500;
-  const lines = Array.from({ length: count }, (_, index) =>
-    updated(1, index % 2 ? '1' : '1,2', index),
-  );
-  const reading = await readStreams([{ name: 'a', chunks: () => [Buffer.from(lines.join('\n'))] }]);
-  expect([...reading.summaries()].flatMap(({ states }) => [...states])).toHaveLength(count);
-  const { partitions, limitsReached } = reading.evidence();
-  expect(limitsReached).toEqual(['history']);
-  expect(partitions[0]?.omittedStates).toBe(500);
-  expect(partitions[0]?.states.at(-1)?.lines[0]?.text).toBe(lines.at(-1));
-});
+test.each([500, 25_000])(
+  'a long history omits its first %i states and says so',
+  async (omitted) => {
+    const count = LIMITS.statesPerPartition + omitted;
+    const lines = Array.from({ length: count }, (_, index) =>
+      updated(1, index % 2 ? '1' : '1,2', index),
+    );
+    const reading = await readStreams([
+      { name: 'a', chunks: () => [Buffer.from(lines.join('\n'))] },
+    ]);
+    expect([...reading.summaries()].flatMap(({ states }) => [...states])).toHaveLength(count);
+    const { partitions, limitsReached } = reading.evidence();
+    expect(limitsReached).toEqual(['history']);
+    expect(partitions[0]?.omittedStates).toBe(omitted);
+    expect(partitions[0]?.states.at(-1)?.lines[0]?.text).toBe(lines.at(-1));
+  },
+);
 
 test('when the stored text is full, the first and the latest lines keep theirs', () => {
   const padding = 'x'.repeat(LIMITS.quotedCharacters);

@@ -35,6 +35,7 @@ export class History {
   /** The latest values within the current state. */
   private lists: Lists = { ...NO_LISTS };
   private time: number | null = null;
+  private newStates = 0;
 
   /** In a dump, a list that a record does not mention is unchanged. Elsewhere it is unknown. */
   constructor(
@@ -56,6 +57,17 @@ export class History {
     const { states, facts } = this.draft;
     const { entries } = this.allowance;
     if (Math.max(states.length, facts.length) > 2 * entries + 100) trim(this.draft, entries);
+  }
+
+  /** Counts a step that comes before everything that is kept. */
+  omit(step: Step): void {
+    this.replicas = replicasOf(step) ?? this.replicas;
+    if (step.verdict === 'appended') this.draft.omittedStates++;
+  }
+
+  /** Whether it has more states than it keeps, so that nothing before them matters. */
+  get overflows(): boolean {
+    return this.newStates > this.allowance.entries;
   }
 
   clearElr(line: LineRef, time: number | null): void {
@@ -85,6 +97,9 @@ export class History {
     const state = verdict === 'merged' && previous !== undefined ? previous : emptyState(seen);
     const isNew = state !== previous;
     if (isNew) states.push(state);
+    if (verdict === 'appended') this.newStates++;
+    // The state began with a step that was omitted, and has been counted.
+    else if (isNew) this.draft.omittedStates--;
     state.leader = summary.leader;
     state.leaderEpoch = summary.leaderEpoch;
     state.isr = summary.isr;

@@ -8,6 +8,8 @@ import { History } from './history';
 import { logSteps } from './log-steps';
 import { rowsOf, type PartitionRows } from './partitions';
 
+const LINES_PER_STATE = 3;
+
 /** What all partitions of a topic share. */
 export interface TopicEvidence extends Pick<
   PartitionEvidence,
@@ -22,11 +24,7 @@ export function partitionEvidence(
   topic: TopicEvidence,
   allowance: Allowance,
 ): PartitionEvidence {
-  const { rows } = findings;
-  const log = new History(allowance, false);
-  if (entry.observed !== null) {
-    for (const step of logSteps(rows, rowsOf(rows, [entry.observed]))) log.add(step);
-  }
+  const log = logHistory(findings, entry, allowance);
   const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
   const draft = (dump ?? log).finish();
   if (dump !== null) annotateDump(draft, log.finish(), allowance);
@@ -42,6 +40,27 @@ export function partitionEvidence(
     minIsr: topic.minIsr,
     uncleanElection: topic.uncleanElection,
   };
+}
+
+function logHistory(
+  { rows }: Findings,
+  { observed }: PartitionRows,
+  allowance: Allowance,
+): History {
+  const chain = rowsOf(rows, observed === null ? [] : [observed]);
+  function historyFrom(first: number): History {
+    const history = new History(allowance, false);
+    let index = 0;
+    for (const step of logSteps(rows, chain)) {
+      if (index++ < first) history.omit(step);
+      else history.add(step);
+    }
+    return history;
+  }
+  // In a very long history, the last lines usually give all the states that are kept.
+  const first = chain.length - LINES_PER_STATE * (allowance.entries + 1);
+  const latest = first > 0 ? historyFrom(first) : null;
+  return latest?.overflows ? latest : historyFrom(0);
 }
 
 function dumpHistory(
