@@ -19,7 +19,7 @@ const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
   unsupportedArchive: (files) =>
     `Skipped ${files}: of archives, only a gzip of one text file is read. Unpack it, and read the folder.`,
   expandsTooFar: (files) =>
-    `Read only the beginning of ${files}, which expands to more than ${count(LIMITS.expandedBytes / 1e6)} MB or ${LIMITS.expansionRatio} times its size. Unpack it to read it all.`,
+    `Read only the beginning of ${files}, which expands past ${count(LIMITS.expansion[2].bytes / 1e6)} MB or much further than logs do. Unpack it to read it all.`,
   damagedArchive: (files) =>
     `Read only the beginning of ${files}, because the gzip data is truncated or damaged.`,
   unreadable: (files) => `Cannot read ${files}. Check the path and its permissions.`,

@@ -304,7 +304,7 @@ export type SkipReason =
   | 'longLines'
   /** A zip, zstd, xz, bzip2 or 7z archive, which has to be unpacked first. */
   | 'unsupportedArchive'
-  /** It expands past `LIMITS.expandedBytes` or `LIMITS.expansionRatio`. The part before that was read. */
+  /** It expands past `LIMITS.expansion`. The part before that was read. */
   | 'expandsTooFar'
   /** The compressed data is truncated or corrupt. The part before that was read. */
   | 'damagedArchive'

@@ -4,11 +4,12 @@ const MB = 1_000_000;
 export const LIMITS = {
   /** A longer line is skipped, unless it is kcat's JSON. */
   lineCharacters: 1 * MB,
-  /** Of one gzip file. */
-  expandedBytes: 1000 * MB,
-  /** Logs compress by a factor of 10 to 50, and gzip reaches about 1,000. Small files may expand by any factor. */
-  expansionRatio: 500,
-  expandedBytesAtAnyRatio: 32 * MB,
+  /** Past each size, a gzip file must not have expanded by more than the factor. Logs expand by 10 to 50. */
+  expansion: [
+    { bytes: 32 * MB, factor: 500 },
+    { bytes: 250 * MB, factor: 100 },
+    { bytes: 1000 * MB, factor: 0 },
+  ],
   /** Lines that say something about a partition. */
   observations: 2_000_000,
   partitions: 250_000,

@@ -93,7 +93,7 @@ describe('skips', () => {
   });
 
   test('the rest of a gzip that expands too far', async () => {
-    const member = gzipSync(Buffer.alloc(LIMITS.expandedBytesAtAnyRatio / 4, 'a'));
+    const member = gzipSync(Buffer.alloc(LIMITS.expansion[0].bytes / 4, 'a'));
     const bytes = Buffer.concat([gzipSync(`${TEXT}\n`), ...Array<Buffer>(100).fill(member)]);
     expect(await read(bytes)).toMatchObject({
       states: STATES,

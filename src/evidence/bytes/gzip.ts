@@ -39,8 +39,10 @@ export function gunzipSink(next: ByteSink, skip: (reason: SkipReason) => void): 
     if (isDamaged || packed - packedAtLastOutput > BYTES_WITHOUT_OUTPUT) {
       return stop('damagedArchive');
     }
-    const allowed = Math.max(LIMITS.expandedBytesAtAnyRatio, packed * LIMITS.expansionRatio);
-    return expanded <= Math.min(allowed, LIMITS.expandedBytes) || stop('expandsTooFar');
+    const isTooLarge = LIMITS.expansion.some(
+      (limit) => expanded > Math.max(limit.bytes, packed * limit.factor),
+    );
+    return !isTooLarge || stop('expandsTooFar');
   }
 
   return {

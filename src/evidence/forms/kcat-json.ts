@@ -8,7 +8,7 @@ const TOKEN = new RegExp(
   'g',
 );
 /** A line of indented JSON. */
-const FRAGMENT = /(?:^|[\s:])(?:[[\]{}]|"\w+": ?(?:[[{]|\[\]|-?\d+|"[^"]*")),? ?$/;
+const FRAGMENT = /(?:^|[\s:])(?:[[\]{}]|"\w+": ?(?:[[{]|\[\]|-?\d+|"[^"]*")),?\s*$/;
 const LONGEST_LIST = 10_000;
 
 /** `kcat -L -J`. It is read token by token, because it may be huge, indented, prefixed or cut off. */

@@ -1,6 +1,6 @@
 import { LIMITS } from '../limits';
 
-const PAGE_BYTES = 1 << 18;
+const PAGE_BYTES = 262_144;
 const PAGES = Math.floor(LIMITS.quotedBytes / PAGE_BYTES);
 const LINE_FEED = 10;
 

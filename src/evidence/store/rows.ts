@@ -8,16 +8,35 @@ const FORMS = Object.keys(FAMILY_OF_FORM) as LineForm[];
 const FORM_IDS = new Map(FORMS.map((form, id) => [form, id]));
 
 const BLOCK_BITS = 12;
-const BLOCK_ROWS = 1 << BLOCK_BITS;
-// The integer columns. TAG packs the file, the flags and the form.
-const [PREVIOUS, TAG, LINE, WRITER, LEADER, EPOCH, VERSION, ISR, LIST, DETAILS] = [
-  0, 1, 2, 3, 4, 5, 6, 7, 8, 9,
-];
+const BLOCK_ROWS = 4096;
+const UNKNOWN = -2_147_483_648;
+
+// The integer columns.
+const PREVIOUS = 0;
+const TAG = 1;
+const LINE = 2;
+const WRITER = 3;
+const LEADER = 4;
+const EPOCH = 5;
+const VERSION = 6;
+const ISR = 7;
+const LIST = 8;
+const DETAILS = 9;
 const INTEGERS = 10;
-const [TIME, OFFSET, HIGH_WATERMARK, QUOTE] = [0, 1, 2, 3];
+
+// The floating-point columns.
+const TIME = 0;
+const OFFSET = 1;
+const HIGH_WATERMARK = 2;
+const QUOTE = 3;
 const FLOATS = 4;
-const [FORM_MASK, TIME_INHERITED, IS_PROPOSAL, IS_FIRST_QUOTE, FILE_SHIFT] = [63, 64, 128, 256, 9];
-const UNKNOWN = -(2 ** 31);
+
+// TAG packs the form, three flags and the file.
+const FORM_MASK = 63;
+const TIME_INHERITED = 64;
+const IS_PROPOSAL = 128;
+const IS_FIRST_QUOTE = 256;
+const FILE_SHIFT = 9;
 
 interface Block {
   readonly integers: Int32Array;

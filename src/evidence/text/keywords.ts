@@ -1,7 +1,7 @@
 /** The length of the shortest keyword. Longer windows let the search skip further. */
 const WINDOW = 8;
 const GRAM = 3;
-const TABLE_SIZE = 1 << 15;
+const TABLE_SIZE = 32_768;
 
 interface Keyword<Value> {
   readonly word: string;

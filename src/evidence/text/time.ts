@@ -47,7 +47,7 @@ function timeAt(text: string, at: number): number | null {
 }
 
 function numericDay(text: string, at: number): number | null {
-  if (at < 11) return null;
+  if (at < 11 || (text[at - 1] !== ' ' && text[at - 1] !== 'T')) return null;
   const separator = text[at - 4];
   if ((separator !== '-' && separator !== '/') || text[at - 7] !== separator) return null;
   const year = pair(text, at - 11) * 100 + pair(text, at - 9);

@@ -8,10 +8,15 @@ const PREFIX = /^\s*(?:> ?)*(?:[\w.-]+ +\| |[\w./-]+: ?)?/;
 const HEADER_CHARACTERS = /[^[\]{}()=\n]*/y;
 /** A plain log line, which the comma before its milliseconds would split into cells. */
 const PLAIN_LOG_LINE = /^[^"]{0,200}?\d:\d\d,\d{3}(?:\]| +[A-Z]{4,5} )/;
+const SPREADSHEET_TIME = /^[\d ./-]{0,12}\d:\d\d[\d:.,]{0,10}(?: [AP]M)?$/;
 /** This many lines in a row that are not rows end the table. */
 const STRAY_LINES = 5;
 /** A larger table is put in order in blocks, and sorting by time does the rest. */
 const BLOCK_CHARACTERS = 500_000;
+
+const TAB = 9;
+const CLOSING_PARENTHESIS = 41;
+const OPENING_BRACKET = 91;
 
 type Emit = (text: string, lineNumber: number, time: number | null) => void;
 
@@ -34,7 +39,8 @@ interface Row {
 export function mayBeCsvHeader(text: string, start: number, end: number): boolean {
   if (end - start < 7) return false;
   const last = text.charCodeAt(end - 1);
-  if (last === 41 || text.charCodeAt(start) === 91 || (last >= 48 && last <= 57)) return false;
+  const first = text.charCodeAt(start);
+  if (first === OPENING_BRACKET || first === TAB || last === CLOSING_PARENTHESIS) return false;
   HEADER_CHARACTERS.lastIndex = start;
   HEADER_CHARACTERS.test(text);
   return HEADER_CHARACTERS.lastIndex >= end && /message|msg|log|_raw/i.test(text.slice(start, end));
@@ -116,7 +122,10 @@ export class CsvTable {
     const timeCell = columns.time < 0 ? '' : (cells[columns.time] ?? '');
     const time = timeOfField(timeCell);
     // A spreadsheet may have rewritten the time in a form that is not understood.
-    if (time === null && !/^[\d\s:./,TZAPM+-]*$/.test(timeCell)) return null;
+    if (time === null && timeCell !== '' && !SPREADSHEET_TIME.test(timeCell)) return null;
+    // Without a time, the commas in a plain line's list of brokers can look like separators.
+    const isProse = (cell: string, index: number) => index !== columns.text && /\s/.test(cell);
+    if (timeCell === '' && !line.includes('"') && cells.some(isProse)) return null;
     return { text, lineNumber, time };
   }
 

@@ -105,6 +105,14 @@ describe('CSV', () => {
     ).toBe(ALL);
   });
 
+  test.each([
+    ['host,time,message', 'a,2025-03-04T10:15:01Z,', updated(1, '1,2,3', 6), '1,2,3'],
+    ['message,pod1', '', updated(1, '1,2', 6), '1,2'],
+  ])('a bare message after a table with %s is no row', (header, before, message, isr) => {
+    const first = before === '' ? `${quoted(one)},a` : before + quoted(one);
+    expect(statesIn(header, first, message)).toBe(`t-0: 1/?/1 1/?/${isr}`);
+  });
+
   test('a table of many blocks is in order', () => {
     const rows = Array.from({ length: 9000 }, (_, index) => {
       const text = updated(1, index % 2 === 0 ? '1' : '1,2', index);
