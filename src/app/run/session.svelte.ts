@@ -304,7 +304,12 @@ export class Session {
   /** A frame, which is fetched if necessary; null if it cannot be loaded. */
   async frameAt(index: number): Promise<FrameData | null> {
     const { frameStore } = this;
-    if (!frameStore.has(index)) await this.attempt(() => frameStore.load(index));
+    while (!frameStore.has(index)) {
+      const { columns, heldAt } = frameStore;
+      await this.attempt(() => frameStore.load(index));
+      // Frames are dropped if the window of offsets changed while they were on their way.
+      if (columns === frameStore.columns && heldAt === frameStore.heldAt) break;
+    }
     return frameStore.frames.get(index) ?? null;
   }
 

@@ -79,6 +79,16 @@ test('a room that changes during a seek leaves a picture', async () => {
   expect(session.moment?.frame.index).toBe(session.index);
 });
 
+test('a frame that playback waits for arrives although the stage is resized', async () => {
+  const { session } = world();
+  await session.start(START);
+  for (let i = 0; i < 40; i += 1) await session.perform({ type: 'refreshIsr' });
+  await session.seek(0);
+  await session.fit(() => 4);
+  const [frame] = await Promise.all([session.frameAt(session.lastFrame), session.fit(() => 3)]);
+  expect(frame?.index).toBe(session.lastFrame);
+});
+
 test('a wrong address keeps its explanation and opens the start', async () => {
   const { session } = world();
   await session.start({ type: 'openScenario', scenarioId: 'nothing', at: null });
