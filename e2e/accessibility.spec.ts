@@ -61,8 +61,9 @@ test.describe('axe', () => {
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
-  // Past the top bar's links, Share and Present to the menu, which has the library.
-  await simulator.press('Tab', 8);
+  // Past the top bar's links and buttons to the menu, which has the library.
+  await simulator.press('Tab', 9);
+  await expect(page.getByTestId('more')).toBeFocused();
   await page.keyboard.press('Enter');
   const library = page.getByTestId('more-menu').getByRole('link', { name: 'Library' });
   for (

@@ -117,6 +117,12 @@ function captionOf(moment: Moment, settings: CheckSettings, copies: LostCopies |
     case 'leaderChanged':
       if (moment.leader === null)
         return caption(t().noLeaderStep, t().noLeader, t().noLeaderDetail);
+      if (moment.unclean && !settings.unclean)
+        return caption(
+          t().electedStep(moment.leader),
+          t().electedLastKnown(moment.leader),
+          t().lastKnownDetail,
+        );
       return moment.unclean
         ? caption(
             t().electedStep(moment.leader),

@@ -65,6 +65,10 @@ export const checkCaptions = messages('check-captions', {
   elected: (broker: Value) => `The controller elects broker ${broker} as the leader.`,
   electedUnclean: (broker: Value) => `Broker ${broker} becomes the leader in an unclean election.`,
   uncleanDetail: 'It may lack acknowledged records, and its log now counts for all replicas.',
+  electedLastKnown: (broker: Value) =>
+    `The controller falls back to the last known leader, broker ${broker}.`,
+  lastKnownDetail:
+    'No replica is known to have every record, so this happens even with unclean election off. All replicas now follow this broker’s log.',
   emptyIsrStep: 'ISR empty',
   emptyIsr: 'The ISR is now empty.',
   isrStep: (brokers: Value) => `ISR ${brokers}`,

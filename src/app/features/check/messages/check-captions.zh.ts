@@ -59,6 +59,9 @@ export const checkCaptions: Translation<typeof english> = {
   elected: (broker) => `Controller 选 broker ${broker} 为 leader。`,
   electedUnclean: (broker) => `Broker ${broker} 通过 unclean 选举成为 leader。`,
   uncleanDetail: '它可能缺少已确认的记录，而所有副本现在都以它的日志为准。',
+  electedLastKnown: (broker) => `Controller 退而选择最后已知的 leader：broker ${broker}。`,
+  lastKnownDetail:
+    '没有哪个副本能确定拥有全部记录，所以即使关闭了 unclean 选举也会如此。所有副本现在都以它的日志为准。',
   emptyIsrStep: 'ISR 为空',
   emptyIsr: 'ISR 现在是空的。',
   isrStep: (brokers) => `ISR ${brokers}`,

@@ -54,8 +54,9 @@ export const checkRows = messages('check-rows', {
   watchLoss: 'Watch the loss',
   fixSearching: 'Searching for safer settings…',
   fixNotSearched: 'The search for safer settings did not finish.',
-  fixFound: (changes: Value) => `Avoided with ${changes}.`,
-  fixFoundBlocking: (changes: Value) => `Avoided with ${changes}, which blocks writes.`,
+  fixFound: (changes: Value) => `The search finds no loss with ${changes}.`,
+  fixFoundBlocking: (changes: Value) =>
+    `The search finds no loss with ${changes}, but writes are blocked.`,
   applyFix: 'Apply',
   compareFix: 'Compare',
   noFix: 'No change of these settings was found that prevents it.',
