@@ -5,6 +5,7 @@ import { kafkaDefinition } from '../../models/kafka/definition';
 import { sorted } from '../../models/kafka/state';
 import { generationOf, GENERATIONS } from '../../models/kafka/versions';
 import { NO_LEADER, type Brokers } from '../evidence';
+import { versionOfRun } from '../log-lines/line';
 import type { Goal, KnownValue } from './goal';
 import { brokersOf, isElectedFromOutside } from './targets';
 
@@ -74,9 +75,12 @@ export function assumedIn(config: KafkaConfig, goal: Goal): readonly string[] {
     ['replica.lag.time.max.ms', config.replicaLagTimeMaxMs, goal.lagTimeMs],
     ['acks', 'all', null],
   ] as const;
-  return settings
-    .filter(([, used, known]) => used !== known)
-    .map(([name, used]) => `${name}=${String(used)}`);
+  return [
+    ...(typeof goal.version === 'string' ? [] : [`Kafka ${versionOfRun(config)}`]),
+    ...settings
+      .filter(([, used, known]) => used !== known)
+      .map(([name, used]) => `${name}=${String(used)}`),
+  ];
 }
 
 function valuesOf<Value>(

@@ -49,7 +49,7 @@ describe('a sequence that the model can follow step by step', () => {
       replicaLagTimeMaxMs: 10_000,
       kafka: { replicas: [1001, 0, 7], uncleanLeaderElection: true },
     });
-    expect(run.assumed).toEqual(['acks=all']);
+    expect(run.assumed).toEqual(['Kafka 4.4', 'acks=all']);
     expect(sequenceOf(run)).toBe('1001{0,7,1001} 1001{0,1001} 1001{1001}');
   });
 

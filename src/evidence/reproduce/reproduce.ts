@@ -58,7 +58,8 @@ export function reproduce(
     reorderings: total('reorderings'),
     unprovenUncleanElections: total('unprovenUncleanElections'),
   };
-  if (matches.length === goal.states.length) return { obstacle: null, run };
+  const isFull = legs.at(-1)?.fillsRun === true;
+  if (matches.length === goal.states.length || isFull) return { obstacle: null, run };
   const obstacle = { kind: 'noHistory', state: matches.length } as const;
   return { obstacle, run: matches.length === 0 ? null : run };
 }

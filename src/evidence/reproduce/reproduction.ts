@@ -2,7 +2,7 @@ import type { Command } from '../../core/command';
 import type { FrameIndex } from '../../core/ids';
 import type { KafkaConfig } from '../../models/kafka/config-schema';
 
-/** Of a longer incident, only the first states are reproduced. */
+/** Of a longer incident, only the first states are reproduced. A long lag limit can fill a run with fewer. */
 export const STATES_MAX = 500;
 
 /** Where the run shows one state of the evidence. */
@@ -18,7 +18,7 @@ export interface ReproducedRun {
   readonly commands: readonly Command[];
   /** One for each state that was reproduced, from the first on. Found by replaying the run. */
   readonly matches: readonly Match[];
-  /** The values that the evidence does not give, as `name=value`. */
+  /** The values that the evidence does not give, such as `Kafka 4.4` and `acks=all`. */
   readonly assumed: readonly string[];
   /** How many changes have another cause in the run than in the evidence. */
   readonly otherCauses: number;

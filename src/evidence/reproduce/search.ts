@@ -1,4 +1,5 @@
 import type { Command } from '../../core/command';
+import { RUN_WORK_MAX } from '../../core/limits';
 import type { KafkaConfig } from '../../models/kafka/config-schema';
 import type { PartitionChanged } from '../../models/kafka/controller-events';
 import { sameSet } from '../../models/kafka/state';
@@ -37,6 +38,8 @@ export interface Leg {
   /** Identifies the state in a replay. */
   readonly partitionEpoch: number;
   readonly liberties: Liberties;
+  /** The run is as long as it may get, so no leg follows. */
+  readonly fillsRun: boolean;
 }
 
 /** The latest leader epoch that the evidence gives, and its number in the run. */
@@ -44,6 +47,9 @@ interface Epochs {
   readonly observed: number;
   readonly simulated: number;
 }
+
+/** Timers count towards a run's work too, and the user needs room to go on. */
+const MESSAGES_MAX = RUN_WORK_MAX / 3;
 
 const APPROACHES: readonly Approach[] = [false, true].flatMap((reorders) =>
   [false, true].flatMap((ignoresCauses) =>
@@ -73,7 +79,9 @@ export function* legsThrough(config: KafkaConfig, waypoints: readonly Waypoint[]
     const { trial, liberties } = best;
     const { partitionEpoch, leaderEpoch } = trial.partition;
     if (to.leaderEpoch !== null) epochs = { observed: to.leaderEpoch, simulated: leaderEpoch };
-    yield { commands: trial.commands, partitionEpoch, liberties };
+    const fillsRun = trial.state.nextMessageId > MESSAGES_MAX;
+    yield { commands: trial.commands, partitionEpoch, liberties, fillsRun };
+    if (fillsRun) return;
     start = trial;
   }
 }
@@ -115,7 +123,7 @@ function bestTrial(
     const liberties: Liberties = {
       unseenStates: isExact || isFirst ? 0 : between,
       excludedStates: (isExact ? between : 0) + extraElections,
-      otherCauses: hasOtherCause(to, trial.changes) ? 1 : 0,
+      otherCauses: !isFirst && hasOtherCause(to, trial.changes) ? 1 : 0,
       unprovenUncleanElections: to.unclean === true ? 0 : uncleanElections,
       mergedEpochs: (observedRise ?? 0) > 0 && rise === 0 ? 1 : 0,
       reorderings: trial.changes.some((change) => isReordering(change, to)) ? 1 : 0,

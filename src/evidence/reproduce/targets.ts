@@ -1,7 +1,7 @@
 import type { Registration } from '../../core/controller-view';
 import { sameSet } from '../../models/kafka/state';
 import { NO_LEADER, type Brokers } from '../evidence';
-import type { Goal, Target } from './goal';
+import type { Departure, Goal, Target } from './goal';
 
 /** A target, completed with what the states around it imply. */
 export interface Waypoint extends Target {
@@ -53,6 +53,7 @@ export function waypointsOf(goal: Goal): readonly Waypoint[] {
     const replicas = lists[index] ?? [];
     return {
       ...state,
+      ...(index === 0 ? { departures: restartsBefore(state) } : {}),
       leaderEpoch,
       replicas,
       leader: state.leader ?? (leaderEpoch === null ? null : (ofEpoch?.leader ?? null)),
@@ -65,6 +66,12 @@ export function waypointsOf(goal: Goal): readonly Waypoint[] {
       }),
     };
   });
+}
+
+/** Members of the first ISR that must make way for its leader are restarted, which costs no writes. */
+function restartsBefore({ leader, isr }: Target): Record<number, Departure> {
+  const members = leader === NO_LEADER ? [] : (isr ?? []);
+  return Object.fromEntries(members.map((broker) => [broker, 'shutdown']));
 }
 
 /** A state between two states of one leader epoch belongs to that epoch. */

@@ -6,7 +6,7 @@
   import { reproduce as t } from './messages/reproduce';
   import { reproducedRuns } from './reproduced.svelte';
   import { search } from './search';
-  import { caveatsOf, obstacleText } from './wording';
+  import { caveatsOf, departsFrom, obstacleText } from './wording';
 
   /** Searches for a run with the partition's states and opens it. It must be inside the page's own run context. */
   const { partition, cluster }: { partition: PartitionEvidence; cluster: ClusterEvidence } =
@@ -54,7 +54,11 @@
     };
     const isOpen = await runs.importRun({ text: JSON.stringify(file), name: null });
     if (!isOpen || session.run === null) return;
-    reproducedRuns.add(session.run.runId, { origin, caveats: () => caveatsOf(run, goal) });
+    reproducedRuns.add(session.run.runId, {
+      origin,
+      departs: departsFrom(goal, run),
+      caveats: () => caveatsOf(run, goal),
+    });
     await session.seek(matches[0]?.frame ?? 0);
   }
 </script>
@@ -101,7 +105,7 @@
     gap: 6px 10px;
   }
   progress {
-    width: 110px;
+    width: 80px;
     accent-color: var(--accent);
   }
   p {

@@ -10,7 +10,7 @@
 
 {#if reproduced !== undefined}
   <div data-testid="reproduction-notice">
-    <details>
+    <details open={reproduced.departs}>
       <summary><b>{t().label}</b> {t().explanation}</summary>
       <ul>
         {#each reproduced.caveats() as caveat (caveat)}<li>{caveat}</li>{/each}
@@ -26,7 +26,7 @@
     align-items: baseline;
     justify-content: space-between;
     gap: 12px;
-    padding: 4px 16px;
+    padding: 4px 24px;
     background: var(--isr);
     font-size: 14px;
   }
@@ -47,6 +47,7 @@
     div {
       flex-direction: column;
       gap: 2px;
+      padding-inline: 14px;
     }
   }
 </style>

@@ -49,3 +49,12 @@ export function caveatsOf(run: ReproducedRun, { states }: Goal): readonly string
     t().notReproduced,
   ];
 }
+
+/** Whether the run leaves states out, adds some between them, or has causes that the evidence does not. */
+export function departsFrom({ states }: Goal, run: ReproducedRun): boolean {
+  return (
+    run.matches.length < states.length ||
+    run.matches.slice(1).some(({ statesBefore }) => statesBefore > 0) ||
+    run.otherCauses + run.unprovenUncleanElections + run.reorderings > 0
+  );
+}

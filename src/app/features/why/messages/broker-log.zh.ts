@@ -5,7 +5,7 @@ import type { brokerLog as english } from './broker-log';
 export const brokerLog: Translation<typeof english> = {
   brokerFile: (file, broker) => `broker ${broker} 上的 ${file}`,
   controllerFile: (file) => `控制器上的 ${file}`,
-  versionNote: (version) => `措辞与 Kafka ${version} 一致。主题、主题 ID 和日期是虚构的。`,
+  versionNote: (version) => `措辞与 Kafka ${version} 一致。主题、各个 ID 和日期是虚构的。`,
   notLogged: '在默认的 INFO 级别下，Kafka 不会为这个事件记录日志。',
   notABrokerEvent: '这个事件不发生在 broker 中，所以没有 broker 会记录它。',
   crash: '崩溃或暂停的进程不会记录任何日志。请留意它的日志中的空档，以及控制器随后记录的内容。',

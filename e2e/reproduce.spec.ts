@@ -1,0 +1,82 @@
+import type { Page } from '@playwright/test';
+import { violationsInBothThemes } from './axe';
+import { expect, FULL, test } from './simulator-page';
+
+function button(page: Page, name: string) {
+  return page.getByRole('button', { name, exact: true });
+}
+
+/** Pastes one describe row for each leader and ISR, and asks for a reproduction. */
+async function reproduceRows(page: Page, rows: readonly (readonly [number, string])[]) {
+  const text = rows.map(
+    ([leader, isr]) => `Topic: secret Partition: 0 Leader: ${leader} Replicas: 1,2,3 Isr: ${isr}`,
+  );
+  await page.getByRole('textbox').fill(text.join('\n'));
+  await button(page, 'Read').click();
+  await button(page, 'Reproduce in the sandbox').click();
+}
+
+test('the example is reproduced in the sandbox, where an event shows its log line', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/logs');
+  await page.getByText('Try an example').click();
+  await button(page, 'Reproduce in the sandbox').click();
+
+  const notice = page.getByTestId('reproduction-notice');
+  await notice.getByText('One possible history.').click({ timeout: 60_000 });
+  await expect(notice).toContainText('passes through all 7 states');
+  await expect(button(page, 'Replay with…')).toBeVisible();
+
+  await simulator.tab('Events');
+  await page
+    .getByTestId('events')
+    .getByRole('button', { name: /Broker 2 .*leader.* epoch 2/ })
+    .first()
+    .click();
+  await simulator.tab('Why');
+  const log = page.getByTestId('broker-log');
+  await log.getByText('In a real broker’s log').click();
+  await expect(log).toContainText('state-change.log on broker 2');
+  await expect(log).toContainText(/Leader orders-0 .* starts at leader epoch 2 .* ISR \[2\]/);
+});
+
+test(
+  'without a history, the change is named and the part before it opens',
+  FULL,
+  async ({ simulator, page }) => {
+    await simulator.open('#/logs');
+    await reproduceRows(page, [
+      [1, '1,2,3'],
+      [1, '1,2'],
+      [3, '1,2'],
+    ]);
+    await expect(page.getByTestId('reproduce').getByRole('alert')).toContainText('state 3 of 3');
+    await button(page, 'Reproduce the 2 states before it').click();
+
+    const notice = page.getByTestId('reproduction-notice');
+    await expect(notice.getByText('the first 2 of the 3 states')).toBeVisible();
+    await expect(page.locator('body')).not.toContainText('secret');
+    expect(
+      await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),
+    ).toEqual([]);
+    await notice.getByRole('link', { name: 'Back to your logs' }).click();
+    await expect(page.getByRole('heading', { name: 'secret-0' })).toBeVisible();
+  },
+);
+
+test('a long search can be cancelled', FULL, async ({ simulator, page }) => {
+  await simulator.open('#/logs');
+  await reproduceRows(
+    page,
+    Array.from({ length: 500 }, (_, index) => [1, index % 2 ? '1,2' : '1,2,3'] as const),
+  );
+  const reproduce = page.getByTestId('reproduce');
+  await expect(reproduce.getByRole('progressbar')).toBeVisible();
+  await reproduce.getByRole('button', { name: 'Cancel' }).press('Enter');
+  await expect(button(page, 'Reproduce in the sandbox')).toBeFocused();
+  await expect
+    .poll(() => page.workers().filter((worker) => worker.url().includes('reproduce')))
+    .toEqual([]);
+});
