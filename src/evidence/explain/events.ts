@@ -1,11 +1,12 @@
 /** Walks through a partition's history, keeps what is known so far, and explains each event with it. */
-import type {
-  BrokerEvent,
-  Brokers,
-  ClusterEvidence,
-  PartitionEvidence,
-  PartitionFact,
-  PartitionState,
+import {
+  NO_LEADER,
+  type BrokerEvent,
+  type Brokers,
+  type ClusterEvidence,
+  type PartitionEvidence,
+  type PartitionFact,
+  type PartitionState,
 } from '../evidence';
 import { explainBrokerEvent } from './broker-event';
 import type {
@@ -32,6 +33,9 @@ const UNKNOWN: Situation = {
   believed: false,
   statuses: new Map(),
 };
+
+/** A broker that is in a new ISR this long after its outage began has returned unseen. */
+const OUTLIVED_MS = 60_000;
 
 const STATUSES: Partial<Record<BrokerEvent['kind'], BrokerStatus>> = {
   fenced: 'fenced',
@@ -87,7 +91,13 @@ class History {
 
     // A broker that joins the ISR or is elected has come back, whether or not a line says so.
     const isElected = leader !== null && lastLeader !== null && leader !== lastLeader;
-    for (const broker of isElected ? [...added, leader] : added) {
+    const outlived =
+      leader === NO_LEADER
+        ? []
+        : (isr ?? []).filter(
+            (broker) => (after.time ?? 0) - (outages.get(broker)?.time ?? Infinity) > OUTLIVED_MS,
+          );
+    for (const broker of [...added, ...outlived, ...(isElected ? [leader] : [])]) {
       this.setStatus(broker, null);
       outages.delete(broker);
       leftAt.delete(broker);

@@ -147,6 +147,18 @@ describe('pasted lines', () => {
     );
   });
 
+  test('a broker is not drawn as fenced once a much later ISR includes it', () => {
+    const { events } = explain(
+      [
+        '[2024-01-01 10:00:00,000] INFO [Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 1',
+        '[2024-01-01 10:01:00,000] INFO [QuorumController id=9] Fencing broker 2 because its session has timed out.',
+        '[2024-01-01 11:00:00,000] INFO [Partition t-0 broker=1] ISR updated to 1,2  and version updated to 4',
+      ].join('\n'),
+    );
+    expect(events[1]?.situation.statuses.get(2)).toBe('fenced');
+    expect(events.at(-1)?.situation.statuses.size).toBe(0);
+  });
+
   test('an observer outside the ISR is healthy', () => {
     const overviews = rankPartitions(
       readEvidence(filesOfSample('pasted/describe-confluent-observers')),
