@@ -118,7 +118,11 @@ class History {
       ...this.event(explanation, proposal === null ? after : withLinesOf(after, proposal)),
       timeInherited: after.timeInherited,
       stateIndex: index,
-      offsets: proposal === null ? stateOffsets(after) : proposalOffsets(proposal),
+      // A broker that is away prints its offsets for this state only after it has returned.
+      offsets:
+        proposal === null
+          ? stateOffsets(after).filter(({ broker }) => !this.situation.statuses.has(broker))
+          : proposalOffsets(proposal),
       removed,
       added,
     };

@@ -15,8 +15,6 @@ import { lengthText, msBetween } from './time';
 /** A broker flaps if it leaves the ISR twice within this time. Without times, it takes three departures. */
 const FLAPPING_MS = 10 * 60_000;
 const LEADERS_NAMED = 6;
-/** An election removes the old leader from the ISR too, but is summed up as an election. */
-const SHRINKS: readonly EventKind[] = ['leaderShrink', 'controllerRemoval', 'shrink', 'isrChange'];
 
 export function finding(tone: Tone, text: string, lesson: Lesson | null = null): Finding {
   return { tone, text, lesson };
@@ -140,9 +138,15 @@ function leaders(states: readonly PartitionState[]): readonly Finding[] {
 }
 
 function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
-  const left = events
-    .filter(({ kind }) => SHRINKS.includes(kind))
-    .flatMap((event) => event.removed.map((broker) => ({ broker, event })));
+  // An election removes the old leader from the ISR too, but is summed up as an election.
+  const states = events.filter(({ stateIndex }) => stateIndex !== null);
+  const left = states.flatMap((event, index) =>
+    event.removed
+      .filter(
+        (broker) => event.kind !== 'reassignment' && broker !== states[index - 1]?.situation.leader,
+      )
+      .map((broker) => ({ broker, event })),
+  );
   const findings: Finding[] = [];
   const others = new Map<EventKind, number[]>();
   for (const [broker, own] of groupBy(left, ({ broker }) => broker)) {

@@ -163,11 +163,11 @@
     flex: 1;
     display: grid;
     grid-template:
-      'header header' auto
-      'status status' auto
-      'picture summary' auto
-      'picture panel' minmax(190px, 1fr)
-      'timeline timeline' auto
+      'header header' min-content
+      'status status' min-content
+      'picture summary' min-content
+      'picture panel' minmax(min-content, 1fr)
+      'timeline timeline' min-content
       / minmax(0, 1fr) clamp(340px, 33%, 560px);
     min-height: 0;
     overflow-y: auto;
@@ -233,7 +233,7 @@
     grid-area: panel;
     display: flex;
     flex-direction: column;
-    min-height: 0;
+    min-height: 190px;
     padding: 12px 20px 0;
   }
   .scroller {

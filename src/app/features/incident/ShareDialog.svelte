@@ -78,7 +78,7 @@
       <div class="names">
         {#each [...neutral].slice(0, TOPICS_LISTED) as [topic, name] (topic)}
           <label>
-            <span>{topic}</span>
+            <span>{topic} <span aria-hidden="true">→</span></span>
             <input
               type="text"
               maxlength={TOPIC_LENGTH_MAX}
@@ -143,6 +143,7 @@
   .names label {
     display: grid;
     grid-template-columns: 1fr 1fr;
+    text-align: right;
     align-items: center;
     gap: 10px;
     overflow-wrap: anywhere;

@@ -51,6 +51,21 @@ test('what a line does not give is drawn as unknown', () => {
   );
 });
 
+test('a band with more changes than pixels still shows that the broker was out of sync', () => {
+  const lines = Array.from(
+    { length: 2000 },
+    (_, version) =>
+      `[Partition t-0 broker=1] ISR updated to ${version % 2 === 0 ? '1,2' : '1'}  and version updated to ${version}`,
+  );
+  const evidence = readEvidence(lines.join('\n'));
+  const { events } = explainPartition(defined(evidence.partitions[0]), evidence);
+  const band = defined(tracksOf(events, { brokers: [1, 2], width: 900, touch: false }).bands[1]);
+  expect(band.length).toBeLessThan(150);
+  expect(band.filter(({ state }) => state === 'out-of-sync').length).toBeGreaterThan(
+    band.length / 3,
+  );
+});
+
 test('the timeline shows fencing, and a gap as unknown', () => {
   const { events, brokers } = defined(draw(filesOfSample('pasted/log-3.6-unclean-election'))[0]);
   const { bands } = tracksOf(events, { brokers, width: 1100, touch: false });

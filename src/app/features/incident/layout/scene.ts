@@ -38,9 +38,9 @@ export function incidentLayout(size: {
   return stageLayout({ ...size, hasClients: false, internals: ['eligibleLeaderReplicas'] });
 }
 
-/** The least height in px at which the stage shows this many brokers at full size. */
+/** The least height in px at which the stage shows this many brokers in readable type. */
 export function leastStageHeight(brokers: number, phone: boolean): number {
-  return phone ? 130 + 80 * brokers : Math.max(260, 70 + 56 * brokers);
+  return phone ? 130 + 80 * brokers : Math.max(260, 58 + 48 * brokers);
 }
 
 export function sceneOf(
@@ -151,7 +151,7 @@ function laneMark(
     down: isAway,
     ...laneHead(lane, layout, {
       status,
-      epoch: leads ? epoch : null,
+      epoch: leads && layout.head !== 'two-lines' ? epoch : null,
       icon: leads ? icon : undefined,
     }),
     cells: [],

@@ -88,16 +88,26 @@ function bandOf(
   const starts = thinned(changes, scale, (frame) => standings[frame]?.state !== 'leader');
   let previousLabel: string | null = null;
   return starts.flatMap((from, index) => {
-    const standing = standings[from];
+    const to = starts[index + 1] ?? events.length;
+    // Where changes were merged, the band alternates between the two sides instead of showing only one of them.
+    const own = standings.slice(from, to);
+    const isMerged = own.some(({ wordings }) => wordings[0] !== own[0]?.wordings[0]);
+    const standing =
+      (isMerged
+        ? own.find(({ state }) => (state === 'in-sync') === (index % 2 === 0))
+        : undefined) ?? own[0];
     if (standing === undefined) return [];
     const { wordings, ...look } = standing;
-    const to = starts[index + 1] ?? events.length;
     const x = scale.start(from);
     const width = scale.start(to) - x;
     const fitting = firstThatFits(wordings, width - PADDING);
     const label = look.state === 'fenced' && fitting === previousLabel ? null : fitting;
     previousLabel = fitting;
-    const description = timeline().bandDescription(broker, from, wordings[0]);
+    const description = timeline().bandDescription(
+      broker,
+      from,
+      isMerged ? t().severalChanges : wordings[0],
+    );
     return {
       ...look,
       from,

@@ -36,6 +36,7 @@ export const incidentStage = messages('incident-stage', {
   eligible: 'Eligible to lead',
   clockTooltip:
     'When the first line about this event was written. A time that names its zone is shown in UTC.',
+  severalChanges: 'several changes',
   timeUnknown: 'time unknown',
   orLater: 'or later',
   timePasses: (duration: string) => `${duration} pass between these events`,

@@ -36,6 +36,7 @@ export const incidentStage: Translation<typeof english> = {
   changeRejected: '变更被拒绝',
   eligible: '有资格当选',
   clockTooltip: '关于这个事件的第一行日志的写入时间。带时区的时间按 UTC 显示。',
+  severalChanges: '多次变化',
   timeUnknown: '时间未知',
   orLater: '或更晚',
   timePasses: (duration) => `这两个事件相隔 ${duration}`,
