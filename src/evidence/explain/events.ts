@@ -7,6 +7,7 @@ import {
   type PartitionEvidence,
   type PartitionFact,
   type PartitionState,
+  type Sourced,
 } from '../evidence';
 import { explainBrokerEvent } from './broker-event';
 import type {
@@ -115,7 +116,10 @@ class History {
       statuses: this.situation.statuses,
     };
     return {
-      ...this.event(explanation, proposal === null ? after : withLinesOf(after, proposal)),
+      ...this.event(
+        explanation,
+        proposal === null ? after : { ...withLinesOf(proposal, after), time: after.time },
+      ),
       timeInherited: after.timeInherited,
       stateIndex: index,
       // A broker that is away prints its offsets for this state only after it has returned.
@@ -132,7 +136,12 @@ class History {
     if (fact.kind === 'gap' || fact.kind === 'topicDeleted') {
       const { replicas, statuses } = this.situation;
       this.situation = { ...UNKNOWN, replicas, statuses };
-      return this.event(explainFact(fact), fact);
+      if (fact.kind === 'topicDeleted') return this.event(explainFact(fact), fact);
+      // A gap has no time of its own, and the states on its two sides prove it.
+      const lines = this.partition.states
+        .slice(Math.max(0, fact.afterState), fact.afterState + 2)
+        .flatMap((state) => state.lines.slice(0, 1));
+      return this.event(explainFact(fact), { time: null, lines, lineCount: lines.length });
     }
     if (fact.kind === 'detailsChanged') {
       this.markOffline(fact.offlineReplicas);
@@ -168,10 +177,7 @@ class History {
     return this.event(explainBrokerEvent(event, earlier), event);
   }
 
-  private event(
-    explanation: Explanation,
-    { time, lines, lineCount }: PartitionState | PartitionFact | BrokerEvent,
-  ): ExplainedEvent {
+  private event(explanation: Explanation, { time, lines, lineCount }: Sourced): ExplainedEvent {
     return {
       ...explanation,
       ...{ time, lines, lineCount, timeInherited: false, stateIndex: null },

@@ -181,9 +181,7 @@ describe('pasted lines', () => {
           expect(events.flatMap(({ stateIndex }) => stateIndex ?? [])).toEqual([
             ...partition.states.keys(),
           ]);
-          expect(events.filter(({ kind, lines }) => kind !== 'gap' && lines.length === 0)).toEqual(
-            [],
-          );
+          expect(events.filter(({ lines }) => lines.length === 0)).toEqual([]);
           texts.push(
             ...summary.map(({ text }) => text),
             ...events.flatMap(({ headline, details }) => [headline, ...details]),

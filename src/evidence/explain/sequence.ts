@@ -53,8 +53,7 @@ export function sequenceOf(
   let next = 0;
   for (const entry of own) {
     const from = next;
-    // A gap has no position of its own.
-    while (entry.item.lines.length > 0 && precedes(events[next], entry.item)) next += 1;
+    while (precedes(events[next], entry.item)) next += 1;
     const passed = events.slice(from, next);
     for (const item of entry === own[0] ? leadIn(passed, entry.item) : passed) {
       entries.push({ type: 'broker', item });
