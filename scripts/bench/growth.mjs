@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { importTypeScript } from '../typescript.mjs';
 
-const ROUNDS = 5;
+const ROUNDS = 3;
 
 /**
  * Measures in Node how CPU time and retained memory grow from `counts[0]` to `counts[1]` of something. A short sample
@@ -18,11 +18,15 @@ export async function measureGrowth(counts) {
     const commands = run.commands(count);
     const copies = Math.round(counts[1] / count);
     const tracks = [];
+    // The models cache the views of the last run, which would count as memory that this sample frees.
+    replayGrowingRun(run, []);
+    collect();
     collect();
     const heapBefore = process.memoryUsage().heapUsed;
     const start = process.cpuUsage();
     while (tracks.length < copies) tracks.push(replayGrowingRun(run, commands));
     const { user, system } = process.cpuUsage(start);
+    collect();
     collect();
     const bytes = process.memoryUsage().heapUsed - heapBefore;
     return { ms: (user + system) / 1e3 / tracks.length, mb: bytes / 1e6 / tracks.length };
@@ -30,6 +34,7 @@ export async function measureGrowth(counts) {
 
   const rows = [];
   for (const run of GROWING_RUNS) {
+    console.error(`Measuring ${run.name}`);
     // Warm up, so that compilation is not measured.
     sample(run, counts[0]);
     const samples = [[], []];

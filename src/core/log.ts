@@ -146,8 +146,14 @@ export function sameBatchAt(one: Log, other: Log, offset: Offset): boolean {
  * First offset, at or above `from`, at which both logs have a record and the records differ; null when their
  * common part is equal. Two records differ when value or leader epoch do.
  */
-export function firstDifference(one: Log, other: Log, from: Offset = 0): Offset | null {
-  const end = Math.min(one.endOffset, other.endOffset);
+export function firstDifference(
+  one: Log,
+  other: Log,
+  from: Offset = 0,
+  /** Exclusive. */
+  to: Offset = Infinity,
+): Offset | null {
+  const end = Math.min(one.endOffset, other.endOffset, to);
   if (from >= end) return null;
   let i = batchIndexAbove(one, from);
   let j = batchIndexAbove(other, from);

@@ -28,7 +28,7 @@ export function startDurability(): Durability {
 
 /** First offset below the prefix's end at which `log` has no record or another one; null: it holds the prefix. */
 export function firstMissing(log: Log, prefix: Prefix, from: Offset = 0): Offset | null {
-  const differs = firstDifference(log, prefix.log, from) ?? Infinity;
+  const differs = firstDifference(log, prefix.log, from, prefix.end) ?? Infinity;
   const missing = Math.min(differs, log.endOffset);
   return missing < prefix.end ? missing : null;
 }

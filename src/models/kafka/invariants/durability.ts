@@ -96,8 +96,9 @@ export const consistentRead: KafkaInvariant = {
       if (was === broker || was === undefined || broker.highWatermark <= was.highWatermark) {
         continue;
       }
-      const offset = firstDifference(broker.log, exposed.log, was.highWatermark);
-      if (offset !== null && offset < Math.min(exposed.end, broker.highWatermark)) {
+      const end = Math.min(exposed.end, broker.highWatermark);
+      const offset = firstDifference(broker.log, exposed.log, was.highWatermark, end);
+      if (offset !== null) {
         return t().brokenRead(broker.brokerId, offset);
       }
     }
