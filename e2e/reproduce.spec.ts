@@ -38,8 +38,8 @@ test('the example is reproduced in the sandbox, where an event shows its log lin
   await simulator.tab('Why');
   const log = page.getByTestId('broker-log');
   await log.getByText('In a real broker’s log').click();
-  await expect(log).toContainText('state-change.log on broker 2');
-  await expect(log).toContainText(/Leader orders-0 .* starts at leader epoch 2 .* ISR \[2\]/);
+  await expect(log).toContainText('controller.log on the controller');
+  await expect(log).toContainText(/Setting new leader for .* to 2 using ELR/);
 });
 
 test(
