@@ -10,9 +10,9 @@
  *   │ broker 3 │
  *   ╰──────────╯
  */
-import { interpolateNumber, pathRound } from 'd3';
+import { pathRound } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
-import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { between, bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { StageLayout } from './layout';
 
 /** What the outline needs of a view. */
@@ -68,16 +68,16 @@ export function enclosureCorners(slide: {
   if (either === null) return [];
   const from = before ?? collapsed(either);
   const to = after ?? collapsed(either);
-  const top = interpolateNumber(from.top, to.top)(change);
-  const bottom = interpolateNumber(from.bottom, to.bottom)(change);
+  const top = between({ from: from.top, to: to.top }, change);
+  const bottom = between({ from: from.bottom, to: to.bottom }, change);
   if (bottom - top < 1) return [];
 
   const padding = enclosurePadding(layout);
   const left = layout.cluster.x - 11;
-  const edge = interpolateNumber(left + 6, rightOf(layout.cluster) + padding);
+  const edges = { from: left + 6, to: rightOf(layout.cluster) + padding };
   const edges = layout.lanes.map(({ index }) => {
     const [was, is] = [from.reach[index], to.reach[index]];
-    return edge(interpolateNumber(was ?? is ?? 1, is ?? was ?? 1)(change));
+    return between(edges, between({ from: was ?? is ?? 1, to: is ?? was ?? 1 }, change));
   });
   const corners: Point[] = [{ x: left, y: top }];
   let y = top;

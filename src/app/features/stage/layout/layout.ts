@@ -9,7 +9,6 @@
  *
  * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
  */
-import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
 import { clamp, type Box } from '../../../ui/layout/geometry';
@@ -185,9 +184,6 @@ export function stageLayout(size: StageSize): StageLayout {
       : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
   const { cluster, gap } = regions;
 
-  const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height]).paddingInner(
-    (gap * contents.count) / (cluster.height + gap),
-  );
   const laneHeight = (cluster.height + gap) / contents.count - gap;
   const detailsHeight = stacked ? extras.details : 0;
   const logHeight = laneHeight - detailsHeight;
@@ -206,7 +202,7 @@ export function stageLayout(size: StageSize): StageLayout {
   );
   const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
   const lanes = brokers.map((brokerId, index): Lane => {
-    const y = brokers.length === 1 ? cluster.y : (rows(brokerId) ?? cluster.y);
+    const y = cluster.y + index * (laneHeight + gap);
     const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
     const spare = logHeight - cellSize;
     const details = stacked

@@ -2,12 +2,11 @@
  * The whole picture, in two parts. A `Still` is what a frame shows at rest; it is computed once per frame. `Moving` is
  * the little that is computed for every animation frame in between.
  */
-import { interpolateNumber } from 'd3';
 import type { EndPoint } from '../../../../core/ids';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { Motion } from '../../../run/motion';
-import { grow, phase, rightOf, type Box } from '../../../ui/layout/geometry';
+import { between, grow, phase, rightOf, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
 import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card } from './cards';
@@ -186,7 +185,7 @@ export function movingOf(given: {
   const previous = shown === moment.frame && motion.change < 1 ? moment.before : null;
   const change = previous === null ? 1 : phase(motion.change, { from: 0, to: 1 });
   const earlier = previous === null ? still.columns : columnsOf(previous, layout);
-  const first = interpolateNumber(earlier.first, still.columns.first)(change);
+  const first = between({ from: earlier.first, to: still.columns.first }, change);
   const columns = { ...still.columns, first, end: first + still.columns.end - still.columns.first };
   const slide = { from: previous?.view ?? view, to: view, change, layout, columns };
   const traffic = { moment, motion, view, layout, columns };

@@ -1,7 +1,6 @@
-import { interpolateNumber } from 'd3';
 import type { BrokerId, Offset } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
-import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
+import { between, clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { boundaryX, type Columns } from './columns';
@@ -56,7 +55,7 @@ export function watermarksOf({ from, to, change, layout, columns }: Slide): read
     if (lane === undefined || isDown(broker) || !to.partition.replicas.includes(brokerId))
       return [];
     const previous = brokerOf(from, brokerId)?.highWatermark ?? highWatermark;
-    const offset = interpolateNumber(previous, highWatermark)(change);
+    const offset = between({ from: previous, to: highWatermark }, change);
     const x = boundaryX(columns, offset);
     const bottom = lane.cellY + columns.cellHeight + 2;
     const common = { brokerId, offset, x, bottom };
@@ -97,8 +96,8 @@ export function pinsOf({ from, to, change, layout, columns }: Slide): readonly P
     if (was?.leader !== pin.leader) return pin;
     return {
       ...pin,
-      tip: { ...pin.tip, x: interpolateNumber(was.tip.x, pin.tip.x)(change) },
-      box: { ...pin.box, x: interpolateNumber(was.box.x, pin.box.x)(change) },
+      tip: { ...pin.tip, x: between({ from: was.tip.x, to: pin.tip.x }, change) },
+      box: { ...pin.box, x: between({ from: was.box.x, to: pin.box.x }, change) },
     };
   });
 }

@@ -1,4 +1,4 @@
-import { interpolateNumber } from 'd3';
+import { between } from '../../../ui/layout/geometry';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { textWidth } from '../../../ui/layout/text';
@@ -41,8 +41,8 @@ export function offsetLines(
   until: number,
 ): OffsetLineMarks {
   const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
-  const height = interpolateNumber(bottom - 1.5, top + 5);
-  const lower = (value: Offset): number => height(value / most);
+  const heights = { from: bottom - 1.5, to: top + 5 };
+  const lower = (value: Offset): number => between(heights, value / most);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
