@@ -143,6 +143,9 @@
     white-space: pre;
     resize: vertical;
   }
+  textarea::placeholder {
+    color: var(--ink2);
+  }
   .note {
     margin: 0;
     color: var(--ink2);
