@@ -74,10 +74,10 @@ export function enclosureCorners(slide: {
 
   const padding = enclosurePadding(layout);
   const left = layout.cluster.x - 11;
-  const edges = { from: left + 6, to: rightOf(layout.cluster) + padding };
+  const reach = { from: left + 6, to: rightOf(layout.cluster) + padding };
   const edges = layout.lanes.map(({ index }) => {
     const [was, is] = [from.reach[index], to.reach[index]];
-    return between(edges, between({ from: was ?? is ?? 1, to: is ?? was ?? 1 }, change));
+    return between(reach, between({ from: was ?? is ?? 1, to: is ?? was ?? 1 }, change));
   });
   const corners: Point[] = [{ x: left, y: top }];
   let y = top;

@@ -1,4 +1,4 @@
-import { between } from '../../../ui/layout/geometry';
+import { between as interpolate } from '../../../ui/layout/geometry';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { textWidth } from '../../../ui/layout/text';
@@ -42,7 +42,7 @@ export function offsetLines(
 ): OffsetLineMarks {
   const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
   const heights = { from: bottom - 1.5, to: top + 5 };
-  const lower = (value: Offset): number => between(heights, value / most);
+  const lower = (value: Offset): number => interpolate(heights, value / most);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
