@@ -20,8 +20,13 @@ export function limitsOf(id: RowId, replicas: number): Limits {
   const isUnlimited = replicas <= UNLIMITED_REPLICAS || !GROWING.includes(id);
   return {
     records: RECORDS,
-    interruptions: isUnlimited ? Infinity : 2,
+    interruptions: isUnlimited ? Infinity : interruptionsOf(id, replicas),
     repairsAnywhere: isUnlimited,
     statesMax: STATES_MAX,
   };
+}
+
+/** Two crashes lose a record with acks=1 only if a second write and a crash both interrupt. */
+function interruptionsOf(id: RowId, replicas: number): number {
+  return replicas === UNLIMITED_REPLICAS + 1 || id === 'two-crashes' ? 2 : 1;
 }

@@ -62,7 +62,7 @@ export interface Bounds {
   readonly repairsAnywhere: boolean;
   /** The longest time that a run waits for something new to happen before it counts as settled. */
   readonly waitMs: Ms;
-  /** The number of states at which the search gives up. */
+  /** The number of states at which the search gives up, or gave up earlier for lack of memory. */
   readonly statesMax: number;
 }
 

@@ -37,7 +37,7 @@ export function* searchRow(
       interruptions: Number.isFinite(options.interruptions) ? options.interruptions : null,
       repairsAnywhere: options.repairsAnywhere,
       waitMs: QUIET_MS,
-      statesMax: options.statesMax,
+      statesMax: found.isFinished ? options.statesMax : Math.min(options.statesMax, found.states),
     },
     witness,
   };
