@@ -11,6 +11,7 @@ const page = join(folder, '../page');
 // No top-level await: the chunks that `main` loads may import this one.
 void main(process.argv.slice(2), {
   version,
+  checkWorker: join(folder, 'check-worker.js'),
   pageFolder: () => Promise.resolve(page),
   async loadRecorder() {
     const { recorderOf } = await import('../record/recorder.mjs');

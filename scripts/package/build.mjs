@@ -6,11 +6,17 @@ import { build } from 'vite';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+/** The worker threads of the command line, which are entries of their own. */
+export const WORKER_ENTRIES = { 'check-worker': 'src/cli/check.worker.ts' };
+
 export async function buildPackage() {
   const lib = join(root, 'lib');
   rmSync(lib, { recursive: true, force: true });
   await buildPage(join(lib, 'page'));
-  await buildCommandLine({ isrscope: 'scripts/package/bin.mjs' }, join(lib, 'cli'));
+  await buildCommandLine(
+    { isrscope: 'scripts/package/bin.mjs', ...WORKER_ENTRIES },
+    join(lib, 'cli'),
+  );
   chmodSync(join(lib, 'cli/isrscope.js'), 0o755);
   // The recorder loads this file into the browser. Its licence notice is at its top.
   copyFileSync(

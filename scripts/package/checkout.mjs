@@ -27,12 +27,13 @@ export async function runInCheckout(args) {
     return;
   }
   const bundle = await cached('node', async (outDir) => {
-    const { buildCommandLine } = await import('./build.mjs');
-    await buildCommandLine({ main: 'src/cli/main.ts' }, outDir);
+    const { buildCommandLine, WORKER_ENTRIES } = await import('./build.mjs');
+    await buildCommandLine({ main: 'src/cli/main.ts', ...WORKER_ENTRIES }, outDir);
   });
   const { main } = await import(pathToFileURL(join(bundle, 'main.js')).href);
   await main(args, {
     version: JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version,
+    checkWorker: join(bundle, 'check-worker.js'),
     pageFolder: () =>
       cached('page', async (outDir) => {
         console.error('Building the page ...');

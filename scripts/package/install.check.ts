@@ -122,6 +122,12 @@ describe.each([
     );
   });
 
+  test('checks a configuration in worker threads', () => {
+    const { status, stdout } = isrscope('check', '--replicas', '1', '--json');
+    expect(status).toBe(0);
+    expect(stdout).toContain('{"id":"one-disk","loss":true,"writes":"blocked","runsTried":');
+  });
+
   test('serves the page', async () => {
     // Without npx, whose child would outlive the test.
     const server = spawn(process.execPath, [

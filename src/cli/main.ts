@@ -33,6 +33,11 @@ const SUBCOMMANDS: Readonly<Record<string, Row>> = {
     summary: 'Print a link that carries a run, a lesson or a playlist',
     load: () => import('./link'),
   },
+  check: {
+    usage: '[FILE] [options]',
+    summary: 'Search for failures in which a configuration loses data',
+    load: () => import('./check'),
+  },
   read: {
     usage: 'FILE|DIR... [--json]',
     summary: 'Read a real cluster’s logs and print what happened',
@@ -59,10 +64,17 @@ export async function main(args: readonly string[], installation: Installation):
       if (!process.stdout.write(`${line}\n`)) await once(process.stdout, 'drain');
     },
     warn: console.error,
+    showStatus: process.stderr.isTTY ? showStatus : undefined,
     get stdin() {
       return process.stdin;
     },
   });
+}
+
+function showStatus(line: string): void {
+  // A line that wraps could not be replaced.
+  const width = process.stderr.columns > 0 ? process.stderr.columns - 1 : undefined;
+  process.stderr.write(`\r\u001b[2K${line.slice(0, width)}`);
 }
 
 /** Runs one command line and resolves with its exit code. */

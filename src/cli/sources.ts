@@ -167,7 +167,10 @@ function notFound(arg: string): CliError {
 }
 
 /** Stops at the size limit, since a pipe may never end. */
-async function bytesOf(stream: AsyncIterable<Uint8Array>, label: string): Promise<Uint8Array> {
+export async function bytesOf(
+  stream: AsyncIterable<Uint8Array>,
+  label: string,
+): Promise<Uint8Array> {
   const chunks = [];
   let length = 0;
   try {

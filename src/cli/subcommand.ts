@@ -7,6 +7,8 @@ export interface Installation {
   pageFolder(): Promise<string>;
   /** Loads the video recorder, which is in scripts/record. */
   loadRecorder(): Promise<Recorder>;
+  /** The bundle of check.worker.ts. Without it, `check` searches in the main thread. */
+  readonly checkWorker?: string;
 }
 
 /** The video recorder. */
@@ -37,6 +39,8 @@ export interface Context {
   print(line: string): Promise<void>;
   /** Writes a line to stderr. */
   warn(line: string): void;
+  /** Replaces the line of progress on stderr; an empty one removes it. Absent unless stderr is a terminal. */
+  readonly showStatus?: ((line: string) => void) | undefined;
   readonly stdin: AsyncIterable<Uint8Array>;
 }
 

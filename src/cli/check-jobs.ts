@@ -1,0 +1,80 @@
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import type { RowId, SearchProgress } from '../check/result';
+import type { CheckSettings } from '../check/settings';
+import { grouped } from '../i18n/words';
+import { runJob, type Job, type JobMessage, type JobResult, type JobResults } from './check-job';
+import { CliError, codeOf, EXIT, type Context } from './subcommand';
+
+/** Two rows take most of the time, so more threads would only take more memory. */
+const THREADS_MAX = 2;
+/** Two such heaps stay below 500 MB. Without a limit, Node would let garbage pile up beyond that. */
+const HEAP_LIMITS = { maxOldGenerationSizeMb: 190, maxYoungGenerationSizeMb: 24 };
+
+/** Runs one search for each id, and shows their progress. The results are in the order of the ids. */
+export async function runSearches<Kind extends Job['kind']>(
+  kind: Kind,
+  settings: CheckSettings,
+  ids: readonly RowId[],
+  context: Context,
+): Promise<readonly JobResults[Kind][]> {
+  const { checkWorker } = context.installation;
+  const results: JobResult[] = [];
+  const runsTried = ids.map(() => 0);
+  const waiting = [...ids.entries()];
+  let done = 0;
+
+  function showProgress(): void {
+    const runs = grouped(runsTried.reduce((sum, count) => sum + count, 0));
+    const what = kind === 'row' ? 'Searching' : 'Searching for safer settings';
+    context.showStatus?.(`${what}: ${done} of ${ids.length} rows done, ${runs} runs tried`);
+  }
+
+  async function work(worker: Worker | null): Promise<void> {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const [index, id] = next;
+      const job = { kind, settings, id };
+      const report = (progress: SearchProgress): void => {
+        runsTried[index] = progress.runsTried;
+        showProgress();
+      };
+      results[index] = worker === null ? runJob(job, report) : await ask(worker, job, report);
+      done += 1;
+      showProgress();
+    }
+  }
+
+  const length = Math.min(THREADS_MAX, availableParallelism(), ids.length);
+  const workers =
+    checkWorker === undefined
+      ? []
+      : Array.from({ length }, () => new Worker(checkWorker, { resourceLimits: HEAP_LIMITS }));
+  try {
+    await (workers.length === 0 ? work(null) : Promise.all(workers.map(work)));
+  } finally {
+    context.showStatus?.('');
+    await Promise.all(workers.map((worker) => worker.terminate()));
+  }
+  // Each job's result is of the job's kind.
+  return results as JobResults[Kind][];
+}
+
+function ask(
+  worker: Worker,
+  job: Job,
+  report: (progress: SearchProgress) => void,
+): Promise<JobResult> {
+  return new Promise((resolve, reject) => {
+    worker.removeAllListeners('message').removeAllListeners('error');
+    worker.on('message', (message: JobMessage) => {
+      if (message.done === true) resolve(message.value);
+      else report(message.value);
+    });
+    worker.on('error', (error: Error) => {
+      const message = `The search of ${job.id} ran out of memory, so a loss is still possible. Try fewer replicas.`;
+      const isMemory = codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY';
+      reject(isMemory ? new CliError(message, EXIT.failed) : error);
+    });
+    worker.postMessage(job);
+  });
+}
