@@ -8,6 +8,7 @@ import { chromium } from 'playwright';
 import { preview } from 'vite';
 import { requireChromium } from './browsers.mjs';
 import { buildAll } from './bench/build.mjs';
+import { checkReport } from './bench/check.mjs';
 import { Figures } from './bench/figures.mjs';
 import { measureGrowth } from './bench/growth.mjs';
 import { installTools } from './bench/in-page.mjs';
@@ -25,6 +26,7 @@ const USAGE = `npm run bench -- [options]
   --live          measure only live play
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --logs          measure only the log reader; needs no browser
+  --check         measure only the configuration check; needs no browser
   --against DIR   compare the page with another build of it in DIR; can be repeated`;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -36,6 +38,10 @@ if (options.growth) {
 }
 if (options.logs) {
   console.log(`${describeMachine()}\n\n${await logsReport(options.frames / 500)}`);
+  process.exit(0);
+}
+if (options.check) {
+  console.log(`${describeMachine()}\n\n${await checkReport()}`);
   process.exit(0);
 }
 const workDir = mkdtempSync(join(tmpdir(), 'isrscope-bench-'));
@@ -81,6 +87,7 @@ async function run(builds) {
   console.log(`\n${await reportLive()}`);
   console.log(`\n${await growthReport()}`);
   console.log(`\n${await logsReport(options.frames / 500)}`);
+  console.log(`\n${await checkReport()}`);
   if (options['no-films']) return;
   console.error('Measuring video');
   const exported = await measureExport(context, url);
@@ -103,6 +110,7 @@ function readOptions() {
         live: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
         logs: { type: 'boolean', default: false },
+        check: { type: 'boolean', default: false },
         against: { type: 'string', multiple: true, default: [] },
       },
     });
@@ -116,6 +124,8 @@ function readOptions() {
       throw new Error('--growth cannot be combined with --live or --against.');
     if (values.logs && (values.live || values.growth || values.against.length > 0))
       throw new Error('--logs cannot be combined with --live, --growth or --against.');
+    if (values.check && (values.live || values.growth || values.logs || values.against.length > 0))
+      throw new Error('--check cannot be combined with --live, --growth, --logs or --against.');
     const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
     if (missing !== undefined)
       throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);

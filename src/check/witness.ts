@@ -35,12 +35,13 @@ export function witnessOf(start: KafkaState, failure: Failure, schedule: Schedul
   }
 }
 
-function stagesOf(schedule: Schedule): readonly NonNullable<Schedule>[] {
+/** The actions of a schedule, from the first to the last. */
+export function stagesOf(schedule: Schedule): readonly NonNullable<Schedule>[] {
   return schedule === null ? [] : [...stagesOf(schedule.before), schedule];
 }
 
 /** How many messages and timers lead to the last new state. */
-function stepsToSettle(state: KafkaState): number {
+export function stepsToSettle(state: KafkaState): number {
   const cluster = new Cluster(state);
   const seen = new Set<number>();
   let news = { steps: 0, ms: state.nowMs };

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { RowId, SearchProgress } from '../check/result';
+import { ROW_IDS, type RowId, type RowResult, type SearchProgress } from '../check/result';
 import type { CheckSettings } from '../check/settings';
 import { grouped } from '../i18n/words';
 import { runJob, type Job, type JobMessage, type JobResult, type JobResults } from './check-job';
@@ -10,6 +10,23 @@ import { CliError, codeOf, EXIT, type Context } from './subcommand';
 const THREADS_MAX = 2;
 /** Two such heaps stay below 500 MB. Without a limit, Node would let garbage pile up beyond that. */
 const HEAP_LIMITS = { maxOldGenerationSizeMb: 190, maxYoungGenerationSizeMb: 24 };
+
+/** These rows usually take longest, so they start first. */
+const SLOW_ROWS: readonly RowId[] = ['lag-then-crashes', 'two-crashes', 'alone-then-disk'];
+
+/** Every row, in the order of the table. */
+export async function searchTable(
+  settings: CheckSettings,
+  context: Context,
+): Promise<readonly RowResult[]> {
+  const rows = await runSearches(
+    'row',
+    settings,
+    [...new Set([...SLOW_ROWS, ...ROW_IDS])],
+    context,
+  );
+  return rows.toSorted((one, other) => ROW_IDS.indexOf(one.id) - ROW_IDS.indexOf(other.id));
+}
 
 /** Runs one search for each id, and shows their progress. The results are in the order of the ids. */
 export async function runSearches<Kind extends Job['kind']>(

@@ -2,13 +2,10 @@ import { ROW_IDS, type RowId, type RowResult } from '../check/result';
 import { likelyName } from '../files/names';
 import { oneLine } from '../i18n/user-text';
 import { grouped } from '../i18n/words';
-import { runSearches } from './check-jobs';
+import { runSearches, searchTable } from './check-jobs';
 import { fixLine, jsonOf, tableLines } from './check-output';
 import { SETTING_OPTIONS, settingsFrom } from './check-settings';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
-
-/** These rows usually take longest, so they start first. */
-const SLOW_ROWS: readonly RowId[] = ['lag-then-crashes', 'two-crashes', 'alone-then-disk'];
 
 export const subcommand: Subcommand = {
   help: () => `Searches the Kafka model for failures in which a configuration loses acknowledged records.
@@ -43,10 +40,7 @@ ${ROW_IDS.slice(6).join(', ')}.`,
     const reading = await settingsFrom(positionals[0], values, context);
     const { settings } = reading;
 
-    const ids = [...new Set([...SLOW_ROWS, ...ROW_IDS])];
-    const rows = (await runSearches('row', settings, ids, context)).toSorted(
-      (one, other) => ROW_IDS.indexOf(one.id) - ROW_IDS.indexOf(other.id),
-    );
+    const rows = await searchTable(settings, context);
     if (values.json) await context.print(jsonOf(rows));
     else {
       await context.print(tableLines(reading, rows).join('\n'));
