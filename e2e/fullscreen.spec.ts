@@ -50,7 +50,8 @@ test('presenting enters and leaves full screen', async ({ simulator }) => {
 test('full screen stays on after a presentation if it was on before', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open(PLACE);
-  await page.locator('body').press('Shift');
+  // Full screen needs a user's action, and Firefox does not count a modifier key as one.
+  await page.keyboard.press('x');
   await page.evaluate(() => document.documentElement.requestFullscreen());
   await page.keyboard.press('p');
   await expect(currentStep(page)).toBeVisible();
