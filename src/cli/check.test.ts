@@ -1,0 +1,83 @@
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { ROW_IDS } from '../check/result';
+import { resultOf, searchRow } from '../check/search-row';
+import { DEFAULT_SETTINGS } from '../check/settings';
+import { verdictCode } from './check';
+import { jsonOf, tableLines } from './check-output';
+import { runCli } from './main';
+
+async function check(args: string, stdin = '') {
+  const output = { stdout: '', stderr: '', statuses: [] as string[] };
+  const unused = () => Promise.reject(new Error('not used'));
+  const code = await runCli(['check', ...args.split(' ')], {
+    installation: { version: '1.2.3', pageFolder: unused, loadRecorder: unused },
+    print(line) {
+      output.stdout += `${line}\n`;
+      return Promise.resolve();
+    },
+    warn: (line) => (output.stderr += `${line}\n`),
+    showStatus: (line) => output.statuses.push(line),
+    stdin: Readable.from([Buffer.from(stdin)]),
+  });
+  return { code, ...output };
+}
+
+test('prints every row as JSON, and its progress as a status', async () => {
+  const { code, stdout, stderr, statuses } = await check('--replicas 1 --json');
+  const { rows } = JSON.parse(stdout) as { rows: { id: string }[] };
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  expect(rows.map(({ id }) => id)).toEqual(ROW_IDS);
+  expect(stdout).toMatch(
+    /\{"id":"one-crash","loss":false,"writes":"blocked","runsTried":[1-9]\d*\}/,
+  );
+  expect(rows).toContainEqual({ id: 'two-crashes', loss: null, writes: null, runsTried: 0 });
+  expect(statuses.slice(-2)).toEqual([expect.stringContaining('10 of 10 rows done'), '']);
+});
+
+test('fails only for a loss in the named rows', async () => {
+  expect((await check('--replicas 1 --json --fail-on-loss one-crash,one-zone')).code).toBe(0);
+  expect(await check('--replicas 1 --json --fail-on-loss one-crash,one-disk')).toMatchObject({
+    code: 1,
+    stderr: 'isrscope: Acknowledged records can be lost in one-disk.\n',
+  });
+});
+
+test('reads a file, lets options override it, and shows bounds, losses and safer settings', async () => {
+  const file = 'default.replication.factor=3\nacks=1\nssl.key.password=hunter2';
+  const { code, stdout, stderr } = await check('- --replicas 1 --acks all', file);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^replicas +1 +option$/m);
+  expect(stdout).toMatch(/^min.insync.replicas +1 +Kafka’s default$/m);
+  expect(stdout).toMatch(/^enable.idempotence +true/m);
+  expect(stdout).toMatch(/^one-crash +no loss was found +blocked +\d+ +2 records, 1 fault/m);
+  expect(stdout).toMatch(/loss found in one-disk\n[^]*Broker 1 crashes and loses its disk/);
+  expect(stdout).toContain('one-disk: No loss was found with replicas=2.');
+  expect(stdout + stderr).not.toContain('hunter2');
+});
+
+test('an unfinished search never looks safe', () => {
+  const rows = [resultOf(searchRow(DEFAULT_SETTINGS, 'one-crash', { statesMax: 5 }))];
+  expect(JSON.parse(jsonOf(rows))).toMatchObject({
+    rows: [{ loss: 'unknown', writes: 'unknown' }],
+  });
+  const text = tableLines({ settings: DEFAULT_SETTINGS, sourceOf: null }, rows).join('\n');
+  expect(text).toMatch(/^one-crash +NOT KNOWN +not known .* stopped at its limit/m);
+  expect(verdictCode(rows, ['one-crash'], { warn: () => undefined })).toBe(1);
+});
+
+test.each([
+  ['--replicas 7', '', '--replicas is “7”, but must be a whole number from 1 to 6'],
+  ['--min-isr 1.5', '', '--min-isr is “1.5”'],
+  ['--acks 2', '', 'must be one of 0, 1, all'],
+  ['--kafka 0.8', '', 'a version from 0.10 on'],
+  ['--acks 1 --idempotence true', '', 'Use --acks all or --idempotence false'],
+  ['--fail-on-loss one-crsh', '', 'You may mean “one-crash”'],
+  ['no-such.properties', '', 'There is no file “no-such.properties”'],
+  ['-', 'num.io.threads=8', 'None of the checked settings was found'],
+  ['-', 'min.insync.replicas=two', 'on line 1 must be a whole number'],
+])('rejects %s %s', async (args, stdin, message) => {
+  const { code, stdout, stderr } = await check(args, stdin);
+  expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+  expect(stderr).toContain(message);
+});
