@@ -31,7 +31,7 @@ export const checkPage = messages('check-page', {
   bounds: (records: Value, faults: Value, choices: Value, wait: Value) =>
     `A run has at most ${records} ${records === 1 ? 'record' : 'records'} and ${faults} ${faults === 1 ? 'fault' : 'faults'}, in ${choices} ${choices === '1' ? 'choice' : 'choices'} of brokers and order. The cluster counts as settled after ${wait} without a change.`,
   limitedInterruptions: (count: Value) =>
-    `Only ${count} actions of a run may come before the cluster has settled.`,
+    `Only ${count} ${count === 1 ? 'action' : 'actions'} of a run may come before the cluster has settled.`,
   lateRepairs: 'Repairs are tried only after the cluster has settled.',
   methodLimited:
     'With this many replicas, the rows marked “fewer timings” try only some of the points.',
