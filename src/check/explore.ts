@@ -209,7 +209,8 @@ class Search {
   }
 
   #queueInterruption(point: Point | null): void {
-    if (point !== null && this.#interruptions < this.options.interruptions) this.#later.push(point);
+    if (point === null || this.#interruptions >= this.options.interruptions) return;
+    if (this.#choicesAt(point.state, point.done, point.stop).length > 0) this.#later.push(point);
   }
 
   #advance(cluster: Cluster, newsMs: Ms, schedule: Schedule): Stop {
