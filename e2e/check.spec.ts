@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
+import { goBack } from './history';
 import { expect, FULL, test } from './simulator-page';
 
 /** Two replicas keep the search short. */
@@ -37,7 +38,7 @@ test('pasted settings are checked, a loss opens as a run, and its fix applies', 
     /“[ab]” was acknowledged, but it is lost.*acks=1/,
   );
 
-  await page.goBack();
+  await goBack(page);
   await expect(crash.getByRole('link', { name: 'Watch the loss' })).toBeFocused();
   expect(await status(page).getAttribute('data-status')).toBe('finished');
   await expect(crash.getByTestId('fix')).toContainText('acks=all');
@@ -45,7 +46,7 @@ test('pasted settings are checked, a loss opens as a run, and its fix applies', 
   await expect(crash).toContainText(/No loss was found\s+[\d,]+ runs · \d records/, {
     timeout: 120_000,
   });
-  await page.goBack();
+  await goBack(page);
   await expect(page.getByLabel('Producer acks')).toHaveValue('1');
 });
 

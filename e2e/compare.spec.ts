@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
 import { preventFirefoxFullscreen } from './presentation';
 import { expectSuccess, record } from './recorder';
+import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 const FULL = { tag: '@full' };
@@ -50,7 +51,7 @@ test('two Kafka versions open at their first difference and step together', asyn
   await next.click();
   await expect(caption).toContainText('“m1” was acknowledged and then lost in Kafka 0.10');
   await expect(page).toHaveURL(/#\/kips\/lost-record\/40$/);
-  await page.goBack();
+  await goBack(page);
   await expect(link).toBeFocused();
 
   await simulator.open('#/kips/lost-record/40');
@@ -75,7 +76,7 @@ test('a run is compared with another setting from its menu', async ({ simulator,
     'The ISR is {1, 2, 3} in run A, but {1, 2} in run B.',
   );
   await expect(page).toHaveURL(/#\/compare\/slow-follower~replicaLagTimeMaxMs=5000$/);
-  await page.goBack();
+  await goBack(page);
   await simulator.idle();
   expect(await simulator.frame()).toBe(3);
 });

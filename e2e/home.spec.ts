@@ -1,4 +1,5 @@
 import { violations, violationsInBothThemes } from './axe';
+import { goBack, goForward } from './history';
 import { expect, FULL, SimulatorPage, test } from './simulator-page';
 
 test('a newcomer starts the course, and is offered the same step on the next visit', async ({
@@ -20,7 +21,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
 
   // Neither the cluster on the home page nor a look at the library counts as a visit.
   await simulator.library();
-  await page.goBack();
+  await goBack(page);
   await page.reload();
   await simulator.idle();
   await expect(page.getByTestId('resume')).toBeHidden();
@@ -30,10 +31,10 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await simulator.idle();
   await simulator.press('PageDown');
   const frame = await simulator.frame();
-  await page.goBack();
+  await goBack(page);
   await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');
   await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
-  await page.goForward();
+  await goForward(page);
   await expect(simulator.title).toContainText('Leader and followers');
 
   const later = new SimulatorPage(await context.newPage());
@@ -59,7 +60,7 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   expect(await violations(page)).toEqual([]);
   await results.first().click();
   await expect(simulator.title).toContainText('A deposed leader is fenced');
-  await page.goBack();
+  await goBack(page);
   await expect(page.getByRole('searchbox')).toHaveValue('FENCED_LEADER_EPOCH');
   await expect(results.first()).toBeFocused();
 });

@@ -63,9 +63,10 @@ test('a stored run over the frame limit is not restored, but can be saved and as
   await page.reload();
   const banner = page.getByTestId('failure');
   await expect(banner).toContainText('exceeds the limit of 500,000 frames');
-  const download = page.waitForEvent('download');
-  await banner.getByRole('button', { name: 'Save the run as a file' }).click();
-  expect((await download).suggestedFilename()).toMatch(/^busy\.isrscope\.json$/i);
+  const saved = await savedFile(page, () =>
+    banner.getByRole('button', { name: 'Save the run as a file' }).click(),
+  );
+  expect(JSON.parse(saved)).toMatchObject({ title: 'Busy', commands: [TEN_MINUTES, TEN_MINUTES] });
   await banner.getByRole('button', { name: 'Open anyway' }).click();
   await expect(page.getByRole('progressbar', { name: 'Replaying “Busy”…' })).toBeVisible();
   await page.keyboard.press('Escape');

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
+import { goBack } from './history';
+import { savedFile } from './saved-file';
 import { expect, FULL, SimulatorPage, test } from './simulator-page';
 
 const SAMPLES = 'src/evidence/samples';
@@ -34,7 +36,7 @@ test('a pasted incident is explained step by step, and shared without its lines'
 
   await page.getByRole('link', { name: /^Lesson/ }).click();
   await expect(simulator.title).toContainText('A stalled leader');
-  await page.goBack();
+  await goBack(page);
   await expect(simulator.caption).toContainText('The leader removes brokers 7 and 8');
 
   await page.getByRole('button', { name: 'Share' }).click();
@@ -122,12 +124,18 @@ test(
 
     await page.getByRole('button', { name: 'Share' }).click();
     expect(await violations(page)).toEqual([]);
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Download file' }).click();
-    const path = await (await download).path();
+    const saved = await savedFile(page, () =>
+      page.getByRole('button', { name: 'Download file' }).click(),
+    );
     await page.keyboard.press('Escape');
     await page.getByRole('link', { name: 'Read your own logs' }).click();
-    await page.getByTestId('log-files').setInputFiles(path);
+    await page
+      .getByTestId('log-files')
+      .setInputFiles({
+        name: 'incident.json',
+        mimeType: 'application/json',
+        buffer: Buffer.from(saved),
+      });
     await expect(page.getByText('A shared incident')).toBeVisible();
     await expect(page.getByTestId('findings')).toContainText('no leader for about 4.1 s');
   },
@@ -159,13 +167,11 @@ test(
       return `Topic: t${Math.floor(index / 100)} Partition: ${index % 100} Leader: 1 Replicas: 1,2,3 Isr: ${isr}`;
     });
     await simulator.open('#/logs');
-    await page
-      .getByTestId('log-files')
-      .setInputFiles({
-        name: 'all.txt',
-        mimeType: 'text/plain',
-        buffer: Buffer.from(rows.join('\n')),
-      });
+    await page.getByTestId('log-files').setInputFiles({
+      name: 'all.txt',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(rows.join('\n')),
+    });
     const links = page.getByTestId('partitions').getByRole('link');
     await expect(links).toHaveCount(50, { timeout: 60_000 });
     await expect(links.first()).toHaveText('t312-34');

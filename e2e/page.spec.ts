@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
@@ -160,9 +161,9 @@ test('Back returns from the library to the same frame, also after another scenar
   const library = await simulator.library();
   await (await simulator.libraryRow('dead-follower')).click();
   await expect(simulator.title).toContainText('removes a crashed follower');
-  await page.goBack();
+  await goBack(page);
   await expect(library).toBeVisible();
-  await page.goBack();
+  await goBack(page);
   await expect(simulator.title).toContainText('A lagging follower is removed');
   await expect.poll(() => simulator.frame()).toBe(39);
 });

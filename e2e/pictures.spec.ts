@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { PNG } from 'pngjs';
 import { violations } from './axe';
 import { savedFile } from './saved-file';
+import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 test('a frame becomes an SVG file, with or without its caption', async ({ simulator, page }) => {
@@ -67,7 +68,7 @@ test('a handout has one figure for each step of the lesson', async ({ simulator,
   await expect(page.getByTestId('lines')).toHaveAttribute('aria-busy', 'false');
   const steps = await page.getByTestId('lines').locator('h2').allInnerTexts();
   expect(steps.length).toBeGreaterThan(2);
-  await page.goBack();
+  await goBack(page);
   await expect(simulator.stage).toBeVisible();
   await simulator.press('i');
   await page.getByRole('link', { name: 'Print all steps as a handout' }).click();

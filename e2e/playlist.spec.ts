@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
 import { savedFile } from './saved-file';
+import { goBack } from './history';
 import { expect, SimulatorPage, test } from './simulator-page';
 import { currentStep, openPresenterWindow, audienceCaption } from './presentation';
 
@@ -211,7 +212,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await list.getByRole('button', { name: COMMITTED }).click();
   await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('Escape');
-  await page.goBack();
+  await goBack(page);
   await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
 });
 

@@ -1,3 +1,4 @@
+import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 // The transcript, the glossary and the tour.
@@ -67,7 +68,7 @@ test('a term opens its glossary entry in place, and returns the focus', async ({
   await term.press('Enter');
   await entry.getByRole('link', { name: 'Glossary' }).click();
   await expect(page.getByTestId('glossary').locator('#isr')).toBeFocused();
-  await page.goBack();
+  await goBack(page);
   await simulator.idle();
   await expect(simulator.why).toBeVisible();
 });

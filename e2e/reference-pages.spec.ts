@@ -1,4 +1,5 @@
 import { violationsInBothThemes } from './axe';
+import { goBack } from './history';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 const PAGES = [
@@ -32,7 +33,7 @@ test.describe('reference pages', () => {
       await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(title);
       await expect(simulator.page.getByRole('heading', { level: 1 })).toBeFocused();
       expect(new URL(simulator.page.url()).hash).toBe(hash);
-      await simulator.page.goBack();
+      await goBack(simulator.page);
       await simulator.idle();
       await expect(simulator.title).toContainText('A lagging follower is removed');
       expect(await simulator.frame()).toBe(frame);
@@ -45,7 +46,7 @@ test.describe('reference pages', () => {
     await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(
       'What each KIP changed',
     );
-    await simulator.page.goBack();
+    await goBack(simulator.page);
     await simulator.idle();
     await expect(simulator.title).toContainText('A lagging follower is removed');
   });
@@ -91,7 +92,7 @@ test('a question’s link opens its step, and Back returns to the question', asy
   await simulator.idle();
   await expect(simulator.title).toContainText('A lagging follower is removed');
   await expect(simulator.captionText).toContainText('The controller’s response arrives');
-  await page.goBack();
+  await goBack(page);
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
 });
