@@ -92,7 +92,9 @@ export function withProducers(handMade: CardContent, { clients }: View): CardCon
         notes: error(record.exception, 'bad'),
         tooltip,
       },
-      ...(notes.length === 0 ? [] : [{ ...plainRow('hidden', t().hiddenError), notes, tooltip }]),
+      ...(notes.length === 0
+        ? []
+        : [{ ...plainRow('hidden', t().hiddenError), notes, isOnlyNotes: true, tooltip }]),
     ];
   };
   const request = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);

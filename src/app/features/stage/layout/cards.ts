@@ -20,6 +20,8 @@ export interface Row {
   readonly value?: Line;
   /** More lines under the row, shown if the card has room for them. */
   readonly notes?: readonly Line[];
+  /** The name only introduces the notes, so the row is left out with them. */
+  readonly isOnlyNotes?: boolean;
   /** How full the bar under the row is, from 0 to 1. */
   readonly bar?: number;
   readonly tooltip: string;
@@ -82,6 +84,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     const heightOf = (lines: Text[][]): number => lines.length * LINE_HEIGHT + barHeight;
     const lines = [[...main, ...notes], main].find((each) => heightOf(each) <= room);
     if (lines === undefined) break;
+    if (lines === main && row.isOnlyNotes === true) continue;
     kept.set(row, lines);
     room -= heightOf(lines);
   }
