@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import type { Command } from '../src/core/command';
 import { busyRunFile, enlarged, TEN_MINUTES } from '../src/worker/testing/long-runs';
+import { savedFile } from './saved-file';
 import { test, type SimulatorPage } from './simulator-page';
 
 /** Leaves the page at the URL of a stored run with these commands, without replaying them. */

@@ -148,11 +148,13 @@ export function stripCard(content: CardContent, box: Box): Card {
   const phrases: (Line & { row?: Row })[] = [
     { text: title, bold: true },
     ...(subtitle === null ? [] : [subtitle]),
-    ...content.rows.map((row) => ({
-      row,
-      text: row.value === undefined ? row.name.text : t().field(row.name.text, row.value.text),
-      tone: row.value?.tone ?? row.name.tone ?? 'ink',
-    })),
+    ...content.rows
+      .filter(({ isOnlyNotes }) => isOnlyNotes !== true)
+      .map((row) => ({
+        row,
+        text: row.value === undefined ? row.name.text : t().field(row.name.text, row.value.text),
+        tone: row.value?.tone ?? row.name.tone ?? 'ink',
+      })),
   ];
   const x = box.x + 10;
   const texts = flow(phrases, { ...box, x, width: rightOf(box) - 10 - x });
