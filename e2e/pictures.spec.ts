@@ -80,4 +80,9 @@ test('a handout has one figure for each step of the lesson', async ({ simulator,
   expect(drawings).toHaveLength(steps.length);
   expect(drawings.at(-1)).not.toBe(drawings[0]);
   expect(await violations(page, { within: 'main' })).toEqual([]);
+
+  await expect(page.locator('figcaption b')).not.toHaveCount(0);
+  await page.getByLabel('Include the answers').uncheck();
+  await expect(page.locator('figcaption b')).toHaveCount(0);
+  await expect(page.locator('figure')).toHaveCount(steps.length);
 });

@@ -67,7 +67,7 @@ export function probeStep(
     case 'offset':
       return produceRequestOf(last.after, stepOf(probe.sentAt))?.baseOffset ?? 'none';
     case 'callback':
-      return callbackOf(view, probe.value);
+      return callbackIn(frames, probe.value);
     case 'callbackOffset':
       return producedRecordOf(view, probe.value)?.offset ?? 'none';
     case 'values':
@@ -109,6 +109,21 @@ export function callbackOf(view: ClusterView, value: string): string {
   const record = producedRecordOf(view, value);
   if (record === undefined) return 'none';
   return record.exception ?? (record.offset === null ? 'pending' : 'acknowledged');
+}
+
+/** Like {@link callbackOf} after these frames. It also finds a record that newer ones have pushed out of the view. */
+export function callbackIn(frames: readonly LessonFrame[], value: string): string {
+  const view = frames.at(-1)?.after.view;
+  const shown = view === undefined ? 'none' : callbackOf(view, value);
+  if (shown !== 'none') return shown;
+  if (view?.clients?.producers.some(({ oldestPending }) => oldestPending?.value === value)) {
+    return 'pending';
+  }
+  for (const { event } of frames.toReversed()) {
+    if (event.type === 'RecordAcknowledged' && event.value === value) return 'acknowledged';
+    if (event.type === 'RecordFailed' && event.value === value) return event.exception;
+  }
+  return 'none';
 }
 
 function producedRecordOf({ clients }: ClusterView, value: string): ProducedRecordView | undefined {

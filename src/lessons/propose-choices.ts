@@ -13,7 +13,9 @@ export interface Observed {
 
 /** The right answer, then plausible wrong ones. The likeliest mistake is to expect that nothing changes. */
 export function proposeAnswers(about: Probe, observed: Observed): readonly ProbeValue[] {
-  const candidates = [observed.after, observed.before, ...alternatives(about, observed)];
+  // A record that has not been sent yet has no callback.
+  const before = about.of === 'callback' && observed.before === 'none' ? [] : [observed.before];
+  const candidates = [observed.after, ...before, ...alternatives(about, observed)];
   return candidates
     .filter((value, index) => candidates.findIndex((other) => sameValue(value, other)) === index)
     .slice(0, 1 + WRONG_CHOICES);
@@ -21,6 +23,7 @@ export function proposeAnswers(about: Probe, observed: Observed): readonly Probe
 
 function alternatives(about: Probe, { after, brokers }: Observed): readonly ProbeValue[] {
   if (about.of === 'leader') return [...brokers, 'none'];
+  if (about.of === 'callback') return ['acknowledged', 'pending', 'TimeoutException'];
   if (about.of === 'isr' || about.of === 'elr') {
     const members = typeof after === 'object' ? after : [];
     const oneMore = brokers.filter((id) => !members.includes(id)).map((id) => [...members, id]);

@@ -1,6 +1,7 @@
 import type { FrameIndex, Offset } from '../core/ids';
 import { WINDOW_RECORDS_MAX } from '../core/limits';
 import type { Selection } from '../core/model';
+import { notableFrames } from '../engine/notable-frames';
 import { overviewOf } from '../engine/overview';
 import { transitionTo } from '../engine/playback/transition-to';
 import { spaceTimeOf } from '../engine/space-time';
@@ -74,6 +75,11 @@ export function durationsResponse(track: TrackHandle, range: FrameRange) {
 export function overviewResponse(track: TrackHandle, { columns }: { columns: number }) {
   const overview = overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX));
   return { type: 'overview', overview } as const;
+}
+
+/** The frames that tell the story of a run without narration. */
+export function notableFramesResponse(track: TrackHandle) {
+  return { type: 'notableFrames', frames: notableFrames(track.rows) } as const;
 }
 
 /** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */

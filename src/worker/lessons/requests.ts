@@ -8,6 +8,7 @@ import { files } from '../../files/messages/files';
 import { locate, readAs, type Source } from '../../files/read-file';
 import { fileNameOf } from '../../i18n/file-name';
 import { number } from '../../i18n/format';
+import type { AwaitedRecord } from '../../lessons/awaited-record';
 import type { Cut } from '../../lessons/edit';
 import { LESSON_COMMANDS_MAX } from '../../lessons/lesson-limits';
 import { breaksOf, problemsOf } from '../../lessons/problems';
@@ -25,7 +26,7 @@ import { lessonFromRun, localizedCopy } from './from-run';
 import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
-import { answersAt, cutAt, replayOf, reviewOf } from './review';
+import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
 
 /** The requests about the user's lessons. handlers.ts loads this module with the first of them. */
 
@@ -195,6 +196,15 @@ export async function lessonAnswers(
 ): Promise<{ readonly type: 'answers'; readonly answers: readonly ProbeValue[] }> {
   const lesson = await find(context, params.id);
   return { type: 'answers', answers: answersAt(lesson, await trackOf(context, lesson), params) };
+}
+
+/** The write whose response a question before a step can ask about. */
+export async function lessonAwaited(
+  context: WorkerContext,
+  { id, step }: OfLesson & { step: StepNumber },
+): Promise<{ readonly type: 'awaited'; readonly record: AwaitedRecord | null }> {
+  const track = await trackOf(context, await find(context, id));
+  return { type: 'awaited', record: awaitedAt(track, step) };
 }
 
 async function find({ scenarios }: WorkerContext, id: string): Promise<Scenario> {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TrackHandle } from '../../engine/track-handle';
+import { defined } from '../../core/testing/defined';
 import { scenarios } from '../../lessons/catalogue';
 import { moveToTime, place, removeCommand, splitAt, withCommand } from '../../lessons/edit';
 import { sameValue } from '../../lessons/probe';
@@ -7,7 +8,7 @@ import type { Scenario } from '../../lessons/scenario';
 import { scenario as template } from '../../lessons/scenario-template';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import { replayLesson } from './replay-lesson';
-import { answersAt, cutAt, reviewOf } from './review';
+import { answersAt, awaitedAt, cutAt, reviewOf } from './review';
 
 const review = async (lesson: Scenario) => reviewOf(lesson, await replayLesson(lesson));
 
@@ -107,5 +108,47 @@ describe('problems', () => {
     expect((await review(removed)).problems.map(({ kind }) => kind)).toEqual(['check', 'unplaced']);
     const steps = [...removed.steps, { command: { type: 'fetchFollowers' } } as const];
     expect(place({ ...removed, steps }, 0, 2)).toEqual(template);
+  });
+});
+
+describe('a question about a response', () => {
+  async function asked(lesson: Scenario, step: number) {
+    const track = await replayLesson(lesson);
+    const { values, about } = defined(awaitedAt(track, step));
+    return { values, answers: answersAt(lesson, track, { step, about }) };
+  }
+  const producing = (...commands: Scenario['steps'][number]['command'][]): Scenario => ({
+    ...failover,
+    config: {
+      ...kafkaDefinition.defaultConfig,
+      clients: {
+        producers: [{ client: 'p', config: { acks: '1' }, intervalMs: 2_000 }],
+        consumers: [],
+      },
+    },
+    steps: commands.map((command) => ({ command })),
+  });
+
+  test('names the produce request that is waiting, and is not offered once it has its response', async () => {
+    expect((await asked(failover, 1)).answers[0]).toBe('none');
+    const { values, answers } = await asked(failover, 2);
+    expect([values, answers[0]]).toEqual([['a'], 'acknowledged']);
+    expect(awaitedAt(await replayLesson(failover), 4)).toBeNull();
+  });
+
+  test('knows the outcome of a producer’s record that has left the view', async () => {
+    expect(await asked(producing({ type: 'advanceClock', ms: 69_000 }), 1)).toEqual({
+      values: ['a'],
+      answers: ['acknowledged', 'pending', 'TimeoutException'],
+    });
+  });
+
+  test('knows that a producer’s record is still pending behind many newer ones', async () => {
+    const crashes = [1, 2, 3].map((node) => ({ type: 'crash', node }) as const);
+    const lesson = producing({ type: 'advanceClock', ms: 3_000 }, ...crashes, {
+      type: 'advanceClock',
+      ms: 40_000,
+    });
+    expect((await asked(lesson, 5)).answers[0]).toBe('pending');
   });
 });

@@ -1,6 +1,7 @@
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';
 import type { TrackHandle } from '../../engine/track-handle';
+import { awaitedRecord, type AwaitedRecord } from '../../lessons/awaited-record';
 import { stepOfLabel } from '../../lessons/check';
 import type { Cut } from '../../lessons/edit';
 import { labelOf, rightChoiceOf } from '../../lessons/grading';
@@ -66,6 +67,12 @@ export function answersAt(
     after: valueAfter(step),
     brokers: track.config.brokers,
   });
+}
+
+/** The write whose response a question before a step can ask about. */
+export function awaitedAt(track: TrackHandle, step: StepNumber): AwaitedRecord | null {
+  if (step < 1 || step > track.commands.length) return null;
+  return awaitedRecord(track.frame(track.lastFrameOf(step - 1)), framesOf(track, step));
 }
 
 function framesOf(track: TrackHandle, step: StepNumber) {

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { onMount, tick } from 'svelte';
+  import type { AwaitedRecord } from '../../../lessons/awaited-record';
   import { withQuestion } from '../../../lessons/edit';
   import { common } from '../../ui/messages/common';
   import type { LessonEditor } from './editor.svelte';
@@ -9,11 +10,16 @@
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */
   const { editor, step, onclose }: { editor: LessonEditor; step: number; onclose: () => void } =
     $props();
-  const topics = $derived(topicsOf(editor.lesson));
-  let chosen = $state(0);
+  let awaited = $state.raw<AwaitedRecord | null>(null);
+  const topics = $derived(topicsOf(editor.lesson, awaited));
+  let chosen = $state(t().leaderTopic);
+
+  onMount(() => {
+    void editor.awaited(step).then((record) => (awaited = record));
+  });
 
   async function add(): Promise<void> {
-    const topic = topics[chosen];
+    const topic = topics.find(({ name }) => name === chosen);
     if (topic === undefined) return;
     const { ask, about } = topic;
     onclose();
@@ -34,7 +40,7 @@
   <label class="input">
     {t().topicLabel}
     <select bind:value={chosen} {@attach focus}>
-      {#each topics as { name }, index (index)}<option value={index}>{name}</option>{/each}
+      {#each topics as { name } (name)}<option value={name}>{name}</option>{/each}
     </select>
   </label>
   <button type="button" onclick={add}>{t().add}</button>

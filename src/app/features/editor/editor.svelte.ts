@@ -1,5 +1,6 @@
 import type { Command } from '../../../core/command';
 import type { StepNumber } from '../../../core/ids';
+import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
 import type { EditedLesson, LessonReview } from '../../../worker/protocol-lessons';
@@ -125,6 +126,17 @@ export class LessonEditor {
   async answers(step: StepNumber, about: Probe): Promise<readonly ProbeValue[]> {
     const { id } = this.saved.lesson;
     return (await this.context.session.request({ type: 'lessonAnswers', id, step, about })).answers;
+  }
+
+  /** The write whose response a question before a step can ask about; null if there is none. */
+  async awaited(step: StepNumber): Promise<AwaitedRecord | null> {
+    const { session } = this.context;
+    const id = await this.savedId();
+    let found: AwaitedRecord | null = null;
+    await session.attempt(async () => {
+      found = (await session.request({ type: 'lessonAwaited', id, step })).record;
+    });
+    return found;
   }
 
   /** Resolves with the lesson's id once every change is saved. */

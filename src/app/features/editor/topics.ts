@@ -1,8 +1,12 @@
+import { inQuotes } from '../../../i18n/words';
+import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { CHOICES_MAX } from '../../../lessons/lesson-limits';
 import { sameValue } from '../../../lessons/probe';
 import type { Probe, ProbeValue, Question, Scenario } from '../../../lessons/scenario';
 import { modelOf } from '../../../models';
 import { editor as t } from './messages/editor';
+
+const VALUE_SHOWN = 40;
 
 /** Something that a prediction can ask about, with a question to start from. */
 export interface Topic {
@@ -11,17 +15,24 @@ export interface Topic {
   readonly about: Probe;
 }
 
-export function topicsOf({ modelId, config }: Scenario): readonly Topic[] {
+/** The topics for a step. The response to a write is among them only if the step has an `awaited` record. */
+export function topicsOf(
+  { modelId, config }: Scenario,
+  awaited: AwaitedRecord | null,
+): readonly Topic[] {
   const { controller, network } = modelOf(modelId).capabilities;
   const elr: Topic = { name: t().elrTopic, ask: t().elrQuestion, about: { of: 'elr' } };
+  const outcome: Topic = {
+    name: t().outcomeTopic,
+    ask: t().outcomeQuestion,
+    about: { of: 'outcome' },
+  };
   return [
     { name: t().leaderTopic, ask: t().leaderQuestion, about: { of: 'leader' } },
     { name: t().isrTopic, ask: t().isrQuestion, about: { of: 'isr' } },
     { name: t().watermarkTopic, ask: t().watermarkQuestion, about: { of: 'highWatermark' } },
     { name: t().epochTopic, ask: t().epochQuestion, about: { of: 'leaderEpoch' } },
-    network
-      ? { name: t().responseTopic, ask: t().responseQuestion, about: { of: 'produceResponse' } }
-      : { name: t().outcomeTopic, ask: t().outcomeQuestion, about: { of: 'outcome' } },
+    ...(network ? responseTopics(awaited) : [outcome]),
     { name: t().readTopic, ask: t().readQuestion, about: { of: 'readValues' } },
     ...(controller ? [elr] : []),
     ...config.brokers.flatMap((broker): Topic[] => [
@@ -33,6 +44,15 @@ export function topicsOf({ modelId, config }: Scenario): readonly Topic[] {
       },
     ]),
   ];
+}
+
+function responseTopics(awaited: AwaitedRecord | null): readonly Topic[] {
+  if (awaited === null) return [];
+  const { values, about } = awaited;
+  // A batch has one response, so its first record names it.
+  const record = inQuotes(String(values[0]).slice(0, VALUE_SHOWN));
+  const ask = about.of === 'callback' ? t().callbackQuestion(record) : t().responseQuestion(record);
+  return [{ name: t().responseTopic(record), ask, about }];
 }
 
 /** Adds the first of some answers that a question does not offer yet. In a full question it replaces the last choice. */

@@ -77,6 +77,10 @@ export const clusterSentence = messages('cluster-sentence', {
     `${node} is disconnected from ${peer} in both directions.`,
   reconnected: (node: Value, peer: Value) => `${node} is reconnected to ${peer}.`,
   allReconnected: (node: Value) => `${node} is reconnected to the cluster.`,
+  restoredWhileDown: (node: Value, peer: Value) =>
+    `${node} is still down, but its network link to ${peer} is restored.`,
+  allRestoredWhileDown: (node: Value) =>
+    `${node} is still down, but its network links are restored.`,
   messagesInFlightLost: (lost: number) =>
     lost === 1 ? '1 message in flight is lost.' : `${lost} messages in flight are lost.`,
   linkOpen: (from: Value, to: Value, delay: Value | null) =>

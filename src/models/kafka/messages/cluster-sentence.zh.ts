@@ -67,6 +67,8 @@ export const clusterSentence: Translation<typeof english> = {
   disconnected: (node, peer) => `${node} 与 ${peer} 之间双向断开。`,
   reconnected: (node, peer) => `${node} 与 ${peer} 重新连通。`,
   allReconnected: (node) => `${node} 的所有连接都已恢复。`,
+  restoredWhileDown: (node, peer) => `${node} 仍未运行，但它与 ${peer} 之间的网络链路已恢复。`,
+  allRestoredWhileDown: (node) => `${node} 仍未运行，但它的网络链路已恢复。`,
   messagesInFlightLost: (lost) => `在途的 ${lost} 条消息丢失。`,
   linkOpen: (from, to, delay) =>
     `从 ${from} 到 ${to} 的链路畅通${delay === null ? '' : `，耗时 ${delay}`}。`,

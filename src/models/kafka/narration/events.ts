@@ -104,7 +104,7 @@ export function sentenceOf(
     case 'LinkChanged':
       return withPartitionNote(linkSentence(event), event, after);
     case 'ConnectionChanged':
-      return withPartitionNote(connectionSentence(event), event, after);
+      return withPartitionNote(connectionSentence(event, after), event, after);
     case 'MessageChanged':
       return messageSentence(event, after);
     case 'ClientAnswered':
@@ -238,8 +238,17 @@ function linkSentence({ state, delayMs, lost, ...link }: LinkChanged): string {
   }
 }
 
-function connectionSentence({ node, peer, connected, lost }: ConnectionChanged): string {
+function connectionSentence(
+  { node, peer, connected, lost }: ConnectionChanged,
+  after: ClusterView,
+): string {
   const name = capitalized(nodeNamed(node));
+  const state = after.brokers.find(({ brokerId }) => brokerId === node)?.state;
+  if (connected && (state === 'crashed' || state === 'stopped')) {
+    return peer === null
+      ? t().allRestoredWhileDown(name)
+      : t().restoredWhileDown(name, nodeNamed(peer));
+  }
   if (connected) {
     return peer === null ? t().allReconnected(name) : t().reconnected(name, nodeNamed(peer));
   }

@@ -12,9 +12,10 @@ export const pictures = messages('pictures', {
   copiedImage: 'Copied. Paste it into your slide.',
   copiedSource: 'Copied the SVG source. Paste it into a drawing program or an HTML page.',
   copyBlocked: 'The browser blocked clipboard access. Download the picture instead.',
-  failed: (reason: string) => `The picture could not be made. Reload the page and try again. (${reason})`,
+  failed: (reason: string) =>
+    `The picture could not be made. Reload the page and try again. (${reason})`,
   handoutLink: 'Print all steps as a handout',
   print: 'Print',
-  noSteps: 'This run has no steps. To add some, turn it into a lesson.',
+  showAnswers: 'Include the answers',
   moreSteps: (count: Value) => `Show more steps (${count} left)`,
 });

@@ -15,6 +15,6 @@ export const pictures: Translation<typeof english> = {
   failed: (reason) => `无法生成图片。请重新加载页面后再试。（${reason}）`,
   handoutLink: '将所有步骤打印为讲义',
   print: '打印',
-  noSteps: '此运行没有步骤。将它转为课程即可添加步骤。',
+  showAnswers: '包含答案',
   moreSteps: (count) => `显示更多步骤（还有 ${count} 个）`,
 };
