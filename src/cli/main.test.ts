@@ -107,6 +107,27 @@ describe('run', () => {
     expect((await cli(['run', '-', '--json'], text)).lines.at(-1)).toContain('{"leader":-1,');
   });
 
+  test('prints the page’s clock, and ends with the acknowledged records that were lost', async () => {
+    const commands = [
+      { type: 'disconnect', node: 1 },
+      { type: 'produce', acks: 1, values: ['b'] },
+      { type: 'advanceClock', ms: 20_000 },
+    ];
+    const text = JSON.stringify({ commands });
+    const { lines } = await cli(['run', '-'], text);
+    expect(lines[0]).toMatch(/^ +0 +0\.000 s {2}Broker 1 is the leader/);
+    expect(lines.at(-1)).toBe('1 acknowledged record was lost: “b”.');
+    expect((await cli(['run', '-', '--json'], text)).lines.at(-1)).toBe(
+      '{"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":0}',
+    );
+    const producer = { client: 'p', config: { acks: '1' }, intervalMs: 2_000 };
+    const config = { clients: { producers: [producer], consumers: [] } };
+    const ofProducer = JSON.stringify({ config, commands: commands.toSpliced(1, 1) });
+    expect((await cli(['run', '-'], ofProducer)).lines.at(-1)).toMatch(
+      /^\d+ acknowledged records were lost/,
+    );
+  });
+
   test('rejects a run that exceeds a limit, and names the limit', async () => {
     const { code, stdout, stderr } = await cli(['run', '-'], busyRunFile([TEN_MINUTES], true));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

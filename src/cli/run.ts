@@ -1,14 +1,17 @@
+import type { RecordValue } from '../core/log';
+import { at } from '../core/vector';
 import type { ClusterView } from '../core/view';
 import type { Frame } from '../engine/track';
 import type { TrackHandle } from '../engine/track-handle';
 import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';
 import { links } from '../files/messages/links';
-import { braces, milliseconds } from '../i18n/words';
+import { braces, inQuotes, series } from '../i18n/words';
 import { failedChecks, stepOfLabel } from '../lessons/check';
 import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { startMsOf } from '../worker/frame-data';
 import { replayOf } from '../worker/lessons/review';
 import { differs } from '../worker/links/checksum';
 import { playablesOf, replay, type Playable } from './sources';
@@ -16,11 +19,13 @@ import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from '.
 
 /** Frames that are in memory at once. */
 const FRAMES_PER_BATCH = 200;
+/** Lost records that are listed by value. */
+const LOST_VALUES_MAX = 10;
 /** Kafka's value for a partition without a leader. */
 const NO_LEADER = -1;
 
 export const subcommand: Subcommand = {
-  help: () => `Replays a run without a browser, and prints its events and the end state.
+  help: () => `Replays a run without a browser, and prints its events, the end state and any loss of acknowledged records.
 
   FILE       A run or lesson file, or - for the standard input. A playlist file or link replays each of its scenarios
   LINK       A link from Share, in quotes
@@ -67,11 +72,17 @@ export async function printRun(
   context: Context,
 ): Promise<boolean> {
   const track = await replay(playable);
+  const reportedLost: RecordValue[] = [];
   for (let from = 0; from < track.frameCount; from += FRAMES_PER_BATCH) {
     const frames = track.frames({ from, to: from + FRAMES_PER_BATCH });
+    reportedLost.push(
+      ...frames.flatMap(({ event }) => (event.type === 'RecordsLost' ? event.values : [])),
+    );
     await context.print(frames.map((frame) => eventLine(track, frame, isJson)).join('\n'));
   }
   await context.print(endLine(track.end.view, isJson));
+  const loss = isJson ? null : lossLine(track, reportedLost);
+  if (loss !== null) await context.print(loss);
   const isDifferent = 'link' in playable && differs(track, playable.link);
   const failures = [
     ...failuresOf(playable, track),
@@ -98,8 +109,9 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
   if (isJson) {
     return JSON.stringify({ frame: index, step, timeMs, type: event.type, sentence, event });
   }
+  const clock = `${((timeMs - startMsOf(track)) / 1_000).toFixed(3)} s`;
   // A control character from a file must not reach the terminal.
-  return `${String(index).padStart(5)} ${milliseconds(timeMs).padStart(12)}  ${oneLine(sentence)}`;
+  return `${String(index).padStart(5)} ${clock.padStart(12)}  ${oneLine(sentence)}`;
 }
 
 function endLine({ partition }: ClusterView, isJson: boolean): string {
@@ -108,6 +120,24 @@ function endLine({ partition }: ClusterView, isJson: boolean): string {
     return JSON.stringify({ leader: leader ?? NO_LEADER, leaderEpoch, isr, highWatermark });
   const who = leader === null ? 'no leader' : `leader ${leader}`;
   return `End state: ${who}, leader epoch ${leaderEpoch}, ISR ${braces(isr)}, high watermark ${highWatermark}`;
+}
+
+/** Null if no acknowledged record is missing at the end. `reported` has the values that the producers' events named. */
+function lossLine({ end }: TrackHandle, reported: readonly RecordValue[]): string | null {
+  const { promises } = end.history.ledger;
+  const ofCommands = Array.from({ length: promises.size }, (_, index) =>
+    at(promises, index),
+  ).flatMap((request) => (request?.status === 'lost' ? request.values : []));
+  const ofProducers = end.view.clients?.scoreboard.lost ?? 0;
+  const count = ofCommands.length + ofProducers;
+  if (count === 0) return null;
+  const records = count === 1 ? '1 acknowledged record was' : `${count} acknowledged records were`;
+  // An event names only its first few records, and a later leader can bring a record back.
+  if (reported.length !== ofProducers || count > LOST_VALUES_MAX) return `${records} lost.`;
+  const values = [...ofCommands, ...reported].map((value) =>
+    value === null ? 'null' : inQuotes(value),
+  );
+  return oneLine(`${records} lost: ${series(values)}.`);
 }
 
 /** The scenario's checks that fail, and the invariants that are violated differently than it declares. */
