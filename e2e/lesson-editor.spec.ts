@@ -136,9 +136,15 @@ test(
     await editor.getByRole('button', { name: 'Mark a step here' }).click();
     await editor.getByLabel('Caption').fill('Broker 2 is gone.');
     await expect(simulator.captionText).toContainText('Broker 2 is gone.');
+    const linkFromEditor = await sharedLink(page);
+    await editor.getByRole('button', { name: 'Done', exact: true }).click();
     const link = await sharedLink(page);
 
     const student = new SimulatorPage(await browser.newPage());
+    await student.page.goto(linkFromEditor);
+    await expect(student.captionText).toBeVisible();
+    await student.idle();
+    expect(await student.frame()).toBe(0);
     await student.page.goto(link);
     await expect(student.captionText).toContainText('Broker 2 is gone.');
     await student.page.keyboard.press('p');

@@ -7,6 +7,7 @@ import type { UiContext } from '../../ui/context';
 import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
 import { formatRoute, withView } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
+import { editing } from '../editor/editing.svelte';
 import { share as t } from './messages/share';
 
 /** Copies a link to the current frame that works in any browser, or offers a file if the run is too large. */
@@ -18,7 +19,9 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
   const { run } = session;
   if (run === null) return;
   const { runId, modelId, scenarioId, isOwn } = run;
-  const frame = Math.min(Math.ceil(session.wanted), session.lastFrame);
+  // An author's playhead is wherever the last edit was, usually past the questions.
+  const isEdited = editing.lessonOf(run) !== null;
+  const frame = isEdited ? 0 : Math.min(Math.ceil(session.wanted), session.lastFrame);
   await session.attempt(async () => {
     const { id } = await session.request({ type: 'portableId', id: runId, frame });
     if (id === null) {
