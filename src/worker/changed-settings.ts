@@ -2,6 +2,7 @@ import type { ClientConfig } from '../core/clients-view';
 import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/model';
 import type { Pair } from '../engine/comparison/axis';
+import type { TrackHandle } from '../engine/track-handle';
 import { series } from '../i18n/words';
 import { configFormOf } from '../models/config-forms';
 import { comparisons as t } from './messages/comparisons';
@@ -14,6 +15,7 @@ interface Replayable {
   readonly commands: readonly Command[];
 }
 
+const ACKS = ['all', '1', '0'];
 const CLIENT_SETTING = /^(producer|consumer)\.(.+)$/;
 
 export function cannotCompare(reason: string): Rejection {
@@ -33,6 +35,7 @@ export function withChanges(run: Replayable, changes: SettingChanges): Replayabl
     const [, role, setting = ''] = CLIENT_SETTING.exec(name) ?? [];
     const field = fields.find((each) => each.name === name);
     if (role !== undefined) changed = withClientSetting(changed, role, { [setting]: value });
+    else if (name === 'acks') changed = withAcks(changed, value);
     else if (field === undefined) throw cannotCompare(t().unknownSetting(name));
     else {
       const choices = field.choices.map((choice) => choice.value);
@@ -64,21 +67,49 @@ export function invalidSetting(
 }
 
 /** The changed settings as they were and as they are now, such as `min.insync.replicas=2` and `min.insync.replicas=3`. */
-export function changeNames(run: Replayable, changes: SettingChanges): Pair<string> {
-  const fields = configFormOf(run.modelId).fields(run.config);
+export function changeNames(track: TrackHandle, changes: SettingChanges): Pair<string> {
+  const fields = configFormOf(track.modelId).fields(track.config);
   const names = Object.entries(changes).map(([name, value]): Pair<string | null> => {
     const field = fields.find((each) => each.name === name);
-    if (field === undefined) return [null, `${name.replace(CLIENT_SETTING, '$2')}=${value}`];
     if (name === 'generation') {
-      return [/^\d/.test(field.start) ? `Kafka ${field.start}` : null, `Kafka ${value}`];
+      return [track.modelTitle.replace(/^Apache /, ''), `Kafka ${value}`];
     }
-    return [field.start === '' ? null : `${field.label}=${field.start}`, `${field.label}=${value}`];
+    const label = field?.label ?? name.replace(CLIENT_SETTING, '$2');
+    const values =
+      field === undefined || field.start === '' ? valuesIn(track, name) : [field.start];
+    const before = [...new Set(values)].join('/');
+    return [before === '' || before === value ? null : `${label}=${before}`, `${label}=${value}`];
   });
   const before = names.flatMap(([name]) => name ?? []);
   return [
     before.length === names.length ? series(before) : t().asConfigured,
     series(names.flatMap(([, name]) => name ?? [])),
   ];
+}
+
+/** The values of a setting that the configuration form does not show. Those of clients are taken at the run's end. */
+function valuesIn({ commands, config, end }: TrackHandle, name: string): readonly string[] {
+  if (name === 'acks') {
+    return commands.flatMap((command) => (command.type === 'produce' ? command.acks : []));
+  }
+  if (name === 'kafka.behaviour.eligibleLeaderReplicas' && 'kafka' in config) {
+    return [String(config.kafka.behaviour.eligibleLeaderReplicas)];
+  }
+  const [, role, setting = ''] = CLIENT_SETTING.exec(name) ?? [];
+  if (role === undefined) return [];
+  const clients = end.view.clients?.[role === 'producer' ? 'producers' : 'consumers'] ?? [];
+  return clients.flatMap(({ settings }) => settings[setting] ?? []).map(String);
+}
+
+function withAcks(run: Replayable, acks: string): Replayable {
+  if (!ACKS.includes(acks)) throw cannotCompare(t().unknownChoice(acks, 'acks', series(ACKS)));
+  if (!run.commands.some(({ type }) => type === 'produce')) {
+    throw cannotCompare(t().unknownSetting('acks'));
+  }
+  const commands = run.commands.map((command) =>
+    command.type === 'produce' ? { ...command, acks } : command,
+  );
+  return { ...run, commands };
 }
 
 function withClientSetting(run: Replayable, role: string, setting: ClientConfig): Replayable {

@@ -196,7 +196,7 @@ describe('any run', () => {
       sourceOfHash(comparisonHash(opened.run, { 'producer.acks': '1' })),
       own,
     );
-    expect(sides[1].name).toBe('acks=1');
+    expect(sides.map(({ name }) => name)).toEqual(['acks=all', 'acks=1']);
     expect(sides[0].scoreboard?.lost).toBe(0);
     expect(sides[1].scoreboard?.lost).toBeGreaterThan(0);
     expect(sentences[0]).toBe('The number of acknowledged records is 0 in run A, but 1 in run B.');
@@ -217,4 +217,30 @@ describe('any run', () => {
     expect(failure).toMatchObject({ kind: 'input', field: 'comparison' });
     expect(failure.reason).toContain(reason);
   });
+});
+
+test('the acks of produce commands can be changed, and each side is named after its value', async () => {
+  const { sides, differences } = await open(sourceOfHash('#/compare/slow-follower~acks=1'));
+  // The scenario writes with both.
+  expect(sides.map(({ name }) => name)).toEqual(['acks=all/1', 'acks=1']);
+  expect(differences).not.toEqual([]);
+});
+
+test('a side never says only that time passes', async () => {
+  const source = { kind: 'versus', id: 'promotion' } as const;
+  const { instants, frames } = await tab.ask({
+    type: 'comparedFrames',
+    source,
+    from: 0,
+    to: 200,
+    columns: 8,
+  });
+  const sides = instants.flatMap(({ positions, lastEvents }) =>
+    positions.map((position, side) => {
+      const own = frames[side]?.find(({ index }) => index === Math.floor(position))?.sentence ?? '';
+      return { own, shown: lastEvents[side] ?? own };
+    }),
+  );
+  expect(sides.filter(({ own }) => own.endsWith(' pass.'))).not.toEqual([]);
+  expect(sides.filter(({ shown }) => shown.endsWith(' pass.'))).toEqual([]);
 });

@@ -1,10 +1,13 @@
+import type { FrameIndex } from '../core/ids';
 import { mapPair, positionAt, type Pair } from '../engine/comparison/axis';
 import { findingDifferences } from '../engine/comparison/differences';
+import { lastEventFrame } from '../engine/notable-frames';
 import { transitionTo } from '../engine/playback/transition-to';
+import type { TrackHandle } from '../engine/track-handle';
 import type { Comparison, ComparisonSummary } from '../lessons/comparison';
 import { comparisons, recordedComparisons } from '../lessons/comparisons';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
-import { frameData } from './frame-data';
+import { frameData, frameSentence } from './frame-data';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -83,6 +86,9 @@ export class ComparisonRunner {
       .map((instant, offset): ComparedInstant => ({
         ...instant,
         index: start + offset,
+        lastEvents: mapPair(tracks, (track, side) =>
+          lastEventOf(track, Math.floor(instant.positions[side])),
+        ),
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
       .slice(first - start);
@@ -104,6 +110,11 @@ export class ComparisonRunner {
       this.current = { key, runs: await comparedRuns(this.context, source) };
     return this.current.runs;
   }
+}
+
+function lastEventOf(track: TrackHandle, frame: FrameIndex): string | null {
+  const last = lastEventFrame(track.rows, frame);
+  return last === frame ? null : frameSentence(track, track.frame(last)).sentence;
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {

@@ -17,6 +17,7 @@ export type ComparisonSource =
 /**
  * New values by the name of a field of the model's configuration form, such as `minInsyncReplicas` or `generation`.
  * `producer.NAME` and `consumer.NAME` change a setting of every simulated client, such as `producer.acks`.
+ * `acks` changes every produce command.
  */
 export type SettingChanges = Readonly<Record<string, string>>;
 
@@ -62,6 +63,8 @@ export interface ComparedInstant {
   readonly elapsedMs: Ms | null;
   /** Each run's own position, which has a fraction while the run is between two of its frames. */
   readonly positions: Pair<number>;
+  /** Where a run's frame only says that time passes, the sentence of its last event; otherwise null. */
+  readonly lastEvents: Pair<string | null>;
   /** The playing time from the instant before, in ms at normal speed. */
   readonly durationMs: number;
 }

@@ -121,6 +121,8 @@ export interface RunInfo {
   readonly isOwn: boolean;
   readonly modelId: string;
   readonly modelTitle: string;
+  /** The acks of the newest produce command; null if the run has none. */
+  readonly newestAcks: string | null;
   readonly scenarioId: string | null;
   readonly scenarioNumber: string | null;
   /** The language of the narration and the questions. */

@@ -1,5 +1,6 @@
 import type { Grader } from '../lessons/grading';
 import type { StepNumber } from '../core/ids';
+import { last as newest } from '../core/vector';
 import { commandName, offeredTypes } from '../models';
 import type { Scenario } from '../lessons/scenario';
 import { endsFrom } from '../engine/runs-clock';
@@ -31,6 +32,7 @@ export function runInfo(
     isOwn: run.kind === 'own',
     modelId: track.modelId,
     modelTitle: track.modelTitle,
+    newestAcks: newest(track.end.history.ledger.promises)?.acks ?? null,
     capabilities: track.end.view.capabilities,
     scenarioId: run.scenarioId,
     scenarioNumber: scenario === null || scenario.number === '' ? null : scenario.number,

@@ -6,27 +6,20 @@
   import { RejectedRequest } from '../../run/simulator';
   import Dialog from '../../ui/Dialog.svelte';
   import { compare as t } from './messages/compare';
+  import { comparableSettings } from './settings';
   import { openComparison } from './source';
 
   /** Asks what to show beside the open run. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { session } = getRunContext();
-  const { modelId, config, runId, family } = untrack(() => run);
+  const { modelId, config, runId, family, newestAcks } = untrack(() => run);
 
   const fields = configFormOf(modelId).fields(config);
   const version = fields.find(({ name }) => name === 'generation');
   const versions =
     version?.choices.filter(({ value }) => value !== version.start && value !== 'mixed') ?? [];
   const producer = session.moment?.frame.view.clients?.producers[0];
-  const settings = [
-    ...fields.filter((field) => field !== version),
-    ...Object.entries(producer?.settings ?? {}).map(([label, start]) => ({
-      name: `producer.${label}`,
-      label,
-      start: String(start),
-      choices: [],
-    })),
-  ];
+  const settings = comparableSettings({ modelId, config, newestAcks }, producer?.settings);
   const others = [
     ...family,
     ...(session.catalogue?.runs.filter(({ problem }) => problem === null) ?? []),
@@ -39,11 +32,9 @@
   let settingName = $state('minInsyncReplicas');
   let otherId = $state(others[0]?.runId ?? '');
   const setting = $derived(settings.find(({ name }) => name === settingName));
-  const choices = $derived(
-    setting?.choices.filter((choice) => choice.value !== '' && choice.value !== setting.start) ??
-      [],
-  );
-  let value = $derived(choices[0]?.value ?? setting?.start ?? '');
+  const choices = $derived(setting?.choices ?? []);
+  // It depends on the setting itself, so that a typed value is cleared when another is chosen.
+  let value = $derived(setting?.choices[0]?.value ?? '');
   let problem = $state<string | null>(null);
   let isRunning = $state(false);
 
@@ -111,7 +102,14 @@
             >{/each}
         </select>
       {:else}
-        <input type="text" bind:value />
+        <input
+          type="text"
+          required
+          placeholder={setting === undefined || setting.start === ''
+            ? ''
+            : t().currentValue(setting.start)}
+          bind:value
+        />
       {/if}
     </label>
     <button type="submit">{t().compareButton}</button>
@@ -156,6 +154,9 @@
   select,
   input {
     font-weight: 400;
+  }
+  input::placeholder {
+    color: var(--ink2);
   }
   p {
     margin: 14px 0 0;

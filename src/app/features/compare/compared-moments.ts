@@ -46,7 +46,10 @@ export class ComparedMoments {
       isAtRest: left === 0,
       elapsedMs: to.elapsedMs === null ? null : between(from.elapsedMs ?? 0, to.elapsedMs),
       sides,
-      sentences: mapPair(to.positions, (end, side) => this.frameOf(side, Math.floor(end)).sentence),
+      sentences: mapPair(
+        to.positions,
+        (end, side) => to.lastEvents[side] ?? this.frameOf(side, Math.floor(end)).sentence,
+      ),
     };
   }
 

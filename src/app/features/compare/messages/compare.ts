@@ -48,6 +48,8 @@ export const compare = messages('compare', {
   versionLabel: 'Another Kafka version',
   settingLabel: 'Another setting',
   valueLabel: 'New value',
+  currentValue: (value: string) => `Now ${value}`,
+  acksOfCommands: 'acks of the produce commands',
   runLabel: 'Another branch or run',
   compareButton: 'Compare',
   sameValue: 'This run already has that value. Enter a different one.',
