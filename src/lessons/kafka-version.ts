@@ -1,5 +1,5 @@
 import { KAFKA_4_4, olderRules } from '../models/kafka/defaults';
-import { GENERATION_NAMES, GENERATIONS } from '../models/kafka/versions';
+import { releaseOf } from '../models/kafka/versions';
 import type { Scenario } from './scenario';
 
 export interface KafkaVersion {
@@ -12,10 +12,7 @@ export interface KafkaVersion {
 export function kafkaVersionOf({ modelId, config }: Scenario): KafkaVersion | null {
   if (modelId !== 'kafka') return null;
   const behaviour = ('kafka' in config ? config.kafka.behaviour : undefined) ?? KAFKA_4_4;
-  const rules = Object.keys(GENERATIONS['0.10']) as (keyof typeof KAFKA_4_4)[];
-  const release = GENERATION_NAMES.find((name) =>
-    rules.every((rule) => (GENERATIONS[name][rule] ?? false) === (behaviour[rule] ?? false)),
-  );
+  const release = releaseOf(behaviour);
   return release === undefined
     ? { release: '4.4', olderRules: olderRules(behaviour) }
     : { release, olderRules: 0 };

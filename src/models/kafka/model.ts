@@ -4,7 +4,7 @@ import { causeOf } from './causes';
 import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
-import { olderRules } from './defaults';
+import { KAFKA_4_4, olderRules } from './defaults';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
@@ -12,13 +12,16 @@ import { KAFKA_METRICS } from './metrics/metrics';
 import { sentenceOf } from './narration/events';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
+import { releaseOf } from './versions';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
 
-/** The version, and how many of its rules this run has as an older version had them. */
+/** The release whose rules the run has, or else how many rules of 4.4 it switches back. */
 function titleOf({ kafka: own }: KafkaConfig): string {
-  const older = own === undefined ? 0 : olderRules(own.behaviour);
-  if (older === 0) return 'Apache Kafka 4.4';
+  const behaviour = own?.behaviour ?? KAFKA_4_4;
+  const release = releaseOf(behaviour);
+  if (release !== undefined) return `Apache Kafka ${release}`;
+  const older = olderRules(behaviour);
   return `Kafka 4.4, ${older} older ${older === 1 ? 'rule' : 'rules'}`;
 }
 

@@ -100,3 +100,11 @@ export function generationOf(version: string): KafkaBehaviour {
   // A new cluster of 4.1 behaves as one of 4.4.
   return GENERATIONS[major === 4 && minor > 0 ? '4.4' : (name ?? '0.10')];
 }
+
+/** The release that had exactly these rules; undefined for a combination that none had. */
+export function releaseOf(behaviour: KafkaBehaviour): GenerationName | undefined {
+  const rules = Object.keys(KAFKA_0_10) as (keyof KafkaBehaviour)[];
+  return GENERATION_NAMES.find((name) =>
+    rules.every((rule) => (GENERATIONS[name][rule] ?? false) === (behaviour[rule] ?? false)),
+  );
+}
