@@ -3,9 +3,10 @@ import { validate } from '../input/validate';
 import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
 import { modelOf } from '../models';
+import { checkCommandTypes } from './command-types';
 import { isObject, type Fields } from './json';
 import { lessonFile as t } from './messages/lesson-file';
-import { normalize } from './normalize';
+import { fieldOf, normalize } from './normalize';
 import { readConfig } from './run-config';
 import { completeCommand } from './run-format';
 import { titleOf } from './title';
@@ -17,6 +18,15 @@ const FORMAT = 'isrscope-lesson/1';
  * right choice or a reference to a missing step is not malformed: lessons/problems.ts reports those.
  */
 export function readLesson(fields: Fields, fileName: string | null): Scenario {
+  const given = fieldOf(fields, 'steps');
+  if (Array.isArray(given)) {
+    const commands = given.map((step) => fieldOf(step, 'command'));
+    checkCommandTypes(
+      commands,
+      fieldOf(fields, 'modelId') ?? 'kafka',
+      (index) => `steps[${index}].command`,
+    );
+  }
   const typed = normalize(lessonSchema, fields, '') as Fields;
   const { title, steps } = typed;
   const lesson = validate(

@@ -27,6 +27,14 @@ export function likelyName(given: string, names: readonly string[]): string | un
   return nearest?.name;
 }
 
+/** The names, those that are spelled most like `given` first. */
+export function nearestFirst(given: string, names: readonly string[]): readonly string[] {
+  const folded = foldName(given.slice(0, 60));
+  const distanceTo = (name: string): number =>
+    foldName(name).includes(folded) ? 0 : editDistance(folded, foldName(name));
+  return names.toSorted((one, other) => distanceTo(one) - distanceTo(other));
+}
+
 /** The Levenshtein distance. */
 function editDistance(from: string, to: string): number {
   let previous = Array.from({ length: to.length + 1 }, (_, column) => column);

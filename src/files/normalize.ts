@@ -157,6 +157,10 @@ function normalizeVariant(
     return { option, tags: choicesOf('entries' in shape ? shape.entries[key] : undefined) };
   });
   const all = alternatives.flatMap(({ tags }) => tags);
+  if (typeof value === 'string') {
+    const example = JSON.stringify({ [key]: choose(all, value, path) });
+    throw new InputError(path, t().objectExpected(example));
+  }
   const tag = choose(all, fieldOf(value, key), fieldPath(path, key));
   const found = alternatives.find(({ tags }) => tags.includes(tag));
   return found === undefined ? value : normalize(found.option, value, path);

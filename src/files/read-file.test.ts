@@ -213,3 +213,46 @@ describe('an error gives the position and the cause', () => {
     expect(await messageFor(input)).toContain(message);
   });
 });
+
+describe('a file in Kafka’s own terms', () => {
+  test('may use the names of settings at either level, and a number of brokers', () => {
+    const config = {
+      brokers: 4,
+      'unclean.leader.election.enable': 'true',
+      kafka: { version: '3.6', 'min.insync.replicas': 3, 'auto.leader.rebalance.enable': false },
+    };
+    expect(runOf({ config, commands: [] }).config).toMatchObject({
+      brokers: [1, 2, 3, 4],
+      minInsyncReplicas: 3,
+      kafka: {
+        uncleanLeaderElection: true,
+        autoLeaderRebalance: false,
+        replicas: [1, 2, 3, 4],
+        behaviour: GENERATIONS['3.6'],
+      },
+    });
+  });
+
+  test.each([
+    ['write "brokers": 3', { config: { 'replication.factor': 3 } }],
+    ['at “config.brokers”', { config: { brokers: 1_000_000_000 } }],
+    [
+      'also given as “config.kafka.uncleanLeaderElection”',
+      {
+        config: { 'unclean.leader.election.enable': true, kafka: { uncleanLeaderElection: false } },
+      },
+    ],
+    ['Write {"kind":"leaderChange"}', { commands: [{ type: 'runUntil', until: 'leaderChange' }] }],
+    ['“clock” is not one of advanceClock, ', { commands: [{ type: 'clock' }] }],
+  ])('is told: %s', async (message, fields) => {
+    expect(await messageFor(JSON.stringify({ commands: [], ...fields }))).toContain(message);
+  });
+
+  test('is offered only the commands of its model', async () => {
+    const listed = (type: string) =>
+      messageFor(JSON.stringify({ commands: [{ type }, { type: 'wait' }] }));
+    expect(await listed('crash')).toContain('runUntil');
+    expect(await listed('crash')).not.toContain('fetchFollowers');
+    expect(await listed('fetchFollowers')).not.toContain('runUntil');
+  });
+});

@@ -7,6 +7,7 @@ import type { ModelDefinition } from '../models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '../models/kafka/defaults';
 import { kafkaDefinition } from '../models/kafka/definition';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
+import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
 import { choose, fieldOf, normalize, withDefaults, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
@@ -17,7 +18,12 @@ export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfi
   if (!isObject(typed)) return validate(schema, typed, 'config');
   const isKafka = model.id === kafkaDefinition.id;
   const { config, version } = isKafka ? splitVersion(typed) : { config: typed, version: null };
-  const given = normalize(schema, isKafka ? withPlacement(config) : config, 'config') as Fields;
+  const listed = withBrokerList(config);
+  const given = normalize(
+    schema,
+    isKafka ? withPlacement(withKafkaNames(listed)) : listed,
+    'config',
+  ) as Fields;
   // The validation reports malformed brokers.
   const brokers = v.is(commonConfigEntries.brokers, given['brokers'])
     ? given['brokers']

@@ -6,11 +6,11 @@ import { text } from '../input/schemas';
 import { validate } from '../input/validate';
 import { modelOf, MODELS } from '../models';
 import { commandList } from '../models/command-schema';
-import { typeOf } from '../models/common/command-definition';
 import { RUN_LIMIT_MS } from '../core/limits';
+import { checkCommandTypes, modelFor } from './command-types';
 import { isObject, type Fields } from './json';
 import { files as t } from './messages/files';
-import { booleanOf, normalize } from './normalize';
+import { booleanOf, fieldOf, normalize } from './normalize';
 import { readConfig } from './run-config';
 import { titleOf } from './title';
 
@@ -45,13 +45,17 @@ const COMPLETIONS = new Map<unknown, (command: Fields) => Fields>([
 
 /** Reads the fields of a run file other than `format`. Throws InputError. */
 export function readRun(fields: Fields, fileName: string | null): RunFile {
+  const given = fieldOf(fields, 'commands');
+  if (Array.isArray(given)) {
+    checkCommandTypes(given, fieldOf(fields, 'modelId'), (index) => `commands[${index}]`);
+  }
   const typed = normalize(runFile, fields, '') as Fields;
   const listed = typed['commands'];
   const completed = Array.isArray(listed)
     ? { ...typed, commands: listed.map(completeCommand) }
     : typed;
   const { title, scenarioId, config, commands, ...head } = validate(runFile, completed, '');
-  const modelId = head.modelId ?? modelFor(commands);
+  const modelId = head.modelId ?? modelFor(commands.map(({ type }) => type));
   return {
     title: titleOf(title, fileName) ?? t().untitledRun,
     modelId,
@@ -76,14 +80,4 @@ function withBooleanAsNumber(command: Fields): Fields {
   const isSwitch = typeof command['name'] === 'string' && command['name'].endsWith('.enable');
   const value = isSwitch ? booleanOf(command['value']) : null;
   return value === null ? command : { ...command, value: Number(value) };
-}
-
-/** The model of a file that names none: Kafka, unless only another model has all of its commands. */
-function modelFor(commands: readonly Command[]): string {
-  const types = [...new Set(commands.map(({ type }) => type))];
-  const fitting = MODELS.filter(({ commandGroups }) => {
-    const own = commandGroups.flatMap((group) => group.commands.map(typeOf));
-    return types.every((type) => own.includes(type));
-  }).map(({ id }) => id);
-  return fitting.includes('kafka') ? 'kafka' : (fitting[0] ?? 'kafka');
 }

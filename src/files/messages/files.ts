@@ -50,5 +50,12 @@ export const files = messages('files', {
   unknownChoice: (given: Value, known: Value) => `“${given}” is not one of ${known}`,
   misspelledChoice: (given: Value, likely: Value) =>
     `“${given}” is unknown. You may mean “${likely}”`,
+  objectExpected: (example: Value) => `an object is expected. Write ${example}`,
+  settingGivenTwice: (field: Value) =>
+    `this setting is also given as “${field}”. Remove one of them`,
+  replicationFactorAdvice:
+    'there is no such field. Every broker has a replica, so write "brokers": 3, or list fewer replicas as in "kafka": {"replicas": [1, 2]}',
+  acksAdvice:
+    'there is no such field. Write acks in each produce command, as in {"type": "produce", "acks": 1, "values": ["a"]}',
   unquotedRecordValue: 'a record value must be a string in double quotes, or null',
 });

@@ -47,5 +47,11 @@ export const files: Translation<typeof english> = {
   misspelledField: (likely) => `没有这个字段。你要写的可能是“${likely}”`,
   unknownChoice: (given, known) => `“${given}”不是以下值之一：${known}`,
   misspelledChoice: (given, likely) => `无法识别“${given}”。你要写的可能是“${likely}”`,
+  objectExpected: (example) => `此处应为一个对象。请写成 ${example}`,
+  settingGivenTwice: (field) => `这项设置已由“${field}”给出。请删除其中一个`,
+  replicationFactorAdvice:
+    '没有这个字段。每个 broker 都有一个副本，请写 "brokers": 3，或者像 "kafka": {"replicas": [1, 2]} 这样列出更少的副本',
+  acksAdvice:
+    '没有这个字段。请在每条写入命令中给出 acks，例如 {"type": "produce", "acks": 1, "values": ["a"]}',
   unquotedRecordValue: '记录的值必须是带双引号的字符串或 null',
 };
