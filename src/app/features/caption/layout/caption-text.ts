@@ -4,8 +4,12 @@ export interface CaptionText {
   readonly explanation: string;
 }
 
-/** Quoted record values are skipped whole, since they may contain anything. A dot inside a name or number ends nothing. */
-const FIRST_SENTENCE = /^(?:“[^”]*”|[^“])*?(?:[.!?](?=\s)|[。！？])/;
+/**
+ * Quoted record values are skipped whole, since they may contain anything. A dot inside a name or number ends nothing,
+ * nor does that of an abbreviation. Only “etc.” can end a sentence, before a capital letter.
+ */
+const FIRST_SENTENCE =
+  /^(?:“[^”]*”|[^“])*?(?:(?<!\b(?:[Ii]\.e|[Ee]\.g|[Vv]s|[Cc]f|[Aa]pprox|incl|etc))[.!?](?=\s)|etc\.(?=\s+[A-Z])|[。！？])/;
 
 /** Splits a narration or a frame's sentence after its first sentence. */
 export function captionText(text: string): CaptionText {
