@@ -154,7 +154,7 @@ test('an invalid URL says what is wrong and opens the first or the last scenario
     ['#/minikafka/no-such-lesson/3', 'no-such-lesson', 'Leader and followers'],
     [`${EXPERIMENT}/999`, '999'],
     [`${EXPERIMENT}/no-beat`, 'no-beat'],
-    ['#/run/nobody/3', 'nobody'],
+    ['#/run/nobody/3', 'only in the browser that made the run'],
     ['#/kafka9/shrink-recover-fence/1', 'kafka9'],
     ['#/a/b/c/d', 'not expected after the model, scenario and frame'],
   ] as const) {

@@ -33,6 +33,14 @@ test.each([
   expect(session.failure?.advice).toContain(`“${lesson.title}” is open instead.`);
 });
 
+test('the address of a run from another browser says to ask for a shared link', async () => {
+  const { session } = (await appAt('#/run/nobody/3')).run;
+  await expect
+    .poll(() => session.failure?.sentence)
+    .toContain('only in the browser that made the run');
+  expect(session.failure?.advice).toContain('link from the Share button');
+});
+
 test('a chosen scenario opens at its start, and a URL without a position at its opening step', async () => {
   const app = await appAt(`#/minikafka/${lesson.id}`);
   expect(app.run.narrative.reachedStep?.label).toBe(lesson.opensAt);

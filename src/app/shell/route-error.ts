@@ -30,7 +30,8 @@ export function routeFailure(
     return {
       ...rejected,
       field: t().urlPart('run'),
-      advice: paragraph([t().runIsElsewhere, advice]),
+      sentence: t().runIsElsewhere,
+      advice: paragraph([t().askForSharedLink, advice]),
     };
   }
   const part = PART_OF_FIELD[rejected?.field ?? ''];

@@ -39,7 +39,8 @@ export const shell = messages('shell', {
   openedInstead: (title: string) =>
     `“${title}” is open instead. You can choose another scenario in the library.`,
   runIsElsewhere:
-    'This URL works only in the browser that stored the run. To pass a run on, use Share.',
+    'This address works only in the browser that made the run, until the run is deleted.',
+  askForSharedLink: 'Ask the sender for a link from the Share button.',
   urlPart: (field: string) => (field === 'address' ? 'URL' : `URL, ${field}`),
   lessonNumber: (number: string) => `Lesson ${number}`,
   backTo: (title: string) => `Back to ${title}`,

@@ -35,7 +35,8 @@ export const shell: Translation<typeof english> = {
   shownWithModel: (title) => `已改用 ${title} 显示。`,
   openedAtStart: '已改为打开这个场景的开头。',
   openedInstead: (title) => `已改为打开“${title}”。你可以在场景库中选择其他场景。`,
-  runIsElsewhere: '这个网址只在保存了该运行的浏览器里有效。要把运行发给别人，请使用“分享”。',
+  runIsElsewhere: '这个网址只在创建该运行的浏览器里有效，运行被删除后即失效。',
+  askForSharedLink: '请让发送者用“分享”按钮生成链接。',
   urlPart: (field) =>
     `地址，${{ model: '模型', scenario: '场景', frame: '帧', run: '运行', address: '整体' }[field] ?? field}`,
   lessonNumber: (number) => `第 ${number} 课`,
