@@ -41,6 +41,10 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await button('Redo').click();
   await expect(question).toBeVisible();
   await simulator.idle();
+  // A step that is half under the sticky footer would count as a target that is too small.
+  await steps.last().evaluate((step) => {
+    step.scrollIntoView({ block: 'start' });
+  });
   expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.reload();

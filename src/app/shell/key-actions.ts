@@ -64,7 +64,7 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       if (!presentation.active) openVideoExport(run, ui);
       return;
     case 'picture':
-      openPicture(run, ui);
+      if (!presentation.active) openPicture(run, ui);
       return;
     case 'keys':
       ui.dialogs.open({ kind: 'keys' });

@@ -234,6 +234,8 @@
       text-align: start;
       overflow-wrap: anywhere;
       outline-offset: -2px;
+      /* Keeps a focused step clear of the footer. */
+      scroll-margin-bottom: 56px;
     }
     .item > button:hover {
       background: var(--isr);
