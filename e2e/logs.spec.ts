@@ -89,6 +89,24 @@ test('describe output pasted on another page gets advice, and more can be added'
 });
 
 test(
+  'a fresh output that is added to a log decides the advice',
+  FULL,
+  async ({ simulator, page }) => {
+    await simulator.open('#/logs');
+    await read(page, 'Got error produce response on t-0, retrying. Error: NOT_ENOUGH_REPLICAS');
+    await expect(page.getByRole('alert')).toContainText('This is a client’s log.');
+    await read(
+      page,
+      '[2025-03-04 10:15:02,123] INFO [Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 14',
+    );
+    await page.getByRole('button', { name: 'Add more logs' }).click();
+    await read(page, 'Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1');
+    await expect(page.getByTestId('restart-advice')).toContainText('Broker 1: No.');
+    await expect(page.getByTestId('findings')).toContainText('Either may be newer');
+  },
+);
+
+test(
   'text that is no log stays in the box, as text, and the commands are shown',
   FULL,
   async ({ simulator, page }) => {
@@ -129,13 +147,11 @@ test(
     );
     await page.keyboard.press('Escape');
     await page.getByRole('link', { name: 'Read your own logs' }).click();
-    await page
-      .getByTestId('log-files')
-      .setInputFiles({
-        name: 'incident.json',
-        mimeType: 'application/json',
-        buffer: Buffer.from(saved),
-      });
+    await page.getByTestId('log-files').setInputFiles({
+      name: 'incident.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(saved),
+    });
     await expect(page.getByText('A shared incident')).toBeVisible();
     await expect(page.getByTestId('findings')).toContainText('no leader for about 4.1 s');
   },

@@ -11,6 +11,9 @@ export const USABLE_OUTPUT = `These commands produce usable output:
   cat server.log state-change.log controller.log
   kafka-dump-log.sh --cluster-metadata-decoder --files __cluster_metadata-0/00000000000000000000.log`;
 
+export const CLIENT_LOG =
+  'This is a client’s log. NOT_ENOUGH_REPLICAS means that an ISR was below min.insync.replicas. To see why, the brokers’ logs are needed.';
+
 const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
   binary: (files) =>
     `Skipped binary data in ${files}. Convert a metadata segment with kafka-dump-log.sh --cluster-metadata-decoder first.`,
@@ -31,6 +34,8 @@ const LIMIT_REACHED: Readonly<Record<Limit, string | null>> = {
   partitions: `Only the first ${count(LIMITS.partitions)} partitions were read. ${NARROW_DOWN}`,
   history: `Some partitions show only their latest events. --json prints every state. ${NARROW_DOWN}`,
   brokerEvents: `Only the first ${count(LIMITS.brokerEvents)} lines about brokers were read. ${NARROW_DOWN}`,
+  dumpPeriod:
+    'The logs have states that the metadata dump does not cover, and those are not shown. Read the logs without the dump to see them.',
   // The command prints no line's text.
   quotedText: null,
 };
@@ -49,5 +54,5 @@ export function noticesOf({ skipped, limitsReached }: ClusterEvidence): string[]
 export function countsOf({ files, recognisedLines, unrecognisedLines }: ClusterEvidence): string {
   const lines = recognisedLines + unrecognisedLines;
   const inputs = files === 1 ? '' : ` in ${count(files)} files`;
-  return `Read ${count(lines)} ${lines === 1 ? 'line' : 'lines'}${inputs}: ${count(recognisedLines)} recognised, ${count(unrecognisedLines)} not recognised.`;
+  return `Read ${count(lines)} ${lines === 1 ? 'line' : 'lines'}${inputs}: ${count(recognisedLines)} recognized, ${count(unrecognisedLines)} not recognized.`;
 }

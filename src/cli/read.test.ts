@@ -39,7 +39,7 @@ test('prints the timeline with the lines that prove it', async () => {
   expect(stdout).toMatch(/^sensor\.temp-0/);
   expect(stdout).toMatch(/02:41:09\.774 .*unclean.*\n +Leader 3, epoch 15, ISR \{3\}/i);
   expect(stdout).toContain('log-3.6-unclean-election.txt:2');
-  expect(stdout).toContain('Read 5 lines: 5 recognised, 0 not recognised.');
+  expect(stdout).toContain('Read 5 lines: 5 recognized, 0 not recognized.');
 });
 
 test('reads folders, gzip files and the standard input as one cluster, and names what it skips', async () => {
@@ -55,7 +55,7 @@ test('reads folders, gzip files and the standard input as one cluster, and names
   expect(stderr).toMatch(/^isrscope: Skipped binary data in \S+0\.index\. Convert[^\n]*\n$/);
 });
 
-test('says which commands to run when it recognises nothing', async () => {
+test('says which commands to run when it recognizes nothing', async () => {
   const text = await read(['-'], 'hello');
   expect(text.code).toBe(1);
   expect(text.stderr).toContain('kafka-topics.sh');
@@ -65,6 +65,14 @@ test('says which commands to run when it recognises nothing', async () => {
     { partitions: [] },
     text.stderr,
   ]);
+});
+
+test('says that a client’s log is not enough', async () => {
+  const { stderr } = await read(
+    ['-'],
+    'WARN [Producer clientId=p] Got error produce response on topic-partition t-0, retrying. Error: NOT_ENOUGH_REPLICAS',
+  );
+  expect(stderr).toMatch(/client’s log.*brokers’ logs are needed/);
 });
 
 test.each([

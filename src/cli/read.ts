@@ -1,7 +1,7 @@
 import { readStreams } from '../evidence/read-streams';
 import { inputsOf } from './read-inputs';
 import { jsonLines } from './read-json';
-import { countsOf, noticesOf, USABLE_OUTPUT } from './read-notices';
+import { CLIENT_LOG, countsOf, noticesOf, USABLE_OUTPUT } from './read-notices';
 import { textLines } from './read-text';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
@@ -17,7 +17,7 @@ export const subcommand: Subcommand = {
 
 ${USABLE_OUTPUT}
 
-Exits with 2 if no input can be read. Without --json, it exits with 1 if no line is recognised.`,
+Exits with 2 if no input can be read. Without --json, it exits with 1 if no line is recognized.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
@@ -37,8 +37,8 @@ Exits with 2 if no input can be read. Without --json, it exits with 1 if no line
     if (isAllSkipped) return EXIT.badInput;
     if (reading.partitionCount === 0) {
       const problem =
-        recognisedLines === 0 ? 'No line was recognised.' : 'No line names a leader or an ISR.';
-      context.warn(`isrscope: ${problem} ${USABLE_OUTPUT}`);
+        recognisedLines === 0 ? 'No line was recognized.' : 'No line names a leader or an ISR.';
+      context.warn(`isrscope: ${cluster.hasClientErrors ? CLIENT_LOG : problem} ${USABLE_OUTPUT}`);
     }
     return recognisedLines === 0 && !values.json ? EXIT.failed : EXIT.ok;
   },

@@ -119,7 +119,15 @@ export interface PartitionState extends Sourced {
   readonly believed: boolean;
   /** No line has a time of its own, so `time` is that of a line further up. */
   readonly timeInherited: boolean;
+  /** The state before this one has neither a time nor an epoch, so it may just as well have come later. */
+  readonly orderUnknown: boolean;
 }
+
+/** A row of describe or kcat output. */
+export type ToolOutput = Pick<
+  PartitionState,
+  'leader' | 'isr' | 'replicas' | 'elr' | 'addingReplicas' | 'observers'
+>;
 
 export interface ReplicaOffsets {
   readonly broker: number;
@@ -239,6 +247,8 @@ export interface PartitionEvidence {
   /** The states come from a dump of the metadata log, so none is missing between them. */
   readonly fromMetadataDump: boolean;
   readonly states: readonly PartitionState[];
+  /** The row that was given last, wherever its time places it among the states. */
+  readonly lastOutput: ToolOutput | null;
   /** In order, so `afterState` never decreases. */
   readonly facts: readonly PartitionFact[];
   /** How many earlier states were left out because the limit `history` was reached. */
@@ -318,9 +328,10 @@ export interface SkippedInput {
 /**
  * `observations` and `partitions`: later lines, or lines about further partitions, were ignored. `history`: partitions
  * keep only their latest states and facts. `quotedText`: later lines have a file and a number, but no text.
- * `brokerEvents`: later events were ignored.
+ * `brokerEvents`: later events were ignored. `dumpPeriod`: logs show states that a partition's metadata dump lacks.
  */
-export type Limit = 'observations' | 'partitions' | 'history' | 'quotedText' | 'brokerEvents';
+export type Limit =
+  'observations' | 'partitions' | 'history' | 'quotedText' | 'brokerEvents' | 'dumpPeriod';
 
 /** Everything but the partitions. */
 export interface ClusterEvidence {
@@ -335,6 +346,8 @@ export interface ClusterEvidence {
   /** Blank lines count as neither. */
   readonly recognisedLines: number;
   readonly unrecognisedLines: number;
+  /** Some line has the error that a producer logs below the minimum ISR, which proves no state. */
+  readonly hasClientErrors: boolean;
   readonly skipped: readonly SkippedInput[];
   readonly limitsReached: readonly Limit[];
 }

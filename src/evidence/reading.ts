@@ -94,6 +94,7 @@ export class Reading {
       files: files.length,
       recognisedLines: this.findings.recognisedLines,
       unrecognisedLines: this.findings.unrecognisedLines,
+      hasClientErrors: this.findings.hasClientErrors,
       skipped,
       limitsReached: [...limitsReached],
     };

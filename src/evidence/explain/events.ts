@@ -20,7 +20,7 @@ import type {
 import { explainFact, proposedBrokers } from './fact';
 import { isBelowMinIsr, isNextState, without } from './partition';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
-import { explainChange, explainFirstState } from './state';
+import { explainChange, explainFirstState, explainUnorderedClaim } from './state';
 
 const UNKNOWN: Situation = {
   leader: null,
@@ -71,6 +71,10 @@ class History {
   ) {}
 
   state({ item: after, index, proposal }: StateEntry): ExplainedEvent {
+    if (after.orderUnknown) {
+      this.before = this.lastLeader = this.lastIsr = null;
+      this.leftAt.clear();
+    }
     const { partition, cluster, before, lastLeader, lastIsr, outages, leftAt } = this;
     const removed = without(lastIsr, after.isr);
     const added = without(after.isr, lastIsr);
@@ -153,6 +157,12 @@ class History {
       };
       if (this.before !== null && fact.addingReplicas !== null) {
         this.before = { ...this.before, addingReplicas: fact.addingReplicas };
+      }
+    }
+    if (fact.kind === 'stale' && fact.reason === 'deposedLeader' && fact.observed.leader !== null) {
+      const isUnordered = this.before?.time === null && fact.time !== null;
+      if (isUnordered && !this.partition.fromMetadataDump) {
+        return this.event(explainUnorderedClaim(fact.observed.leader), fact);
       }
     }
     const event = this.event(explainFact(fact), fact);

@@ -13,6 +13,8 @@ export interface Finding {
 export type EventKind =
   | 'firstState'
   | 'sameState'
+  /** What follows a state that has no place in time. */
+  | 'orderUnknown'
   | 'newEpoch'
   | 'leaderShrink'
   | 'controllerRemoval'

@@ -1,5 +1,5 @@
 /** Explains a change of the ISR under the same leader. */
-import { brokersNamed, capitalized, series } from '../../i18n/words';
+import { braces, brokersNamed, capitalized, series } from '../../i18n/words';
 import type { Brokers } from '../evidence';
 import { absences, causeOf, type Change } from './change';
 import type { Explanation } from './explanation';
@@ -26,7 +26,7 @@ export function explainIsrChange(change: Change): Explanation {
     return {
       kind: 'isrChange',
       tone: 'warning',
-      headline: t().isrChanges(series(lastIsr ?? []), series(after.isr ?? [])),
+      headline: t().isrChanges(braces(lastIsr ?? []), braces(after.isr ?? [])),
       details: [t().severalChanges, ...absences(change, removed)],
       lesson: LESSONS.shrink,
     };

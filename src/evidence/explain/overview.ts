@@ -10,25 +10,28 @@ import {
 import type { Finding } from './explanation';
 import { LESSONS, type Lesson } from './lessons';
 import { logOverview as t } from './messages/log-overview';
-import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr, without } from './partition';
+import { isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
+import { healthOf, presentOf, SEVERITY, type Health } from './present';
 import { finding } from './summary';
-
-export type Health = 'noLeader' | 'belowMinIsr' | 'underReplicated' | 'healthy' | 'unknown';
 
 export interface PartitionOverview {
   readonly partition: PartitionEvidence;
+  /** The worse of the last state and the last tool output. */
   readonly last: PartitionState | null;
-  /** Of the last state. */
+  readonly isDisputed: boolean;
+  /** Of `last`. */
   readonly health: Health;
+  /** From one broker to another, with or without an outage in between. */
   readonly leaderChanges: number;
+  readonly leaderLosses: number;
   readonly uncleanElections: number;
+  /** Without the changes of the ISR that belong to an election or to the loss of the leader. */
   readonly shrinks: number;
   readonly expansions: number;
   /** Higher for a partition that is more worth a look. */
   readonly score: number;
 }
 
-const HEALTH_SCORES = { noLeader: 40, belowMinIsr: 20, underReplicated: 5, unknown: 0, healthy: 0 };
 const BROKERS_NAMED = 3;
 
 /** Every partition, the most eventful first. */
@@ -42,38 +45,44 @@ export function rankPartitions({
 }
 
 function overviewOf(partition: PartitionEvidence): PartitionOverview {
-  const counts = { leaderChanges: 0, uncleanElections: 0, shrinks: 0, expansions: 0 };
-  let leader: number | null = null;
-  let isr: Brokers | null = null;
+  const counts = {
+    leaderChanges: 0,
+    leaderLosses: 0,
+    uncleanElections: 0,
+    shrinks: 0,
+    expansions: 0,
+  };
   let score = Math.min(partition.facts.length, 3);
-  for (const state of partition.states) {
-    if (leader !== null && state.leader !== null && state.leader !== leader)
-      counts.leaderChanges += 1;
-    if (state.unclean === true) counts.uncleanElections += 1;
-    if (without(isr, state.isr).length > 0) counts.shrinks += 1;
-    if (without(state.isr, isr).length > 0) counts.expansions += 1;
-    if (state.leader === NO_LEADER || isBelowMinIsr(state, partition) === true) score += 10;
-    leader = state.leader ?? leader;
-    isr = state.isr ?? isr;
+  for (const run of orderedRuns(partition.states)) {
+    let leader: number | null = null;
+    let lastBroker: number | null = null;
+    let isr: Brokers | null = null;
+    for (const state of run) {
+      const moves = leader !== null && state.leader !== null && state.leader !== leader;
+      if (moves && state.leader === NO_LEADER) counts.leaderLosses += 1;
+      else if (moves && lastBroker !== null && state.leader !== lastBroker)
+        counts.leaderChanges += 1;
+      if (state.unclean === true) counts.uncleanElections += 1;
+      else {
+        const involved = moves ? [lastBroker, state.leader] : [];
+        const isOther = (broker: number): boolean => !involved.includes(broker);
+        if (without(isr, state.isr).some(isOther)) counts.shrinks += 1;
+        if (without(state.isr, isr).some(isOther)) counts.expansions += 1;
+      }
+      if (state.leader === NO_LEADER || isBelowMinIsr(state, partition) === true) score += 10;
+      leader = state.leader ?? leader;
+      if (leader !== NO_LEADER) lastBroker = leader;
+      isr = state.isr ?? isr;
+    }
   }
-  const last = lastStateOf(partition);
+  const { worst: last, isDisputed } = presentOf(partition);
   const health = healthOf(last, partition);
   score +=
     100 * counts.uncleanElections +
-    6 * counts.leaderChanges +
+    10 * (counts.leaderChanges + counts.leaderLosses) +
     4 * counts.shrinks +
     counts.expansions;
-  return { partition, last, health, ...counts, score: score + HEALTH_SCORES[health] };
-}
-
-function healthOf(state: PartitionState | null, partition: PartitionEvidence): Health {
-  if (state === null) return 'unknown';
-  if (state.leader === NO_LEADER) return 'noLeader';
-  if (isBelowMinIsr(state, partition) === true) return 'belowMinIsr';
-  if (missingFromIsr(state).length > 0) return 'underReplicated';
-  return state.leader === null || state.isr === null || state.replicas === null
-    ? 'unknown'
-    : 'healthy';
+  return { partition, last, isDisputed, health, ...counts, score: score + SEVERITY[health] };
 }
 
 /** What is wrong, and what happened, across all partitions. */
@@ -97,7 +106,9 @@ export function summarizeCluster(overviews: readonly PartitionOverview[]): reado
     LESSONS.shrink,
     ({ last }) => last !== null && last.leader !== NO_LEADER && missingFromIsr(last).length > 0,
   );
+  report('warning', t().disputed, null, ({ isDisputed }) => isDisputed);
   findings.push(...missingBrokers(overviews));
+  report('neutral', t().leaderLost, LESSONS.noLeader, (each) => each.leaderLosses > 0);
   report('neutral', t().leaderChanged, LESSONS.failover, (each) => each.leaderChanges > 0);
   report('neutral', t().shrank, LESSONS.shrink, (each) => each.shrinks > 0);
   if (overviews.every(({ health }) => health === 'healthy'))
@@ -110,18 +121,30 @@ export function summarizeCluster(overviews: readonly PartitionOverview[]): reado
 function missingBrokers(overviews: readonly PartitionOverview[]): readonly Finding[] {
   const missing = new Map<number, number>();
   const inSync = new Set<number>();
-  for (const { last } of overviews) {
-    // The last states of a log can be hours apart.
-    if (last === null || !isSnapshot(last)) continue;
-    for (const broker of missingFromIsr(last)) missing.set(broker, (missing.get(broker) ?? 0) + 1);
-    if (last.leader !== NO_LEADER) for (const broker of last.isr ?? []) inSync.add(broker);
+  const inSyncInLogs = new Set<number>();
+  for (const { partition } of overviews) {
+    const { output, last } = presentOf(partition);
+    if (last === null) continue;
+    for (const broker of servingIn(last)) inSyncInLogs.add(broker);
+    // The last states of a log can be hours apart, so they prove neither an outage nor lag.
+    if (output === null) continue;
+    for (const broker of missingFromIsr(output))
+      missing.set(broker, (missing.get(broker) ?? 0) + 1);
+    for (const broker of servingIn(output)) inSync.add(broker);
   }
   return [...missing]
     .sort(([, one], [, other]) => other - one)
     .slice(0, BROKERS_NAMED)
-    .map(([broker, count]) =>
-      inSync.has(broker)
-        ? finding('warning', t().missingFromSome(broker, number(count), count), LESSONS.shrink)
-        : finding('warning', t().missingFromAll(broker), LESSONS.fencing),
-    );
+    .map(([broker, count]) => {
+      if (!inSync.has(broker) && !inSyncInLogs.has(broker)) {
+        return finding('warning', t().missingFromAll(broker), LESSONS.fencing);
+      }
+      const say = inSync.has(broker) ? t().missingFromSome : t().missingFromOutput;
+      return finding('warning', say(broker, number(count), count), LESSONS.shrink);
+    });
+}
+
+function servingIn({ leader, isr }: PartitionState): Brokers {
+  if (leader === NO_LEADER) return [];
+  return isr ?? (leader === null ? [] : [leader]);
 }

@@ -60,6 +60,14 @@ export function lastStateOf(partition: PartitionEvidence): PartitionState | null
   return state;
 }
 
+/** The states, split where their order is unknown. */
+export function orderedRuns(
+  states: readonly PartitionState[],
+): readonly (readonly PartitionState[])[] {
+  const split = states.findIndex(({ orderUnknown }) => orderUnknown);
+  return split <= 0 ? [states] : [states.slice(0, split), states.slice(split)];
+}
+
 /** The replicas that should be in the ISR and are not. Observers, and replicas that are still being added, need not be. */
 export function missingFromIsr(state: PartitionState): Brokers {
   const excused = [...(state.observers ?? []), ...(state.addingReplicas ?? [])];
@@ -75,11 +83,7 @@ export function isBelowMinIsr(state: PartitionState, partition: PartitionEvidenc
   return state.isr.length < Math.min(partition.minIsr.value, replicas);
 }
 
-/** Whether the state was printed by a tool that asks the cluster, rather than logged when it changed. */
-export function isSnapshot({ lines }: PartitionState): boolean {
-  return lines.some(isSnapshotLine);
-}
-
+/** Whether the line was printed by a tool that asks the cluster, rather than logged when something changed. */
 export function isSnapshotLine({ form }: SourceLine): boolean {
   return form === 'describeRow' || form === 'kcatRow';
 }

@@ -1,5 +1,5 @@
 /** Explains the first state of a partition, and each later one by how it differs from the one before. */
-import { brokersNamed, capitalized, series } from '../../i18n/words';
+import { braces, brokersNamed, capitalized } from '../../i18n/words';
 import { NO_LEADER, type PartitionEvidence, type PartitionState } from '../evidence';
 import type { Change } from './change';
 import type { Explanation } from './explanation';
@@ -12,10 +12,10 @@ import { isBelowMinIsr, isSnapshotLine, missingFromIsr } from './partition';
 /** The leader and the ISR in one sentence. */
 export function stateSentence({ leader, leaderEpoch, isr, believed }: PartitionState): string {
   if (leader === NO_LEADER) return t().hasNoLeader;
-  if (leader === null && isr !== null) return t().isrOnly(series(isr));
+  if (leader === null && isr !== null) return t().isrOnly(braces(isr));
   if (leader === null) return leaderEpoch === null ? t().nothingKnown : t().epochOnly(leaderEpoch);
   if (isr === null) return t().leaderOnly(leader);
-  return (believed ? t().believesItLeads : t().leaderAndIsr)(leader, series(isr));
+  return (believed ? t().believesItLeads : t().leaderAndIsr)(leader, braces(isr));
 }
 
 export function explainFirstState(
@@ -23,20 +23,31 @@ export function explainFirstState(
   partition: PartitionEvidence,
 ): Explanation {
   const { leader, addingReplicas, offlineReplicas } = state;
-  const first = { kind: 'firstState', headline: stateSentence(state) } as const;
+  const first = {
+    kind: state.orderUnknown ? 'orderUnknown' : 'firstState',
+    headline: stateSentence(state),
+  } as const;
+  const order = state.orderUnknown ? [t().orderUnknown] : [];
   if (leader === NO_LEADER) {
-    return { ...first, tone: 'bad', details: leaderlessDetails(state), lesson: LESSONS.noLeader };
+    return {
+      ...first,
+      tone: 'bad',
+      details: [...order, ...leaderlessDetails(state)],
+      lesson: LESSONS.noLeader,
+    };
   }
   const missing = missingFromIsr(state);
   const named = brokersNamed(missing);
   const isBelow = isBelowMinIsr(state, partition) === true;
   const isMoving = addingReplicas !== null && addingReplicas.length > 0;
+  const origin = state.lines.every(isSnapshotLine) ? t().snapshotOnly : t().firstInLogs;
   const details = [
+    ...order,
     ...(state.unclean === true && leader !== null ? [t().uncleanRule(leader)] : []),
     ...(missing.length > 0 ? [t().underReplicated(capitalized(named), missing.length)] : []),
     ...(isBelow ? [belowMinIsr(state, partition)] : []),
     ...(isMoving ? [t().reassignmentAdds(brokersNamed(addingReplicas))] : []),
-    state.lines.every(isSnapshotLine) ? t().snapshotOnly : t().firstInLogs,
+    ...(state.orderUnknown ? [] : [origin]),
   ];
   if (missing.length === 0) {
     const lesson = isBelow ? LESSONS.minIsr : isMoving ? LESSONS.reassignment : LESSONS.roles;
@@ -54,6 +65,17 @@ export function explainFirstState(
     details,
     ...(isOffline ? {} : { causes: { candidates, check: t().checkRemover } }),
     lesson: isOffline ? LESSONS.fencing : LESSONS.shrink,
+  };
+}
+
+/** A broker's claim to lead, against a state without a time that names another leader or none. */
+export function explainUnorderedClaim(leader: number): Explanation {
+  return {
+    kind: 'orderUnknown',
+    tone: 'neutral',
+    headline: t().actsAsLeader(leader),
+    details: [t().orderUnknown],
+    lesson: null,
   };
 }
 

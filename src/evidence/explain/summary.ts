@@ -1,6 +1,6 @@
 /** The few sentences that sum up one partition. */
 import { number } from '../../i18n/format';
-import { brokersNamed, capitalized, paragraph, series } from '../../i18n/words';
+import { braces, brokersNamed, capitalized, paragraph, series } from '../../i18n/words';
 import { NO_LEADER, type PartitionEvidence, type PartitionState } from '../evidence';
 import type { EventKind, ExplainedEvent, Finding, Tone } from './explanation';
 import { groupBy } from './group-by';
@@ -8,7 +8,8 @@ import { leaderlessDetails } from './leader-change';
 import { LESSONS, type Lesson } from './lessons';
 import { logChanges } from './messages/log-changes';
 import { logSummary as t } from './messages/log-summary';
-import { isBelowMinIsr, isSnapshot, lastStateOf, missingFromIsr, without } from './partition';
+import { isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
+import { presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
 import { lengthText, msBetween } from './time';
 
@@ -20,6 +21,13 @@ export function finding(tone: Tone, text: string, lesson: Lesson | null = null):
   return { tone, text, lesson };
 }
 
+/** A finding about the past, and the first event that it tells of. */
+interface Dated {
+  readonly finding: Finding;
+  readonly event: ExplainedEvent | undefined;
+}
+
+/** What happened in the order in which it began, then the last state, then the doubts. */
 export function summarize(
   partition: PartitionEvidence,
   events: readonly ExplainedEvent[],
@@ -27,38 +35,62 @@ export function summarize(
   const count = (...kinds: EventKind[]): number =>
     events.filter(({ kind }) => kinds.includes(kind)).length;
   const unclean = partition.states.filter((state) => state.unclean === true).length;
+  const { worst, output, last, isDisputed } = presentOf(partition);
   const doubts = [
     ...(count('gap') > 0 ? [t().gaps(count('gap'))] : []),
     ...(count('contradiction') > 0 ? [t().contradictions(count('contradiction'))] : []),
+    ...(count('orderUnknown') > 0 && !isDisputed ? [t().orderUnknown] : []),
     ...(partition.omittedStates > 0 ? [t().omitted(number(partition.omittedStates))] : []),
   ];
-  const last = lastStateOf(partition);
-  const hasHistory = partition.states.length > 1;
   const unanswered = events.at(-1)?.kind === 'proposal' && events.at(-1)?.causes !== undefined;
   const stale = events.find(
     ({ kind, lesson }) =>
       (kind === 'stale' || kind === 'rejectedProposal') && lesson === LESSONS.deposedLeader,
   );
-  return [
-    ...(unclean > 0 ? [finding('bad', t().unclean(unclean), LESSONS.uncleanElection)] : []),
+  const first = (kind: EventKind) => events.find((event) => event.kind === kind);
+  const stateEvents = events.filter(({ stateIndex }) => stateIndex !== null);
+  const eventOf = (state: PartitionState | undefined) =>
+    state && stateEvents[partition.states.indexOf(state)];
+  const past: Dated[] = [
+    {
+      finding: finding('bad', t().unclean(unclean), LESSONS.uncleanElection),
+      event: eventOf(partition.states.find((state) => state.unclean === true)),
+    },
     ...lostLeaders(events),
-    ...(hasHistory ? outages(partition) : []),
-    ...(count('rejectedWrite') > 0 ? [finding('bad', t().writesRejected, LESSONS.minIsr)] : []),
-    ...(count('truncation') > 0 ? [finding('warning', t().truncated, LESSONS.truncation)] : []),
-    ...leaders(partition.states),
+    ...orderedRuns(partition.states).flatMap((run) => leaders(run, eventOf)),
     ...departures(events),
-    ...(stale === undefined
-      ? []
-      : [finding('warning', t().outOfDateLeader, LESSONS.deposedLeader)]),
-    ...(last === null ? [] : endState(last, partition)),
+    ...outages(partition, eventOf),
+    { finding: finding('bad', t().writesRejected, LESSONS.minIsr), event: first('rejectedWrite') },
+    { finding: finding('warning', t().truncated, LESSONS.truncation), event: first('truncation') },
+    { finding: finding('warning', t().outOfDateLeader, LESSONS.deposedLeader), event: stale },
+  ];
+  return [
+    ...past
+      .flatMap(({ finding, event }) => (event ? { finding, at: events.indexOf(event) } : []))
+      .sort((one, other) => one.at - other.at)
+      .map(({ finding }) => finding),
+    ...(worst === null ? [] : endState(worst, partition)),
+    ...(isDisputed && output !== null && last !== null
+      ? [finding('warning', t().disputed(inShort(output), inShort(last)))]
+      : []),
     ...(unanswered ? [finding('warning', t().openProposal, LESSONS.shrink)] : []),
     ...(partition.states.length === 0 ? [finding('neutral', t().noState)] : []),
     ...(doubts.length > 0 ? [finding('warning', paragraph(doubts))] : []),
   ];
 }
 
+type EventOf = (state: PartitionState | undefined) => ExplainedEvent | undefined;
+
+function inShort({ leader, isr }: PartitionState): string {
+  if (leader === NO_LEADER) return t().shortNoLeader;
+  return series([
+    ...(leader === null ? [] : [t().shortLeader(leader)]),
+    ...(isr === null ? [] : [`ISR ${braces(isr)}`]),
+  ]);
+}
+
 /** The periods that have ended. One that lasts is part of the last state. */
-function outages(partition: PartitionEvidence): readonly Finding[] {
+function outages(partition: PartitionEvidence, eventOf: EventOf): readonly Dated[] {
   const { states, minIsr } = partition;
   const leaderless = periods(states, ({ leader }) =>
     leader === null ? null : leader === NO_LEADER,
@@ -66,19 +98,25 @@ function outages(partition: PartitionEvidence): readonly Finding[] {
   const below = periods(states, (state) =>
     state.leader === NO_LEADER ? false : isBelowMinIsr(state, partition),
   );
-  const findings: Finding[] = [];
+  const findings: Dated[] = [];
   if (leaderless.count > 0) {
     const text =
       leaderless.ms === null
         ? t().leaderlessTimes(leaderless.count)
         : t().leaderlessFor(lengthText(leaderless.ms));
-    findings.push(finding('bad', text, LESSONS.noLeader));
+    findings.push({
+      finding: finding('bad', text, LESSONS.noLeader),
+      event: eventOf(leaderless.first),
+    });
   }
   if (below.count > 0) {
     const text =
       below.ms === null ? t().belowMinTimes(below.count) : t().belowMinFor(lengthText(below.ms));
     const assumed = minIsr?.certain === false ? [t().assumesMinIsr(minIsr.value)] : [];
-    findings.push(finding('bad', paragraph([text, ...assumed]), LESSONS.minIsr));
+    findings.push({
+      finding: finding('bad', paragraph([text, ...assumed]), LESSONS.minIsr),
+      event: eventOf(below.first),
+    });
   }
   return findings;
 }
@@ -87,57 +125,58 @@ function outages(partition: PartitionEvidence): readonly Finding[] {
 function periods(
   states: readonly PartitionState[],
   holds: (state: PartitionState) => boolean | null,
-): { count: number; ms: number | null } {
+): { count: number; ms: number | null; first: PartitionState | undefined } {
+  let first: PartitionState | undefined;
   let count = 0;
   let ms: number | null = 0;
   let start: PartitionState | null = null;
   for (const state of states) {
+    if (state.orderUnknown) start = null;
     const held = holds(state);
     if (held === true) start ??= state;
     else if (held === false && start !== null) {
       const length = msBetween(start, state);
+      first ??= start;
       count += 1;
       ms = ms === null || length === null ? null : ms + length;
       start = null;
     }
   }
   const last = states.at(-1);
-  const mayHaveEnded = start !== null && last !== undefined && holds(last) === null;
-  return mayHaveEnded ? { count: count + 1, ms: null } : { count, ms };
+  if (start === null || last === undefined || holds(last) !== null) return { count, ms, first };
+  // The period may have ended.
+  return { count: count + 1, ms: null, first: first ?? start };
 }
 
 /** The leaders that lost their session, which is the usual start of an incident. */
-function lostLeaders(events: readonly ExplainedEvent[]): readonly Finding[] {
-  const lost = events.flatMap(({ kind, causes, situation: { leader, statuses } }, index) => {
+function lostLeaders(events: readonly ExplainedEvent[]): readonly Dated[] {
+  const lost = events.flatMap((event, index) => {
+    const { kind, causes } = event;
+    const { leader, statuses } = event.situation;
     const isUnplanned = (kind === 'fenced' || kind === 'sessionLost') && causes !== undefined;
     const wasServing =
       leader !== null && events[index - 1]?.situation.statuses.has(leader) === false;
-    return isUnplanned && wasServing && statuses.has(leader) ? leader : [];
+    return isUnplanned && wasServing && statuses.has(leader) ? { leader, event } : [];
   });
   if (lost.length === 0) return [];
-  const brokers = [...new Set(lost)];
-  return [
-    finding(
-      'warning',
-      t().leaderLost(capitalized(brokersNamed(brokers)), brokers.length),
-      LESSONS.failover,
-    ),
-  ];
+  const brokers = [...new Set(lost.map(({ leader }) => leader))];
+  const text = t().leaderLost(capitalized(brokersNamed(brokers)), brokers.length);
+  return [{ finding: finding('warning', text, LESSONS.failover), event: lost[0]?.event }];
 }
 
-function leaders(states: readonly PartitionState[]): readonly Finding[] {
+function leaders(states: readonly PartitionState[], eventOf: EventOf): readonly Dated[] {
   const order = states
-    .flatMap(({ leader }) => (leader === null || leader === NO_LEADER ? [] : leader))
-    .filter((leader, index, all) => leader !== all[index - 1]);
+    .filter(({ leader }) => leader !== null && leader !== NO_LEADER)
+    .filter(({ leader }, index, all) => leader !== all[index - 1]?.leader);
   if (order.length < 2) return [];
   const text =
     order.length > LEADERS_NAMED
       ? t().leaderMovedOften(order.length - 1)
-      : t().leaderMoved(order.join(' → '));
-  return [finding('neutral', text, LESSONS.failover)];
+      : t().leaderMoved(order.map(({ leader }) => leader).join(' → '));
+  return [{ finding: finding('neutral', text, LESSONS.failover), event: eventOf(order[1]) }];
 }
 
-function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
+function departures(events: readonly ExplainedEvent[]): readonly Dated[] {
   // An election removes the old leader from the ISR too, but is summed up as an election.
   const states = events.filter(({ stateIndex }) => stateIndex !== null);
   const left = states.flatMap((event, index) =>
@@ -147,14 +186,15 @@ function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
       )
       .map((broker) => ({ broker, event })),
   );
-  const findings: Finding[] = [];
+  const findings: Dated[] = [];
   const others = new Map<EventKind, number[]>();
   for (const [broker, own] of groupBy(left, ({ broker }) => broker)) {
     const unplanned = own
       .map(({ event }) => event)
       .filter(({ lesson }) => lesson !== LESSONS.plannedStop);
     if (isFlapping(unplanned)) {
-      findings.push(finding('warning', t().flapping(broker, unplanned.length), LESSONS.flapping));
+      const text = t().flapping(broker, unplanned.length);
+      findings.push({ finding: finding('warning', text, LESSONS.flapping), event: unplanned[0] });
       continue;
     }
     const kind = own.every(({ event }) => event.kind === own[0]?.event.kind)
@@ -165,13 +205,19 @@ function departures(events: readonly ExplainedEvent[]): readonly Finding[] {
   }
   for (const [kind, brokers] of others) {
     const named = brokersNamed(brokers.toSorted((one, other) => one - other));
-    if (kind === 'leaderShrink')
-      findings.push(finding('warning', t().lagged(named), LESSONS.shrink));
-    else if (kind === 'controllerRemoval')
-      findings.push(finding('warning', t().removed(named), LESSONS.fencing));
-    else findings.push(finding('warning', t().left(capitalized(named))));
+    findings.push({
+      finding: departure(kind, named),
+      event: left.find(({ broker }) => brokers.includes(broker))?.event,
+    });
   }
   return findings;
+}
+
+function departure(kind: EventKind, brokers: string): Finding {
+  if (kind === 'leaderShrink') return finding('warning', t().lagged(brokers), LESSONS.shrink);
+  if (kind === 'controllerRemoval')
+    return finding('warning', t().removed(brokers), LESSONS.fencing);
+  return finding('warning', t().left(capitalized(brokers)));
 }
 
 function isFlapping(departures: readonly ExplainedEvent[]): boolean {
@@ -228,7 +274,7 @@ function endState(state: PartitionState, partition: PartitionEvidence): readonly
     findings.push(finding('warning', t().lastInSync, LESSONS.noLeader));
   else if (minIsr?.value === isr.length)
     findings.push(finding('warning', t().atMinIsr(minIsr.value), LESSONS.minIsr));
-  else if (minIsr === null && missing.length > 0 && isSnapshot(state)) {
+  else if (minIsr === null && missing.length > 0 && partition.lastOutput !== null) {
     findings.push(finding('neutral', t().writesIfMinIsr(isr.length), LESSONS.minIsr));
   }
   return findings;

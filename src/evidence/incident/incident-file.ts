@@ -72,6 +72,7 @@ export function readIncident(fields: unknown): Evidence {
     files: 0,
     recognisedLines: 0,
     unrecognisedLines: 0,
+    hasClientErrors: false,
     skipped: [],
     limitsReached: [],
   };

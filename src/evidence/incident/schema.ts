@@ -61,6 +61,16 @@ const state = v.object({
   underMinIsr: known(v.boolean()),
   believed: flag,
   timeInherited: flag,
+  orderUnknown: flag,
+});
+
+const toolOutput = v.object({
+  leader: known(broker),
+  isr: known(brokers),
+  replicas: known(brokers),
+  elr: known(brokers),
+  addingReplicas: known(brokers),
+  observers: known(brokers),
 });
 
 function fact<const Kind extends string, const Fields extends v.ObjectEntries>(
@@ -145,6 +155,7 @@ export const incidentSchema = v.object({
         omittedStates: v.optional(whole(0), 0),
         ...topicSettings,
         states: many(state),
+        lastOutput: known(toolOutput),
         facts: many(anyFact),
       }),
     ),

@@ -1,10 +1,12 @@
-import type {
-  BrokerEvent,
-  Brokers,
-  ClusterEvidence,
-  PartitionEvidence,
-  PartitionState,
+import {
+  NO_LEADER,
+  type BrokerEvent,
+  type Brokers,
+  type ClusterEvidence,
+  type PartitionEvidence,
+  type PartitionState,
 } from '../evidence';
+import { msBetween } from '../explain/time';
 
 /** How a broker left the ISR: by the leader's shrink, by fencing, or by a controlled shutdown. */
 export type Departure = 'lag' | 'fenced' | 'shutdown';
@@ -23,6 +25,8 @@ export interface Target {
   readonly unclean?: boolean | null;
   /** The ISR is known to be smaller than min.insync.replicas. */
   readonly underMinIsr?: boolean;
+  /** How long the run stays in this state, if that is longer than one write. */
+  readonly lastsMs?: number;
 }
 
 export interface KnownValue<Value> {
@@ -47,10 +51,17 @@ export interface Goal {
 /** The controller logs a fencing just after the partition change that it causes. */
 const LOGGED_LATER_MS = 2_000;
 
+/** Longer than a producer's default delivery.timeout.ms, so that blocked writes fail. */
+const LONGEST_STAY_MS = 150_000;
+const UNKNOWN_STAY_MS = 30_000;
+/** More would make a long incident slow to open. */
+const LONG_STAYS = 3;
+
 export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): Goal {
   const { minIsr, uncleanElection, states } = partition;
   const { lagTimeMs, version } = cluster.settings;
   const shrinks = shrinksOf(partition);
+  const stays = staysOf(partition);
   return {
     replicas: partition.replicas,
     states: states.map((state, index) => {
@@ -69,6 +80,7 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
           (previousEpoch !== null && partitionEpoch === previousEpoch + 1),
         departures: before ? departuresOf(before, state, isShrink, cluster.brokerEvents) : {},
         underMinIsr: state.underMinIsr === true || (elr ?? []).length > 0,
+        lastsMs: stays.get(index) ?? 0,
       };
     }),
     minIsr: minIsr && { value: minIsr.value, certain: minIsr.certain },
@@ -81,6 +93,20 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
     usesZooKeeper: cluster.mode === 'zookeeper',
     usesElr: states.some(({ elr }) => (elr ?? []).length > 0),
   };
+}
+
+/** By index, the lengths of the longest states in which a setting decides whether writes succeed. */
+function staysOf({ states, minIsr, replicas }: PartitionEvidence): ReadonlyMap<number, number> {
+  const enough = Math.min(Math.max(2, minIsr?.value ?? 0), replicas?.length ?? Infinity);
+  const stays = states.flatMap((state, index): [number, number][] => {
+    const { leader, underMinIsr, isr } = state;
+    if (leader !== NO_LEADER && underMinIsr !== true && (isr?.length ?? enough) >= enough)
+      return [];
+    const next = states[index + 1];
+    const ms = next === undefined ? null : msBetween(state, next);
+    return [[index, Math.min(ms ?? UNKNOWN_STAY_MS, LONGEST_STAY_MS)]];
+  });
+  return new Map(stays.sort(([, one], [, other]) => other - one).slice(0, LONG_STAYS));
 }
 
 /** The leader's shrinks that were not rejected, each as `state:isr`. */

@@ -108,8 +108,8 @@ function bestTrial(
     if (toBeat <= (approach.reorders ? WEIGHTS.reorderings : 0)) break;
     const trial = start.next();
     if (!travel(trial, to, approach)) continue;
-    // Every state lasts for a write, whose fate shows what another setting would change.
-    trial.wait(sendIntervalOf(trial.state.config));
+    // Every state lasts for at least one write, whose fate shows what another setting would change.
+    trial.wait(Math.max(sendIntervalOf(trial.state.config), to.lastsMs ?? 0));
     const rise = riseIn(trial);
     if (!matches(to, trial.partition) || (observedRise === 0 && rise > 0)) continue;
     const between = Math.max(

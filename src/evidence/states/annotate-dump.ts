@@ -6,9 +6,9 @@ const REACH = 200;
 
 /**
  * Adds what the logs say to the states of a metadata dump: lines, offsets and facts, but never a state. Epochs place
- * them where they can, because a log's clock may be in any zone.
+ * them where they can, because a log's clock may be in any zone. Returns whether the dump covers the logs.
  */
-export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): void {
+export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): boolean {
   const { states } = dump;
   const byVersion = new Map(states.map((state, index) => [state.partitionEpoch, index]));
   let near = 0;
@@ -37,6 +37,13 @@ export function annotateDump(dump: Draft, log: Draft, allowance: Allowance): voi
   dump.facts.sort((a, b) => a.afterState - b.afterState || (a.time ?? 0) - (b.time ?? 0));
   dump.omittedFacts += log.omittedFacts;
   trim(dump, allowance.entries);
+  // A shortened history has its own notice.
+  return (
+    dump.omittedStates > 0 ||
+    log.states.every(
+      ({ time, believed }, index) => time === null || believed || matches[index] !== -1,
+    )
+  );
 }
 
 /** The index of the dump's state with the same values that is closest in time, or -1. */

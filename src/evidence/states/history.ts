@@ -96,7 +96,10 @@ export class History {
     this.consistency.findGap(seen, this.note);
     const state = verdict === 'merged' && previous !== undefined ? previous : emptyState(seen);
     const isNew = state !== previous;
-    if (isNew) states.push(state);
+    if (isNew) {
+      state.orderUnknown = !this.isDump && seen.time !== null && hasNoPlace(previous);
+      states.push(state);
+    }
     if (verdict === 'appended') this.newStates++;
     // The state began with a step that was omitted, and has been counted.
     else if (isNew) this.draft.omittedStates--;
@@ -193,10 +196,15 @@ function emptyState({ time, timeInherited }: Observation): StateDraft {
     underMinIsr: null,
     believed: true,
     timeInherited: timeInherited && time !== null,
+    orderUnknown: false,
     time,
     lines: [],
     lineCount: 0,
   };
+}
+
+function hasNoPlace(state: StateDraft | undefined): boolean {
+  return state?.time === null && state.leaderEpoch === null && state.partitionEpoch === null;
 }
 
 const NO_OFFSETS: StateDraft['offsets'] = [];

@@ -1,4 +1,4 @@
-import type { PartitionEvidence, PartitionFact, SourceLine } from '../evidence';
+import type { PartitionEvidence, PartitionFact, SourceLine, ToolOutput } from '../evidence';
 import { laggingReplicasIn } from '../forms/isr';
 import type { ElrClearing, Findings } from '../store/findings';
 import { annotateDump } from './annotate-dump';
@@ -27,7 +27,9 @@ export function partitionEvidence(
   const log = logHistory(findings, entry, allowance);
   const dump = entry.topicId === null ? null : dumpHistory(findings, entry, topic, allowance);
   const draft = (dump ?? log).finish();
-  if (dump !== null) annotateDump(draft, log.finish(), allowance);
+  if (dump !== null && !annotateDump(draft, log.finish(), allowance)) {
+    findings.limitsReached.add('dumpPeriod');
+  }
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
   return {
     topic: entry.topic,
@@ -36,9 +38,28 @@ export function partitionEvidence(
     replicas: (dump ?? log).replicas,
     fromMetadataDump: dump !== null,
     ...withLines(draft, findings),
+    lastOutput: lastOutputOf(findings, entry),
     omittedStates: draft.omittedStates,
     minIsr: topic.minIsr,
     uncleanElection: topic.uncleanElection,
+  };
+}
+
+function lastOutputOf({ rows }: Findings, { observed }: PartitionRows): ToolOutput | null {
+  const row = rowsOf(rows, observed === null ? [] : [observed]).findLast((each) => {
+    const form = rows.form(each);
+    return form === 'describeRow' || form === 'kcatRow';
+  });
+  if (row === undefined) return null;
+  const { leader, isr, replicas, details } = rows.get(row);
+  const { elr = null, addingReplicas = null, observers = null } = details;
+  return {
+    leader,
+    isr,
+    replicas: replicas?.length === 0 ? null : replicas,
+    elr,
+    addingReplicas,
+    observers,
   };
 }
 

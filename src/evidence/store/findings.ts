@@ -44,6 +44,7 @@ export class Findings {
   readonly skipped: SkippedInput[] = [];
   recognisedLines = 0;
   unrecognisedLines = 0;
+  hasClientErrors = false;
   private lastForm: LineForm | null = null;
 
   addFile(name: string): number {

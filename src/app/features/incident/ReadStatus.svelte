@@ -24,7 +24,8 @@
 {:else if problem !== null || unrecognised !== null}
   <div class="bar problem" {@attach reveal}>
     <div role="alert">
-      {problem?.() ?? t().nothingRecognised}
+      {problem?.() ??
+        (unrecognised?.hasClientErrors === true ? t().clientLog : t().nothingRecognised)}
       {#if problem === null && unrecognised !== null}<ReadCounts evidence={unrecognised} />{/if}
     </div>
     <button type="button" aria-label={common().close} onclick={logs.dismiss}>×</button>

@@ -4,6 +4,7 @@ import { isLinkCode } from '../../../files/link-code';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
 import { logInput as t } from './messages/log-input';
+import { withAdded } from './reading/order';
 import type { ReadInput, ReadProgress } from './reading/protocol';
 import { read } from './reading/read';
 
@@ -54,14 +55,7 @@ class Logs {
   /** Reads files or pasted texts together with what was read before. */
   async add(added: readonly (ReadInput | string)[]): Promise<void> {
     location.hash = '#/logs';
-    const inputs = [...this.inputs, ...this.pending];
-    for (const input of added) {
-      if (inputs.some((other) => isSame(input, other))) continue;
-      const pasted = inputs.filter((other) => 'text' in other).length;
-      inputs.push(
-        typeof input === 'string' ? { name: t().pastedText(pasted + 1), text: input } : input,
-      );
-    }
+    const inputs = withAdded([...this.inputs, ...this.pending], added, t().pastedText);
     const pending = inputs.slice(this.inputs.length);
     if (pending.length === 0) {
       this.problem = () => (added.length === 0 ? t().noFiles : t().alreadyRead);
@@ -130,22 +124,6 @@ class Logs {
       if (this.reading === reading) this.cancel();
     }
   }
-}
-
-function isSame(input: ReadInput | string, other: ReadInput): boolean {
-  if (typeof input === 'string') return 'text' in other && other.text === input;
-  if (!(
-    'file' in input &&
-    'file' in other &&
-    input.file instanceof File &&
-    other.file instanceof File
-  ))
-    return false;
-  return (
-    input.name === other.name &&
-    input.file.size === other.file.size &&
-    input.file.lastModified === other.file.lastModified
-  );
 }
 
 export const logs = new Logs();

@@ -119,4 +119,7 @@ export const logChanges = messages('log-changes', {
     `Broker ${leader} leads in the new epoch ${epoch}.`,
   epochWithoutElection:
     'A new epoch need not mean a failover: controllers also raise it for some changes of the ISR or the replicas.',
+  orderUnknown:
+    'The state shown before this one has no time, so the order of the two is unknown and no change is proven.',
+  actsAsLeader: (leader: number) => `Broker ${leader} acts as the leader.`,
 });

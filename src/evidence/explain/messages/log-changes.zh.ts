@@ -94,4 +94,6 @@ export const logChanges: Translation<typeof english> = {
   leadsInEpoch: (leader, epoch) => `Broker ${leader} 在新的 epoch ${epoch} 中担任 leader。`,
   epochWithoutElection:
     '新的 epoch 不一定意味着故障转移：ISR 或副本发生某些变化时，controller 也会增加它。',
+  orderUnknown: '前面显示的状态没有时间，因此两者的先后未知，不能证明发生过变化。',
+  actsAsLeader: (leader) => `Broker ${leader} 以 leader 身份行事。`,
 };

@@ -9,7 +9,7 @@ export const logOverview = messages('log-overview', {
   belowMinIsr: (count: string, size: number) =>
     `${count} ${size === 1 ? 'partition is' : 'partitions are'} below min.insync.replicas, which blocks acks=all writes.`,
   underReplicated: (count: string, size: number) =>
-    `${count} ${size === 1 ? 'partition has' : 'partitions have'} a leader but ${size === 1 ? 'is' : 'are'} under-replicated.`,
+    `${count} ${size === 1 ? 'partition is' : 'partitions are'} under-replicated.`,
   missingFromAll: (broker: number) =>
     `Broker ${broker} is in sync for none of its partitions here. It is probably down, fenced or still catching up.`,
   missingFromSome: (broker: number, count: string, size: number) =>
@@ -27,7 +27,7 @@ export const logOverview = messages('log-overview', {
   answerIf: (size: number) =>
     `Only if min.insync.replicas is ${size === 1 ? '1' : `at most ${size}`}`,
   answerStartIt: 'Bring it back',
-  safeReason: 'Every partition keeps enough in-sync replicas.',
+  safeReason: 'No partition loses an in-sync replica that it needs.',
   conditionalReason: (size: number) =>
     `The smallest ISR would have ${size} ${size === 1 ? 'member' : 'members'}.`,
   offlineReason: (partitions: string) =>
@@ -46,4 +46,17 @@ export const logOverview = messages('log-overview', {
     `It assumes that the broker setting min.insync.replicas=${minimum} applies to every topic.`,
   findMinIsr:
     'To settle min.insync.replicas, add the output of kafka-configs --describe --all for the topics.',
+  answerIfNecessary: 'Only if necessary',
+  neededReason: (partitions: string) =>
+    `A restart blocks no further writes, but it delays catching up, and ${partitions} cannot reach min.insync.replicas until a missing replica is back.`,
+  alsoNeeded: (partitions: string) =>
+    `A restart also delays catching up on ${partitions}, where the ISR is below min.insync.replicas.`,
+  restartDisputed:
+    'The last describe or kcat output and the other lines disagree, so this advice follows the worse of the two. To settle it, read a fresh output on its own.',
+  disputed: (count: string, size: number) =>
+    `The last describe or kcat output and the other lines disagree on ${count} ${size === 1 ? 'partition' : 'partitions'}. Either may be newer, so the worse state is shown.`,
+  leaderLost: (count: string, size: number) =>
+    `${count} ${size === 1 ? 'partition lost its' : 'partitions lost their'} leader at some point.`,
+  missingFromOutput: (broker: number, count: string, size: number) =>
+    `Broker ${broker} is missing from ${count} ${size === 1 ? 'ISR' : 'ISRs'} in the describe or kcat output, although other lines last show it in sync.`,
 });

@@ -6,7 +6,7 @@ export const logOverview: Translation<typeof english> = {
   unclean: (count) => `${count} 个分区发生过 unclean 选举，已确认的记录可能丢失。`,
   noLeader: (count) => `${count} 个分区没有 leader，既不能写入也不能读取。`,
   belowMinIsr: (count) => `${count} 个分区小于 min.insync.replicas，这会阻止 acks=all 的写入。`,
-  underReplicated: (count) => `${count} 个分区有 leader，但副本不足。`,
+  underReplicated: (count) => `${count} 个分区副本不足。`,
   missingFromAll: (broker) =>
     `Broker ${broker} 在这里的所有分区上都未同步。它很可能已宕机、被隔离或仍在追赶。`,
   missingFromSome: (broker, count) =>
@@ -20,7 +20,7 @@ export const logOverview: Translation<typeof english> = {
   answerNo: '不可以',
   answerIf: (size) => `仅当 min.insync.replicas 不超过 ${size}`,
   answerStartIt: '请先恢复',
-  safeReason: '每个分区都保有足够的同步副本。',
+  safeReason: '没有分区会失去它所需要的同步副本。',
   conditionalReason: (size) => `最小的 ISR 将有 ${size} 个成员。`,
   offlineReason: (partitions) => `它是 ${partitions} 唯一的同步副本，重启会使其离线。`,
   blocksWritesReason: (partitions) => `${partitions} 的 acks=all 写入会被拒绝。`,
@@ -33,4 +33,16 @@ export const logOverview: Translation<typeof english> = {
   restartAssumes: (minimum) =>
     `这里假定 broker 配置 min.insync.replicas=${minimum} 适用于每个主题。`,
   findMinIsr: '要确定 min.insync.replicas，请添加这些主题的 kafka-configs --describe --all 输出。',
+  answerIfNecessary: '仅在必要时',
+  neededReason: (partitions) =>
+    `重启不会阻止更多写入，但会推迟追赶，而 ${partitions} 要等缺失的副本回来才能达到 min.insync.replicas。`,
+  alsoNeeded: (partitions) =>
+    `重启还会推迟 ${partitions} 的追赶，其 ISR 已小于 min.insync.replicas。`,
+  restartDisputed:
+    '最后一份 describe 或 kcat 输出与其他日志行不一致，因此这条建议依据两者中较差的一个。要确定现状，请单独读取一份新的输出。',
+  disputed: (count) =>
+    `最后一份 describe 或 kcat 输出与其他日志行在 ${count} 个分区上不一致。两者都可能更新，因此显示较差的状态。`,
+  leaderLost: (count) => `${count} 个分区曾失去 leader。`,
+  missingFromOutput: (broker, count) =>
+    `在 describe 或 kcat 输出中，broker ${broker} 不在 ${count} 个 ISR 中，但其他日志行最后显示它处于同步状态。`,
 };

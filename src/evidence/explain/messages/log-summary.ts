@@ -1,5 +1,7 @@
 import { messages } from '../../../i18n/messages';
 
+const times = (count: number): string => (count === 2 ? 'twice' : `${count} times`);
+
 /** The summary of one real partition. */
 export const logSummary = messages('log-summary', {
   unclean: (count: number) =>
@@ -8,11 +10,13 @@ export const logSummary = messages('log-summary', {
   leaderlessTimes: (count: number) =>
     count === 1
       ? 'The partition had no leader for a while.'
-      : `The partition had no leader ${count} times.`,
+      : `The partition had no leader ${times(count)}.`,
   belowMinFor: (duration: string) =>
     `The ISR was below min.insync.replicas for about ${duration}, which blocks acks=all writes.`,
   belowMinTimes: (count: number) =>
-    `The ISR was below min.insync.replicas ${count === 1 ? 'for a while' : `${count} times`}, which blocks acks=all writes.`,
+    count === 1
+      ? 'The ISR was below min.insync.replicas for a while, which blocks acks=all writes.'
+      : `In ${count} separate periods, the ISR was below min.insync.replicas, which blocks acks=all writes.`,
   assumesMinIsr: (minimum: number) =>
     `This assumes that the broker setting of ${minimum} applies to the topic.`,
   writesRejected: 'Writes were rejected with NOT_ENOUGH_REPLICAS.',
@@ -20,7 +24,7 @@ export const logSummary = messages('log-summary', {
   leaderMoved: (order: string) => `The leadership moved: broker ${order}.`,
   leaderMovedOften: (count: number) => `The leadership moved ${count} times.`,
   flapping: (broker: number, count: number) =>
-    `Broker ${broker} was flapping: it left the ISR ${count === 2 ? 'twice' : `${count} times`}.`,
+    `Broker ${broker} was flapping: it left the ISR ${times(count)}.`,
   lagged: (brokers: string) => `The leader removed ${brokers} from the ISR for lagging.`,
   removed: (brokers: string) => `The controller removed ${brokers} from the ISR.`,
   left: (brokers: string) => `${brokers} left the ISR.`,
@@ -50,4 +54,9 @@ export const logSummary = messages('log-summary', {
     `The history is too long to keep, and its first ${count} states are left out.`,
   minutes: (count: number) => `${count} min`,
   hours: (count: number) => `${count} h`,
+  orderUnknown: 'Some of the input has no time, so its place among the other lines is unknown.',
+  disputed: (output: string, other: string) =>
+    `The last describe or kcat output shows ${output}, but the other lines end with ${other}. Either may be newer, so the worse one counts as last seen.`,
+  shortLeader: (leader: number) => `leader ${leader}`,
+  shortNoLeader: 'no leader',
 });

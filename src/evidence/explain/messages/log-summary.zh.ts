@@ -39,4 +39,9 @@ export const logSummary: Translation<typeof english> = {
   omitted: (count) => `历史太长，无法全部保留，最早的 ${count} 个状态已被略去。`,
   minutes: (count) => `${count} 分钟`,
   hours: (count) => `${count} 小时`,
+  orderUnknown: '部分输入没有时间，因此它相对于其他日志行的先后未知。',
+  disputed: (output, other) =>
+    `最后一份 describe 或 kcat 输出显示 ${output}，而其他日志行最后显示 ${other}。两者都可能更新，因此以较差的一个作为最后的状态。`,
+  shortLeader: (leader) => `leader 为 ${leader}`,
+  shortNoLeader: '没有 leader',
 };

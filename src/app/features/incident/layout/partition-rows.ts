@@ -28,6 +28,7 @@ export function cellsOf(
   const history = [
     ...(uncleanElections > 0 ? [t().uncleanElections(uncleanElections)] : []),
     ...(leaderChanges > 0 ? [t().leaderChanges(leaderChanges)] : []),
+    ...(overview.leaderLosses > 0 ? [t().leaderLosses(overview.leaderLosses)] : []),
     ...(shrinks > 0 ? [t().shrinks(shrinks)] : []),
     ...(expansions > 0 ? [t().expansions(expansions)] : []),
   ];

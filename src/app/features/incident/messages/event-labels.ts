@@ -32,4 +32,5 @@ export const eventLabels = messages('event-labels', {
   shutdown: 'Shutdown',
   sessionLost: 'Session lost',
   start: 'Broker starts',
+  orderUnknown: 'Order unknown',
 });

@@ -33,4 +33,5 @@ export const eventLabels: Translation<typeof english> = {
   shutdown: '关闭',
   sessionLost: '会话丢失',
   start: 'Broker 启动',
+  orderUnknown: '顺序未知',
 };

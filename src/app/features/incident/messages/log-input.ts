@@ -62,4 +62,8 @@ export const logInput = messages('log-input', {
   historyLimit: 'Some histories were too long, so only their latest events were kept.',
   quotedTextLimit: 'Later events show a file and a line number, but not the line’s text.',
   brokerEventsLimit: 'There were too many broker events, so later ones were ignored.',
+  dumpPeriodLimit:
+    'The logs have states that the metadata dump does not cover, and those are not shown. Read the logs without the dump to see them.',
+  clientLog:
+    'This is a client’s log. NOT_ENOUGH_REPLICAS means that an ISR was below min.insync.replicas. To see why, add the brokers’ logs or describe output.',
 });

@@ -49,4 +49,8 @@ export const logInput: Translation<typeof english> = {
   historyLimit: '部分历史太长，只保留了最近的事件。',
   quotedTextLimit: '后面的事件只显示文件和行号，不显示该行的内容。',
   brokerEventsLimit: 'Broker 事件太多，后面的已被忽略。',
+  dumpPeriodLimit:
+    '日志中有些状态不在元数据转储的范围内，因此没有显示。要查看它们，请不带转储单独读取日志。',
+  clientLog:
+    '这是客户端的日志。NOT_ENOUGH_REPLICAS 表示某个 ISR 曾小于 min.insync.replicas。要了解原因，请添加 broker 的日志或 describe 输出。',
 };

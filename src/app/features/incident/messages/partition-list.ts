@@ -22,4 +22,5 @@ export const partitionList = messages('partition-list', {
   shown: (shown: string, count: string) => `Showing ${shown} of ${count}.`,
   noMatch: (query: string) => `No partition matches “${query}”.`,
   moreButton: 'Show more',
+  leaderLosses: (count: number) => `${count} ${count === 1 ? 'loss' : 'losses'} of the leader`,
 });

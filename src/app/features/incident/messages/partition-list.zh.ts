@@ -23,4 +23,5 @@ export const partitionList: Translation<typeof english> = {
   shown: (shown, count) => `显示 ${count} 个中的 ${shown} 个。`,
   noMatch: (query) => `没有分区匹配“${query}”。`,
   moreButton: '显示更多',
+  leaderLosses: (count) => `${count} 次失去 leader`,
 };

@@ -32,14 +32,10 @@ async function read(inputs: readonly ReadInput[]): Promise<void> {
   post({ type: 'done', cluster: reading.cluster() });
 }
 
-/** Files are read in the order of their names, because a browser lists a folder in any order. */
 function* streamsOf(inputs: readonly ReadInput[]): Generator<StreamInput> {
-  const texts = inputs.filter((input) => 'text' in input);
-  const files = inputs.filter((input) => 'file' in input);
-  const all = [
-    ...files.sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name)),
-    ...texts.map(({ name, text }) => ({ name, file: new Blob([text]) })),
-  ];
+  const all = inputs.map((input) =>
+    'file' in input ? input : { name: input.name, file: new Blob([input.text]) },
+  );
   const totalBytes = all.reduce((sum, { file }) => sum + file.size, 0);
   let finishedBytes = 0;
   let reportedMs = -Infinity;
