@@ -64,7 +64,7 @@ test('a run is compared with another setting from its menu', async ({ simulator,
   await simulator.open('#/kafka/slow-follower/3');
   await simulator.more('Compare with…');
   const form = page.getByRole('form', { name: 'Another setting' });
-  await form.getByRole('combobox').selectOption('replica.lag.time.max.ms');
+  await form.getByRole('combobox').first().selectOption('replica.lag.time.max.ms');
   await form.getByLabel('New value').fill('soon');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
