@@ -160,7 +160,8 @@ test(
 test(
   'a folder opens on a phone, and is reproduced in the sandbox',
   FULL,
-  async ({ simulator, page }) => {
+  async ({ simulator, page, browserName }) => {
+    test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in it');
     await page.setViewportSize({ width: 390, height: 844 });
     await simulator.open('#/logs');
     await page.getByTestId('log-folder').setInputFiles(`${SAMPLES}/clusters/leader-crash`);

@@ -14,7 +14,7 @@ function profile() {
   const store = new MemoryKeyValue();
   const user = {
     seen: [] as (Progress | null)[],
-    cancelsAt: (_progress: Progress): boolean => false,
+    cancelsAt: (() => false) as (progress: Progress) => boolean,
   };
   const visit = (intervalMs = 0) => {
     const report = (progress: Progress | null): void => {

@@ -42,7 +42,7 @@ afterEach(() => {
 test.each(Object.entries(LESSONS))('the lesson for %s has its step', async (_, { id, step }) => {
   const scenario = await defined(scenarioLoaders.get(id))();
   expect(scenario.modelId).toBe('kafka');
-  expect([scenario.start?.label, ...scenario.steps.map(({ beat }) => beat?.label)]).toContain(step);
+  expect([scenario.start.label, ...scenario.steps.map(({ beat }) => beat?.label)]).toContain(step);
 });
 
 describe('recorded clusters', () => {

@@ -51,7 +51,7 @@ export class Scanner {
     const { dispatcher } = this;
     let keywordAt = -1;
     let passedFrom = from;
-    for (let start = from, next = 0; start < to; start = next) {
+    for (let start = from, next: number; start < to; start = next) {
       next = text.indexOf('\n', start) + 1;
       let end = next - 1;
       while (end > start && text.charCodeAt(end - 1) === CR) end--;
