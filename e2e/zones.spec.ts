@@ -10,11 +10,12 @@ test('failing the larger of two zones by keyboard loses the quorum', async ({
   await simulator.open('#/sandbox');
   await page.getByRole('button', { name: 'No zones' }).press('Enter');
   await choose('2 zones, controllers on the brokers');
-  await expect(controller).toContainText('3 of 3 voters');
+  await expect(controller).toContainText('3 of 3 voters up');
 
   await page.getByTestId('broker-3').press('Enter');
   await choose('Zone a');
   await choose('Fail the whole zone');
   await expect(controller).toContainText('No quorum');
-  await expect(controller).toContainText('1 of 3 voters');
+  await expect(controller).toContainText('1 of 3 voters up');
+  await expect(page.getByText('Zone fails', { exact: true })).toBeVisible();
 });

@@ -93,6 +93,7 @@ const UNSKIPPED: ReadonlySet<Mark> = new Set([
   'leaderless',
   'elected',
   'truncated',
+  'zoneFailed',
   'crashed',
   'paused',
   'started',

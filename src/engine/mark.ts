@@ -4,6 +4,7 @@ export const MARKS = [
   'leaderless',
   'elected',
   'truncated',
+  'zoneFailed',
   'crashed',
   'isrShrank',
   'unknown',

@@ -4,6 +4,7 @@ import type { Rows } from './rows';
 
 /** Faults and their repair, elections, ISR changes, truncations and losses. */
 const NOTABLE: ReadonlySet<Mark> = new Set([
+  'zoneFailed',
   'crashed',
   'paused',
   'started',

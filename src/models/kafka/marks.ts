@@ -55,7 +55,7 @@ const MARK_OF_CHANGE: Readonly<Record<string, Mark>> = {
   unregistered: 'fenced',
   registered: 'unfenced',
   unfenced: 'unfenced',
-  failed: 'crashed',
+  failed: 'zoneFailed',
   restored: 'started',
   partitioned: 'link',
   healed: 'link',

@@ -48,7 +48,7 @@ export function voterRows(view: View): readonly Row[] {
   const zones = voters.flatMap(({ broker, zone }) => (broker === null ? (zone ?? []) : []));
   const places = [
     ...(brokers.length === 0 ? [] : [t().votersOnBrokers(series(brokers))]),
-    ...(zones.length === 0 ? [] : [t().votersInZones(series(zones))]),
+    ...(zones.length === 0 ? [] : [t().votersInZones(series([...new Set(zones)]))]),
   ];
   const isWhole = connected === voters.length;
   const tone = isWhole ? 'ink2' : lacksQuorum(view) ? 'bad' : 'warn';
@@ -56,7 +56,8 @@ export function voterRows(view: View): readonly Row[] {
     {
       key: 'voters',
       name: { text: t().voters(connected, voters.length), tone, bold: !isWhole },
-      notes: places.map((text) => ({ text, tone: 'ink2' })),
+      // After “1 of 3 voters up”, the places of all three would read as the place of that one.
+      notes: (isWhole ? places : []).map((text) => ({ text, tone: 'ink2' })),
       tooltip: t().votersTooltip(connected, voters.length, majority),
     },
   ];

@@ -80,7 +80,7 @@ export const cards = messages('cards', {
   savedSummary: (leader: number, epoch: number) =>
     `Saved state: broker ${leader} is the leader in epoch ${epoch}.`,
   noQuorum: 'No quorum',
-  voters: (connected: number, count: number) => `${connected} of ${count} voters`,
+  voters: (connected: number, count: number) => `${connected} of ${count} voters up`,
   votersOnBrokers: (brokers: string) => `on brokers ${brokers}`,
   votersInZones: (zones: string) => `in zones ${zones}`,
   votersTooltip: (connected: number, count: number, majority: number) =>

@@ -73,7 +73,7 @@ export const cards: Translation<typeof english> = {
   savedTooltip: '重启后保留这些内容和日志。ISR 和高水位会重新计算。',
   savedSummary: (leader, epoch) => `已保存的状态：broker ${leader} 是 epoch ${epoch} 的 leader。`,
   noQuorum: '没有多数派',
-  voters: (connected, count) => `投票节点 ${connected}/${count}`,
+  voters: (connected, count) => `投票节点 ${connected}/${count} 在线`,
   votersOnBrokers: (brokers) => `位于 broker ${brokers}`,
   votersInZones: (zones) => `位于可用区 ${zones}`,
   votersTooltip: (connected, count, majority) =>

@@ -50,6 +50,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'line',
     tone: 'neutral',
   },
+  zoneFailed: { path: 'M-5.5,-5.5H5.5V5.5H-5.5ZM1,-3.5L-2,0H2L-1,3.5', paint: 'line', tone: 'bad' },
   crashed: {
     path: 'M1.6,-6L-3.6,1H0.4L-1.6,6L3.8,-1.4H-0.2Z',
     paint: 'fill',
@@ -194,7 +195,7 @@ const ORDER: readonly (readonly [Emphasis, readonly Mark[]])[] = [
   ['high', ['leaderless', 'elected']],
   ['medium', ['isrShrank', 'isrGrew', 'truncated', 'lost']],
   ['medium', ['refused', 'unknown', 'fetchFailed', 'rejected']],
-  ['medium', ['crashed', 'paused', 'started', 'link']],
+  ['medium', ['zoneFailed', 'crashed', 'paused', 'started', 'link']],
   ['medium', ['controllerRefused', 'fenced']],
   ['low', ['open', 'closed', 'rejoined', 'configured']],
   ['low', ['proposed', 'unfenced', 'registered']],

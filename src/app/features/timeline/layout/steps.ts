@@ -29,6 +29,7 @@ export interface MarkerLabel extends Marker {
 /** The key events, most important first. */
 const KEY_EVENTS = [
   ['lost', 'bad'],
+  ['zoneFailed', 'bad'],
   ['leaderless', 'bad'],
   ['elected', 'accent'],
   ['crashed', 'bad'],

@@ -11,6 +11,7 @@ export const glyphs = messages('glyphs', {
   elected: 'a leader is elected',
   leaderless: 'no broker can become leader',
   learned: 'a broker learns of a new leader',
+  zoneFailed: 'a whole zone fails',
   crashed: 'a process crashes or a disk loses data',
   paused: 'a process pauses or shuts down',
   started: 'a process starts or resumes',

@@ -12,6 +12,7 @@ export const glyphs: Translation<typeof english> = {
   elected: '选出了 leader',
   leaderless: '没有副本能当 leader',
   learned: '一个 broker 得知谁是 leader',
+  zoneFailed: '整个可用区故障',
   crashed: '进程崩溃，或磁盘丢失了东西',
   paused: '进程冻结或停止',
   started: '进程启动或恢复',

@@ -46,6 +46,7 @@ export const timeline = messages('timeline', {
   questionAtFrame: (frame: number) => `A question at frame ${frame}`,
   leaderlessEvent: 'No leader',
   electedEvent: 'Election',
+  zoneFailedEvent: 'Zone fails',
   crashedEvent: 'Crash',
   lostEvent: 'Record lost',
   truncatedEvent: 'Truncation',

@@ -45,6 +45,7 @@ export const timeline: Translation<typeof english> = {
   questionAtFrame: (frame) => `第 ${frame} 帧的提问`,
   leaderlessEvent: '没有 leader',
   electedEvent: '选举',
+  zoneFailedEvent: '可用区故障',
   crashedEvent: '崩溃',
   lostEvent: '记录丢失',
   truncatedEvent: '截断',

@@ -52,6 +52,7 @@ export interface Shot {
 
 /** Kinds of marks that are faults: a breath goes before and after them. */
 export const FAULT_MARKS: ReadonlySet<Mark> = new Set<Mark>([
+  'zoneFailed',
   'crashed',
   'paused',
   'link',
