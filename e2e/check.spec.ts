@@ -46,6 +46,8 @@ test('pasted settings are checked, a loss opens as a run, and its fix applies', 
   await expect(crash).toContainText(/No loss was found\s+[\d,]+ runs · \d records/, {
     timeout: 120_000,
   });
+  await expect(page.getByLabel('Idempotence')).toHaveValue('true');
+  await expect(page.getByLabel('Idempotence')).toHaveAccessibleDescription('Changed');
   await goBack(page);
   await expect(page.getByLabel('Producer acks')).toHaveValue('1');
 });
@@ -65,6 +67,9 @@ test('a loss is compared with its fix', FULL, async ({ simulator, page }) => {
   await finished(page);
   await row(page, 'one-crash').getByRole('link', { name: 'Compare' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/acks=1.*acks=all/);
+  await page.getByRole('link', { name: 'Back to Check a config' }).click();
+  await expect(page.getByLabel('Producer acks')).toHaveValue('1');
+  await expect(page.getByLabel('Replicas', { exact: true })).toHaveValue('2');
 });
 
 test('a bad URL value and a bad file are explained', FULL, async ({ simulator, page }) => {

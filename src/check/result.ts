@@ -69,6 +69,19 @@ export interface Bounds {
 /** Something that the search did, or that the cluster did in response. */
 export type MomentData =
   | { readonly kind: 'write'; readonly value: string }
+  /** A leader appends a record that is later lost. If it `isDeposed`, the controller has already ended its leadership. */
+  | {
+      readonly kind: 'appended';
+      readonly broker: BrokerId;
+      readonly value: string;
+      readonly isDeposed: boolean;
+    }
+  /** A whole clean restart in which nothing happens to a record. `newLeader` is null if the leader stays. */
+  | {
+      readonly kind: 'cleanRestart';
+      readonly broker: BrokerId;
+      readonly newLeader: BrokerId | null;
+    }
   | { readonly kind: 'shutdown'; readonly broker: BrokerId; readonly wasLeader: boolean }
   | { readonly kind: 'crash'; readonly broker: BrokerId; readonly wasLeader: boolean }
   /** The broker crashes and its log is deleted. */
@@ -84,8 +97,13 @@ export type MomentData =
   /** The isolated or lagging brokers are connected again. */
   | { readonly kind: 'reconnect'; readonly brokers: readonly BrokerId[] }
   | { readonly kind: 'zoneUp'; readonly zone: string; readonly brokers: readonly BrokerId[] }
-  /** The producer's callback reports success. */
-  | { readonly kind: 'acknowledged'; readonly value: string; readonly waitedMs: Ms }
+  /** The producer's callback reports success. `deadSender` is the broker that responded, if it has died since. */
+  | {
+      readonly kind: 'acknowledged';
+      readonly value: string;
+      readonly waitedMs: Ms;
+      readonly deadSender: BrokerId | null;
+    }
   /** The producer's callback reports an error. */
   | { readonly kind: 'writeFailed'; readonly value: string; readonly waitedMs: Ms }
   /** The failure has run its course, and the record is still not acknowledged. */
@@ -152,6 +170,8 @@ export type FixResult =
       readonly change: Partial<CheckSettings>;
       /** What happens to writes in this row after the change. */
       readonly writes: Writes;
+      /** Whether the change is an upgrade that helps only because of Eligible Leader Replicas. */
+      readonly needsElr: boolean;
     }
   /** Every change that was tried still loses records. */
   | { readonly kind: 'none'; readonly changesTried: number }

@@ -13,6 +13,9 @@ interface Candidate {
 const MORE_REPLICAS_MAX = 2;
 /** Three zones are enough for the three voters. */
 const ZONES_TRIED = 3;
+/** These versions differ only in Eligible Leader Replicas. */
+const WITH_ELR = '4.4';
+const WITHOUT_ELR = '4.0';
 
 /** Tries changes of settings, the smallest first, until the row's search finishes without a loss. */
 export function* searchFix(
@@ -35,13 +38,34 @@ export function* searchFix(
     }
     const row = next.value;
     if (row.verdict === 'not-applicable') continue;
-    if (row.verdict === 'no-loss') return { kind: 'found', change, writes: row.writes };
+    if (row.verdict === 'no-loss') {
+      const progress = {
+        runsTried: runsTried + row.runsTried,
+        states: states + row.states,
+        fraction: (index + 1) / changes.length,
+      };
+      const needsElr =
+        change.kafka === WITH_ELR &&
+        (yield* losesWithoutElr({ ...settings, ...change }, id, progress));
+      return { kind: 'found', change, writes: row.writes, needsElr };
+    }
     if (row.verdict === 'unfinished') isComplete = false;
     runsTried += row.runsTried;
     states += row.states;
     yield { runsTried, states, fraction: (index + 1) / changes.length };
   }
   return { kind: isComplete ? 'none' : 'unfinished', changesTried: changes.length };
+}
+
+function* losesWithoutElr(
+  settings: CheckSettings,
+  id: RowId,
+  progress: SearchProgress,
+): Generator<SearchProgress, boolean> {
+  const search = searchRow({ ...settings, kafka: WITHOUT_ELR }, id, { stopsAtLoss: true });
+  let next = search.next();
+  for (; next.done !== true; next = search.next()) yield progress;
+  return next.value.verdict === 'loss';
 }
 
 /** The changes to try, by the number of settings that differ and then by effort. */

@@ -200,6 +200,14 @@ describe('the smallest change', () => {
     expect(fix.kind === 'found' && fix.change).toEqual(expected);
   });
 
+  test.each([
+    [{ kafka: '4.0' }, { change: { kafka: '4.4' }, needsElr: true }],
+    [{ minIsr: 1 }, { change: { minIsr: 2 }, needsElr: false }],
+  ] as const)('says whether Eligible Leader Replicas are the reason: %o', (change, expected) => {
+    const settings = { ...DEFAULT_SETTINGS, replicas: 2, ...change };
+    expect(resultOf(searchFix(settings, 'alone-then-disk'))).toMatchObject(expected);
+  });
+
   test('no setting survives a power loss', () => {
     const changesTried = changesOf(DEFAULT_SETTINGS, 'power-loss').length;
     expect(resultOf(searchFix(DEFAULT_SETTINGS, 'power-loss'))).toEqual({

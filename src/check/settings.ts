@@ -50,6 +50,21 @@ export function isIdempotent({ idempotence, acks, kafka }: CheckSettings): boole
   return idempotence && acks === 'all' && kafka !== '0.10';
 }
 
+/** The settings as they take effect. */
+export function effective(settings: CheckSettings): CheckSettings {
+  return { ...settings, idempotence: isIdempotent(settings) };
+}
+
+/** Whether a change makes writes need every replica, so that they stop whenever one broker is down. */
+export function makesWritesNeedAll(
+  settings: CheckSettings,
+  change: Partial<CheckSettings>,
+): boolean {
+  const needsAll = ({ acks, minIsr, replicas }: CheckSettings) =>
+    acks === 'all' && replicas > 1 && minIsr >= replicas;
+  return needsAll({ ...settings, ...change }) && !needsAll(settings);
+}
+
 /** The checked version that behaves as a release such as `3.7.1` does, or null if the text is no version. */
 export function kafkaVersionOf(release: string): CheckSettings['kafka'] | null {
   const match = /^v?(\d+)(?:\.(\d+))?(?:\.\d+){0,2}$/.exec(release.trim());

@@ -1,9 +1,11 @@
 // Turns a schedule into an ordinary run: commands for the engine, and the moments that deserve a caption.
 
 import type { Command } from '../core/command';
-import type { Ms } from '../core/ids';
-import { sameSet, type KafkaState } from '../models/kafka/state';
+import type { BrokerId, Ms } from '../core/ids';
+import { itemsOf } from '../core/summary-list';
+import { brokerState, isAlive, sameSet, type KafkaState } from '../models/kafka/state';
 import { Cluster } from './cluster';
+import { condensed } from './condense';
 import type { Schedule } from './explore';
 import type { Action, Done, Failure } from './failures';
 import { fingerprintOf } from './fingerprint';
@@ -70,6 +72,16 @@ class Script {
   constructor(private readonly start: KafkaState) {
     this.#writtenMs = start.nowMs;
     this.#cluster = new Cluster(start, (event) => {
+      if (event.type === 'RecordsAppended') {
+        const { broker, batch } = event;
+        const isDeposed = this.state.controller.image.partition?.leader !== broker;
+        this.#unreported.push({
+          kind: 'appended',
+          broker,
+          value: batch.values[0] ?? '',
+          isDeposed,
+        });
+      }
       if (event.type !== 'LogTruncated' || event.cause === 'lostLog') return;
       const values = event.removed.flatMap(({ value }) => value ?? []);
       if (values.length > 0)
@@ -118,7 +130,7 @@ class Script {
       acknowledged: acknowledgedValues(state),
       lost: lostValues(state),
     });
-    return { config: state.config, commands: this.#commands, moments: this.#moments };
+    return { config: state.config, commands: this.#commands, moments: condensed(this.#moments) };
   }
 
   #step(untilMs: Ms): boolean {
@@ -159,10 +171,23 @@ function changesBetween(before: KafkaState, after: KafkaState): readonly MomentD
   const earlier = recordsOf(before);
   const callbacks = recordsOf(after).flatMap((record, index): MomentData[] => {
     if (isPending(record) || earlier[index]?.state === record.state) return [];
-    const kind = record.state === 'acknowledged' ? 'acknowledged' : 'writeFailed';
-    return [{ kind, value: record.value ?? '', waitedMs: after.nowMs - record.createdMs }];
+    const outcome = { value: record.value ?? '', waitedMs: after.nowMs - record.createdMs };
+    return record.state === 'acknowledged'
+      ? [{ kind: 'acknowledged', ...outcome, deadSender: deadSenderOf(before, after.nowMs) }]
+      : [{ kind: 'writeFailed', ...outcome }];
   });
   return [...partitionChanges(before, after), ...callbacks];
+}
+
+/** The dead broker whose successful produce response arrives at this time, if there is one. */
+function deadSenderOf(state: KafkaState, dueMs: Ms): BrokerId | null {
+  for (const message of state.inFlight.flatMap(({ messages }) => itemsOf(messages))) {
+    const { from, content } = message;
+    if (content.kind !== 'ProduceReply' || content.error !== null || message.dueMs !== dueMs)
+      continue;
+    if (typeof from === 'number' && !isAlive(brokerState(state, from))) return from;
+  }
+  return null;
 }
 
 function partitionChanges(before: KafkaState, after: KafkaState): readonly MomentData[] {

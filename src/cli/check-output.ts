@@ -6,7 +6,7 @@ import {
   type RowResult,
   type SearchedRow,
 } from '../check/result';
-import { isIdempotent } from '../check/settings';
+import { effective, makesWritesNeedAll, type CheckSettings } from '../check/settings';
 import type { SettingName } from '../check/settings-text/read-settings';
 import { brokersNamed, grouped, quoted, roundedDuration } from '../i18n/words';
 import type { ChosenSettings } from './check-settings';
@@ -46,7 +46,9 @@ function knowsWrites({ verdict, writes }: SearchedRow): boolean {
 
 export function tableLines(chosen: ChosenSettings, rows: readonly RowResult[]): readonly string[] {
   const losses = rows.flatMap((row) =>
-    row.verdict === 'loss' ? ['', `The shortest loss found in ${row.id}`, ...stepLines(row)] : [],
+    row.verdict === 'loss'
+      ? ['', `The shortest loss found in ${row.id}`, ...stepLines(row, chosen.settings)]
+      : [],
   );
   return [
     ...settingLines(chosen),
@@ -63,7 +65,7 @@ export function tableLines(chosen: ChosenSettings, rows: readonly RowResult[]): 
 }
 
 function settingLines({ settings, sourceOf }: ChosenSettings): readonly string[] {
-  const shown = { ...settings, idempotence: isIdempotent(settings) };
+  const shown = effective(settings);
   const names = Object.keys(SETTING_NAMES) as SettingName[];
   return aligned(
     names.map((name) => [SETTING_NAMES[name], String(shown[name]), sourceOf?.(name) ?? '']),
@@ -92,22 +94,30 @@ function writesText(row: SearchedRow): string {
 function boundsText({ records, faults, choices, interruptions }: Bounds): string {
   const counted = (count: number, noun: string): string =>
     `${count} ${noun}${count === 1 ? '' : 's'}`;
-  const parts = [counted(records, 'record'), counted(faults, 'fault'), counted(choices, 'order')];
+  const parts = [counted(records, 'record'), counted(faults, 'fault')];
+  if (choices > 1) parts.push(`${choices} ways to pick the brokers`);
   if (interruptions !== null)
     parts.push(`${counted(interruptions, 'action')} before the cluster settles`);
   return parts.join(', ');
 }
 
-function stepLines({ witness }: SearchedRow): readonly string[] {
+function stepLines({ witness }: SearchedRow, settings: CheckSettings): readonly string[] {
   return witness.moments
     .filter(({ kind }) => kind !== 'isrChanged')
-    .map((moment) => `${(moment.atMs / 1_000).toFixed(3).padStart(9)} s  ${stepText(moment)}`);
+    .map(
+      (moment) =>
+        `${(moment.atMs / 1_000).toFixed(3).padStart(9)} s  ${stepText(moment, settings)}`,
+    );
 }
 
-function stepText(moment: Moment): string {
+function stepText(moment: Moment, settings: CheckSettings): string {
   switch (moment.kind) {
     case 'write':
       return `The producer sends ${quoted([moment.value])}.`;
+    case 'appended':
+      return `Broker ${moment.broker} appends ${quoted([moment.value])}${moment.isDeposed ? ', because it still believes that it leads' : ''}.`;
+    case 'cleanRestart':
+      return `Broker ${moment.broker} has restarted cleanly and rejoined the ISR.${moment.newLeader === null ? '' : ` Broker ${moment.newLeader} now leads.`}`;
     case 'shutdown':
       return `Broker ${moment.broker} begins a controlled shutdown.`;
     case 'crash':
@@ -129,13 +139,15 @@ function stepText(moment: Moment): string {
     case 'zoneUp':
       return `Zone ${moment.zone} returns.`;
     case 'acknowledged':
-      return `${quoted([moment.value])} is acknowledged.`;
+      return `${quoted([moment.value])} is acknowledged.${moment.deadSender === null ? '' : ` The response was already on its way when broker ${moment.deadSender} went down.`}`;
     case 'writeFailed':
       return `The write of ${quoted([moment.value])} fails.`;
     case 'stillWaiting':
       return `${quoted([moment.value])} is still not acknowledged.`;
     case 'leaderChanged':
       if (moment.leader === null) return 'The partition has no leader.';
+      if (moment.unclean && !settings.unclean)
+        return `Broker ${moment.leader} is elected as the last known leader. No replica is known to have every record, so this happens even with unclean election off.`;
       return `Broker ${moment.leader} is elected${moment.unclean ? ' uncleanly' : ''}.`;
     case 'isrChanged':
       return `The ISR becomes ${brokersNamed(moment.isr)}.`;
@@ -146,15 +158,19 @@ function stepText(moment: Moment): string {
   }
 }
 
-export function fixLine(fix: FixResult): string {
+export function fixLine(settings: CheckSettings, fix: FixResult): string {
   if (fix.kind === 'unfinished') return 'None were found before the search reached its limit.';
   if (fix.kind === 'none')
-    return `None were found in ${fix.changesTried} changes of these settings.`;
+    return `All ${fix.changesTried} changes tried still lose records. Make this failure unlikely, or keep a copy outside this cluster.`;
   const changes = Object.entries(fix.change).map(
-    ([name, value]) => `${SETTING_NAMES[name as SettingName]}=${String(value)}`,
+    ([name, value]) =>
+      `${SETTING_NAMES[name as SettingName]}=${String(value)}${name === 'kafka' && fix.needsElr ? ' (Eligible Leader Replicas)' : ''}`,
   );
   const blocks = fix.writes === 'blocked' ? ' Writes are then blocked until the repair.' : '';
-  return `No loss was found with ${changes.join(' and ')}.${blocks}`;
+  const cost = makesWritesNeedAll(settings, fix.change)
+    ? ' Writes then stop whenever one broker is down.'
+    : blocks;
+  return `No loss was found with ${changes.join(' and ')}.${cost}`;
 }
 
 function aligned(rows: readonly (readonly string[])[]): readonly string[] {

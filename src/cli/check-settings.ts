@@ -8,6 +8,7 @@ import {
   type CheckSettings,
 } from '../check/settings';
 import {
+  isAsRead,
   placeText,
   readSettingsText,
   type Origin,
@@ -50,25 +51,27 @@ export async function settingsFrom(
   const given = optionSettings(values);
   if (file === undefined) return { settings: merged(DEFAULT_SETTINGS, given), sourceOf: null };
   const label = file === '-' ? 'the standard input' : oneLine(file);
-  const { settings, origins, problems } = await readingOf(file, label, context);
+  const reading = await readingOf(file, label, context);
+  const { editable, origins, problems } = reading;
   const relevant = problems.filter(({ setting }) => setting === null || !(setting in given));
   const errors = relevant.filter(({ severity }) => severity === 'error');
   if (errors.length > 0) {
     throw new CliError(errors.map(({ message }) => `${label}: ${message}`).join('\nisrscope: '));
   }
   for (const { message } of relevant) context.warn(`isrscope: ${label}: ${message}`);
-  // A file with acks=1 turns idempotence off without naming it, and --acks all then turns it on again.
-  const isImplied = settings.acks !== 'all' && origins.idempotence.kind !== 'read';
+  const settings = merged(editable, given);
   return {
-    settings: merged(isImplied ? { ...settings, idempotence: true } : settings, given),
-    sourceOf: (name) => (name in given ? 'option' : originText(origins[name])),
+    settings,
+    sourceOf: (name) => {
+      if (name in given) return 'option';
+      return isAsRead(reading, settings, name) ? originText(origins[name]) : 'follows the options';
+    },
   };
 }
 
 function merged(base: CheckSettings, given: Partial<CheckSettings>): CheckSettings {
   const settings = { ...base, ...given };
-  if (settings.acks === 'all') return settings;
-  if (given.idempotence !== true) return { ...settings, idempotence: false };
+  if (settings.acks === 'all' || given.idempotence !== true) return settings;
   throw new CliError(
     `A producer does not start with enable.idempotence=true and acks=${settings.acks}. Use --acks all or --idempotence false.`,
   );

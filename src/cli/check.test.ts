@@ -4,7 +4,7 @@ import { ROW_IDS } from '../check/result';
 import { resultOf, searchRow } from '../check/search-row';
 import { DEFAULT_SETTINGS } from '../check/settings';
 import { verdictCode } from './check';
-import { jsonOf, tableLines } from './check-output';
+import { fixLine, jsonOf, tableLines } from './check-output';
 import { runCli } from './main';
 
 async function check(args: string, stdin = '') {
@@ -49,11 +49,28 @@ test('reads a file, lets options override it, and shows bounds, losses and safer
   expect(code).toBe(0);
   expect(stdout).toMatch(/^replicas +1 +option$/m);
   expect(stdout).toMatch(/^min.insync.replicas +1 +Kafka’s default$/m);
-  expect(stdout).toMatch(/^enable.idempotence +true/m);
+  expect(stdout).toMatch(/^enable.idempotence +true +follows the options$/m);
   expect(stdout).toMatch(/^one-crash +no loss was found +blocked +\d+ +2 records, 1 fault/m);
   expect(stdout).toMatch(/loss found in one-disk\n[^]*Broker 1 crashes and loses its disk/);
   expect(stdout).toContain('one-disk: No loss was found with replicas=2.');
   expect(stdout + stderr).not.toContain('hunter2');
+});
+
+test('a fix names its cost and its reason', () => {
+  const change = { minIsr: 3, kafka: '4.4' } as const;
+  expect(
+    fixLine(DEFAULT_SETTINGS, { kind: 'found', change, writes: 'blocked', needsElr: true }),
+  ).toBe(
+    'No loss was found with min.insync.replicas=3 and kafka=4.4 (Eligible Leader Replicas). Writes then stop whenever one broker is down.',
+  );
+});
+
+test('explains an election of the last known leader while unclean election is off', () => {
+  const settings = { ...DEFAULT_SETTINGS, replicas: 2 };
+  const rows = [resultOf(searchRow(settings, 'power-loss'))];
+  const text = tableLines({ settings, sourceOf: null }, rows).join('\n');
+  expect(text).toContain('is elected as the last known leader');
+  expect(text).not.toContain('uncleanly');
 });
 
 test('an unfinished search never looks safe', () => {

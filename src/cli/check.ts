@@ -46,7 +46,9 @@ ${ROW_IDS.slice(6).join(', ')}.`,
       await context.print(tableLines(reading, rows).join('\n'));
       const losing = rows.filter(({ verdict }) => verdict === 'loss').map(({ id }) => id);
       const fixes = await runSearches('fix', settings, losing, context);
-      const lines = fixes.map((fix, index) => `  ${losing[index] ?? ''}: ${fixLine(fix)}`);
+      const lines = fixes.map(
+        (fix, index) => `  ${losing[index] ?? ''}: ${fixLine(settings, fix)}`,
+      );
       if (lines.length > 0) await context.print(['', 'Safer settings', ...lines].join('\n'));
     }
     return verdictCode(rows, guarded, context);

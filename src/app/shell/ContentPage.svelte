@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Component } from 'svelte';
+  import { visit } from '../features/check/visit';
   import Comparison from '../features/compare/Comparison.svelte';
   import { sourceOf } from '../features/compare/source';
   import Glossary from '../features/glossary/Glossary.svelte';
@@ -16,7 +17,7 @@
   import { getUiContext } from '../ui/context';
   import { shell as t } from './messages/shell';
   import { contentPages, contentTitle } from '../ui/routes/content-pages';
-  import type { ContentRoute } from '../ui/routes/content-route';
+  import { formatContentRoute, type ContentRoute } from '../ui/routes/content-route';
   import { keepScrollPosition } from './keep-scroll-position';
   import LanguageButton from './LanguageButton.svelte';
   import type { Router } from './router.svelte';
@@ -37,7 +38,7 @@
     rules: Rules,
   };
 
-  /** A content page, shown instead of the run, with a link back to the run. */
+  /** A content page, shown instead of the run, with a link back to the run, or to the check that it came from. */
   const {
     router,
     route,
@@ -46,9 +47,14 @@
   const { session } = getRunContext();
   const { theme, dialogs } = getUiContext();
   const run = $derived(session.run);
-  const backTitle = $derived(
-    run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`.trim(),
-  );
+  const back = $derived.by(() => {
+    if (formatContentRoute({ ...route, at: null }) === visit.comparison) {
+      const href = formatContentRoute({ page: 'check', id: null, at: null, query: visit.query });
+      return { href, title: contentTitle('check') };
+    }
+    const title = run === null ? 'isrscope' : `${run.scenarioNumber ?? ''} ${run.title}`.trim();
+    return { href: router.runHash ?? '#/', title };
+  });
   // Derived separately, so that stepping through a comparison does not count as navigation.
   const name = $derived(route.page);
   const id = $derived(route.id);
@@ -58,9 +64,9 @@
 </script>
 
 <header inert={presenting} class:comparison={source !== null}>
-  <a class="back" href={router.runHash ?? '#/'} aria-label={t().backTo(backTitle)}>
+  <a class="back" href={back.href} aria-label={t().backTo(back.title)}>
     <span aria-hidden="true">‹</span>
-    <span class="run">{backTitle}</span>
+    <span class="run">{back.title}</span>
   </a>
   <nav aria-label={t().referencePages}>
     {#each contentPages() as { page: listed, title } (listed)}

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findSettings } from './findings';
-import { readSettingsText, resolveSettings } from './read-settings';
+import { isAsRead, readSettingsText, resolveSettings } from './read-settings';
 
 /** Only the settings that were read from the text. */
 function read(text: string) {
@@ -225,4 +225,16 @@ describe('problems', () => {
     expect(JSON.stringify([findSettings(text), readSettingsText(text)])).not.toContain('hunter2');
     expect(read(text)).toEqual({ acks: '1' });
   });
+});
+
+test.each([
+  ['acks=1', true],
+  ['acks=1\nenable.idempotence=true', true],
+  ['acks=1\nenable.idempotence=false', false],
+])('after %j, a change to acks=all makes idempotence %s', (text, isOn) => {
+  const reading = readSettingsText(text);
+  expect(isAsRead(reading, reading.editable, 'idempotence')).toBe(true);
+  const changed = { ...reading.editable, acks: 'all' } as const;
+  expect(changed.idempotence).toBe(isOn);
+  expect(isAsRead(reading, changed, 'idempotence')).toBe(!isOn);
 });

@@ -1,4 +1,10 @@
-import { DEFAULT_SETTINGS, kafkaVersionOf, SETTING_MAX, type CheckSettings } from '../settings';
+import {
+  DEFAULT_SETTINGS,
+  effective,
+  kafkaVersionOf,
+  SETTING_MAX,
+  type CheckSettings,
+} from '../settings';
 import { findSettings, type Facts, type Finding, type Flaw, type Place } from './findings';
 import { LEVELS } from './lines';
 import { settingsText as t } from './messages/settings-text';
@@ -24,6 +30,8 @@ export interface SettingsProblem {
 
 export interface SettingsReading {
   readonly settings: CheckSettings;
+  /** The settings to make changes to. Idempotence that only acks rules out is on here, so it returns with acks=all. */
+  readonly editable: CheckSettings;
   readonly origins: Readonly<Record<SettingName, Origin>>;
   readonly problems: readonly SettingsProblem[];
 }
@@ -108,7 +116,18 @@ export function resolveSettings(findings: readonly Finding[]): SettingsReading {
     idempotence: originOf(idempotence),
     unclean: originOf(unclean),
   };
-  return { settings, origins, problems };
+  const editable =
+    acksValue === 'all' ? settings : { ...settings, idempotence: idempotence?.value ?? true };
+  return { settings, editable, origins, problems };
+}
+
+/** Whether a setting still takes effect as it did in the text. */
+export function isAsRead(
+  reading: SettingsReading,
+  settings: CheckSettings,
+  name: SettingName,
+): boolean {
+  return effective(reading.settings)[name] === effective(settings)[name];
 }
 
 /** A place inside a sentence: "line 3", or "line 3 of server.properties". */

@@ -26,7 +26,8 @@
           {#if result !== null && result.verdict !== 'not-applicable'}
             {@const { records, faults, choices, waitMs, interruptions, repairsAnywhere } =
               result.bounds}
-            {t().bounds(records, faults, number(choices), roundedDuration(waitMs))}
+            {t().bounds(records, faults, roundedDuration(waitMs))}
+            {#if choices > 1}{t().choices(number(choices))}{/if}
             {#if interruptions !== null}{t().limitedInterruptions(interruptions)}{/if}
             {#if !repairsAnywhere}{t().lateRepairs}{/if}
             {t().effort(number(result.runsTried), number(result.states))}

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { CheckSettings } from '../../../check/settings';
   import type { Finding } from '../../../check/settings-text/findings';
-  import { resolveSettings } from '../../../check/settings-text/read-settings';
+  import { isAsRead, resolveSettings } from '../../../check/settings-text/read-settings';
   import BoundsNote from './BoundsNote.svelte';
   import { checkPage as t } from './messages/check-page';
   import Notices from './Notices.svelte';
@@ -23,7 +23,7 @@
   /** A warning about a pasted value ends when the value is changed. */
   const warnings = $derived(
     reading?.problems
-      .filter(({ setting }) => setting === null || reading.settings[setting] === settings[setting])
+      .filter(({ setting }) => setting === null || isAsRead(reading, settings, setting))
       .map(({ message }) => message) ?? [],
   );
   const hasTooFewReplicas = $derived(settings.minIsr > settings.replicas);

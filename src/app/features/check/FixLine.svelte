@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { CheckSettings } from '../../../check/settings';
-  import { listed } from '../../../i18n/words';
   import type { Row } from './check-search.svelte';
   import { checkRows as t } from './messages/check-rows';
+  import { fixText, noFixText } from './row-texts';
   import { compareHash } from './run-links';
-  import { labelsOf } from './setting-choices';
+  import { visit } from './visit';
 
   /** The smallest change of settings under which a row has no loss. */
   interface Props {
@@ -27,11 +27,8 @@
   {#if fix === null}
     {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
   {:else if fix.kind === 'found'}
-    {@const { change, writes } = fix}
-    {@const changes = listed(labelsOf(change))}
-    <span {id} class="found">
-      {writes === 'blocked' && !isBlocked ? t().fixFoundBlocking(changes) : t().fixFound(changes)}
-    </span>
+    {@const { change } = fix}
+    <span {id} class="found">{fixText(settings, fix, isBlocked)}</span>
     <span class="actions">
       <button
         type="button"
@@ -42,11 +39,17 @@
       >
       {#await code then known}
         {@const href = known === null ? null : compareHash(known, settings, change)}
-        {#if href !== null}<a {href} aria-describedby={`${nameId} ${id}`}>{t().compareFix}</a>{/if}
+        {#if href !== null}<a
+            {href}
+            aria-describedby={`${nameId} ${id}`}
+            onclick={() => {
+              visit.comparison = href;
+            }}>{t().compareFix}</a
+          >{/if}
       {/await}
     </span>
   {:else}
-    {fix.kind === 'none' ? t().noFix : t().fixUnfinished}
+    {fix.kind === 'none' ? noFixText(row.id) : t().fixUnfinished}
   {/if}
 </p>
 

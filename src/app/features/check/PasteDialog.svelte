@@ -55,7 +55,7 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    onread(reading.settings, findings);
+    onread(reading.editable, findings);
     onclose();
   }
 </script>

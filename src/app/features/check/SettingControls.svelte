@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { isIdempotent, type CheckSettings } from '../../../check/settings';
-  import type { SettingsReading } from '../../../check/settings-text/read-settings';
+  import { effective, isIdempotent, type CheckSettings } from '../../../check/settings';
+  import { isAsRead, type SettingsReading } from '../../../check/settings-text/read-settings';
   import { checkSettings as t } from './messages/check-settings';
-  import { CHOICES, choiceTitle, effective, SETTING_NAMES } from './setting-choices';
+  import { CHOICES, choiceTitle, SETTING_NAMES } from './setting-choices';
   import { withSetting } from './settings-query';
 
   interface Props {
@@ -36,8 +36,7 @@
         {/each}
       </select>
       {#if reading !== null}
-        {@const origin =
-          reading.settings[name] === settings[name] ? reading.origins[name].kind : 'changed'}
+        {@const origin = isAsRead(reading, settings, name) ? reading.origins[name].kind : 'changed'}
         <span id={`${id}-${name}`} class={origin}>{t()[`${origin}Origin`]}</span>
       {/if}
     </div>

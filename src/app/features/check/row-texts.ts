@@ -1,7 +1,9 @@
-import type { Bounds, RowId, SearchedRow } from '../../../check/result';
+import type { Bounds, FixResult, RowId, SearchedRow } from '../../../check/result';
+import { makesWritesNeedAll, type CheckSettings } from '../../../check/settings';
 import { number } from '../../../i18n/format';
-import { roundedDuration } from '../../../i18n/words';
+import { listed, paragraph, roundedDuration } from '../../../i18n/words';
 import { checkRows as t } from './messages/check-rows';
+import { choiceLabel, labelsOf } from './setting-choices';
 
 const KEYS = {
   'rolling-restart': 'rollingRestart',
@@ -38,4 +40,26 @@ export function writesText({ verdict, writes, longestWaitMs }: SearchedRow): str
   if (writes === 'blocked') return t().writesBlocked;
   if (verdict === 'unfinished') return t().writesUnknown;
   return writes === 'paused' ? t().writesPause(roundedDuration(longestWaitMs)) : t().writesContinue;
+}
+
+/** A change and what it costs. `wasBlocked` says whether the row blocks writes even without the change. */
+export function fixText(
+  settings: CheckSettings,
+  { change, writes, needsElr }: Extract<FixResult, { kind: 'found' }>,
+  wasBlocked: boolean,
+): string {
+  const upgrade =
+    needsElr && change.kafka !== undefined ? choiceLabel('kafka', change.kafka) : null;
+  const changes = listed(
+    labelsOf(change).map((label) => (label === upgrade ? t().versionWithElr(label) : label)),
+  );
+  if (makesWritesNeedAll(settings, change))
+    return paragraph([t().fixFound(changes), t().fixNeedsAll]);
+  return writes === 'blocked' && !wasBlocked
+    ? t().fixFoundBlocking(changes)
+    : t().fixFound(changes);
+}
+
+export function noFixText(id: RowId): string {
+  return id === 'power-loss' ? t().noFixForPowerLoss : t().noFix;
 }

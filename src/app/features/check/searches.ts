@@ -1,6 +1,5 @@
 import type { CheckSettings } from '../../../check/settings';
 import { CheckSearch } from './check-search.svelte';
-import { effective } from './setting-choices';
 import { queryOf } from './settings-query';
 
 /** Each worker holds the visited states of one row, so more workers would need too much memory. */
@@ -19,10 +18,9 @@ function startWorker(): Worker {
 
 /** The search of these settings, with whatever it has found so far. */
 export function searchOf(settings: CheckSettings): CheckSearch {
-  const key = queryOf(effective(settings));
+  const key = queryOf(settings);
   const size = Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 2);
-  const search =
-    searches.get(key) ?? new CheckSearch(effective(settings), { size, start: startWorker });
+  const search = searches.get(key) ?? new CheckSearch(settings, { size, start: startWorker });
   searches.delete(key);
   searches.set(key, search);
   for (const old of [...searches.keys()].slice(0, -SEARCHES_KEPT)) searches.delete(old);

@@ -1,7 +1,6 @@
 import {
   ACKS,
   CONTROLLER_PLACEMENTS,
-  isIdempotent,
   KAFKA_VERSIONS,
   SETTING_MAX,
   type CheckSettings,
@@ -70,9 +69,4 @@ export function labelsOf(settings: Partial<CheckSettings>): string[] {
     const value = settings[name];
     return value === undefined ? [] : choiceLabel(name, value);
   });
-}
-
-/** The settings as they take effect. */
-export function effective(settings: CheckSettings): CheckSettings {
-  return { ...settings, idempotence: isIdempotent(settings) };
 }

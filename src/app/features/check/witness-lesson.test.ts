@@ -30,7 +30,7 @@ test.each([
   [
     'one-crash',
     { acks: '1' },
-    'Only broker 1 had stored it, which is enough for acks=1. Broker 1 truncated it, because the new leader, broker 2, did not have it.',
+    'The new leader, broker 2, did not have it. Only broker 1 had stored it, which is enough for acks=1. Broker 1 then truncated it.',
   ],
   [
     'alone-then-disk',
@@ -45,4 +45,26 @@ test.each([
   ['one-crash', { acks: '0' }, 'No broker ever stored it.'],
 ] as const)('the last caption of %s with %o says why the record was lost', (id, change, why) => {
   expect(captionsOf(id, change).at(-1)).toContain(`” was acknowledged, but it is lost. ${why}`);
+});
+
+test('a crash shows the append of the lost record, and the response that outlives its leader', () => {
+  const text = captionsOf('one-crash', { acks: '1' }).join('\n');
+  expect(text.match(/appends “.”/g)).toEqual(['appends “b”']);
+  expect(text).toMatch(/“b” is acknowledged.* already on its way when broker 1 went down/);
+  expect(text).not.toMatch(/“a” is acknowledged.* on its way/);
+});
+
+test('a rolling restart has one step for an uneventful restart, and shows the deposed leader’s append', () => {
+  const captions = captionsOf('rolling-restart', { acks: '1' });
+  expect(captions[0]).toBe(
+    'Broker 1 shuts down cleanly, restarts and rejoins the ISR. The leadership has moved to broker 2.',
+  );
+  expect(captions[1]).toContain('Broker 2 begins a controlled shutdown.');
+  expect(captions.join('\n')).toContain('Broker 2 still believes that it leads, and appends “a”.');
+});
+
+test('an election of the last known leader is not called unclean', () => {
+  const text = captionsOf('power-loss', { minIsr: 2 }).join('\n');
+  expect(text).toContain('falls back to the last known leader');
+  expect(text).not.toContain('in an unclean election');
 });

@@ -1,5 +1,5 @@
 import type { Moment, SearchedRow } from '../../../check/result';
-import type { CheckSettings } from '../../../check/settings';
+import { effective, type CheckSettings } from '../../../check/settings';
 import {
   brokersNamed,
   capitalized,
@@ -27,7 +27,7 @@ export function witnessLesson(
   copies: LostCopies | null,
 ): Scenario {
   const { acks, minIsr } = settings;
-  const allSettings = t().settingsAre(series(labelsOf(settings)));
+  const allSettings = t().settingsAre(series(labelsOf(effective(settings))));
   const beats = new Map(
     witness.moments.map((moment, index) => {
       const { name, sentences } = captionOf(moment, settings, copies);
@@ -66,6 +66,20 @@ function captionOf(moment: Moment, settings: CheckSettings, copies: LostCopies |
   switch (moment.kind) {
     case 'write':
       return caption(t().writeStep(value), t().write(value));
+    case 'appended':
+      return moment.isDeposed
+        ? caption(
+            t().appendStep(value),
+            t().deposedAppends(moment.broker, value),
+            t().deposedDetail,
+          )
+        : caption(t().appendStep(value), t().leaderAppends(moment.broker, value), t().appendDetail);
+    case 'cleanRestart':
+      return caption(
+        t().cleanRestartStep(moment.broker),
+        t().cleanRestart(moment.broker),
+        ...(moment.newLeader === null ? [] : [t().leadershipMoved(moment.newLeader)]),
+      );
     case 'shutdown':
       return caption(
         t().shutdownStep(moment.broker),
@@ -106,6 +120,7 @@ function captionOf(moment: Moment, settings: CheckSettings, copies: LostCopies |
       return caption(
         t().acknowledgedStep(value),
         settings.acks === '0' ? t().reportedAsSent(value) : t().acknowledged(value, waited),
+        ...(moment.deadSender === null ? [] : [t().responseUnderWay(moment.deadSender)]),
         { '0': t().acksNoneDetail, '1': t().acksLeaderDetail, all: t().acksAllDetail }[
           settings.acks
         ],
@@ -164,6 +179,11 @@ function whyLost(
   const holders = brokersNamed(fates.map(({ broker }) => broker));
   const rule = acks === 'all' ? choiceLabel('minIsr', minIsr) : choiceLabel('acks', acks);
   const stored = fates.length === replicas ? t().storedByAll : t().storedOnlyBy(holders, rule);
+  if (
+    leader !== null &&
+    fates.every(({ broker, fate }) => fate === 'truncated' && broker !== leader)
+  )
+    return [t().newLeaderLacks(leader), stored, capitalized(t().copiesTruncated(holders))];
   const ends = (['disk', 'unflushed', 'truncated'] as const).flatMap((fate) => {
     const brokers = fates.filter((each) => each.fate === fate).map(({ broker }) => broker);
     if (brokers.length === 0) return [];

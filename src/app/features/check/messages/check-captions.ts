@@ -9,6 +9,18 @@ export const checkCaptions = messages('check-captions', {
   startWithoutLoss: 'This run is the worst case that was found for writes.',
   writeStep: (value: Value) => `Send ${value}`,
   write: (value: Value) => `The producer sends ${value}.`,
+  appendStep: (value: Value) => `${value} appended`,
+  leaderAppends: (broker: Value, value: Value) =>
+    `The leader, broker ${broker}, appends ${value} to its log.`,
+  appendDetail: 'No follower has fetched the record yet.',
+  deposedAppends: (broker: Value, value: Value) =>
+    `Broker ${broker} still believes that it leads, and appends ${value}.`,
+  deposedDetail:
+    'The controller has already taken the leadership away, but that metadata update has not reached the broker.',
+  cleanRestartStep: (broker: Value) => `Broker ${broker} restarted`,
+  cleanRestart: (broker: Value) =>
+    `Broker ${broker} shuts down cleanly, restarts and rejoins the ISR.`,
+  leadershipMoved: (broker: Value) => `The leadership has moved to broker ${broker}.`,
   shutdownStep: (broker: Value) => `Broker ${broker} shuts down`,
   shutdown: (broker: Value) => `Broker ${broker} begins a controlled shutdown.`,
   shutdownOfLeader:
@@ -48,6 +60,8 @@ export const checkCaptions = messages('check-captions', {
   acknowledgedStep: (value: Value) => `${value} acknowledged`,
   acknowledged: (value: Value, duration: Value) => `${value} is acknowledged after ${duration}.`,
   reportedAsSent: (value: Value) => `The producer reports success for ${value}.`,
+  responseUnderWay: (broker: Value) =>
+    `The response was already on its way when broker ${broker} went down.`,
   acksNoneDetail: 'With acks=0, it does not wait for any broker.',
   acksLeaderDetail: 'With acks=1, the leader responds without waiting for its followers.',
   acksAllDetail: 'With acks=all, the leader responds once every replica in the ISR has the record.',
@@ -81,6 +95,7 @@ export const checkCaptions = messages('check-captions', {
   lost: (value: Value) => `${value} was acknowledged, but it is lost.`,
   neverStored:
     'No broker ever stored it. With acks=0, the producer does not learn that a write has failed.',
+  newLeaderLacks: (broker: Value) => `The new leader, broker ${broker}, did not have it.`,
   storedByAll: 'Every replica had stored it.',
   storedOnlyBy: (brokers: Value, setting: Value) =>
     `Only ${brokers} had stored it, which is enough for ${setting}.`,

@@ -14,7 +14,7 @@ export const checkPage = messages('check-page', {
   rowsDone: (done: Value, total: Value) => `${done} of ${total}`,
   searchingFixes: 'Searching for safer settings…',
   cancelled: (done: Value, total: Value) =>
-    `The search was cancelled after ${done} of ${total} failures. Nothing is known about the others.`,
+    `You cancelled the search with ${done} of ${total} rows checked. Nothing is known about the others.`,
   failed:
     'The search could not finish. Check your connection, close other tabs to free memory, and try again.',
   searchingButton: 'Cancel',
@@ -28,8 +28,10 @@ export const checkPage = messages('check-page', {
   method:
     'Each row tries its faults at every point of a short run, on every broker and in every order. “No loss was found” holds only within that row’s bounds.',
   boundsSummary: 'Bounds, and the number of runs tried',
-  bounds: (records: Value, faults: Value, choices: Value, wait: Value) =>
-    `A run has at most ${records} ${records === 1 ? 'record' : 'records'} and ${faults} ${faults === 1 ? 'fault' : 'faults'}, in ${choices} ${choices === '1' ? 'choice' : 'choices'} of brokers and order. The cluster counts as settled after ${wait} without a change.`,
+  bounds: (records: Value, faults: Value, wait: Value) =>
+    `A run has at most ${records} ${records === 1 ? 'record' : 'records'} and ${faults} ${faults === 1 ? 'fault' : 'faults'}. The cluster counts as settled after ${wait} without a change.`,
+  choices: (count: Value) =>
+    `There are ${count} ways to pick the affected brokers and their order, and the search covers each.`,
   limitedInterruptions: (count: Value) =>
     `Only ${count} ${count === 1 ? 'action' : 'actions'} of a run may come before the cluster has settled.`,
   lateRepairs: 'Repairs are tried only after the cluster has settled.',

@@ -13,7 +13,7 @@ export const checkPage: Translation<typeof english> = {
   progressLabel: '搜索进度',
   rowsDone: (done, total) => `${done} / ${total}`,
   searchingFixes: '正在搜索更安全的配置…',
-  cancelled: (done, total) => `搜索已取消，${total} 种故障中完成了 ${done} 种。其余的结果未知。`,
+  cancelled: (done, total) => `搜索已取消，${total} 行中已检查 ${done} 行。其余的结果未知。`,
   failed: '搜索未能完成。请检查网络连接，关闭其他标签页以释放内存，然后重试。',
   searchingButton: '取消',
   cancelledButton: '继续',
@@ -25,8 +25,9 @@ export const checkPage: Translation<typeof english> = {
   method:
     '每一行都在一段短运行的每个时刻、每个 broker 上、以每种顺序尝试它的故障。“未发现丢失”只在该行的搜索范围内成立。',
   boundsSummary: '搜索范围与尝试过的运行次数',
-  bounds: (records, faults, choices, wait) =>
-    `每次运行最多有 ${records} 条记录和 ${faults} 次故障，broker 及其顺序共有 ${choices} 种选择。${wait} 内没有变化，集群就算已稳定。`,
+  bounds: (records, faults, wait) =>
+    `每次运行最多有 ${records} 条记录和 ${faults} 次故障。${wait} 内没有变化，集群就算已稳定。`,
+  choices: (count) => `受影响的 broker 及其先后顺序共有 ${count} 种选法，搜索涵盖每一种。`,
   limitedInterruptions: (count) => `每次运行最多只有 ${count} 个动作发生在集群稳定之前。`,
   lateRepairs: '修复只在集群稳定之后尝试。',
   methodLimited: '副本这么多时，标有“部分时刻”的行只尝试一部分时刻。',

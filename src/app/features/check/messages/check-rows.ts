@@ -57,8 +57,11 @@ export const checkRows = messages('check-rows', {
   fixFound: (changes: Value) => `The search finds no loss with ${changes}.`,
   fixFoundBlocking: (changes: Value) =>
     `The search finds no loss with ${changes}, but writes are blocked.`,
+  fixNeedsAll: 'Writes then stop whenever one broker is down.',
+  versionWithElr: (version: Value) => `${version} (Eligible Leader Replicas)`,
   applyFix: 'Apply',
   compareFix: 'Compare',
-  noFix: 'No change of these settings was found that prevents it.',
+  noFix: 'Every setting tried still loses records. Keep a copy outside this cluster.',
+  noFixForPowerLoss: 'Every setting tried still loses records. Give the zones separate power.',
   fixUnfinished: 'The search for safer settings reached its limit without finding any.',
 });

@@ -48,8 +48,11 @@ export const checkRows: Translation<typeof english> = {
   fixNotSearched: '对更安全配置的搜索没有完成。',
   fixFound: (changes) => `改为 ${changes} 后，搜索未发现丢失。`,
   fixFoundBlocking: (changes) => `改为 ${changes} 后，搜索未发现丢失，但写入会阻塞。`,
+  fixNeedsAll: '此后只要有一个 broker 宕机，写入就会停止。',
+  versionWithElr: (version) => `${version}（Eligible Leader Replicas）`,
   applyFix: '应用',
   compareFix: '对比',
-  noFix: '没有找到能避免它的配置改动。',
+  noFix: '尝试过的配置都仍会丢失记录。请在这个集群之外保留一份数据。',
+  noFixForPowerLoss: '尝试过的配置都仍会丢失记录。请让各可用区独立供电。',
   fixUnfinished: '对更安全配置的搜索达到了上限，没有找到结果。',
 };
