@@ -17,5 +17,8 @@ test('failing the larger of two zones by keyboard loses the quorum', async ({
   await choose('Fail the whole zone');
   await expect(controller).toContainText('No quorum');
   await expect(controller).toContainText('1 of 3 voters up');
-  await expect(page.getByText('Zone fails', { exact: true })).toBeVisible();
+  // The command's name replaces the event's while the playhead is just after it.
+  const tracks = page.getByRole('group', { name: 'Tracks' });
+  await expect(tracks).toContainText(/Fail a zone|Zone fails/);
+  await expect(tracks).not.toContainText('Crash');
 });

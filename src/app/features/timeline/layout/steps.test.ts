@@ -35,6 +35,16 @@ describe('markersOf', () => {
     expect(names(chooseLabels(markers, scale))).not.toContain('Produce');
   });
 
+  it('names a zone failure instead of its crashes, and a later crash as such', () => {
+    const run = { beats: commands({ fail: 3, crash: 5 }), questions: [], isOwn: true };
+    const marks = [
+      { frame: 1, mark: 'zoneFailed' },
+      ...[2, 3, 5].map((frame) => ({ frame, mark: 'crashed' }) as const),
+    ] as const;
+    const events = markersOf(run, { marks }, scale, 9).filter(({ kind }) => kind === 'event');
+    expect(names(events)).toEqual(['Zone fails', 'Crash']);
+  });
+
   it('changes from steps to key events where a branch leaves the lesson', () => {
     const run = { beats: stepsAt({ start: 0, refuse: 5 }), questions: [], isOwn: true };
     expect(names(markersOf(run, chapterOverview, scale, 9))).toEqual([

@@ -77,7 +77,12 @@ export function markersOf(
   for (const { frame, name, text } of run.beats) {
     if (text === null) add(frame, { kind: 'command', name: asLabel(name), rank: Infinity });
   }
+  // A zone's failure names the crashes that it causes, up to the last frame of its command.
+  let zoneFailureEnd = -1;
   for (const { frame, mark } of run.isOwn || lessonEnd < 0 ? overview.marks : []) {
+    if (mark === 'zoneFailed')
+      zoneFailureEnd = run.beats.find((step) => step.frame >= frame)?.frame ?? -1;
+    if (mark === 'crashed' && frame <= zoneFailureEnd) continue;
     const rank = KEY_EVENTS.findIndex(([key]) => key === mark);
     const event = KEY_EVENTS[rank];
     if (event === undefined || frame <= lessonEnd) continue;
