@@ -83,7 +83,7 @@ function withIsolatedValues(area: Area): Area {
 }
 
 /** A number within a name: another language has one entry for all of them, with `#` in its place. */
-const ID = /\b(broker|leader|step|record) (-?\d+)/;
+const ID = /\b(broker|leader|write|record) (-?\d+)/;
 
 /**
  * A short name, such as that of a number or a field, in the language that is chosen. In English it is what the program

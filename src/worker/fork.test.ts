@@ -66,7 +66,7 @@ test('of two replies that are due in one ms, the second stays on its way', async
   expect(run.undo).toBeNull();
   expect((await tab.ask({ type: 'nextEvent', after: frame })).ms).toBe(0);
   const { changes } = await tab.ask({ type: 'outcome', at: frame });
-  expect(changes.filter((change) => change.includes('LEO'))).toHaveLength(2);
+  expect(changes.filter((change) => change.includes('log end offset'))).toHaveLength(2);
 });
 
 test('a branch inside the clock is stored, exported and taken back like any other', async () => {
