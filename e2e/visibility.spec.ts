@@ -139,7 +139,7 @@ test('describe has two lines, which scroll or wrap in the panel', async ({ simul
 
 test('the top bar has room for the whole title', async ({ simulator, page }) => {
   await simulator.open('#/kafka/two-rounds/76');
-  for (const width of [1280, 1200, 1024]) {
+  for (const width of [1366, 1280, 1200, 1024]) {
     await page.setViewportSize({ width, height: 720 });
     await expect.poll(() => cutOff(simulator.title)).toBe(0);
   }

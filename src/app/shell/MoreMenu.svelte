@@ -26,7 +26,7 @@
   const { commands, view } = context;
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
-  const narrow = new MediaQuery('width < 1200px');
+  const narrow = new MediaQuery('width < 1360px');
   const sitePages = $derived(
     narrow.current ? (['library', 'check', 'logs'] as const) : (['library'] as const),
   );

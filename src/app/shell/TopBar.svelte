@@ -102,7 +102,7 @@
     flex: none;
     display: flex;
     align-items: center;
-    gap: 16px;
+    gap: 10px;
     height: 52px;
     padding: 0 20px 0 24px;
     background: var(--surface);
@@ -123,7 +123,7 @@
   nav > * {
     display: grid;
     place-items: center;
-    padding: 3px 12px 0;
+    padding: 3px 10px 0;
     border: 0;
     border-bottom: 3px solid transparent;
     border-radius: 0;
@@ -166,7 +166,7 @@
     margin-left: auto;
   }
   .run-action {
-    padding: 6px 18px;
+    padding: 6px 14px;
     font-size: 14px;
   }
   .icon svg {
@@ -192,7 +192,7 @@
     }
   }
   /* The menu offers the tools where the bar has no room for them. */
-  @media (width < 1200px) {
+  @media (width < 1360px) {
     .shows-run .tool {
       display: none;
     }
