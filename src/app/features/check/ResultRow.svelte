@@ -49,7 +49,7 @@
         {@render verdict('unfinished', '?', t().unfinished)}
         <span class="bounds">{t().limitReached(number(result.states))}</span>
       {:else}
-        {@render verdict('loss', '✕', t().loss)}
+        {@render verdict('loss', '✗', t().loss)}
         <FixLine {row} {settings} {code} {nameId} {isCancelled} {onapply} />
       {/if}
     </div>

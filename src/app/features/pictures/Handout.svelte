@@ -82,7 +82,7 @@
           <h3>{index + 1}. {question.ask}</h3>
           <ul>
             {#each question.choices as { label }, choice (choice)}<li>
-                <span aria-hidden="true">☐</span>
+                <span aria-hidden="true">○</span>
                 {label}
               </li>{/each}
           </ul>

@@ -50,7 +50,7 @@ describe('the configuration', () => {
 
   it('adds nothing to the state or the view of a run without zones and voters', () => {
     const { state } = new Run();
-    expect(state).not.toHaveProperty('topology');
+    expect(state.topology).toBeUndefined();
     expect(kafka.view(state)).not.toHaveProperty('zones');
     expect(kafka.view(state)).not.toHaveProperty('quorum');
   });
