@@ -80,7 +80,14 @@ function staticCopy(original: Element, parent: CSSStyleDeclaration | null): Elem
 function isDrawn(element: Element): boolean {
   if (element instanceof SVGTitleElement) return false;
   const { display, fill, stroke } = getComputedStyle(element);
-  return display !== 'none' && !(asAttribute(fill) === 'none' && asAttribute(stroke) === 'none' && element instanceof SVGGeometryElement);
+  return (
+    display !== 'none' &&
+    !(
+      asAttribute(fill) === 'none' &&
+      asAttribute(stroke) === 'none' &&
+      element instanceof SVGGeometryElement
+    )
+  );
 }
 
 function asAttribute(computed: string): string {
