@@ -1,6 +1,8 @@
 import { expect, FULL, test } from './simulator-page';
 
 test('the progress of an export counts encoded frames', FULL, async ({ simulator, page }) => {
+  // Firefox encodes WebM at only a few frames a second.
+  test.slow();
   // Records how many frames each progress text claims, and how many the encoder had reported by then.
   await page.addInitScript(() => {
     const counts = { encoded: 0, shown: [] as (readonly [shown: number, encoded: number])[] };
@@ -30,7 +32,7 @@ test('the progress of an export counts encoded frames', FULL, async ({ simulator
   await dialog.getByLabel('First frame').fill('8');
   await dialog.getByLabel('Last frame').fill('9');
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.locator('video')).toBeVisible({ timeout: 50_000 });
+  await expect(dialog.locator('video')).toBeVisible({ timeout: test.info().timeout });
   const { shown } = await page.evaluate(
     () => (window as unknown as { counts: { shown: [number, number][] } }).counts,
   );
