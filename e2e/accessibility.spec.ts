@@ -62,7 +62,7 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
   const { page } = simulator;
   await simulator.open();
   // Past the top bar's links and buttons to the menu, which has the library.
-  await simulator.press('Tab', 9);
+  await simulator.press('Tab', 7);
   await expect(page.getByTestId('more')).toBeFocused();
   await page.keyboard.press('Enter');
   const library = page.getByTestId('more-menu').getByRole('link', { name: 'Library' });
