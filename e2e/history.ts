@@ -5,9 +5,29 @@ export const goBack = (page: Page): Promise<void> => go(page, -1);
 
 export const goForward = (page: Page): Promise<void> => go(page, 1);
 
+/** Opens a URL. In Firefox, `page.goto` sometimes never returns if only the hash changes. */
+export async function goTo(page: Page, url: string): Promise<void> {
+  const isSameDocument = url.startsWith('./#') && /^http:[/][/]127[.\d]+:\d+[/]#/.test(page.url());
+  if (!isFirefox(page) || !isSameDocument) {
+    await page.goto(url);
+    return;
+  }
+  await page.evaluate(async (hash) => {
+    if (location.hash === hash) return;
+    await new Promise((resolve) => {
+      addEventListener('hashchange', resolve, { once: true });
+      location.hash = hash;
+    });
+  }, url.slice(2));
+}
+
+function isFirefox(page: Page): boolean {
+  return page.context().browser()?.browserType().name() === 'firefox';
+}
+
 /** In Firefox, Playwright can wait for ever for a step of the history that stays in the same document. */
 async function go(page: Page, steps: -1 | 1): Promise<void> {
-  if (page.context().browser()?.browserType().name() !== 'firefox') {
+  if (!isFirefox(page)) {
     await (steps === -1 ? page.goBack() : page.goForward());
     return;
   }

@@ -1,4 +1,5 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { goTo } from './history';
 import { INSECURE_HOST } from './insecure-host';
 import { reduceMotionInFirefox, setAnimation } from './motion';
 import { SLOW_MS } from './slow';
@@ -22,7 +23,7 @@ export class SimulatorPage {
 
   /** Opens a URL hash such as `#/kafka/slow-follower/5`. By default it opens the MiniKafka experiment. */
   async open(hash = '#/minikafka/shrink-recover-fence'): Promise<void> {
-    await this.page.goto(`${this.base}${hash}`);
+    await goTo(this.page, `${this.base}${hash}`);
     await this.idle();
   }
 
