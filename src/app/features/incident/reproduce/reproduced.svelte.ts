@@ -1,7 +1,7 @@
 interface Reproduced {
   /** How the run relates to the evidence. A function, so that the sentences follow the language. */
   readonly caveats: () => readonly string[];
-  /** Whether the run departs from the evidence in a way that the user must not miss. */
+  /** Whether the run differs from the evidence in a way that the user must not miss. */
   readonly departs: boolean;
   /** The URL hash of the page that the run was made from. */
   readonly origin: string;
