@@ -6,6 +6,7 @@ import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
 import { ruleNames } from './vite/rule-names.ts';
+import { workerEntry } from './vite/worker-entry.ts';
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -68,10 +69,10 @@ export default defineConfig({
   preview: port ? { port: Number(port), strictPort: true } : {},
   worker: {
     format: 'es',
-    plugins: () => [portableNames(), collectLicences()],
+    plugins: () => [workerEntry(), portableNames(), collectLicences()],
     rolldownOptions: {
       output: {
-        codeSplitting: { groups: [...oneChunkPerEntry.groups, scenariosByChapter] },
+        codeSplitting: { groups: [scenariosByChapter] },
         chunkFileNames: ({ facadeModuleId }) => chunkName(facadeModuleId),
       },
     },
@@ -86,7 +87,7 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts', 'compatibility/*.test.ts', 'scripts/**/*.test.ts'],
+    include: ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'],
     setupFiles: ['vite/test-setup.ts'],
     // Loading the models and scenarios again for each file would take as long as the tests themselves.
     isolate: false,
