@@ -1,9 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The released commit whose data is in `data/`. */
-const RELEASE = '6bab38c';
-
 export interface ReleasedScenario {
   readonly modelId: string;
   readonly id: string;
@@ -29,6 +26,7 @@ export interface ReleasedRun {
   };
 }
 
+/** What the page of every release showed. */
 interface Expected {
   readonly runs: readonly ReleasedRun[];
   readonly playlist: {
@@ -39,8 +37,25 @@ interface Expected {
     readonly note: string;
     readonly items: number;
   };
-  /** URLs of the scenarios that were opened before the dump was taken. */
-  readonly visited: readonly string[];
+}
+
+/** What 0.2.0 showed of the things that it added. */
+interface ExpectedWithLessons extends Expected {
+  readonly lesson: {
+    readonly file: string;
+    readonly address: string;
+    readonly title: string;
+    readonly caption: string;
+    readonly captionFrame: number;
+    readonly frames: number;
+  };
+  readonly course: { readonly finished: readonly string[]; readonly solved: readonly string[] };
+  readonly incident: {
+    readonly file: string;
+    readonly findings: readonly string[];
+    readonly frames: number;
+  };
+  readonly comparison: { readonly summaries: readonly string[]; readonly title: string };
 }
 
 export interface DatabaseDump {
@@ -54,24 +69,42 @@ interface StorageDump {
   readonly localStorage: Record<string, string>;
 }
 
-export function releasedPath(file: string): string {
-  return fileURLToPath(new URL(`data/${RELEASE}/${file}`, import.meta.url));
+/** What a released commit wrote, as its folder in `data/` has it. */
+export class Release<Shown extends Expected = Expected> {
+  readonly expected: Shown;
+  readonly storage: StorageDump;
+  readonly scenarios: readonly ReleasedScenario[];
+  /** The id under which each scenario's run is stored, by scenario id. */
+  readonly runIds: Record<string, string>;
+
+  constructor(readonly commit: string) {
+    this.expected = this.json('expected.json') as Shown;
+    this.storage = this.json('storage.json') as StorageDump;
+    this.scenarios = (this.json('addresses.json') as Pick<Release, 'scenarios'>).scenarios;
+    this.runIds = this.json(`../${commit}-run-ids.json`) as Record<string, string>;
+  }
+
+  path(file: string): string {
+    return fileURLToPath(new URL(`data/${this.commit}/${file}`, import.meta.url));
+  }
+
+  text(file: string): string {
+    return readFileSync(this.path(file), 'utf8');
+  }
+
+  json(file: string): unknown {
+    return JSON.parse(this.text(file));
+  }
+
+  /** The URL hash in `NAME.link.txt`. */
+  link(name: string): string {
+    return this.text(`${name}.link.txt`).trim();
+  }
 }
 
-export function releasedText(file: string): string {
-  return readFileSync(releasedPath(file), 'utf8');
-}
-
-export const expected = JSON.parse(releasedText('expected.json')) as Expected;
-export const storageDump = JSON.parse(releasedText('storage.json')) as StorageDump;
-export const { scenarios: releasedScenarios } = JSON.parse(releasedText('addresses.json')) as {
-  scenarios: readonly ReleasedScenario[];
-};
-/** By scenario id. */
-export const releasedRunIds = JSON.parse(releasedText(`../${RELEASE}-run-ids.json`)) as Record<
-  string,
-  string
->;
+export const RELEASE_0_1 = new Release('6bab38c');
+export const RELEASE_0_2 = new Release<ExpectedWithLessons>('c38ea4c4');
+export const RELEASES: readonly Release[] = [RELEASE_0_1, RELEASE_0_2];
 
 /** Creates the dumped databases. It uses nothing outside its own body, so Playwright can run it in a page. */
 export async function restoreDatabases(databases: readonly DatabaseDump[]): Promise<void> {

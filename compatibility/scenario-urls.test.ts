@@ -2,14 +2,18 @@ import { expect, test } from 'vitest';
 import { parseRoute, splitView } from '../src/app/ui/routes/route';
 import { scenarios } from '../src/lessons/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
-import { releasedRunIds, releasedScenarios } from './release';
+import { RELEASES } from './release';
 
-test.each(releasedScenarios)(
-  '$id keeps its commands, frame count and step labels',
-  async ({ modelId, id, frames, beats }) => {
+const released = RELEASES.flatMap(({ commit, scenarios, runIds }) =>
+  scenarios.map((scenario) => ({ ...scenario, commit, runId: runIds[scenario.id] })),
+);
+
+test.each(released)(
+  '$id keeps the commands, frame count and step labels of $commit',
+  async ({ modelId, id, frames, beats, runId }) => {
     const tab = openTab({ scenarios });
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
-    expect(run).toMatchObject({ modelId, frames, runId: releasedRunIds[id] });
+    expect(run).toMatchObject({ modelId, frames, runId });
     expect(run.beats.map(({ label, frame }) => [label, frame])).toEqual(beats);
     for (const [at, frame] of [...beats, [frames - 1, frames - 1] as const]) {
       const route = parseRoute(`#/${modelId}/${id}/${encodeURIComponent(at)}`);
@@ -20,12 +24,12 @@ test.each(releasedScenarios)(
   },
 );
 
-test.each(['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'])(
-  '#/%s is a page',
-  (page) => {
-    expect(parseRoute(`#/${page}`)).toMatchObject({ place: { page, id: null } });
-  },
-);
+test.each([
+  ...['kips', 'questions', 'fidelity', 'glossary', 'transcript', 'playlists'],
+  ...['library', 'chapter', 'check', 'logs', 'versus', 'compare', 'handout', 'rules'],
+])('#/%s is a page', (page) => {
+  expect(parseRoute(`#/${page}`)).toMatchObject({ place: { page, id: null } });
+});
 
 test('a URL selects the space-time view', () => {
   expect(splitView('#/kafka/slow-follower/38?view=space-time').view).toBe('space-time');

@@ -5,22 +5,16 @@ import { scenarios } from '../src/lessons/catalogue';
 import { IndexedDbKeyValue } from '../src/worker/storage/indexed-db';
 import { contents } from '../src/worker/testing/stored';
 import { openTab, type Tab } from '../src/worker/testing/worlds';
-import { expected, releasedText, restoreDatabases, storageDump } from './release';
+import { endState } from './end-state';
+import { RELEASE_0_1, RELEASE_0_2, RELEASES, restoreDatabases, type Release } from './release';
 
-const dumped = storageDump.indexedDB[0]?.stores['keyval'] ?? {};
+const openStoredTab = (): Tab => openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
 
-/** The state at the last frame of the open run, in the shape of `expected.json`. */
-async function endState(tab: Tab, frameCount: number): Promise<unknown> {
-  const range = { from: frameCount - 1, to: frameCount, columns: 50 };
-  const { frames } = await tab.ask({ type: 'frames', ...range });
-  if (frames[0] === undefined) throw new Error('The run has no last frame.');
-  const { partition, brokers } = frames[0].view;
-  const { leader, leaderEpoch, isr, highWatermark } = partition;
-  const logs = brokers.map(({ brokerId, log }) => [
-    brokerId,
-    log.records.map(({ offset, leaderEpoch, value }) => [offset, leaderEpoch, value]),
-  ]);
-  return { leader, leaderEpoch, isr, highWatermark, logs: Object.fromEntries(logs) as unknown };
+/** A tab in a browser that holds what the release stored. */
+async function restored({ storage }: Release): Promise<Tab> {
+  globalThis.indexedDB = new IDBFactory();
+  await restoreDatabases(storage.indexedDB);
+  return openStoredTab();
 }
 
 /** Stored entries with their values parsed, without the playheads, which opening a run may move. */
@@ -29,13 +23,13 @@ function runData(entries: Iterable<[string, unknown]>): Map<string, unknown> {
   return new Map(kept.map(([key, text]) => [key, JSON.parse(String(text))]));
 }
 
-describe('the released IndexedDB database', () => {
+describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
+  const { expected } = release;
+  const dumped = release.storage.indexedDB[0]?.stores['keyval'] ?? {};
   let tab: Tab;
 
   beforeEach(async () => {
-    globalThis.indexedDB = new IDBFactory();
-    await restoreDatabases(storageDump.indexedDB);
-    tab = openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
+    tab = await restored(release);
   });
 
   test('lists every run, newest first', async () => {
@@ -60,15 +54,14 @@ describe('the released IndexedDB database', () => {
 
   test.each(expected.runs)('exports $name as the released file', async ({ runId, file }) => {
     const { text } = await tab.ask({ type: 'exportRun', runId });
-    expect(JSON.parse(text)).toEqual(JSON.parse(releasedText(file)));
+    expect(JSON.parse(text)).toEqual(JSON.parse(release.text(file)));
   });
 
   test.each(expected.runs)('stores a new command in $name', async ({ runId, steps, frames }) => {
     await tab.ask({ type: 'openRun', runId, frame: null });
     const command = { type: 'produce', acks: '1', values: ['new'] } as const;
     const extended = await tab.ask({ type: 'perform', command, after: frames - 1 });
-    const nextVisit = openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
-    const { run } = await nextVisit.ask({ type: 'openLast' });
+    const { run } = await openStoredTab().ask({ type: 'openLast' });
     expect(run).toMatchObject({
       runId: extended.run.runId,
       steps: steps + 1,
@@ -76,23 +69,10 @@ describe('the released IndexedDB database', () => {
     });
   });
 
-  test('reopens the last run, and can redo the command that was undone in it', async () => {
-    const { run } = await tab.ask({ type: 'openLast' });
-    expect(run).toMatchObject({ runId: 'run-a9bd2ca5', steps: 5 });
-    expect((await tab.ask({ type: 'redo' })).run.steps).toBe(6);
-  });
-
-  test.each([
-    ['run-3c64298e', 'slow-follower@b5e811f8'],
-    ['run-a9bd2ca5', 'shrink-recover-fence@7864ef0f'],
-  ])('keeps the branch %s attached to its scenario', async (runId, parentId) => {
-    const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
-    expect(run.family).toMatchObject([{ runId: parentId }, { runId, parentId }]);
-  });
-
   test('holds the same data after its runs and scenarios were opened', async () => {
-    for (const url of expected.visited) {
-      const scenarioId = url.slice(url.lastIndexOf('/') + 1);
+    const visited = Object.keys(dumped).flatMap((key) => /^run\/(.+)@\w+$/.exec(key)?.[1] ?? []);
+    expect(visited).not.toEqual([]);
+    for (const scenarioId of visited) {
       const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: null });
       expect(run.storage.trouble).toBeNull();
     }
@@ -103,12 +83,61 @@ describe('the released IndexedDB database', () => {
   });
 });
 
-test.each(expected.runs)('the exported run $name imports, complete', async (released) => {
-  const { file, title, steps, frames, end } = released;
-  const tab = openTab({ scenarios });
-  const { run } = await tab.ask({ type: 'importRun', text: releasedText(file) });
-  expect(run).toMatchObject({ title, steps, frames });
-  expect(await endState(tab, frames)).toEqual(end);
-  const { text } = await tab.ask({ type: 'exportRun', runId: run.runId });
-  expect(JSON.parse(text)).toEqual(JSON.parse(releasedText(file)));
+describe('the database of 6bab38c', () => {
+  test('reopens the last run, and can redo the command that was undone in it', async () => {
+    const tab = await restored(RELEASE_0_1);
+    const { run } = await tab.ask({ type: 'openLast' });
+    expect(run).toMatchObject({ runId: 'run-a9bd2ca5', steps: 5 });
+    expect((await tab.ask({ type: 'redo' })).run.steps).toBe(6);
+  });
+
+  test.each([
+    ['run-3c64298e', 'slow-follower@b5e811f8'],
+    ['run-a9bd2ca5', 'shrink-recover-fence@7864ef0f'],
+  ])('keeps the branch %s attached to its scenario', async (runId, parentId) => {
+    const tab = await restored(RELEASE_0_1);
+    const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
+    expect(run.family).toMatchObject([{ runId: parentId }, { runId, parentId }]);
+  });
+});
+
+describe('the database of c38ea4c4', () => {
+  const { lesson } = RELEASE_0_2.expected;
+  const id = lesson.address.replace('#/kafka/', '');
+
+  test('has the own lesson, which opens and exports as the released file', async () => {
+    const tab = await restored(RELEASE_0_2);
+    expect(await tab.ask({ type: 'ownLessons' })).toMatchObject({
+      entries: [{ id, title: lesson.title }],
+      damaged: [],
+    });
+    const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
+    expect(run).toMatchObject({ frames: lesson.frames, storage: { trouble: null } });
+    expect(run.beats).toContainEqual(
+      expect.objectContaining({ frame: lesson.captionFrame, text: lesson.caption }),
+    );
+    const { text } = await tab.ask({ type: 'exportLesson', id });
+    expect(JSON.parse(text)).toEqual(RELEASE_0_2.json(lesson.file));
+  });
+
+  test('has the solved challenge, attached to its lesson', async () => {
+    const tab = await restored(RELEASE_0_2);
+    const { run } = await tab.ask({ type: 'openLast' });
+    expect(run).toMatchObject({
+      family: [{ runId: 'deposed-leader-is-fenced@a3a103b3' }, { runId: 'run-f267f52e' }],
+      conclusion: { solvedAt: expect.any(Number) },
+    });
+  });
+});
+
+describe.each(RELEASES)('the exported runs of $commit', (release) => {
+  test.each(release.expected.runs)('$name imports, complete', async (released) => {
+    const { file, title, steps, frames, end } = released;
+    const tab = openTab({ scenarios });
+    const { run } = await tab.ask({ type: 'importRun', text: release.text(file) });
+    expect(run).toMatchObject({ title, steps, frames });
+    expect(await endState(tab, frames)).toEqual(end);
+    const { text } = await tab.ask({ type: 'exportRun', runId: run.runId });
+    expect(JSON.parse(text)).toEqual(JSON.parse(release.text(file)));
+  });
 });

@@ -1,12 +1,6 @@
-import {
-  expected,
-  releasedPath,
-  releasedScenarios,
-  restoreDatabases,
-  storageDump,
-} from '../compatibility/release';
+import { RELEASE_0_1, RELEASE_0_2, restoreDatabases, type Release } from '../compatibility/release';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
-import { expect, test } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 // See compatibility/README.md. The methods of `tour` are checked in record-live.spec.ts.
 
@@ -16,20 +10,14 @@ test.beforeEach(async ({ page }) => {
   await page.goto('./icon.svg');
 });
 
-test('the runs, progress and playlist that the release stored open', async ({
-  simulator,
-  page,
-}) => {
-  await page.evaluate(restoreDatabases, storageDump.indexedDB);
-  await page.evaluate((items) => Object.assign(localStorage, items), storageDump.localStorage);
-  await simulator.open('');
-  await expect(page.getByTestId('resume')).toContainText(/Shrink, recover, fence · Frame \d+ of/);
-  await simulator.resume();
-  await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
-  // This visit has not opened the scenario, so its progress mark comes from localStorage.
-  const visited = await simulator.libraryRow('slow-follower');
-  await expect(visited.locator('.begun')).toHaveCount(1);
+async function restore({ page }: SimulatorPage, { storage }: Release): Promise<void> {
+  await page.evaluate(restoreDatabases, storage.indexedDB);
+  await page.evaluate((items) => Object.assign(localStorage, items), storage.localStorage);
+}
 
+async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release): Promise<void> {
+  const { page } = simulator;
+  const { expected } = release;
   for (const { address, title, frames, end } of expected.runs) {
     await simulator.open(`${address}/${frames - 1}`);
     await expect(simulator.title).toContainText(title);
@@ -56,8 +44,59 @@ test('the runs, progress and playlist that the release stored open', async ({
   await expect(listed).toHaveCount(items);
   await expect(listed.nth(1)).toContainText(note);
   await simulator.open('#/playlists');
-  await page.getByLabel('Open a playlist file').setInputFiles(releasedPath(file));
+  await page.getByLabel('Open a playlist file').setInputFiles(release.path(file));
   await expectEditor();
+}
+
+test('the runs, progress and playlist that 6bab38c stored open', async ({ simulator, page }) => {
+  await restore(simulator, RELEASE_0_1);
+  await simulator.open('');
+  await expect(page.getByTestId('resume')).toContainText(/Shrink, recover, fence · Frame \d+ of/);
+  await simulator.resume();
+  await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
+  // This visit has not opened the scenario, so its progress mark comes from localStorage.
+  const visited = await simulator.libraryRow('slow-follower');
+  await expect(visited.locator('.begun')).toHaveCount(1);
+
+  await expectRunsAndPlaylist(simulator, RELEASE_0_1);
+});
+
+test('the runs, lesson, progress and playlist that c38ea4c4 stored open', async ({
+  simulator,
+  page,
+}) => {
+  const { lesson, course } = RELEASE_0_2.expected;
+  await restore(simulator, RELEASE_0_2);
+  await simulator.open('');
+  const cards = page.getByTestId('course');
+  await expect(cards.getByRole('img', { name: /^Finished/ })).toHaveCount(course.finished.length);
+  const solved = await page.evaluate(() => localStorage.getItem('isrscope.challenges/1'));
+  expect(solved?.split(' ')).toEqual(course.solved);
+
+  await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
+  await expect(simulator.title).toContainText(lesson.title);
+  await expect(simulator.captionText).toContainText(lesson.caption);
+  await expect(page.getByTestId('storage')).toBeHidden();
+  await expectRunsAndPlaylist(simulator, RELEASE_0_2);
+});
+
+test('the links of c38ea4c4 open in an empty browser', async ({ simulator, page }) => {
+  const { lesson, playlist, incident } = RELEASE_0_2.expected;
+  const failure = page.getByTestId('failure');
+  await simulator.open(RELEASE_0_2.link('playlist'));
+  await expect(page.getByTestId('playlist-title')).toHaveText(playlist.title);
+  await expect(page.getByTestId('playlist-items')).toContainText(lesson.title);
+  await simulator.open(RELEASE_0_2.link('lesson'));
+  await expect(simulator.captionText).toContainText(lesson.caption);
+  await expect(failure).toBeHidden();
+  await simulator.open(RELEASE_0_2.link('comparison'));
+  await expect(page.getByTestId('summary')).toContainText(['26 acknowledged', '26 acknowledged']);
+  await expect(failure).toBeHidden();
+  await simulator.open(RELEASE_0_2.link('incident'));
+  await expect(page.getByTestId('findings').getByRole('listitem')).toHaveCount(
+    incident.findings.length,
+  );
+  await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(incident.frames - 1));
 });
 
 test('the preferences that the release stored apply', async ({ simulator, page }) => {
@@ -87,7 +126,7 @@ test('the preferences that the release stored apply', async ({ simulator, page }
 });
 
 test('an embed sends its host the released messages', async ({ page, baseURL }) => {
-  const released = releasedScenarios.find(({ id }) => id === 'slow-follower');
+  const released = RELEASE_0_1.scenarios.find(({ id }) => id === 'slow-follower');
   const text = expect.stringMatching(/\S/);
   const server = await hostServer();
   server.html = hostHtml(

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { cli } from '../src/cli/testing/terminal';
+import { RELEASE_0_2 as release } from './release';
+
+interface Printed {
+  readonly frames: number;
+  readonly end: object;
+}
+
+const recorded = release.json('cli.json') as {
+  files: readonly { file: string; runs: readonly Printed[] }[];
+  links: readonly { file: string; runs: readonly Printed[] }[];
+  scenarios: readonly ({ id: string } & Printed)[];
+  read: { file: string; output: object };
+  check: { options: readonly string[]; output: { rows: readonly Record<string, unknown>[] } };
+};
+
+const EVENT_FIELDS = ['frame', 'step', 'timeMs', 'type', 'sentence', 'event'];
+
+/** Each run that `isrscope run --json` prints: its event lines, and then its end state. */
+async function runsOf(name: string): Promise<readonly Printed[]> {
+  const { code, stderr, lines } = await cli(['run', '--json', name]);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  const runs: Printed[] = [];
+  let frames = 0;
+  for (const line of lines.map((text) => JSON.parse(text) as object)) {
+    if ('frame' in line) {
+      expect(EVENT_FIELDS.filter((field) => !(field in line))).toEqual([]);
+      frames += 1;
+    } else {
+      runs.push({ frames, end: line });
+      frames = 0;
+    }
+  }
+  return runs;
+}
+
+test.each(recorded.files)('run --json replays the file $file', async ({ file, runs }) => {
+  expect(await runsOf(release.path(file))).toMatchObject(runs);
+});
+
+test.each(recorded.links)('run --json replays the link in $file', async ({ file, runs }) => {
+  expect(await runsOf(`https://example.org/${release.text(file).trim()}`)).toMatchObject(runs);
+});
+
+test.each(recorded.scenarios)('run --json replays the scenario $id', async ({ id, ...run }) => {
+  expect(await runsOf(id)).toMatchObject([run]);
+});
+
+test('run --json gives the reason why a command does not apply, in English', async () => {
+  const file = { modelId: 'kafka', commands: [{ type: 'start', node: 1 }] };
+  const { lines } = await cli(['run', '--json', '-'], JSON.stringify(file));
+  expect(JSON.parse(lines.at(-2) ?? '')).toMatchObject({
+    event: {
+      type: 'CommandNotApplicable',
+      command: 'start',
+      reason: expect.stringMatching(/^broker 1 is /),
+      why: { rule: expect.any(String), compared: [] },
+    },
+  });
+});
+
+test('run --list names every released scenario by its released id', async () => {
+  const { lines } = await cli(['run', '--list', '--json']);
+  expect(lines.map((line) => JSON.parse(line) as object)).toEqual(
+    expect.arrayContaining(
+      release.scenarios.map(
+        ({ id, modelId }) => expect.objectContaining({ id, modelId }) as object,
+      ),
+    ),
+  );
+});
+
+test('read --json prints the recorded states', async () => {
+  const { code, stdout } = await cli(['read', '--json', release.path(recorded.read.file)]);
+  expect(code).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject(recorded.read.output);
+});
+
+test('check --json prints the recorded verdicts', async () => {
+  const { options, output } = recorded.check;
+  const { code, stdout } = await cli(['check', '--json', ...options]);
+  expect(code).toBe(0);
+  // How many runs the search needs is not promised.
+  const rows = output.rows.map((row) => ({ ...row, runsTried: expect.any(Number) as number }));
+  expect(JSON.parse(stdout)).toMatchObject({ rows });
+});

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { incidentOfCode } from '../src/app/features/incident/incident-link';
+import { defined } from '../src/core/testing/defined';
+import { explainPartition } from '../src/evidence/explain/explain';
+import { readAs } from '../src/files/read-file';
+import { RELEASE_0_2 as release } from './release';
+
+const { file, findings, frames } = release.expected.incident;
+const { read } = release.json('cli.json') as {
+  read: { output: { partitions: [{ topic: string; partition: number; states: object[] }] } };
+};
+
+test.each([
+  ['file', () => Promise.resolve(readAs('incident', { text: release.text(file), name: file }))],
+  ['link', () => incidentOfCode(release.link('incident').replace('#/logs/', ''))],
+])('the incident %s has the released states and findings', async (_kind, open) => {
+  const evidence = await open();
+  const [{ topic, partition, states }] = read.output.partitions;
+  expect(evidence.partitions).toMatchObject([{ topic, partition, states }]);
+
+  const { summary, events } = explainPartition(defined(evidence.partitions[0]), evidence);
+  expect(events).toHaveLength(frames);
+  // The wording of a finding is free, but not its brokers and counts.
+  const numbersIn = (text: string) => text.match(/\d+/g);
+  expect(summary.map(({ text }) => numbersIn(text))).toEqual(findings.map(numbersIn));
+  expect(summary.map(({ tone }) => tone)).toEqual([
+    'bad',
+    'neutral',
+    'warning',
+    'neutral',
+    'warning',
+  ]);
+});
