@@ -10,6 +10,7 @@ const chromiumPath = findChromium({ headlessShell: !process.env['HEADED'] });
 const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
+const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
 export default defineConfig({
@@ -34,6 +35,7 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
+      testIgnore: WEBKIT_TESTS,
       use: {
         ...devices['Desktop Chrome'],
         viewport,
@@ -53,6 +55,7 @@ export default defineConfig({
     },
     {
       name: 'firefox',
+      testIgnore: WEBKIT_TESTS,
       // Every step over WebDriver BiDi takes several times as long.
       timeout: 180_000,
       expect: { timeout: 40_000 },
@@ -70,6 +73,8 @@ export default defineConfig({
         },
       },
     },
+    // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
+    { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1, timeout: 180_000 },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
