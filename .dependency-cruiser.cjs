@@ -7,8 +7,10 @@ const any = (patterns) => patterns.join('|');
 const SVELTE = [npm('svelte'), '[.]css$'];
 const D3 = npm('d3[a-z-]*');
 const MODEL_TABLE = '^src/models/index[.]ts$';
-const PROTOCOL = '^src/worker/protocol[a-z-]*[.]ts$';
+const PROTOCOL = '^src/worker/protocol/';
 const MOTION = '^src/app/run/motion[.]ts$';
+/** Data that a plugin in vite/ makes when the page is built. */
+const VIRTUAL = '^virtual:';
 const MESSAGES = '/messages/[^/]+$';
 /** What runs a model. Only the worker and the command line may load it. */
 const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide|create)[.]ts$))';
@@ -19,8 +21,36 @@ const MODEL_FRONT = [
 ];
 /** What the page may know of the configuration check. The search itself brings the model's rules along. */
 const CHECK_FRONT = '^src/check/(settings[.]ts$|result[.]ts$|settings-text/)';
+/** The public interface of the drawing layer. Pure code may use only the part without components. */
+const DRAWING = '^src/app/drawing/(index|layout|parts)[.]ts$';
+const PURE_DRAWING = '^src/app/drawing/(layout|parts)[.]ts$';
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
 const PAGE = [...BASE, src('engine', 'lessons', 'files', 'evidence'), ...MODEL_FRONT, ...SVELTE];
+/** Pure functions from data to what is drawn may import no Svelte and no state. */
+const PURE = [
+  src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
+  ...MODEL_FRONT,
+  MESSAGES,
+  D3,
+  MOTION,
+];
+const PURE_TYPES = [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$'];
+
+/** The only features that may import others, each with those that it may import. They must not form a circle. */
+const FEATURE_EDGES = {
+  chapter: ['library'],
+  compare: ['present', 'reference', 'share'],
+  editor: ['sandbox'],
+  home: ['library', 'sandbox'],
+  library: ['editor', 'playlists'],
+  'open-files': ['editor', 'incident', 'playlists'],
+  pictures: ['present'],
+  sandbox: ['configuration'],
+  share: ['editor'],
+  upcoming: ['configuration'],
+  video: ['compare', 'present'],
+  why: ['lesson'],
+};
 
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
 // may: what it may import; types: what it may import with `import type` only; node: Node's modules too.
@@ -32,18 +62,12 @@ const TABLE = [
   {
     name: 'model',
     path: '^src/models/([^/]+)/',
-    except: '^src/models/[^/]+/scenarios/',
     self: '^src/models/$1/',
     may: [...BASE, src('engine', 'models/common'), MODEL_TABLE],
   },
-  {
-    name: 'scenarios',
-    path: '^src/models/([^/]+)/scenarios/',
-    self: '^src/models/$1/',
-    may: [src('core', 'i18n', 'lessons')],
-  },
   { name: 'model-table', path: '^src/models/[^/]+$', may: [...BASE, src('engine', 'models')] },
   { name: 'lessons', path: src('lessons'), may: [...BASE, src('models')] },
+  { name: 'content', path: src('content'), may: [src('core', 'i18n', 'models', 'lessons')] },
   {
     name: 'files',
     path: src('files'),
@@ -66,7 +90,7 @@ const TABLE = [
     path: src('worker'),
     may: [
       ...BASE,
-      src('engine', 'lessons', 'files', 'check', 'evidence/reproduce', 'models/common'),
+      src('engine', 'lessons', 'content', 'files', 'check', 'evidence/reproduce', 'models/common'),
       '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
@@ -74,7 +98,10 @@ const TABLE = [
   {
     name: 'cli',
     path: src('cli'),
-    may: [...BASE, src('engine', 'models', 'lessons', 'files', 'evidence', 'check', 'worker')],
+    may: [
+      ...BASE,
+      src('engine', 'models', 'lessons', 'content', 'files', 'evidence', 'check', 'worker'),
+    ],
     node: true,
   },
   {
@@ -83,35 +110,40 @@ const TABLE = [
     may: [src('core', 'engine', 'models', 'evidence', 'check', 'worker')],
   },
   { name: 'offline', path: src('offline'), may: [] },
-  { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE], types: [PROTOCOL] },
-  { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL] },
+  { name: 'ui', path: src('app/ui'), may: [...BASE, ...SVELTE, VIRTUAL], types: [PROTOCOL] },
+  { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL, VIRTUAL] },
+  {
+    name: 'drawing',
+    path: src('app/drawing'),
+    except: '^src/app/drawing/[^/]+/layout/',
+    may: [...PAGE, src('app/ui', 'app/run')],
+    types: [PROTOCOL],
+  },
+  { name: 'drawing-layout', path: '^src/app/drawing/[^/]+/layout/', may: PURE, types: PURE_TYPES },
   {
     name: 'feature',
     path: src('app/features'),
     except: '^src/app/features/([^/]+/layout|video/encoder)/',
-    // virtual: data that a plugin in vite/ makes when the page is built.
-    may: [...PAGE, src('app/ui', 'app/run'), CHECK_FRONT, '^virtual:'],
+    may: [...PAGE, src('content', 'app/ui', 'app/run'), DRAWING, CHECK_FRONT, VIRTUAL],
     types: [PROTOCOL],
   },
   {
-    // Pure functions from data to what is drawn: no Svelte and no state.
-    name: 'layout',
+    name: 'feature-layout',
     path: '^src/app/features/[^/]+/layout/',
-    may: [
-      src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
-      ...MODEL_FRONT,
-      MESSAGES,
-      D3,
-      MOTION,
-    ],
-    types: [PROTOCOL, '^src/app/run/(moment|motion)[.]ts$', '/encoder/protocol[.]ts$'],
+    may: [...PURE, PURE_DRAWING],
+    types: [...PURE_TYPES, '/encoder/protocol[.]ts$'],
   },
   {
     name: 'video-encoder',
     path: src('app/features/video/encoder'),
     may: [npm('mediabunny'), npm('gifenc')],
   },
-  { name: 'shell', path: src('app/shell'), may: [...PAGE, src('app')], types: [PROTOCOL] },
+  {
+    name: 'shell',
+    path: src('app/shell'),
+    may: [...PAGE, src('content', 'app/(ui|run|features)'), DRAWING],
+    types: [PROTOCOL],
+  },
   { name: 'main', path: '^src/main[.]ts$', may: [src('app', 'i18n'), ...SVELTE] },
 ];
 
@@ -131,6 +163,34 @@ const folderRules = TABLE.flatMap(({ name, path, except, self, may, types = [], 
       : [{ name: `${name}-types-only`, severity: 'error', from, to: typesOnly }]),
   ];
 });
+
+const featureRules = [
+  {
+    name: 'features-stay-apart',
+    comment:
+      'Move what both need to app/ui, app/run or app/drawing, or list the edge in FEATURE_EDGES.',
+    severity: 'error',
+    from: {
+      path: '^src/app/features/([^/]+)/',
+      pathNot: any([TEST, src(`app/features/(${any(Object.keys(FEATURE_EDGES))})`)]),
+    },
+    to: { path: src('app/features'), pathNot: '^src/app/features/$1/' },
+  },
+  ...Object.entries(FEATURE_EDGES).map(([feature, others]) => ({
+    name: `${feature}-imports-listed-features`,
+    severity: 'error',
+    from: { path: src(`app/features/${feature}`), pathNot: TEST },
+    to: { path: src('app/features'), pathNot: src(`app/features/(${any([feature, ...others])})`) },
+  })),
+];
+
+/** Throws if the listed edges lead from a feature back to itself. */
+function assertNoCircle(feature, path = []) {
+  if (path.includes(feature))
+    throw new Error(`Features form a circle: ${[...path, feature].join(', ')}`);
+  for (const next of FEATURE_EDGES[feature] ?? []) assertNoCircle(next, [...path, feature]);
+}
+for (const feature of Object.keys(FEATURE_EDGES)) assertNoCircle(feature);
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
@@ -157,7 +217,7 @@ module.exports = {
       from: {
         path: any([
           ...MODEL_FRONT,
-          src('lessons', 'files'),
+          src('lessons', 'content', 'files'),
           '^src/models/[^/]+/(definition|commands|config-|defaults|metrics)',
         ]),
         pathNot: TEST,
@@ -189,7 +249,21 @@ module.exports = {
       from: { path: '^src/', pathNot: any([TEST, ...TABLE.map(({ path }) => path)]) },
       to: {},
     },
+    {
+      name: 'drawing-has-one-interface',
+      comment: 'Import from app/drawing/index.ts, layout.ts or parts.ts.',
+      severity: 'error',
+      from: { path: '^src/', pathNot: any([TEST, src('app/drawing')]) },
+      to: { path: src('app/drawing'), pathNot: DRAWING },
+    },
+    {
+      name: 'drawing-knows-no-feature',
+      severity: 'error',
+      from: { path: src('app/drawing') },
+      to: { path: src('app/features', 'app/shell') },
+    },
     ...folderRules,
+    ...featureRules,
   ],
   options: {
     doNotFollow: { path: 'node_modules' },

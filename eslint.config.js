@@ -10,7 +10,7 @@ process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
 const { default: svelte } = await import('eslint-plugin-svelte');
 
 // What the same input must give the same output in: no clock, no chance, no browser.
-const deterministic = ['core', 'engine', 'models', 'lessons', 'evidence', 'check'].map(
+const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'evidence', 'check'].map(
   (folder) => `src/${folder}/**/*.ts`,
 );
 
@@ -27,6 +27,7 @@ const EFFECT = {
 
 export default defineConfig(
   globalIgnores([
+    '.svelte-check/',
     'dist/',
     'lib/',
     'films/',
@@ -61,6 +62,11 @@ export default defineConfig(
     languageOptions: { parserOptions: { parser: ts.parser, svelteConfig } },
     // Maps and URLs here are replaced, never changed: $state.raw holds them.
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
+  },
+  {
+    files: ['**/*.ts', '**/*.svelte'],
+    // These have standard terms: produce requests, invariant, localized, message summary, frame recorder and video.
+    rules: { 'id-denylist': ['error', 'ledger', 'claim', 'told', 'saying', 'reel', 'film'] },
   },
   {
     files: ['src/app/**'],

@@ -1,6 +1,5 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import type { Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vite';
 import { documents } from './vite/documents.ts';
 import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
@@ -42,9 +41,9 @@ const oneChunkPerEntry = {
  */
 const scenariosByChapter = {
   name: (id: string) => {
-    const [, model, chapter = ''] =
-      /models[\\/](\w+)[\\/]scenarios[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
-    return model === undefined ? null : `${model}-${chapter}scenarios`;
+    const [file, model = 'kafka', chapter = ''] =
+      /content[\\/](?:course|library[\\/](\w+))[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
+    return file === undefined ? null : `${model}-${chapter}scenarios`;
   },
   debugName: 'scenarios',
   maxSize: 32_000,
@@ -84,20 +83,6 @@ export default defineConfig({
     rolldownOptions: {
       output: { codeSplitting: oneChunkPerEntry },
     },
-  },
-  test: {
-    environment: 'node',
-    include: ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'],
-    setupFiles: ['vite/test-setup.ts'],
-    // Loading the models and scenarios again for each file would take as long as the tests themselves.
-    isolate: false,
-    passWithNoTests: false,
-    // Random walks differ much in length, and no test is about time.
-    testTimeout: 120_000,
-    // scripts/test.mjs sums the JSON reports.
-    reporters: ['default', 'json'],
-    outputFile: { json: 'reports/unit.json' },
-    coverage: { provider: 'v8', include: ['src/**/*.ts'] },
   },
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { writeLesson } from '../src/files/lesson-format';
 import { textOfCode } from '../src/files/link-code';
 import { readAs } from '../src/files/read-file';
-import { scenarios } from '../src/lessons/catalogue';
+import { scenarios } from '../src/content/catalogue';
 import { problemOf, readPlaylist } from '../src/app/features/playlists/playlist-file';
 import { writePlaylist } from '../src/files/write-playlist';
 import { openTab } from '../src/worker/testing/worlds';

@@ -3,7 +3,7 @@ import type { Command } from '../src/core/command';
 import type { ClusterConfig } from '../src/core/config';
 import { defined } from '../src/core/testing/defined';
 import { readAs } from '../src/files/read-file';
-import { scenarios } from '../src/lessons/catalogue';
+import { scenarios } from '../src/content/catalogue';
 import { openTrack } from '../src/models/load';
 import { RELEASE_0_2 as release } from './release';
 import { hashesOf, type RunHashes } from './run-hashes';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseRoute, splitView } from '../src/app/ui/routes/route';
-import { scenarios } from '../src/lessons/catalogue';
+import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { RELEASES } from './release';
 

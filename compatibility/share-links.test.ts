@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseQuery } from '../src/app/features/check/settings-query';
-import { sourceOf } from '../src/app/features/compare/source';
+import { sourceOf } from '../src/app/ui/routes/comparison-route';
 import type { ContentRoute } from '../src/app/ui/routes/content-route';
 import { parseRoute, requestOf } from '../src/app/ui/routes/route';
 import { defined } from '../src/core/testing/defined';
-import { scenarios } from '../src/lessons/catalogue';
+import { scenarios } from '../src/content/catalogue';
 import { openTab } from '../src/worker/testing/worlds';
 import { endState } from './end-state';
 import { RELEASE_0_2 as release } from './release';

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { scenarios } from '../src/lessons/catalogue';
+import { scenarios } from '../src/content/catalogue';
 import { IndexedDbKeyValue } from '../src/worker/storage/indexed-db';
 import { contents } from '../src/worker/testing/stored';
 import { openTab, type Tab } from '../src/worker/testing/worlds';

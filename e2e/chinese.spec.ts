@@ -66,7 +66,7 @@ test('the dialogs for keys, commands and video export', async ({ simulator }) =>
   await expect(dialog).toBeHidden();
   await page.keyboard.press('v');
   await expect(dialog.getByTestId('export-plan')).toBeVisible();
-  expect(await words(), 'film').toEqual([]);
+  expect(await words(), 'video').toEqual([]);
 });
 
 test('the audience view and the presenter window', async ({ simulator, context }) => {

@@ -86,16 +86,16 @@ test('the presenter window previews the next caption, once', async ({ simulator 
   const asked = page.getByTestId('room-question');
   for (let beat = 2; beat < 8; beat += 1) {
     await presenter.idle();
-    const told = await next.innerText();
+    const nextText = await next.innerText();
     // The narration below the caption does not repeat it.
-    expect((await next.locator('..').innerText()).split(told)).toHaveLength(2);
+    expect((await next.locator('..').innerText()).split(nextText)).toHaveLength(2);
     await presenter.press('PageDown');
     await simulator.idle();
     if (await asked.isVisible()) await presenter.press('PageDown');
     await expect(presenter.page.getByTestId('beat-number')).toContainText(`Step ${beat} of`);
-    await expect(audienceCaption(page)).toHaveText(told);
+    await expect(audienceCaption(page)).toHaveText(nextText);
     // What comes next follows the frame.
-    await expect(next).not.toHaveText(told);
+    await expect(next).not.toHaveText(nextText);
   }
 });
 

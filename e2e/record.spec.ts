@@ -65,7 +65,7 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
     expect(await violations(page)).toEqual([]);
     // The text is part of the video already, and captions would cover it.
     await expect(page.locator('track[default]')).toHaveCount(0);
-    const told = await page.evaluate(async () => {
+    const played = await page.evaluate(async () => {
       const video = document.querySelector('video');
       if (video === null) throw new Error('no video');
       const once = (name: string, of: Element = video): Promise<unknown> =>
@@ -102,16 +102,16 @@ test('a recorded video plays in the gallery, with captions and chapters', async 
         chapters: (chapters ?? []).length,
       };
     });
-    expect(told.size).toEqual([320, 180]);
-    expect(told.duration).toBeCloseTo(6, 1);
+    expect(played.size).toEqual([320, 180]);
+    expect(played.duration).toBeCloseTo(6, 1);
     // A decoded frame: the light page's background in the corner, and letters somewhere.
-    for (const value of told.corner) expect(value).toBeGreaterThan(235);
-    expect(told.colours).toBeGreaterThan(20);
-    expect(told.captions).toEqual([
+    for (const value of played.corner) expect(value).toBeGreaterThan(235);
+    expect(played.colours).toBeGreaterThan(20);
+    expect(played.captions).toEqual([
       [0, 3, '6.1 ISR shrink, recovery and fencing in MiniKafka'],
       [3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
-    expect(told.chapters).toBeGreaterThanOrEqual(1);
+    expect(played.chapters).toBeGreaterThanOrEqual(1);
     await page.getByRole('button', { name: 'Both replicas are in sync' }).click();
     await expect
       .poll(() => page.evaluate(() => document.querySelector('video')?.paused))
@@ -159,11 +159,11 @@ test('a stopped recording leaves no file behind', FULL, async () => {
 
 /** Runs in the recorded page and makes every frame from the second on fail. */
 const BREAKS = `const look = setInterval(() => {
-  const film = window.isrscopeFilm;
-  if (film === undefined) return;
+  const recording = window.isrscopeFilm;
+  if (recording === undefined) return;
   clearInterval(look);
-  const show = film.show.bind(film);
-  film.show = (shown) => {
+  const show = recording.show.bind(recording);
+  recording.show = (shown) => {
     if (shown.position > 1) throw new Error('broken on purpose');
     return show(shown);
   };
@@ -195,9 +195,9 @@ test(
 );
 
 test('a wrong name or option is explained', async () => {
-  const unknown = await record(['no-such-film']);
+  const unknown = await record(['no-such-scenario']);
   expect(unknown.code).toBe(1);
-  expect(unknown.text).toContain('no scenario “no-such-film”');
+  expect(unknown.text).toContain('no scenario “no-such-scenario”');
   const size = await record(['--size', '641x360']);
   expect(size.code).toBe(2);
   expect(size.text).toContain('width is 641; it has to be even');

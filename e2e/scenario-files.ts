@@ -3,16 +3,16 @@ import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Scenario } from '../src/lessons/scenario';
 
-const MODELS = fileURLToPath(new URL('../src/models/', import.meta.url));
+const CONTENT = fileURLToPath(new URL('../src/content/', import.meta.url));
 
 /** Every scenario as it is in its file, in catalogue order; the page has them from its worker. */
 async function allScenarios(): Promise<readonly Scenario[]> {
-  const files = readdirSync(MODELS, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /scenarios[\\/][\w-]+\.ts$/.test(file))
+  const files = readdirSync(CONTENT, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /^(course|library[\\/]\w+)[\\/]k?\d[\w-]+\.ts$/.test(file))
     .sort((one, other) => (basename(one) < basename(other) ? -1 : 1));
   const modules = await Promise.all(
     files.map(
-      (file) => import(pathToFileURL(join(MODELS, file)).href) as Promise<{ scenario: Scenario }>,
+      (file) => import(pathToFileURL(join(CONTENT, file)).href) as Promise<{ scenario: Scenario }>,
     ),
   );
   return modules.map(({ scenario }) => scenario);

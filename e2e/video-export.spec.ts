@@ -154,8 +154,8 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const cues = await captions(page);
   expect(cues[0]?.from).toBe(0);
   expect(cues.at(-1)?.to).toBeCloseTo(duration, 1);
-  const told = cues.filter(({ from, to }) => from <= at && at < to);
-  expect(told).toHaveLength(1);
+  const current = cues.filter(({ from, to }) => from <= at && at < to);
+  expect(current).toHaveLength(1);
   expect(size).toEqual([1280, 720]);
   expect(duration).toBeGreaterThan(2);
   expect(`${Math.round(duration)} s`).toBe(planned.split(',')[0]?.trim());
@@ -168,8 +168,8 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   await expect(dialog.getByRole('link', { name: 'Save captions' })).toBeVisible();
   await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
   // The caption is the page's sentence for this frame.
-  expect(told[0]?.text.length).toBeGreaterThan(20);
-  await expect(simulator.captionText).toContainText(told[0]?.text ?? '');
+  expect(current[0]?.text.length).toBeGreaterThan(20);
+  await expect(simulator.captionText).toContainText(current[0]?.text ?? '');
   // The frame itself, and for comparison the one before it.
   const shown = await audienceStage(simulator, 9);
   const other = await audienceStage(simulator, 7);

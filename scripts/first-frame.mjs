@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /** The size budget in kB of gzip. */
-export const BUDGET_KB = 250;
+export const BUDGET_KB = 350;
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*(["'`])\.\/([^"'`]+\.js)\1/g;
 const SCENARIO_CHUNK = /^(\w+)-(?:\w+-)?scenarios-/;

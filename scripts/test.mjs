@@ -4,9 +4,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { findFirefox } from './browsers.mjs';
+import { freePort } from './tests/free-port.mjs';
 
 /** The npm scripts that precede the browser tests. Two run at a time, and the longest start first. */
 const QUEUE = [['lint'], ['check'], ['unit'], ['build', 'size']];
@@ -125,15 +125,4 @@ async function canDrive(executablePath) {
   } finally {
     await browser?.close();
   }
-}
-
-/** So that a server of another checkout is neither in the way nor tested by mistake. */
-function freePort() {
-  return new Promise((resolve, reject) => {
-    const server = createServer().once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address();
-      server.close(() => resolve(port));
-    });
-  });
 }

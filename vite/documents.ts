@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { lexer, type Token, type Tokens } from 'marked';
 import type { Plugin } from 'vite';
-import type { Block, Document, Inline } from '../src/app/features/reference/document.ts';
+import type { Block, Document, Inline } from '../src/app/ui/documents/document.ts';
 
 const PREFIX = 'virtual:';
 /** The files in docs/ that the page shows. Each is imported as a module, such as `virtual:fidelity`. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import RunTimeline from '../../src/app/features/timeline/RunTimeline.svelte';
+  import RunTimeline from '../../src/app/drawing/timeline/RunTimeline.svelte';
   import { setRunContext, type RunContext } from '../../src/app/run/context';
-  import Stage from '../../src/app/features/stage/Stage.svelte';
+  import Stage from '../../src/app/drawing/stage/Stage.svelte';
 
   const { context }: { context: RunContext } = $props();
   const { session, selector, commands } = setRunContext(untrack(() => context));

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test as base } from '@playwright/test';
 import { Builder, By, until, type WebDriver } from 'selenium-webdriver';
-import { findFreePort } from 'selenium-webdriver/net/portprober.js';
+
+import { freePort } from '../../scripts/tests/free-port.mjs';
 import { findWebKit } from '../../scripts/webkit.mjs';
 
 const WAIT_MS = 30_000;
@@ -74,7 +75,7 @@ export const test = base.extend<{ webKit: WebKitPage }, { webDriverURL: string }
   webDriverURL: [
     // eslint-disable-next-line no-empty-pattern -- Playwright reads the pattern; this fixture needs none.
     async ({}, use) => {
-      const port = await findFreePort('127.0.0.1');
+      const port = await freePort();
       const display = ['--auto-servernum', '--server-args=-screen 0 1366x900x24'];
       // In a process group of its own, so that the display and the driver end together.
       const server = spawn('xvfb-run', [...display, installed().driver, `--port=${port}`], {

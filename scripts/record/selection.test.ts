@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../src/lessons/catalogue';
-import { COURSE } from '../../src/lessons/course';
+import { scenarios } from '../../src/content/catalogue';
+import { COURSE } from '../../src/content/course/order';
 
 // The scripts have no type declarations.
 const { optionsOf } = (await import(new URL('options.mjs', import.meta.url).href)) as {

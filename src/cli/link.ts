@@ -3,7 +3,7 @@ import { writeLesson } from '../files/lesson-format';
 import { linkCode, LONG_LINK } from '../files/link-code';
 import { readAs, type Source } from '../files/read-file';
 import { writePlaylist } from '../files/write-playlist';
-import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { scenarioLoaders } from '../content/scenario-loaders';
 import { shareCodeOf, type LinkContent } from '../worker/links/write-link';
 import { DEFAULT_PORT } from './serve';
 import { inputOf, playablesIn, replay, type Playable } from './sources';

@@ -10,8 +10,8 @@ import { braces, inQuotes, series } from '../i18n/words';
 import { failedChecks, stepOfLabel } from '../lessons/check';
 import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
-import { scenarioLoaders } from '../lessons/scenario-loaders';
-import { startMsOf } from '../worker/frame-data';
+import { scenarioLoaders } from '../content/scenario-loaders';
+import { startMsOf } from '../worker/frames/frame-data';
 import { replayOf } from '../worker/lessons/review';
 import { differs } from '../worker/links/checksum';
 import { playablesOf, replay, type Playable } from './sources';
@@ -124,7 +124,7 @@ function endLine({ partition }: ClusterView, isJson: boolean): string {
 
 /** Null if no acknowledged record is missing at the end. `reported` has the values that the producers' events named. */
 function lossLine({ end }: TrackHandle, reported: readonly RecordValue[]): string | null {
-  const { promises } = end.history.ledger;
+  const { promises } = end.history.produceRequests;
   const ofCommands = Array.from({ length: promises.size }, (_, index) =>
     at(promises, index),
   ).flatMap((request) => (request?.status === 'lost' ? request.values : []));

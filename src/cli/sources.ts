@@ -18,12 +18,12 @@ import {
 import type { RunFile } from '../files/run-format';
 import { readShareCode, type Shared } from '../files/share-code';
 import type { Scenario } from '../lessons/scenario';
-import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
-import { replayInput } from '../worker/create-run';
+import { replayInput } from '../worker/runs/create-run';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
-import { scenarioRun } from '../worker/run';
+import { scenarioRun } from '../worker/runs/run';
 import { CliError, codeOf, type Context } from './subcommand';
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */

@@ -44,7 +44,8 @@ export function main(args: readonly string[], out: Pick<Console, 'log' | 'error'
       out.log(JSON.stringify({ ...searched, length: run?.commands.length, ...run }));
     }
   }
-  for (const { switched, claim } of missing) out.error(`${switched}: no walk broke ${claim}`);
+  for (const { switched, invariant } of missing)
+    out.error(`${switched}: no walk broke ${invariant}`);
   return missing.size === 0 ? 0 : 1;
 }
 

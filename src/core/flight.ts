@@ -45,11 +45,11 @@ export function isResponse({ kind }: MessageView): boolean {
 }
 
 /** What a message rejects; null unless it is an error response. A lost connection is not a rejection. */
-export function rejectionOf({ kind, saying, requestLeaderEpoch }: MessageView): Rejection | null {
-  if (saying.says !== 'error' || saying.error === 'CONNECTION_LOST') return null;
+export function rejectionOf({ kind, summary, requestLeaderEpoch }: MessageView): Rejection | null {
+  if (summary.says !== 'error' || summary.error === 'CONNECTION_LOST') return null;
   return {
     request: kind === 'ClientReply' ? 'ClientRequest' : kind.replace(/Reply$/, ''),
     leaderEpoch: requestLeaderEpoch ?? null,
-    error: saying.error,
+    error: summary.error,
   };
 }

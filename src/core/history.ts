@@ -9,7 +9,7 @@ import { brokerOf, establishedLeader, type ClusterView } from './view';
  * what its invariants need.
  */
 export interface History {
-  readonly ledger: ProduceRequests;
+  readonly produceRequests: ProduceRequests;
   /** For each pair of brokers, the first offset at which both have a record and the records differ. */
   readonly divergences: readonly Divergence[];
   readonly committed: Committed;
@@ -61,7 +61,7 @@ export function startHistory(view: ClusterView): History {
     ids.slice(index + 1).map((other): Divergence => ({ brokers: [one, other], offset: null })),
   );
   return {
-    ledger: noProduceRequests(),
+    produceRequests: noProduceRequests(),
     divergences: pairs,
     committed: { log: emptyLog(), end: 0 },
     lastLeader: null,
@@ -94,14 +94,14 @@ export function observeShared<Past extends History>(
   event: SimulationEvent,
   after: ClusterView,
 ): Past {
-  const ledger = observeRequest(history.ledger, event, after);
+  const produceRequests = observeRequest(history.produceRequests, event, after);
   const divergences = observeDivergences(history.divergences, event, after);
   const committed = observeCommitted(history.committed, after);
   const isSame =
-    ledger === history.ledger &&
+    produceRequests === history.produceRequests &&
     divergences === history.divergences &&
     committed === history.committed;
-  return isSame ? history : { ...history, ledger, divergences, committed };
+  return isSame ? history : { ...history, produceRequests, divergences, committed };
 }
 
 /** The history after a successful read that returned these values. */

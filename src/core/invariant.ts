@@ -15,7 +15,7 @@ export interface Situation<Past extends History = History> {
 export interface Invariant<Past extends History = History> {
   readonly id: string;
   /** The property as a sentence, in the chosen language. */
-  readonly claim: () => string;
+  readonly statement: () => string;
   readonly source: string;
   /** Null if the property still holds after `event`; otherwise one sentence with the values that violate it. */
   check(before: Situation<Past>, event: SimulationEvent, after: Situation<Past>): string | null;

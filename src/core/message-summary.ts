@@ -29,10 +29,10 @@ export type MessageSummary =
   | { readonly says: 'ask'; readonly api: string }
   | { readonly says: 'setting'; readonly name: string; readonly value: number | string }
   | { readonly says: 'unregister'; readonly broker: BrokerId }
-  | { readonly says: PlainSaying };
+  | { readonly says: PlainSummary };
 
 /** What is said without a number or a name. */
-type PlainSaying =
+type PlainSummary =
   | 'endOfTheLog'
   | 'wantsToStop'
   | 'starting'
@@ -47,6 +47,6 @@ type PlainSaying =
   | 'done';
 
 /** The same text for what says the same, so that it can be compared. */
-export function summaryKey(saying: MessageSummary): string {
-  return JSON.stringify(saying);
+export function summaryKey(summary: MessageSummary): string {
+  return JSON.stringify(summary);
 }

@@ -126,8 +126,8 @@ export function metricIndex(set: MetricSet): MetricIndex {
   return {
     places: (brokers) => placesOf(set, brokers),
     compare: (before, after, changed) => {
-      const was = readingOf(before.view, before.history.ledger.counts.lost);
-      const now = readingOf(after.view, after.history.ledger.counts.lost);
+      const was = readingOf(before.view, before.history.produceRequests.counts.lost);
+      const now = readingOf(after.view, after.history.produceRequests.counts.lost);
       changedMetrics(set, was, now, changed);
     },
   };

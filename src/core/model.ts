@@ -19,7 +19,7 @@ export interface StepContext<State> {
   write(state: State): void;
   /** Makes a frame of this event and of the state as it was written last. */
   emit(event: SimulationEvent): void;
-  /** Only where somebody follows the messages: told of each thing that happens to one, in order. */
+  /** Only where somebody follows the messages: called for each thing that happens to one, in order. */
   readonly tell?: ((travel: MessageTransition) => void) | undefined;
   /** Only where a long step is run in parts. */
   readonly part?: StepPart<State> | undefined;

@@ -29,15 +29,15 @@ export function noProduceRequests(): ProduceRequests {
 
 /** Starts to track a request when it is sent, in a model with a network. */
 export function trackSentRequest(
-  ledger: ProduceRequests,
+  produceRequests: ProduceRequests,
   sent: Pick<TrackedProduce, 'request' | 'values' | 'acks' | 'broker'>,
 ): ProduceRequests {
-  return opened(ledger, { ...pendingRequest(sent), broker: sent.broker });
+  return opened(produceRequests, { ...pendingRequest(sent), broker: sent.broker });
 }
 
 /** The requests after an append or a response. One that is not tracked yet is tracked from here on. */
 export function observeRequest(
-  ledger: ProduceRequests,
+  produceRequests: ProduceRequests,
   event: SimulationEvent,
   after: ClusterView,
 ): ProduceRequests {
@@ -45,7 +45,7 @@ export function observeRequest(
     case 'RecordsAppended': {
       const { request, acks, batch } = event;
       const { baseOffset, nextOffset, values } = batch;
-      return record(ledger, pendingRequest({ request, values, acks }), {
+      return record(produceRequests, pendingRequest({ request, values, acks }), {
         acks,
         baseOffset,
         nextOffset,
@@ -53,26 +53,26 @@ export function observeRequest(
       });
     }
     case 'ProduceRejected':
-      return record(ledger, pendingRequest(event), {
+      return record(produceRequests, pendingRequest(event), {
         status: event.error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'refused',
         error: event.error,
       });
     case 'ProduceAcknowledged': {
       const { acks, duplicate, baseOffset, nextOffset } = event;
       const status = acks === '0' && !duplicate ? 'unanswered' : 'acknowledged';
-      if (!duplicate) return settled(ledger, event.request, { status });
+      if (!duplicate) return settled(produceRequests, event.request, { status });
       const log = brokerOf(after, event.broker)?.log;
       // A response that travelled brings the batch along: the log may be another by now.
       const batch = event.original ?? (log && batchAt(log, nextOffset - 1));
       const answer = { status, baseOffset, nextOffset, duplicate, batch } as const;
-      return record(ledger, pendingRequest(event), answer);
+      return record(produceRequests, pendingRequest(event), answer);
     }
     case 'ProduceFailed':
-      return settled(ledger, event.request, { status: 'unknown', error: event.error });
+      return settled(produceRequests, event.request, { status: 'unknown', error: event.error });
     case 'ProduceAbandoned':
-      return settled(ledger, event.request, { status: 'unknown' });
+      return settled(produceRequests, event.request, { status: 'unknown' });
     default:
-      return ledger;
+      return produceRequests;
   }
 }
 
@@ -97,24 +97,33 @@ function pendingRequest(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'
 type Change = Partial<Omit<TrackedProduce, 'request' | 'values'>>;
 
 /** Updates a tracked request, or starts to track it. */
-function record(ledger: ProduceRequests, sent: TrackedProduce, change: Change): ProduceRequests {
-  if (isClientRequest(sent.request)) return ledger;
-  return at(ledger.promises, indexOfRequest(ledger, sent.request))?.request === sent.request
-    ? settled(ledger, sent.request, change)
-    : opened(ledger, { ...sent, ...change });
+function record(
+  produceRequests: ProduceRequests,
+  sent: TrackedProduce,
+  change: Change,
+): ProduceRequests {
+  if (isClientRequest(sent.request)) return produceRequests;
+  return at(produceRequests.promises, indexOfRequest(produceRequests, sent.request))?.request ===
+    sent.request
+    ? settled(produceRequests, sent.request, change)
+    : opened(produceRequests, { ...sent, ...change });
 }
 
-function opened(ledger: ProduceRequests, promise: TrackedProduce): ProduceRequests {
-  const counts = { ...ledger.counts };
+function opened(produceRequests: ProduceRequests, promise: TrackedProduce): ProduceRequests {
+  const counts = { ...produceRequests.counts };
   counts[promise.status] += 1;
-  return { promises: append(ledger.promises, promise), counts };
+  return { promises: append(produceRequests.promises, promise), counts };
 }
 
-function settled(ledger: ProduceRequests, request: StepNumber, change: Change): ProduceRequests {
-  const index = indexOfRequest(ledger, request);
-  const promise = at(ledger.promises, index);
-  if (promise?.request !== request || promise.status === 'lost') return ledger;
-  return changed(ledger, index, { ...promise, ...change });
+function settled(
+  produceRequests: ProduceRequests,
+  request: StepNumber,
+  change: Change,
+): ProduceRequests {
+  const index = indexOfRequest(produceRequests, request);
+  const promise = at(produceRequests.promises, index);
+  if (promise?.request !== request || promise.status === 'lost') return produceRequests;
+  return changed(produceRequests, index, { ...promise, ...change });
 }
 
 /** Index of the first request at or after `request`. Most requests are settled while they are the newest. */
@@ -125,40 +134,49 @@ function indexOfRequest({ promises }: ProduceRequests, request: StepNumber): num
   return search(promises, (promise) => promise.request >= request);
 }
 
-function changed(ledger: ProduceRequests, index: number, promise: TrackedProduce): ProduceRequests {
-  const old = at(ledger.promises, index);
-  const counts = { ...ledger.counts };
+function changed(
+  produceRequests: ProduceRequests,
+  index: number,
+  promise: TrackedProduce,
+): ProduceRequests {
+  const old = at(produceRequests.promises, index);
+  const counts = { ...produceRequests.counts };
   if (old !== undefined) counts[old.status] -= 1;
   counts[promise.status] += 1;
-  return { promises: replaceAt(ledger.promises, index, promise), counts };
+  return { promises: replaceAt(produceRequests.promises, index, promise), counts };
 }
 
 /**
  * Holds what was acknowledged above offset `from` against a leader's log: what it lacks is lost, what it has is not,
  * even if a leader before it lacked it. Looks at all requests: an earlier one may be stored at a later offset.
  */
-export function checkLossesAbove(ledger: ProduceRequests, log: Log, from: Offset): ProduceRequests {
-  let next = ledger;
-  for (let index = 0; index < ledger.promises.size; index += 1) {
-    if ((at(ledger.promises, index)?.nextOffset ?? 0) > from) next = judged(next, log, index);
+export function checkLossesAbove(
+  produceRequests: ProduceRequests,
+  log: Log,
+  from: Offset,
+): ProduceRequests {
+  let next = produceRequests;
+  for (let index = 0; index < produceRequests.promises.size; index += 1) {
+    if ((at(produceRequests.promises, index)?.nextOffset ?? 0) > from)
+      next = judged(next, log, index);
   }
   return next;
 }
 
 /** The same for one request. */
 export function checkLossOf(
-  ledger: ProduceRequests,
+  produceRequests: ProduceRequests,
   log: Log,
   request: StepNumber,
 ): ProduceRequests {
-  return judged(ledger, log, indexOfRequest(ledger, request));
+  return judged(produceRequests, log, indexOfRequest(produceRequests, request));
 }
 
-function judged(ledger: ProduceRequests, log: Log, index: number): ProduceRequests {
-  const promise = at(ledger.promises, index);
-  if (promise?.status !== 'acknowledged' && promise?.status !== 'lost') return ledger;
+function judged(produceRequests: ProduceRequests, log: Log, index: number): ProduceRequests {
+  const promise = at(produceRequests.promises, index);
+  if (promise?.status !== 'acknowledged' && promise?.status !== 'lost') return produceRequests;
   const { batch, turns = 0 } = promise;
   const status = batch && holdsBatch(log, batch) ? 'acknowledged' : 'lost';
-  if (status === promise.status) return ledger;
-  return changed(ledger, index, { ...promise, status, turns: turns + 1 });
+  if (status === promise.status) return produceRequests;
+  return changed(produceRequests, index, { ...promise, status, turns: turns + 1 });
 }

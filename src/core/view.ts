@@ -211,7 +211,7 @@ export interface MessageView {
   readonly sentMs: Ms;
   /** When it arrives; null while it is held. A receiver that is paused takes it when it resumes. */
   readonly dueMs: Ms | null;
-  readonly saying: MessageSummary;
+  readonly summary: MessageSummary;
   /** The first records in it, or those that a reply to a producer is about; at most `MESSAGE_RECORDS_SHOWN`. */
   readonly records: readonly CarriedRecord[];
   /** The leader epoch in the request, or in the request that it answers; null or absent if that has none. */

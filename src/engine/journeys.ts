@@ -21,7 +21,7 @@ export interface Journey {
   readonly kind: string;
   readonly from: EndPoint;
   readonly to: EndPoint;
-  readonly saying: MessageSummary;
+  readonly summary: MessageSummary;
   readonly sent: Spot;
   /** When it arrives, or would have; null while that is open. */
   readonly due: Spot | null;
@@ -164,14 +164,14 @@ function journeyOf(
   world: { track: TrackHandle; frames: readonly Frame[]; lastMs: Ms },
 ): Journey {
   const { message, sent, end, hasEffect, dueMs } = draft;
-  const { id, kind, from, to, saying } = message;
+  const { id, kind, from, to, summary } = message;
   const due = dueMs === null ? null : dueSpot(dueMs, { sent, end, nowMs: world.track.rows });
   return {
     id,
     kind,
     from,
     to,
-    saying,
+    summary,
     sent,
     due,
     wait: waitOf(draft, due, world),

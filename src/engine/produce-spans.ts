@@ -34,23 +34,23 @@ export function produceSpans(
   const spans = new Map<StepNumber, ProduceSpan>();
   const [first] = frames;
   if (first === undefined) return [];
-  for (const promise of newest(first.before.history.ledger)) {
+  for (const promise of newest(first.before.history.produceRequests)) {
     if (promise.status === 'pending')
       spans.set(promise.request, open(promise, stepStarts, first.index));
   }
   for (const frame of frames) {
     const { before, after, event, index } = frame;
-    const { ledger } = after.history;
-    if (ledger === before.history.ledger) continue;
+    const { produceRequests } = after.history;
+    if (produceRequests === before.history.produceRequests) continue;
     if ('request' in event) {
-      const promise = promiseOf(ledger, event.request);
+      const promise = promiseOf(produceRequests, event.request);
       if (promise !== null) {
         const known = spans.get(event.request) ?? open(promise, stepStarts, index);
         spans.set(event.request, settled(known, promise, index));
       }
-      if (ledger.counts.lost === before.history.ledger.counts.lost) continue;
+      if (produceRequests.counts.lost === before.history.produceRequests.counts.lost) continue;
     }
-    for (const { request, turns = 0 } of newest(ledger)) {
+    for (const { request, turns = 0 } of newest(produceRequests)) {
       const known = spans.get(request);
       if (known !== undefined && known.turnFrames.length < turns) {
         spans.set(request, { ...known, turnFrames: [...known.turnFrames, index] });

@@ -34,7 +34,9 @@ import { previewSteps, type PreviewedEvent } from './preview';
 export interface TrackHandle {
   readonly modelId: string;
   readonly modelTitle: string;
-  readonly invariants: readonly (Pick<Invariant, 'id' | 'source'> & { readonly claim: string })[];
+  readonly invariants: readonly (Pick<Invariant, 'id' | 'source'> & {
+    readonly statement: string;
+  })[];
   readonly config: ClusterConfig;
   /** Commands of step 1, 2, 3... */
   readonly commands: readonly Command[];
@@ -112,7 +114,11 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
   return {
     modelId: model.id,
     modelTitle: model.titleOf(track.config),
-    invariants: model.invariants.map(({ id, claim, source }) => ({ id, claim: claim(), source })),
+    invariants: model.invariants.map(({ id, statement, source }) => ({
+      id,
+      statement: statement(),
+      source,
+    })),
     config: track.config,
     commands: track.commands,
     stepStarts: track.stepStarts,

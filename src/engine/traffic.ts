@@ -24,12 +24,12 @@ export function trafficOfBlock<State>(
   const effects = new Map<number, boolean>();
   let { state } = base;
   for (const slice of slicesOfBlock(track, block)) {
-    const told: [MessageTransition, number][] = [];
+    const transitions: [MessageTransition, number][] = [];
     const { frames, state: next } = runSlice(model, state, slice, (travel, made) => {
-      told.push([travel, made]);
+      transitions.push([travel, made]);
     });
     let madeAtArrival = 0;
-    for (const [travel, made] of told) {
+    for (const [travel, made] of transitions) {
       const { message, change, nowMs } = travel;
       // What is written after the last event of a step is seen with it.
       const frame = start + (slice.to === null ? Math.min(made, frames.length - 1) : made);

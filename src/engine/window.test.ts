@@ -72,10 +72,10 @@ describe('a window of the logs', () => {
   });
 });
 
-describe('a window of the ledger', () => {
+describe('a window of the produce requests', () => {
   const shown = (track: TrackHandle) => {
     const { view, history } = track.end;
-    return produceWindow(history.ledger, view);
+    return produceWindow(history.produceRequests, view);
   };
   const requests = (track: TrackHandle) => shown(track).promises.map(({ request }) => request);
 

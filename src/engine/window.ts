@@ -74,7 +74,7 @@ function recordsOf(batch: Batch): readonly LogRecord[] {
   return records;
 }
 
-/** The part of a ledger that is drawn, in the order of sending, with the counts of all of it. */
+/** The produce requests that are drawn, in the order of sending, with the counts of all of them. */
 export interface ProduceWindow {
   readonly promises: readonly TrackedProduce[];
   readonly counts: Readonly<Record<ProduceStatus, number>>;
@@ -87,9 +87,9 @@ export interface ProduceWindow {
  * The promises to draw: pending ones (at most 200), the newest lost and unknown ones, and the newest of the others. Looks
  * back only until it has them all; pending ones are found through the view's waiters.
  */
-export function produceWindow(ledger: ProduceRequests, view: ClusterView): ProduceWindow {
+export function produceWindow(produceRequests: ProduceRequests, view: ClusterView): ProduceWindow {
   const { waiters } = view;
-  const { promises, counts } = ledger;
+  const { promises, counts } = produceRequests;
   const wanted = {
     lost: Math.min(counts.lost, LOST_SHOWN),
     unknown: Math.min(counts.unknown, UNKNOWN_SHOWN),

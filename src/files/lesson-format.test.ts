@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../lessons/catalogue';
+import { scenarios } from '../content/catalogue';
 import { LESSON_COMMANDS_MAX } from '../lessons/lesson-limits';
 import { FileError } from './file-error';
 import { writeLesson } from './lesson-format';

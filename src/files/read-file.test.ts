@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../lessons/catalogue';
+import { scenarios } from '../content/catalogue';
 import { MODELS } from '../models';
 import { kafkaDefinition } from '../models/kafka/definition';
 import { GENERATIONS } from '../models/kafka/versions';
-import { scenarioRun } from '../worker/run';
-import { writeRunFile } from '../worker/run-file';
+import { scenarioRun } from '../worker/runs/run';
+import { writeRunFile } from '../worker/runs/run-file';
 import { FileError } from './file-error';
 import { linkCode } from './link-code';
 import { identify, looksLikeOurs, readAs } from './read-file';
@@ -244,7 +244,7 @@ describe('a file in Kafka’s own terms', () => {
     ],
     ['Write {"kind":"leaderChange"}', { commands: [{ type: 'runUntil', until: 'leaderChange' }] }],
     ['“clock” is not one of advanceClock, ', { commands: [{ type: 'clock' }] }],
-  ])('is told: %s', async (message, fields) => {
+  ])('is reported: %s', async (message, fields) => {
     expect(await messageFor(JSON.stringify({ commands: [], ...fields }))).toContain(message);
   });
 

@@ -47,9 +47,9 @@ describe.each(AREAS)('Chinese of $area', ({ area, read }) => {
     const chinese = tables?.[area] ?? {};
     expect(Object.keys(chinese).sort()).toEqual(Object.keys(given).sort());
     for (const [name, message] of Object.entries(given)) {
-      const told = chinese[name];
-      expect(typeof told, name).toBe(typeof message);
-      expect(filled(told).trim(), name).not.toBe('');
+      const localized = chinese[name];
+      expect(typeof localized, name).toBe(typeof message);
+      expect(filled(localized).trim(), name).not.toBe('');
     }
   });
 

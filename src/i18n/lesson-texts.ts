@@ -37,7 +37,7 @@ export interface ExerciseTexts {
   readonly answer: string;
 }
 
-/** What a language other than English says of the lessons. Whatever it lacks is told in English. */
+/** What a language other than English says of the lessons. Whatever it lacks is shown in English. */
 export interface LessonTexts {
   /** Titles of chapters by their English ones. */
   readonly chapters: Readonly<Record<string, string>>;

@@ -17,7 +17,7 @@ export type Value = string | number;
 export interface Chosen {
   readonly language: Language;
   readonly tables: Readonly<Record<string, Area>> | null;
-  /** What it says of the lessons; null for English and on the page, which is told by the worker. */
+  /** What it says of the lessons; null for English and on the page, which gets them from the worker. */
   readonly lessons: LessonTexts | null;
 }
 
@@ -92,6 +92,6 @@ const ID = /\b(broker|leader|write|record) (-?\d+)/;
 export function nameIn(area: string, name: string): string {
   const names = chosen().tables?.[area];
   if (names === undefined) return name;
-  const told = names[name.replace(ID, '$1 #')];
-  return typeof told === 'string' ? told.replace('#', ID.exec(name)?.[2] ?? '') : name;
+  const localized = names[name.replace(ID, '$1 #')];
+  return typeof localized === 'string' ? localized.replace('#', ID.exec(name)?.[2] ?? '') : name;
 }

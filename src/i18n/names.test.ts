@@ -9,9 +9,7 @@ const files = import.meta.glob<string>('../models/**/*.ts', {
 
 /** The code that names operands, facts and metrics. */
 const sources = Object.entries(files)
-  .filter(
-    ([path]) => !/\.test\.ts$|comparison-text|\/(messages|narration|scenarios|oracle)\//.test(path),
-  )
+  .filter(([path]) => !/\.test\.ts$|comparison-text|\/(messages|narration|oracle)\//.test(path))
   .map(([, source]) => source);
 
 /** What is the same in Chinese. */

@@ -24,7 +24,7 @@ function ofProduceCommand(
   before: LessonFrame,
   frames: readonly LessonFrame[],
 ): AwaitedRecord | null {
-  const newestAt = ({ after }: LessonFrame) => last(after.history.ledger.promises);
+  const newestAt = ({ after }: LessonFrame) => last(after.history.produceRequests.promises);
   const [was, is] = [newestAt(before), newestAt(frames.at(-1) ?? before)];
   if (is === undefined || is.values.length === 0) return null;
   const wasAnswered = was?.request === is.request && was.status !== 'pending';

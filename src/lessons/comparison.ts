@@ -21,7 +21,7 @@ export interface Comparison {
   readonly version: string | null;
   readonly title: string;
   /** What the change is, or what real clusters did: one or two sentences. */
-  readonly claim: string;
+  readonly summary: string;
   /** What a real cluster of both sides did is recorded under these names; empty where nothing was recorded. */
   readonly recordings: readonly string[];
   /** The scenario that tells the story at length, or null. */

@@ -39,7 +39,7 @@ export function factsOf(
     ...each(
       'promises',
       expect.promises,
-      (status) => history.ledger.counts[status as ProduceStatus],
+      (status) => history.produceRequests.counts[status as ProduceStatus],
     ),
     ...each('requests', expect.requests, (label) => requestStatusOf(last.after, stepOf(label))),
     ...each(

@@ -1,6 +1,6 @@
 import { stepOfLabel } from './check';
 import { grading as t } from './messages/grading';
-import type { MisconceptionId } from './misconceptions';
+import type { MisconceptionId } from './misconception-ids';
 import { probeStep, sameValue, type LessonFrame } from './probe';
 import type { Probe, ProbeValue, Question, Scenario } from './scenario';
 

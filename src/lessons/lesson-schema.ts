@@ -16,7 +16,7 @@ import {
   LESSON_TEXT_MAX,
   STEP_NAME_MAX,
 } from './lesson-limits';
-import { misconceptions, type MisconceptionId } from './misconceptions';
+import { MISCONCEPTION_IDS } from './misconception-ids';
 import { CHAPTERS } from './scenario';
 import { SITUATIONS } from './situations';
 
@@ -82,7 +82,7 @@ const probe = v.variant('of', [
 
 const question = v.strictObject({
   ask: prose,
-  corrects: optional(v.picklist(Object.keys(misconceptions) as MisconceptionId[])),
+  corrects: optional(v.picklist(MISCONCEPTION_IDS)),
   about: probe,
   choices: list(v.strictObject({ answer: probeValue, ifOnly: optional(prose) }), CHOICES_MAX),
 });

@@ -4,7 +4,7 @@ import type { Exercise } from './exercise';
 import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 
 /** A beat in the language that is chosen. */
-interface ToldBeat extends LessonStep {
+interface LocalizedStep extends LessonStep {
   /** What is read instead of the label, which names it. */
   readonly name: string;
 }
@@ -15,12 +15,12 @@ export interface Localized {
   readonly language: Language;
   readonly title: string;
   readonly summary: string;
-  beat(beat: LessonStep): ToldBeat;
+  beat(beat: LessonStep): LocalizedStep;
   /** The words of a question; `beat` is the one of its step. */
   question(question: Question, beat: LessonStep | undefined): Question;
 }
 
-/** How a scenario is told. */
+/** A scenario's texts in the chosen language. */
 export function localizeScenario({ id, title, summary, start }: Scenario): Localized {
   const { language, lessons } = chosen();
   const texts = lessons?.scenarios[id];

@@ -57,7 +57,7 @@ export function probeStep(
     case 'answer':
       return answerOf(frames, stepOf(probe.sentAt));
     case 'produceResponse': {
-      const { promises } = last.after.history.ledger;
+      const { promises } = last.after.history.produceRequests;
       return answerOf(frames, at(promises, promises.size - 1)?.request);
     }
     case 'error':
@@ -86,9 +86,9 @@ function firstErrorIn(frames: readonly LessonFrame[], type: EventType): string |
 }
 
 function replyOnItsWay({ messages }: ClusterView): string {
-  const saying = messages.find(({ kind }) => kind === 'ProduceReply')?.saying;
-  if (saying === undefined) return 'none';
-  return saying.says === 'error' ? saying.error : 'acknowledged';
+  const summary = messages.find(({ kind }) => kind === 'ProduceReply')?.summary;
+  if (summary === undefined) return 'none';
+  return summary.says === 'error' ? summary.error : 'acknowledged';
 }
 
 /** Values that consumers were given, in order. */
@@ -154,7 +154,7 @@ export function produceRequestOf(
   request: StepNumber | undefined,
 ): TrackedProduce | null {
   if (request === undefined) return null;
-  const { promises } = history.ledger;
+  const { promises } = history.produceRequests;
   const promise = at(
     promises,
     search(promises, (candidate) => candidate.request >= request),

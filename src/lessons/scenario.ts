@@ -7,7 +7,7 @@ import type { RecordValue } from '../core/log';
 import type { ClusterConfig } from '../core/model';
 import type { ScoreCount } from '../core/scoreboard';
 import type { ProduceStatus } from '../core/view';
-import type { MisconceptionId } from './misconceptions';
+import type { MisconceptionId } from './misconception-ids';
 import type { Situation } from './situations';
 
 /** The chapters. Every scenario belongs to one. */

@@ -3,7 +3,7 @@ import { lostCopiesOf } from '../check/lost-copies';
 import type { SearchProgress } from '../check/result';
 import { searchFix } from '../check/search-fix';
 import { searchRow } from '../check/search-row';
-import type { CheckJob, CheckRequest, CheckResponse } from './protocol-check';
+import type { CheckJob, CheckRequest, CheckResponse } from './protocol/check';
 
 declare const self: DedicatedWorkerGlobalScope;
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { scenarios } from '../lessons/catalogue';
+import { scenarios } from '../content/catalogue';
 import type { Scenario } from '../lessons/scenario';
 import type { Selection } from '../core/model';
 import { changedNumbers } from '../models/common/changes';
@@ -10,7 +10,7 @@ import { loadLanguage } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
 import type { Frame } from '../engine/track';
 import type { ExplainedTrack } from '../engine/track-handle';
-import { explainSelection } from './explain-selection';
+import { explainSelection } from './frames/explain-selection';
 import type { Answer } from './protocol';
 
 /** Words that Chinese texts on Kafka leave in English: its terms, settings, requests, errors and rules. */
@@ -74,15 +74,15 @@ function textsOf({ sentence, why, notes, facts = [] }: Answer): readonly string[
 /** Frames between two of which everything is explained. */
 const EVERY = 17;
 
-function* told(track: ExplainedTrack): Generator<string> {
-  yield* track.invariants.map(({ claim }) => claim);
+function* textsOfRun(track: ExplainedTrack): Generator<string> {
+  yield* track.invariants.map(({ statement }) => statement);
   yield* track.breaks.map(({ finding }) => finding);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
     const { index, event, before, after } = frame;
     yield track.sentenceOf(event, before.view, after.view);
     const reason = explainSelection(track, index, { kind: 'frame' });
     if (reason !== null) yield* textsOf(reason);
-    yield* after.view.messages.map(({ saying }) => labelText(saying));
+    yield* after.view.messages.map(({ summary }) => labelText(summary));
     if (index % EVERY !== 0) continue;
     yield* changedNumbers(before.view, after.view);
     yield* after.view.timers.map((timer) => upcomingSentence(timer, after.view).sentence);
@@ -93,12 +93,13 @@ function* told(track: ExplainedTrack): Generator<string> {
   }
 }
 
-/** What of a scenario is not told in Chinese, each text once. */
+/** What of a scenario is not in Chinese, each text once. */
 async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly string[]> {
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for (const text of told(await track.explained())) if (englishIn(text).length > 0) found.add(text);
+  for (const text of textsOfRun(await track.explained()))
+    if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

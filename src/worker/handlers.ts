@@ -3,17 +3,17 @@ import type { Experiment } from '../core/experiment';
 import type { FrameIndex } from '../core/ids';
 import type { ScoreCount } from '../core/scoreboard';
 import type { TrackHandle } from '../engine/track-handle';
-import { loadLanguageAndLessons } from '../lessons/load-language';
+import { loadLanguageAndLessons } from '../content/load-language';
 import { isShareCode } from '../input/share-code';
 import { choose, chosen, type Language } from '../i18n/messages';
-import { catalogueOf } from './catalogue';
-import { lastVisit } from './last-visit';
-import type { NewRunOptions } from './create-run';
+import { catalogueOf } from './library/catalogue';
+import { lastVisit } from './library/last-visit';
+import type { NewRunOptions } from './runs/create-run';
 import type * as lessonRequests from './lessons/requests';
 import type * as linkRequests from './links/requests';
-import { advanceLive, skipAheadResponse, trimLive } from './live-play';
-import type { ActiveRun } from './open-run';
-import { nextEventResponse, outcomeResponse, previewResponse } from './outcome';
+import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
+import type { ActiveRun } from './runs/open-run';
+import { nextEventResponse, outcomeResponse, previewResponse } from './frames/outcome';
 import type { ComparedFramesParams, ComparisonSource, Opened } from './protocol';
 import {
   checkFrame,
@@ -25,11 +25,11 @@ import {
   overviewResponse,
   sentencesResponse,
   spaceTimeResponse,
-} from './queries';
-import type * as sandboxRequests from './sandbox-requests';
-import { scenarioNotLoaded } from './scenarios';
+} from './frames/queries';
+import type * as sandboxRequests from './runs/sandbox-requests';
+import { scenarioNotLoaded } from './library/scenarios';
 import type { WorkerContext } from './worker-context';
-import { cancelTask } from './long-task';
+import { cancelTask } from './tasks/long-task';
 
 /** The parameter of every request about one run. */
 interface OfRun {
@@ -76,7 +76,7 @@ export const handlers = {
     { ids }: { ids: readonly string[] | null },
   ) => {
     const [{ libraryEntryOf }, loaded] = await Promise.all([
-      import('./library').catch(() => {
+      import('./library/library').catch(() => {
         throw scenarioNotLoaded();
       }),
       scenarios.loadAll(ids ?? undefined),
@@ -303,7 +303,7 @@ function loadLinkRequests(): Promise<typeof linkRequests> {
 }
 
 function loadSandboxRequests(): Promise<typeof sandboxRequests> {
-  return import('./sandbox-requests').catch(() => {
+  return import('./runs/sandbox-requests').catch(() => {
     throw scenarioNotLoaded();
   });
 }

@@ -19,7 +19,7 @@ function endOf(...commands: readonly Command[]) {
   const track = openTrackOf(kafka, configOf({ minIsr: 2 }));
   for (const command of commands) track.perform(command);
   const { view, history } = track.end;
-  return { leader: view.partition.leader, promises: slice(history.ledger.promises) };
+  return { leader: view.partition.leader, promises: slice(history.produceRequests.promises) };
 }
 
 test('an answer from an earlier term of the leader does not save a record that is gone', () => {

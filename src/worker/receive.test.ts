@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { SimulatorClient, type WorkerPort } from '../app/run/worker-client';
 import { PROTOCOL_VERSION, type Envelope, type FromWorker, type Notice } from './protocol';
 import { receive } from './receive';
-import { scenarioRunId } from './run';
+import { scenarioRunId } from './runs/run';
 import { lesson } from './testing/lesson';
 import { testSimulation } from './testing/worlds';
 
@@ -50,7 +50,7 @@ describe('what arrives at the worker', () => {
     expect(answer).toMatchObject({ response: { type: 'opened' } });
   });
 
-  test('a mistake of ours is told with the run as a file, and the worker goes on', async () => {
+  test('a mistake of ours is reported with the run as a file, and the worker goes on', async () => {
     const notices: Notice[] = [];
     const worker = testSimulation({ notify: (notice) => notices.push(notice) });
     await worker.handle({ type: 'openLast' });

@@ -1,23 +1,23 @@
 import type { FrameIndex } from '../core/ids';
 import type { Exercise } from '../lessons/exercise';
 import type { Grader } from '../lessons/grading';
-import { ActiveRuns } from './active-runs';
-import type { ComparisonRunner } from './comparison-runner';
+import { ActiveRuns } from './runs/active-runs';
+import type { ComparisonRunner } from './compare/comparison-runner';
 import { handlers } from './handlers';
-import type { ActiveRun } from './open-run';
+import type { ActiveRun } from './runs/open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
 import { failureOf } from './rejection';
-import { RequestQueue } from './request-queue';
-import { writeRunFile } from './run-file';
-import { runInfo } from './run-info';
-import { RunLoader } from './run-loader';
-import { RunManagement } from './run-management';
-import { Scenarios, type ScenarioLoaders } from './scenarios';
+import { RequestQueue } from './tasks/request-queue';
+import { writeRunFile } from './runs/run-file';
+import { runInfo } from './runs/run-info';
+import { RunLoader } from './runs/run-loader';
+import { RunManagement } from './runs/run-management';
+import { Scenarios, type ScenarioLoaders } from './library/scenarios';
 import type { KeyValue } from './storage/key-value';
 import { RunRepository } from './storage/run-repository';
-import type { TabCoordinator } from './tabs';
+import type { TabCoordinator } from './tabs/tabs';
 import type { WorkerContext } from './worker-context';
-import type { ProgressOptions } from './long-task';
+import type { ProgressOptions } from './tasks/long-task';
 
 /** The simulation's dependencies; tests pass their own. */
 export interface SimulationOptions {
@@ -91,7 +91,9 @@ export class Simulation {
 
   /** Comparisons have their own routes and import a dozen scenarios, which would break the first frame's size budget. */
   private async loadComparisons(): Promise<ComparisonRunner> {
-    this.comparisons ??= new (await import('./comparison-runner')).ComparisonRunner(this.context);
+    this.comparisons ??= new (await import('./compare/comparison-runner')).ComparisonRunner(
+      this.context,
+    );
     return this.comparisons;
   }
 

@@ -1,13 +1,13 @@
 /// <reference lib="webworker" />
-import { exercises } from '../lessons/exercise';
+import { exercises } from '../content/exercises';
 import { gradeQuestions } from '../lessons/grading';
-import { scenarioLoaders } from '../lessons/scenario-loaders';
+import { scenarioLoaders } from '../content/scenario-loaders';
 import { NO_STORE, PROTOCOL_VERSION, type FromWorker } from './protocol';
 import { receive } from './receive';
 import { Simulation } from './simulation';
 import { IndexedDbKeyValue } from './storage/indexed-db';
 import { MemoryKeyValue } from './storage/memory-key-value';
-import { browserTabs, OnlyTab } from './tabs';
+import { browserTabs, OnlyTab } from './tabs/tabs';
 
 declare const self: DedicatedWorkerGlobalScope;
 

@@ -1,12 +1,12 @@
 import type { Exercise } from '../lessons/exercise';
-import type { ActiveRuns } from './active-runs';
-import type { ComparisonRunner } from './comparison-runner';
-import type { ActiveRun } from './open-run';
+import type { ActiveRuns } from './runs/active-runs';
+import type { ComparisonRunner } from './compare/comparison-runner';
+import type { ActiveRun } from './runs/open-run';
 import type { RunSnapshot } from './protocol';
-import type { RequestQueue } from './request-queue';
-import type { RunLoader } from './run-loader';
-import type { RunManagement } from './run-management';
-import type { Scenarios } from './scenarios';
+import type { RequestQueue } from './tasks/request-queue';
+import type { RunLoader } from './runs/run-loader';
+import type { RunManagement } from './runs/run-management';
+import type { Scenarios } from './library/scenarios';
 import type { RunRepository } from './storage/run-repository';
 
 /** The parts of the worker that request handlers use. */

@@ -3,13 +3,13 @@ import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
 import type { Phase } from '../../engine/playback/transition';
 import type { TrackHandle } from '../../engine/track-handle';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { modelOf } from '../../models';
 import { settingsOf } from '../../models/kafka/defaults';
 import { openTrack } from '../../models/load';
-import { frameData } from '../../worker/frame-data';
+import { frameData } from '../../worker/frames/frame-data';
 import type { FrameData } from '../../worker/protocol';
-import { countdownMs } from '../features/stage/layout/countdown';
+import { countdownMs } from '../drawing/stage/layout/countdown';
 import { motionOf, type Flight, type Motion } from './motion';
 
 // Every duration in this file is playing time that the mapping computes. Nothing is measured with a clock.
@@ -337,9 +337,9 @@ describe('in every scenario', () => {
         const isSeen = phasesOf(frames.slice(0, index + 1))
           .flatMap(travelling)
           .some(
-            ({ message: { saying, from }, endProgress }) =>
-              saying.says === 'fetchFrom' &&
-              saying.offset === event.to &&
+            ({ message: { summary, from }, endProgress }) =>
+              summary.says === 'fetchFrom' &&
+              summary.offset === event.to &&
               from === event.follower &&
               endProgress === 1,
           );

@@ -37,7 +37,7 @@ export class Narrative {
   /** The values of the most recent records that were acknowledged and then lost. */
   readonly lostValues: readonly RecordValue[] = $derived.by(
     () =>
-      this.session.moment?.frame.ledger.promises.flatMap(({ status, values }) =>
+      this.session.moment?.frame.produceRequests.promises.flatMap(({ status, values }) =>
         status === 'lost' ? values : [],
       ) ?? [],
   );

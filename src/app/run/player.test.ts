@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { Player } from './player.svelte';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';

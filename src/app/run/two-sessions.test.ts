@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Command } from '../../core/command';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { SimulatorClient, type WorkerPort } from './worker-client';
 import { PROTOCOL_VERSION, type FromWorker, type Request } from '../../worker/protocol';
 import { receive } from '../../worker/receive';

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
-  import type { PlaylistPosition } from '../features/present/window-messages';
+  import { openFiles } from '../features/open-files/open';
+  import type { PlaylistPosition } from '../../lessons/playlist';
   import { startSimulator } from '../run/worker-client';
   import { setRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { setUiContext } from '../ui/context';
+  import { setFileOpener } from '../ui/file-opener';
   import { actionOf, pressOf } from '../ui/keys';
   import { pageLanguage } from '../ui/language.svelte';
   import { isPresenterWindow, isRecorded } from '../ui/routes/window-url';
@@ -27,6 +29,7 @@
   const { router, inspector, presentation, tour, progress, exercise } = app;
   const { session, player } = setRunContext(app.run);
   const { toast, dialogs, theme } = setUiContext(app.ui);
+  setFileOpener((inputs) => void openFiles(inputs, app.run));
   const addressBar = new AddressBar(router);
   const updates = new Updates(() => !presentation.active);
 

@@ -1,19 +1,22 @@
 <script lang="ts">
   import type { Component } from 'svelte';
+  import type { ComparisonInfo } from '../../worker/protocol';
   import { visit } from '../features/check/visit';
   import Comparison from '../features/compare/Comparison.svelte';
-  import { sourceOf } from '../features/compare/source';
-  import Glossary from '../features/glossary/Glossary.svelte';
+  import { sourceOf } from '../ui/routes/comparison-route';
+  import Glossary from '../features/reference/Glossary.svelte';
   import HandoutPage from '../features/pictures/HandoutPage.svelte';
   import Playlists from '../features/playlists/Playlists.svelte';
-  import type { PlaylistPosition } from '../features/present/window-messages';
+  import type { PlaylistPosition } from '../../lessons/playlist';
   import Fidelity from '../features/reference/Fidelity.svelte';
   import Kips from '../features/reference/Kips.svelte';
   import Questions from '../features/reference/Questions.svelte';
   import Rules from '../features/reference/Rules.svelte';
   import Versus from '../features/reference/Versus.svelte';
   import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
+  import { videoExport, type VideoExport } from '../features/video/export/chunk';
   import { getRunContext } from '../run/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { getUiContext } from '../ui/context';
   import { shell as t } from './messages/shell';
   import { contentPages, contentTitle } from '../ui/routes/content-pages';
@@ -105,7 +108,15 @@
         onroute={(next: ContentRoute) => {
           router.content = next;
         }}
-      />
+      >
+        {#snippet exportDialog(info: ComparisonInfo, onclose: () => void)}
+          <ChunkOutlet chunk={videoExport}>
+            {#snippet children({ ExportDialog, comparisonSubject }: VideoExport)}
+              <ExportDialog subject={comparisonSubject(session, source, info)} {onclose} />
+            {/snippet}
+          </ChunkOutlet>
+        {/snippet}
+      </Comparison>
     {:else}
       <h1 tabindex="-1">{contentTitle(name)}</h1>
       <Content {id} {onpresent} />

@@ -7,7 +7,7 @@
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
   import KeysDialog from './KeysDialog.svelte';
-  import MarkList from '../features/stage/MarkList.svelte';
+  import { MarkList } from '../drawing';
   import EmbedDialog from '../features/embed/EmbedDialog.svelte';
   import PictureDialog from '../features/pictures/PictureDialog.svelte';
   import LinkDialog from '../features/share/LinkDialog.svelte';
@@ -81,7 +81,7 @@
     context={{
       view: session.moment.frame.view,
       startMs: session.moment.frame.startMs,
-      produced: session.moment.frame.ledger.total,
+      produced: session.moment.frame.produceRequests.total,
     }}
     opened={dialog.type}
     start={dialog.values}

@@ -3,7 +3,7 @@
   import { common } from '../ui/messages/common';
   import { contentPages } from '../ui/routes/content-pages';
   import Dialog from '../ui/Dialog.svelte';
-  import MarkList from '../features/stage/MarkList.svelte';
+  import { MarkList } from '../drawing';
 
   const {
     modelId,

@@ -1,15 +1,13 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import Caption from '../features/caption/Caption.svelte';
+  import { Caption, RunTimeline } from '../drawing';
+  import { stageColumns, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
-  import { stageColumns } from '../features/stage/layout/columns';
-  import { phoneStageHeight } from '../features/stage/layout/layout';
-  import RunTimeline from '../features/timeline/RunTimeline.svelte';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { shell as t } from './messages/shell';
   import type { Moment } from '../run/moment';
-  import Stage from '../features/stage/Stage.svelte';
+  import { Stage } from '../drawing';
   import type { RunInfo } from '../../worker/protocol';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { COURSE } from '../../lessons/course';
+  import { COURSE } from '../../content/course/order';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentTitle } from '../ui/routes/content-pages';

@@ -1,5 +1,5 @@
 import type { LessonProgress } from '../features/library/progress.svelte';
-import type { PlaylistPosition } from '../features/present/window-messages';
+import type { PlaylistPosition } from '../../lessons/playlist';
 import type { Router } from './router.svelte';
 
 /** What the home page, the library and the chapter page receive. */

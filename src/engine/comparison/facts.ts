@@ -97,8 +97,9 @@ export class FactReader {
       const total = after.view.clients?.scoreboard[count] ?? 0;
       this.set(count, { kind: 'score', count, total, signature: String(total) });
     }
-    const { ledger } = after.history;
-    if (ledger !== before.history.ledger) this.readRequests(ledger, before.history.ledger);
+    const { produceRequests } = after.history;
+    if (produceRequests !== before.history.produceRequests)
+      this.readRequests(produceRequests, before.history.produceRequests);
     const response = responseOf(event);
     if (response === null) return;
     this.responses += 1;

@@ -52,14 +52,14 @@ export function foregroundOf(
   return shown;
 }
 
-function isRoutine({ kind, saying, background }: MessageView): boolean {
+function isRoutine({ kind, summary, background }: MessageView): boolean {
   if (background === true) return true;
-  const hasNews = saying.says === 'diverging' || (saying.says === 'reply' && saying.count > 0);
+  const hasNews = summary.says === 'diverging' || (summary.says === 'reply' && summary.count > 0);
   return ROUTINE.test(kind) && !hasNews;
 }
 
 function isLostFetch(message: MessageView, view: ClusterView): boolean {
-  return message.saying.says === 'fetchFrom' && faultyLinkOf(message, view)?.state === 'cut';
+  return message.summary.says === 'fetchFrom' && faultyLinkOf(message, view)?.state === 'cut';
 }
 
 function isObstructed(message: MessageView, view: ClusterView): boolean {
@@ -81,5 +81,5 @@ function hasEffect(track: TrackHandle, index: FrameIndex, message: MessageView):
     const known = track.traffic({ from, to: from + 1 }).effects.get(message.id);
     if (known !== undefined) return known;
   }
-  return message.saying.says === 'fetchFrom';
+  return message.summary.says === 'fetchFrom';
 }

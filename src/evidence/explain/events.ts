@@ -20,7 +20,7 @@ import type {
 import { explainFact, proposedBrokers } from './fact';
 import { isBelowMinIsr, isNextState, without } from './partition';
 import { isOutage, sequenceOf, withLinesOf, type Proposal, type StateEntry } from './sequence';
-import { explainChange, explainFirstState, explainUnorderedClaim } from './state';
+import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 
 const UNKNOWN: Situation = {
   leader: null,
@@ -162,7 +162,7 @@ class History {
     if (fact.kind === 'stale' && fact.reason === 'deposedLeader' && fact.observed.leader !== null) {
       const isUnordered = this.before?.time === null && fact.time !== null;
       if (isUnordered && !this.partition.fromMetadataDump) {
-        return this.event(explainUnorderedClaim(fact.observed.leader), fact);
+        return this.event(explainUnorderedLeader(fact.observed.leader), fact);
       }
     }
     const event = this.event(explainFact(fact), fact);

@@ -68,8 +68,8 @@ export function explainFirstState(
   };
 }
 
-/** A broker's claim to lead, against a state without a time that names another leader or none. */
-export function explainUnorderedClaim(leader: number): Explanation {
+/** A broker's report that it leads, against a state without a time that names another leader or none. */
+export function explainUnorderedLeader(leader: number): Explanation {
   return {
     kind: 'orderUnknown',
     tone: 'neutral',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../core/command';
 import { defined } from '../../core/testing/defined';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { KAFKA_4_4, settingsOf } from '../../models/kafka/defaults';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import { clock, link, produce } from '../../models/kafka/testing/play';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Registration } from '../../core/controller-view';
 import { defined } from '../../core/testing/defined';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { settingsOf } from '../../models/kafka/defaults';
 import { anyWalk, walk } from '../../models/kafka/testing/walk';
 import { wholeOption } from '../../models/kafka/testing/whole-option';

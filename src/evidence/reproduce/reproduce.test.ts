@@ -136,11 +136,11 @@ describe('when no history is found', () => {
 
 it('the replay rejects a state that the run does not show', () => {
   const run = reproduced(goal('1{1,2,3} 1{1,2}'));
-  const claims = (text: string) =>
+  const expectedStates = (text: string) =>
     states(text).map((target, partitionEpoch) => ({ target, partitionEpoch }));
-  expect(verify(run, claims('1{1,2,3} 1{1,2}'))).toHaveLength(2);
-  expect(verify(run, claims('1{1,2,3} 1{1,3}'))).toHaveLength(1);
-  expect(verify({ ...run, commands: [] }, claims('1{1,2,3} 1{1,2}'))).toHaveLength(1);
+  expect(verify(run, expectedStates('1{1,2,3} 1{1,2}'))).toHaveLength(2);
+  expect(verify(run, expectedStates('1{1,2,3} 1{1,3}'))).toHaveLength(1);
+  expect(verify({ ...run, commands: [] }, expectedStates('1{1,2,3} 1{1,2}'))).toHaveLength(1);
 });
 
 it('the run has writes, so that another setting has another outcome', () => {

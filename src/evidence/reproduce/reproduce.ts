@@ -39,13 +39,17 @@ export function reproduce(
 
   const { config } = history;
   const commandsOf = (legs: readonly Leg[]) => legs.flatMap(({ commands }) => commands);
-  const claims = history.legs.flatMap(({ partitionEpoch }, index) => {
+  const expectedStates = history.legs.flatMap(({ partitionEpoch }, index) => {
     const target = goal.states[index];
     return target === undefined ? [] : [{ target, partitionEpoch }];
   });
-  const matches = verify({ config, commands: commandsOf(history.legs) }, claims, (share) => {
-    onProgress(SEARCH_SHARE + share * (1 - SEARCH_SHARE));
-  });
+  const matches = verify(
+    { config, commands: commandsOf(history.legs) },
+    expectedStates,
+    (share) => {
+      onProgress(SEARCH_SHARE + share * (1 - SEARCH_SHARE));
+    },
+  );
   const legs = history.legs.slice(0, matches.length);
   const total = (name: keyof Liberties): number =>
     legs.reduce((sum, { liberties }) => sum + liberties[name], 0);

@@ -8,7 +8,7 @@ import type { Match } from './reproduction';
 import { isVisible, matches } from './targets';
 
 /** A state of the evidence, and the partition epoch in which the run is said to show it. */
-export interface Claim {
+export interface ExpectedState {
   readonly target: Target;
   readonly partitionEpoch: number;
 }
@@ -19,17 +19,17 @@ interface Period {
   registration: Registration;
 }
 
-/** Replays a run as the sandbox will, and returns the matches up to the first claim that does not hold. */
+/** Replays a run as the sandbox will, and returns the matches up to the first expected state that it does not reach. */
 export function verify(
   run: { config: KafkaConfig; commands: readonly Command[] },
-  claims: readonly Claim[],
+  expectedStates: readonly ExpectedState[],
   onProgress: (share: number) => void = () => undefined,
 ): readonly Match[] {
   const periods = periodsOf(run, onProgress);
   const found: Match[] = [];
   let previous = -1;
   let epochs = { observed: -1, simulated: -1 };
-  for (const { target, partitionEpoch } of claims) {
+  for (const { target, partitionEpoch } of expectedStates) {
     const at = periods.findIndex(
       ({ registration }) => registration.partitionEpoch >= partitionEpoch,
     );

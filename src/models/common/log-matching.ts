@@ -5,7 +5,7 @@ import { invariantMessages as t } from './messages/invariants';
 /** Two replicas hold the same records below the high watermark of both. */
 export const logMatching: Invariant = {
   id: 'logMatching',
-  claim: () => t().logMatching,
+  statement: () => t().logMatching,
   source: 'LogMatching in Vanlightly/kafka-tlaplus',
   check(_before, _event, { view, history }) {
     for (const { brokers, offset } of history.divergences) {

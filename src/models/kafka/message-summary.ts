@@ -80,7 +80,7 @@ export function summaryOf(content: Content): MessageSummary {
 
 function errorOr(
   error: ErrorCode | 'CONNECTION_LOST' | null,
-  saying: MessageSummary,
+  summary: MessageSummary,
 ): MessageSummary {
-  return error === null ? saying : { says: 'error', error };
+  return error === null ? summary : { says: 'error', error };
 }

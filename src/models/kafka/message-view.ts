@@ -6,11 +6,11 @@ import { clientNameOf, type Content, type Message } from './protocol';
 
 /** A message as it can be drawn. */
 export function messageView({ id, from, to, sentMs, dueMs, content }: Message): MessageView {
-  const saying = summaryOf(content);
+  const summary = summaryOf(content);
   const records = recordsOf(content);
   const requestLeaderEpoch = requestLeaderEpochOf(content);
   const { kind } = content;
-  const view = { id, kind, from, to, sentMs, dueMs, saying, records, requestLeaderEpoch };
+  const view = { id, kind, from, to, sentMs, dueMs, summary, records, requestLeaderEpoch };
   const client = clientNameOf(content);
   return client === undefined ? view : { ...view, client, background: isBackground(content) };
 }

@@ -31,7 +31,7 @@ describe('OP-3: auto.leader.rebalance.enable', () => {
     const run = roll(newRun('4.4', { replicas: [3, 1, 2] }));
     expect(run.registered).toMatchObject({ leader: 1, leaderEpoch: 1 });
     expect(run.then(clock(330_000)).registered).toMatchObject({ leader: 3, leaderEpoch: 2 });
-    expect(run.told('PartitionChanged').at(-1)).toMatchObject({
+    expect(run.eventsOf('PartitionChanged').at(-1)).toMatchObject({
       cause: 'preferredElection',
       why: { rule: 'OP-3' },
     });
@@ -80,7 +80,7 @@ describe('TR-5: a truncation', () => {
     run.then(clock(11_000), { type: 'start', node: 2 }, clock(15_000));
     run.then({ type: 'electLeader', election: 'unclean' }, clock(2_000));
     run.then({ type: 'start', node: 1 }, clock(15_000));
-    const events = run.told('LogTruncated');
+    const events = run.eventsOf('LogTruncated');
     expect(events).toMatchObject([{ broker: 1, from: 5, to: 2, belowHighWatermark: 5 }]);
     expect(events[0]?.why.compared.at(-1)).toMatchObject({
       left: { value: 2 },
@@ -98,8 +98,8 @@ describe('TR-5: a truncation', () => {
     run.then(link(1, 2, 'cut'), link(1, 3, 'cut'), produce('1', 'b'), clock(10));
     run.then({ type: 'crash', node: 1 }, link(1, 2, 'open'), link(1, 3, 'open'), clock(11_000));
     run.then({ type: 'start', node: 1 }, clock(15_000));
-    expect(run.told('LogTruncated')).toMatchObject([{ from: 2, to: 1 }]);
-    expect(run.told('LogTruncated')[0]).not.toHaveProperty('belowHighWatermark');
+    expect(run.eventsOf('LogTruncated')).toMatchObject([{ from: 2, to: 1 }]);
+    expect(run.eventsOf('LogTruncated')[0]).not.toHaveProperty('belowHighWatermark');
   });
 });
 
@@ -121,7 +121,7 @@ describe.each(GENERATION_NAMES)('a new run of Kafka %s', (version) => {
     run.then(produce('all', 'r99'), clock(26), { type: 'setLink', from: 3, to: 2, state: 'held' });
     run.then({ type: 'shutdown', broker: 1 }, clock(100));
     run.then({ type: 'listOffsets', broker: 2 }, clock(6));
-    expect(run.told('ClientAnswered')).toMatchObject([
+    expect(run.eventsOf('ClientAnswered')).toMatchObject([
       isBefore('2.7') ? { error: null, offset: 99 } : { error: 'OFFSET_NOT_AVAILABLE' },
     ]);
   });

@@ -13,7 +13,7 @@ const SEED = process.env.KAFKA_SEED;
 const SETTINGS = SEED === undefined ? {} : { seed: wholeOption('KAFKA_SEED', SEED) };
 
 describe('any run of Kafka', () => {
-  it('breaks no claim that must hold', () => {
+  it('breaks no invariant that must hold', () => {
     fc.assert(
       fc.property(anyWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands } = walk(config, wishes);

@@ -50,7 +50,7 @@ export class Sim {
     return this.#state;
   }
 
-  /** How many events other than routine were told so far. */
+  /** How many events other than routine were emitted so far. */
   get facts(): number {
     return this.#facts;
   }
@@ -206,7 +206,7 @@ export class Sim {
     if (this.#state.settings.showRoutine) this.emit({ type: 'Routine', node, what }, because(rule));
   }
 
-  /** The same state to try things on: what happens there is neither kept nor told. */
+  /** The same state to try things on: what happens there is neither kept nor emitted. */
   scratch(): Sim {
     const nowhere = (): void => undefined;
     const part = { start: null, suspend: () => false, count: () => this.turn.part?.count('trial') };

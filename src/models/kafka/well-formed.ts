@@ -48,6 +48,6 @@ function assertBroker(broker: BrokerState): void {
   });
 }
 
-function check(holds: boolean, claim: string, values: unknown): void {
-  if (!holds) throw new Error(`${claim}: ${JSON.stringify(values)}`);
+function check(holds: boolean, statement: string, values: unknown): void {
+  if (!holds) throw new Error(`${statement}: ${JSON.stringify(values)}`);
 }

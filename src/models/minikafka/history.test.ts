@@ -85,7 +85,7 @@ describe('the history of any run', () => {
         const { frames } = play(config, commands);
         const byHand = lostByHand(frames);
         frames.forEach(({ after }, index) => {
-          const { promises, counts } = after.history.ledger;
+          const { promises, counts } = after.history.produceRequests;
           const lost = slice(promises).filter(({ status }) => status === 'lost');
           expect(lost.map(({ request }) => request)).toEqual(byHand[index]);
           expect(counts.lost).toBe(lost.length);
@@ -99,7 +99,9 @@ describe('the history of any run', () => {
     fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { frames } = play(config, commands);
-        const { promises, counts } = frames.at(-1)?.after.history.ledger ?? { promises: undefined };
+        const { promises, counts } = frames.at(-1)?.after.history.produceRequests ?? {
+          promises: undefined,
+        };
         if (promises === undefined) throw new Error('no frames');
         const requests = slice(promises).map(({ request }) => request);
         expect(requests).toEqual([...new Set(requests)].sort((one, other) => one - other));

@@ -45,15 +45,18 @@ export const history: HistoryTracker<MiniKafkaHistory> = {
         next,
         event.records.map(({ value }) => value),
       );
-    const ledger = CHANGES_LEADER_LOG.has(event.type)
+    const produceRequests = CHANGES_LEADER_LOG.has(event.type)
       ? checkLosses(next, before, after)
-      : next.ledger;
+      : next.produceRequests;
     const leaders = observeLeaders(next.leaders, event);
     const readable = CHANGES_READABLE.has(event.type)
       ? longestReadable(next, after)
       : next.readable;
-    const isSame = ledger === next.ledger && leaders === next.leaders && readable === next.readable;
-    return isSame ? next : { ...next, ledger, leaders, readable };
+    const isSame =
+      produceRequests === next.produceRequests &&
+      leaders === next.leaders &&
+      readable === next.readable;
+    return isSame ? next : { ...next, produceRequests, leaders, readable };
   },
 };
 
@@ -78,11 +81,11 @@ function longestReadable(
 function checkLosses(history: History, before: ClusterView, after: ClusterView): ProduceRequests {
   const now = brokerOf(after, after.partition.leader);
   const was = brokerOf(before, before.partition.leader);
-  if (!now || !was) return history.ledger;
+  if (!now || !was) return history.produceRequests;
   const ends = [now.log.endOffset, was.log.endOffset];
   const from =
     divergenceOf(history, { one: now.brokerId, other: was.brokerId }) ?? Math.min(...ends);
   return from < Math.max(...ends)
-    ? checkLossesAbove(history.ledger, now.log, from)
-    : history.ledger;
+    ? checkLossesAbove(history.produceRequests, now.log, from)
+    : history.produceRequests;
 }

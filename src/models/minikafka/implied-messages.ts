@@ -7,7 +7,7 @@ import type { MessageSummary } from '../../core/message-summary';
 import type { CarriedRecord, MessageView } from '../../core/view';
 import type { Frame } from '../../engine/track';
 
-type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'saying' | 'requestLeaderEpoch'> & {
+type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'summary' | 'requestLeaderEpoch'> & {
   readonly records?: readonly CarriedRecord[];
 };
 
@@ -43,12 +43,12 @@ function contentsOf(
     return [produce(event, event.batch.values, event.requestLeaderEpoch)];
   }
   if (event.type === 'ProduceAcknowledged') {
-    const saying = { says: 'appended', offset: event.baseOffset } as const;
+    const summary = { says: 'appended', offset: event.baseOffset } as const;
     const records = unstored(event.values);
     return [
       // A duplicate is acknowledged without an append.
       ...(startsStep && event.duplicate ? [produce(event, event.values, null)] : []),
-      ...(event.acks === '0' ? [] : [{ ...toClient('ProduceReply', event, saying), records }]),
+      ...(event.acks === '0' ? [] : [{ ...toClient('ProduceReply', event, summary), records }]),
     ];
   }
   if (event.type === 'ProduceRejected') {
@@ -71,9 +71,9 @@ function produce(
   values: readonly RecordValue[],
   requestLeaderEpoch: LeaderEpoch | null,
 ): Content {
-  const saying = { says: 'records', count: values.length, acks } as const;
+  const summary = { says: 'records', count: values.length, acks } as const;
   const records = unstored(values);
-  return { kind: 'Produce', from: 'client', to: broker, saying, records, requestLeaderEpoch };
+  return { kind: 'Produce', from: 'client', to: broker, summary, records, requestLeaderEpoch };
 }
 
 function fetch(
@@ -81,10 +81,10 @@ function fetch(
   leaderEpoch: LeaderEpoch,
 ): readonly Content[] {
   const { broker, leader, fetchOffset } = event;
-  const saying = { says: 'fetchFrom', offset: fetchOffset, leaderEpoch } as const;
-  const request = { kind: 'Fetch', from: broker, to: leader, saying };
+  const summary = { says: 'fetchFrom', offset: fetchOffset, leaderEpoch } as const;
+  const request = { kind: 'Fetch', from: broker, to: leader, summary };
   const response = { kind: 'FetchReply', from: leader, to: broker };
-  if (event.type === 'FetchRejected') return [request, { ...response, saying: errorOf(event) }];
+  if (event.type === 'FetchRejected') return [request, { ...response, summary: errorOf(event) }];
   const { batches, highWatermark } = event;
   const count = batches.reduce((sum, { values }) => sum + values.length, 0);
   const records = batches
@@ -97,14 +97,14 @@ function fetch(
       })),
     )
     .slice(0, MESSAGE_RECORDS_SHOWN);
-  return [request, { ...response, saying: { says: 'reply', count, highWatermark }, records }];
+  return [request, { ...response, summary: { says: 'reply', count, highWatermark }, records }];
 }
 
 function read(event: EventOf<'RecordsRead' | 'ReadRejected'>): readonly Content[] {
   const offset = event.type === 'RecordsRead' ? event.offset : event.range.requested;
   const from: EndPoint = 'client';
-  const saying = { says: 'readFrom', offset } as const;
-  const request = { kind: 'ClientRequest', from, to: event.broker, saying };
+  const summary = { says: 'readFrom', offset } as const;
+  const request = { kind: 'ClientRequest', from, to: event.broker, summary };
   if (event.type === 'ReadRejected') {
     return [request, toClient('ClientReply', event, errorOf(event))];
   }
@@ -112,8 +112,12 @@ function read(event: EventOf<'RecordsRead' | 'ReadRejected'>): readonly Content[
   return [request, { ...toClient('ClientReply', event, { says: 'answer' }), records }];
 }
 
-function toClient(kind: string, { broker }: { broker: BrokerId }, saying: MessageSummary): Content {
-  return { kind, from: broker, to: 'client', saying };
+function toClient(
+  kind: string,
+  { broker }: { broker: BrokerId },
+  summary: MessageSummary,
+): Content {
+  return { kind, from: broker, to: 'client', summary };
 }
 
 function errorOf({ error }: { error: string }): MessageSummary {

@@ -91,11 +91,11 @@ describe('the invariants of MiniKafka', () => {
     expect(broken([produce('1', 'a'), promote(2)])).toEqual([]);
   });
 
-  it('name themselves, their claims and their sources', () => {
+  it('name themselves, their statements and their sources', () => {
     const ids = INVARIANTS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(9);
-    for (const { claim, source } of INVARIANTS) {
-      expect(claim()).toMatch(/^[A-Za-z].*[.]$/);
+    for (const { statement, source } of INVARIANTS) {
+      expect(statement()).toMatch(/^[A-Za-z].*[.]$/);
       expect(source).not.toBe('');
     }
   });

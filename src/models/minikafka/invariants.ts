@@ -9,16 +9,20 @@ import type { MiniKafkaHistory } from './history';
 /** A record acknowledged with acks=all stays in the leader's log. */
 const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
   id: 'noAcknowledgedRecordLost',
-  claim: () => t().noAcknowledgedRecordLost,
+  statement: () => t().noAcknowledgedRecordLost,
   source: 'Kafka design documentation, Replication',
   check(before, event, { view, history }) {
-    const { ledger } = history;
-    if (ledger === before.history.ledger) return null;
+    const { produceRequests } = history;
+    if (produceRequests === before.history.produceRequests) return null;
     // Only an event of one request shows in the count: a new leader can lose one record and bring another back.
-    if ('request' in event && ledger.counts.lost === before.history.ledger.counts.lost) return null;
-    for (let index = ledger.promises.size - 1; index >= 0; index -= 1) {
-      const promise = at(ledger.promises, index);
-      const was = at(before.history.ledger.promises, index);
+    if (
+      'request' in event &&
+      produceRequests.counts.lost === before.history.produceRequests.counts.lost
+    )
+      return null;
+    for (let index = produceRequests.promises.size - 1; index >= 0; index -= 1) {
+      const promise = at(produceRequests.promises, index);
+      const was = at(before.history.produceRequests.promises, index);
       if (promise?.status !== 'lost' || was?.status === 'lost' || promise.acks !== 'all') continue;
       return t().brokenNoLoss(promise.baseOffset ?? '?', view.partition.leader ?? '?');
     }
@@ -29,7 +33,7 @@ const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
 /** What a consumer could read, it can still read, unchanged. */
 const consistentReads: Invariant<MiniKafkaHistory> = {
   id: 'consistentReads',
-  claim: () => t().consistentReads,
+  statement: () => t().consistentReads,
   source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, { view, history }) {
     const { broker, end } = before.history.readable;
@@ -45,7 +49,7 @@ const consistentReads: Invariant<MiniKafkaHistory> = {
 /** The high watermark of the partition never falls. */
 const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
   id: 'highWatermarkNeverFalls',
-  claim: () => t().highWatermarkNeverFalls,
+  statement: () => t().highWatermarkNeverFalls,
   source: 'UnifiedLog.maybeIncrementHighWatermark',
   check(before, _event, after) {
     const was = before.view.partition.highWatermark;
@@ -57,7 +61,7 @@ const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
 /** Every ISR member holds all committed records, as the leader has them. */
 const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
   id: 'isrHoldsCommittedPrefix',
-  claim: () => t().isrHoldsCommittedPrefix,
+  statement: () => t().isrHoldsCommittedPrefix,
   source: 'StrongIsr in hachikuji/kafka-specification',
   check(_before, _event, { view, history }) {
     const { isr, leader, highWatermark } = view.partition;
@@ -79,7 +83,7 @@ const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
 /** An epoch has one leader for ever. */
 const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
   id: 'oneLeaderPerEpoch',
-  claim: () => t().oneLeaderPerEpoch,
+  statement: () => t().oneLeaderPerEpoch,
   source: 'PartitionRegistration.merge, KIP-101',
   check(_before, event, { history }) {
     if (event.type !== 'LeaderElected' && event.type !== 'ClusterOpened') return null;
@@ -93,7 +97,7 @@ const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
 /** acks=all is acknowledged only for records below the high watermark. */
 const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
   id: 'acknowledgedMeansCommitted',
-  claim: () => t().acknowledgedMeansCommitted,
+  statement: () => t().acknowledgedMeansCommitted,
   source: 'Partition.checkEnoughReplicasReachOffset',
   check(_before, event, { view }) {
     if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return null;
@@ -106,7 +110,7 @@ const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
 /** Whoever becomes leader keeps its log. */
 const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
   id: 'leaderNeverTruncates',
-  claim: () => t().leaderNeverTruncates,
+  statement: () => t().leaderNeverTruncates,
   source: 'Partition.makeLeader, KIP-101',
   check(_before, event, { view }) {
     if (event.type !== 'LogTruncated') return null;
@@ -118,7 +122,7 @@ const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
 /** No replica loses records below its high watermark. */
 const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
   id: 'noTruncationBelowHighWatermark',
-  claim: () => t().noTruncationBelowHighWatermark,
+  statement: () => t().noTruncationBelowHighWatermark,
   source: 'KIP-101',
   check(before, event) {
     if (event.type !== 'LogTruncated') return null;

@@ -1,5 +1,5 @@
 import { GUEST_PREFIX } from '../../lessons/user-lesson';
-import { scenarioIdOf } from '../run';
+import { scenarioIdOf } from '../runs/run';
 import { GUEST_VISITS_KEY } from '../storage/stored-format';
 import type { WorkerContext } from '../worker-context';
 import { deleteOutdatedRuns } from './outdated-runs';

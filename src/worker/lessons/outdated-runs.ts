@@ -1,4 +1,4 @@
-import { scenarioIdOf } from '../run';
+import { scenarioIdOf } from '../runs/run';
 import type { WorkerContext } from '../worker-context';
 
 /** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */

@@ -1,8 +1,8 @@
 import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
-import { replayInput } from '../create-run';
-import { scenarioRun } from '../run';
+import { replayInput } from '../runs/create-run';
+import { scenarioRun } from '../runs/run';
 
 /** Replays a lesson's commands. Rejects with an InputError that names the field as it is in a lesson file. */
 export async function replayLesson(lesson: Scenario): Promise<TrackHandle> {

@@ -3,7 +3,7 @@ import { writeLesson } from '../../files/lesson-format';
 import { linkCode } from '../../files/link-code';
 import { withCommand } from '../../lessons/edit';
 import type { Scenario } from '../../lessons/scenario';
-import { scenario as template } from '../../lessons/scenario-template';
+import { scenario as template } from '../../content/scenario-template';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab, type Tab } from '../testing/worlds';
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { TrackHandle } from '../../engine/track-handle';
 import { defined } from '../../core/testing/defined';
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { moveToTime, place, removeCommand, splitAt, withCommand } from '../../lessons/edit';
 import { sameValue } from '../../lessons/probe';
 import type { Scenario } from '../../lessons/scenario';
-import { scenario as template } from '../../lessons/scenario-template';
+import { scenario as template } from '../../content/scenario-template';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, reviewOf } from './review';

@@ -9,7 +9,7 @@ import { probeStep } from '../../lessons/probe';
 import { problemsOf, type Replay } from '../../lessons/problems';
 import { proposeAnswers } from '../../lessons/propose-choices';
 import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
-import type { LessonReview } from '../protocol-lessons';
+import type { LessonReview } from '../protocol/lessons';
 
 export function replayOf(track: TrackHandle): Replay {
   return {

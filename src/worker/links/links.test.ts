@@ -4,7 +4,7 @@ import { linkCode } from '../../files/link-code';
 import { readShareCode, writeShareCode, type Shared } from '../../files/share-code';
 import { EXPORTED_RUN } from '../../files/testing/samples';
 import { defined } from '../../core/testing/defined';
-import { scenario as template } from '../../lessons/scenario-template';
+import { scenario as template } from '../../content/scenario-template';
 import { GUEST_DAYS } from '../lessons/guests';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';

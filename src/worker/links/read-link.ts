@@ -4,9 +4,9 @@ import { FileError, FormatVersionError } from '../../files/file-error';
 import { links as t } from '../../files/messages/links';
 import { kindOf, readAs } from '../../files/read-file';
 import { LinkError, readShareCode, type Shared } from '../../files/share-code';
-import { replayInput } from '../create-run';
+import { replayInput } from '../runs/create-run';
 import { failureOf, Rejection } from '../rejection';
-import { scenarioRun, type Run } from '../run';
+import { scenarioRun, type Run } from '../runs/run';
 import { differs } from './checksum';
 import { unstoredRun, type LinkContent } from './write-link';
 

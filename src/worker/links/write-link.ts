@@ -5,8 +5,8 @@ import type { RunFile } from '../../files/run-format';
 import { writeShareCode } from '../../files/share-code';
 import type { Scenario } from '../../lessons/scenario';
 import { asUserLesson } from '../../lessons/user-lesson';
-import type { RunSource } from '../run';
-import { writeRunFile } from '../run-file';
+import type { RunSource } from '../runs/run';
+import { writeRunFile } from '../runs/run-file';
 import { checksumOf } from './checksum';
 
 /** What a link carries: a lesson, or a run with the user's lesson that it branched from, if any. */

@@ -1,14 +1,14 @@
 import { InputError, LimitError } from '../../core/model';
 import { openTrack } from '../../models/load';
 import type { TrackHandle } from '../../engine/track-handle';
-import { Cancelled } from '../long-task';
+import { Cancelled } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
-import { runCommands } from '../run-commands';
+import { runCommands } from '../runs/run-commands';
 import type { RunRepository } from './run-repository';
-import { showUpTo, type OpenRun } from '../open-run';
+import { showUpTo, type OpenRun } from '../runs/open-run';
 import type { StorageTrouble } from '../protocol';
 import { notFound, Rejection } from '../rejection';
-import type { Run, RunSource } from '../run';
+import type { Run, RunSource } from '../runs/run';
 import { compareStored } from './compare-logs';
 import type { StoredRun } from './stored-run';
 import { RunWriter } from './run-writer';

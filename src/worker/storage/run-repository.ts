@@ -1,13 +1,13 @@
 import { localizeScenario } from '../../lessons/localize';
 import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
 import type { KeyValue } from './key-value';
-import type { OpenRun } from '../open-run';
+import type { OpenRun } from '../runs/open-run';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
 import { worker as t } from '../messages/worker';
-import { rootOf, type Run } from '../run';
+import { rootOf, type Run } from '../runs/run';
 import { RunStore } from './run-store';
 import type { ListedRun, Solution } from './stored-run';
-import type { Scenarios } from '../scenarios';
+import type { Scenarios } from '../library/scenarios';
 import { browserTrouble } from './store-problem';
 import { headOf, type Head } from './stored-format';
 import { number } from '../../i18n/format';

@@ -1,8 +1,8 @@
 import type { Exercise } from '../../lessons/exercise';
 import type { FrameIndex, StepNumber } from '../../core/ids';
-import { solvedFrames } from '../exercises';
+import { solvedFrames } from '../runs/exercises';
 import type { RunRepository } from './run-repository';
-import type { OpenRun, ActiveRun } from '../open-run';
+import type { OpenRun, ActiveRun } from '../runs/open-run';
 import type { StorageTrouble } from '../protocol';
 import { anyTrouble } from './store-problem';
 import { exerciseKey, SESSION_KEY, undoneKey } from './stored-format';

@@ -1,4 +1,4 @@
-import { scenarios } from '../../lessons/catalogue';
+import { scenarios } from '../../content/catalogue';
 import { openTab, type Tab } from './worlds';
 
 /** Ids of the scenarios of a model, in order. */

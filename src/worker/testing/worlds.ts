@@ -11,10 +11,10 @@ import type {
   SessionRequest,
   WorkerResponse,
 } from '../protocol';
-import type { ScenarioLoaders } from '../scenarios';
+import type { ScenarioLoaders } from '../library/scenarios';
 import { Simulation, type SimulationOptions } from '../simulation';
-import type { TabMessage } from '../tab-message';
-import { OnlyTab, type RunLock, type TabCoordinator } from '../tabs';
+import type { TabMessage } from '../tabs/tab-message';
+import { OnlyTab, type RunLock, type TabCoordinator } from '../tabs/tabs';
 import { breaking, exercise, lesson } from './lesson';
 
 /** A simulation with one session. Like a session, it adds the run id to requests and closes the run that it leaves. */

@@ -14,7 +14,7 @@
   let dialog = $state<{ add(input: string | readonly File[]): void }>();
 
   /** Takes the event from the page's own handler, which would open it as a run. */
-  function claim(event: Event): void {
+  function intercept(event: Event): void {
     event.preventDefault();
     event.stopPropagation();
   }
@@ -26,13 +26,13 @@
   }
 
   function drag(event: DragEvent): void {
-    if (event.dataTransfer?.types.includes('Files') === true) claim(event);
+    if (event.dataTransfer?.types.includes('Files') === true) intercept(event);
   }
 
   function drop(event: DragEvent): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
-    claim(event);
+    intercept(event);
     void open(files);
   }
 
@@ -41,7 +41,7 @@
       ({ type }) => !type.startsWith('image/'),
     );
     if (files.length === 0 && event.target instanceof HTMLTextAreaElement) return;
-    claim(event);
+    intercept(event);
     void open(files.length > 0 ? files : (event.clipboardData?.getData('text/plain') ?? ''));
   }
 </script>

@@ -11,7 +11,7 @@ import type {
   CheckRequest,
   CheckResponse,
   LostCopies,
-} from '../../../worker/protocol-check';
+} from '../../../worker/protocol/check';
 
 /** The part of a Worker that a search needs; tests bring their own. */
 export interface SearchWorker {

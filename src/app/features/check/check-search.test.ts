@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ROW_IDS, type RowResult } from '../../../check/result';
 import { DEFAULT_SETTINGS } from '../../../check/settings';
 import { defined } from '../../../core/testing/defined';
-import type { CheckRequest, CheckResponse } from '../../../worker/protocol-check';
+import type { CheckRequest, CheckResponse } from '../../../worker/protocol/check';
 import { CheckSearch, type SearchWorker } from './check-search.svelte';
 
 class FakeWorker implements SearchWorker {

@@ -9,7 +9,7 @@ import {
   series,
 } from '../../../i18n/words';
 import type { Scenario } from '../../../lessons/scenario';
-import type { LostCopies } from '../../../worker/protocol-check';
+import type { LostCopies } from '../../../worker/protocol/check';
 import { checkCaptions as t } from './messages/check-captions';
 import { choiceLabel, labelsOf } from './setting-choices';
 import { failureName } from './row-texts';

@@ -136,7 +136,7 @@
   {/if}
   <section aria-labelledby="client-produces">
     <h2 id="client-produces">{t().produceRequests}</h2>
-    <ClientProduces lines={produces} total={frame.ledger.total} />
+    <ClientProduces lines={produces} total={frame.produceRequests.total} />
   </section>
 </div>
 

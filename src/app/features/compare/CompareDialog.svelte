@@ -7,7 +7,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { compare as t } from './messages/compare';
   import { comparableSettings } from './settings';
-  import { openComparison } from './source';
+  import { openComparison } from '../../ui/routes/comparison-route';
 
   /** Asks what to show beside the open run. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();

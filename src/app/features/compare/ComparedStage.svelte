@@ -2,8 +2,8 @@
   import type { Internal } from '../../../core/internals';
   import type { Difference } from '../../../engine/comparison/difference';
   import type { Moment } from '../../run/moment';
-  import { stageLayout } from '../stage/layout/layout';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
+  import { stageLayout } from '../../drawing/layout';
   import { differenceBoxes } from './layout/marks';
 
   /** The stage of one of two runs, with a ring around what differs. Nothing on it can be selected. */

@@ -1,18 +1,16 @@
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import { links } from '../../../files/messages/links';
   import { foreign } from '../../../i18n/format';
-  import type { ComparisonSource } from '../../../worker/protocol';
+  import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
-  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
   import { getUiContext } from '../../ui/context';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
   import type { ContentRoute } from '../../ui/routes/content-route';
   import Changes from '../reference/Changes.svelte';
   import { shareComparison } from '../share/share';
-  import { videoExport, type VideoExport } from '../video/export/chunk';
   import ComparisonNotes from './ComparisonNotes.svelte';
   import ComparisonPresentation from './ComparisonPresentation.svelte';
   import ComparisonView from './ComparisonView.svelte';
@@ -26,8 +24,10 @@
     readonly route: ContentRoute;
     readonly onroute: (route: ContentRoute) => void;
     presenting: boolean;
+    /** Video export draws comparisons, so it cannot be imported here. */
+    readonly exportDialog: Snippet<[info: ComparisonInfo, onclose: () => void]>;
   }
-  let { source, route, onroute, presenting = $bindable() }: Props = $props();
+  let { source, route, onroute, presenting = $bindable(), exportDialog }: Props = $props();
   const context = getRunContext();
   const { session } = context;
   const ui = getUiContext();
@@ -138,7 +138,7 @@
         <button type="button" onclick={exportVideo}>{t().exportButton}</button>
       </div>
       {#if info.kip !== null}
-        <p {lang}>{info.kip.claim} <Changes ids={info.kip.changes} /></p>
+        <p {lang}>{info.kip.summary} <Changes ids={info.kip.changes} /></p>
       {/if}
       {#if info.differsFromLink}<p class="warning" role="alert">{links().differentResult}</p>{/if}
     </header>
@@ -154,14 +154,7 @@
   />
 
   {#if isExporting}
-    <ChunkOutlet chunk={videoExport}>
-      {#snippet children({ ExportDialog, comparisonSubject }: VideoExport)}
-        <ExportDialog
-          subject={comparisonSubject(session, source, info)}
-          onclose={() => (isExporting = false)}
-        />
-      {/snippet}
-    </ChunkOutlet>
+    {@render exportDialog(info, () => (isExporting = false))}
   {/if}
 {/if}
 

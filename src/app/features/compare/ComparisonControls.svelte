@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComparisonInfo } from '../../../worker/protocol';
-  import { timeline } from '../timeline/messages/timeline';
+  import { timelineMessages as timeline } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
   import { compare as t } from './messages/compare';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComparisonInfo } from '../../../worker/protocol';
-  import { captionText } from '../caption/layout/caption-text';
+  import { captionText } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';
   import { captionAt, timeText } from './layout/caption';

@@ -2,8 +2,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { ComparisonInfo } from '../../../worker/protocol';
   import { observeSize } from '../../ui/observe-size';
-  import { describeFrame } from '../stage/layout/describe';
-  import { phoneStageHeight } from '../stage/layout/layout';
+  import { describeFrame, phoneStageHeight } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';
   import ComparisonControls from './ComparisonControls.svelte';

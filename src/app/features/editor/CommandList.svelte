@@ -35,7 +35,11 @@
     const frame = session.moment?.frame;
     if (changed !== null) await editor.show(changed.step);
     if (frame === undefined) return;
-    const context = { view: frame.view, startMs: frame.startMs, produced: frame.ledger.total };
+    const context = {
+      view: frame.view,
+      startMs: frame.startMs,
+      produced: frame.produceRequests.total,
+    };
     const values = changed === null ? {} : formValuesOf(lesson.modelId, changed.command, context);
     dialog = { changed, frame: frame.index, context, values };
   }

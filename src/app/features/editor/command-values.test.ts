@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../lessons/catalogue';
+import { scenarios } from '../../../content/catalogue';
 import { offeredCommand, offeredTypes } from '../../../models';
 import { commandFrom } from '../sandbox/command-form';
 import { formValuesOf, mergeCommands } from './command-values';

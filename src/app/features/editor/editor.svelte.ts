@@ -3,7 +3,7 @@ import type { StepNumber } from '../../../core/ids';
 import type { AwaitedRecord } from '../../../lessons/awaited-record';
 import { insertCommand, type Cut } from '../../../lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '../../../lessons/scenario';
-import type { EditedLesson, LessonReview } from '../../../worker/protocol-lessons';
+import type { EditedLesson, LessonReview } from '../../../worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
 import { editor as t } from './messages/editor';

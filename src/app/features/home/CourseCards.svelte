@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '../../../i18n/format';
-  import type { LibraryEntry } from '../../../worker/protocol-library';
+  import type { LibraryEntry } from '../../../worker/protocol/library';
   import { startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import ProgressMark from '../library/ProgressMark.svelte';

@@ -19,9 +19,8 @@
   import { common } from '../../ui/messages/common';
   import { observeSize } from '../../ui/observe-size';
   import { newSandbox } from '../sandbox/new-sandbox';
-  import { stageColumns } from '../stage/layout/columns';
-  import { phoneStageHeight } from '../stage/layout/layout';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
+  import { stageColumns, phoneStageHeight } from '../../drawing/layout';
   import { home as t } from './messages/home';
 
   /** With reduced motion, the cluster stands still after this long, when it has a few records. */

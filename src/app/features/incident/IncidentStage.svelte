@@ -2,7 +2,7 @@
   import type { Brokers, PartitionEvidence } from '../../../evidence/evidence';
   import type { ExplainedEvent } from '../../../evidence/explain/explanation';
   import { observeSize } from '../../ui/observe-size';
-  import StageDrawing from '../stage/StageDrawing.svelte';
+  import { StageDrawing } from '../../drawing';
   import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './layout/scene';
   import OffsetBars from './OffsetBars.svelte';
 

@@ -2,10 +2,8 @@
   import type { Brokers } from '../../../evidence/evidence';
   import type { ExplainedEvent } from '../../../evidence/explain/explanation';
   import { timeParts } from '../../../evidence/explain/time';
-  import { timeline } from '../timeline/messages/timeline';
-  import Timeline from '../timeline/Timeline.svelte';
-  import Tracks from '../timeline/Tracks.svelte';
-  import Transport from '../timeline/Transport.svelte';
+  import { Timeline, Tracks, Transport } from '../../drawing';
+  import { timelineMessages as timeline } from '../../drawing/layout';
   import { tracksOf } from './layout/tracks';
   import { incidentStage as t } from './messages/incident-stage';
   import type { EventPlayer } from './player.svelte';

@@ -1,13 +1,12 @@
 <script lang="ts">
-  import { getRunContext } from '../../run/context';
-  import { openFiles } from '../open-files/open';
+  import { getFileOpener } from '../../ui/file-opener';
   import { logs } from './logs.svelte';
   import { logInput as t } from './messages/log-input';
 
   /** The paste box and the pickers. `onsubmit` is called when something is handed over to be read. */
   const { offersExample = false, onsubmit }: { offersExample?: boolean; onsubmit?: () => void } =
     $props();
-  const context = getRunContext();
+  const openFiles = getFileOpener();
   const id = $props.id();
 
   /** A text area takes seconds to lay out a longer text, so such a paste is read at once instead. */
@@ -21,7 +20,7 @@
   let isEmpty = $state(false);
 
   function open(inputs: readonly (File | string)[]): void {
-    void openFiles(inputs, context);
+    openFiles(inputs);
     onsubmit?.();
   }
 

@@ -1,8 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { getStage } from '../stage/marks/context';
-  import Texts from '../stage/marks/Texts.svelte';
+  import { getStage, Texts } from '../../drawing';
   import type { OffsetBar } from './layout/offsets';
   import { incidentStage as t } from './messages/incident-stage';
 

@@ -20,10 +20,10 @@
   {/if}
   {#if violatedSoFar.length > 0}
     <h2>{t().violatedHeading}</h2>
-    {#each violatedSoFar as { id, claim, broken } (id)}
+    {#each violatedSoFar as { id, statement, broken } (id)}
       {#if broken !== null}
         <div class="failure">
-          <b>{claim}</b>
+          <b>{statement}</b>
           <p>{broken.finding}</p>
           {#if broken.expected}<p>{t().expectedViolation}</p>{/if}
           <button
@@ -38,7 +38,7 @@
   {/if}
   <h2>{t().checkedHeading}</h2>
   <ul>
-    {#each others as { id, claim } (id)}<li>{claim}</li>{/each}
+    {#each others as { id, statement } (id)}<li>{statement}</li>{/each}
   </ul>
 </div>
 

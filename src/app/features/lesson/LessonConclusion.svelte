@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import type { LessonEnding } from './lesson-ending.svelte';
-  import { lessonEnding as t } from './messages/lesson-ending';
+  import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
   /** A lesson's takeaway or challenge, shown in the caption. */
   const { ending }: { ending: LessonEnding } = $props();

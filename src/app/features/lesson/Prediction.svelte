@@ -2,7 +2,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
-  import { misconceptions } from '../../../lessons/misconceptions';
+  import { misconceptions } from '../../../content/misconceptions';
   import type { QuestionInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { lesson as t } from './messages/lesson';
@@ -21,7 +21,9 @@
   const chosen = $derived(predictions.choice);
   const isRight = $derived(chosen === question.right);
   const because = $derived(chosen === null ? null : (question.choices[chosen]?.ifOnly ?? null));
-  const belief = $derived(question.corrects === null ? null : misconceptions[question.corrects]);
+  const misconception = $derived(
+    question.corrects === null ? null : misconceptions[question.corrects],
+  );
   let card = $state<HTMLElement>();
 
   /** The pressed button disappears, so the focus moves on to the one that is needed next. */
@@ -91,10 +93,10 @@
           }}>{t().answerAgainButton}</button
         >
       </p>
-      {#if belief !== null}
+      {#if misconception !== null}
         <p class="belief">
-          <b>{t().misconceptionLead}</b> “{belief.claim}” <b>{t().correctionLead}</b>
-          {belief.right}
+          <b>{t().misconceptionLead}</b> “{misconception.belief}” <b>{t().correctionLead}</b>
+          {misconception.right}
         </p>
       {/if}
     {/if}

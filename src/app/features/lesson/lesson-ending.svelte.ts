@@ -1,9 +1,9 @@
-import { COURSE } from '../../../lessons/course';
-import type { ConclusionInfo } from '../../../worker/protocol-data';
+import { COURSE } from '../../../content/course/order';
+import type { ConclusionInfo } from '../../../worker/protocol/runs';
 import type { RunContext } from '../../run/context';
-import type { CaptionButton } from '../caption/caption-button';
+import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from './active-exercise.svelte';
-import { lessonEnding as t } from './messages/lesson-ending';
+import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
 /** What follows the last step of a lesson: the takeaway, then the challenge, then the next lesson. */
 export class LessonEnding {

@@ -3,7 +3,7 @@
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import TalkList from '../playlists/TalkList.svelte';
-  import type { PlaylistPosition } from '../present/window-messages';
+  import type { PlaylistPosition } from '../../../lessons/playlist';
   import { libraryEntries } from './entries.svelte';
   import LibraryGroups from './LibraryGroups.svelte';
   import { library as t } from './messages/library';

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { library as t } from './messages/library';
   import type { RunSummary } from '../../../worker/protocol';
-  import { getRunContext } from '../../run/context';
-  import { ACCEPTED_FILES, openFiles } from '../open-files/open';
+  import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
   import ListSection from '../../ui/ListSection.svelte';
   import ListRow from '../../ui/ListRow.svelte';
 
@@ -19,7 +18,7 @@
     onexport: (runId: string) => void;
     ondelete: (runId: string) => void;
   } = $props();
-  const context = getRunContext();
+  const openFiles = getFileOpener();
 </script>
 
 <ListSection title={t().myRuns} count={String(runs.length)} open>
@@ -65,7 +64,7 @@
       type="file"
       accept={ACCEPTED_FILES}
       onchange={(event) => {
-        void openFiles([...(event.currentTarget.files ?? [])], context);
+        openFiles([...(event.currentTarget.files ?? [])]);
         event.currentTarget.value = '';
       }}
     />

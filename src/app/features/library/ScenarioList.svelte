@@ -2,7 +2,7 @@
   import { reachedStep } from '../../../engine/reached-step';
   import { foreign } from '../../../i18n/format';
   import { modelOf } from '../../../models/index';
-  import type { LibraryEntry } from '../../../worker/protocol-library';
+  import type { LibraryEntry } from '../../../worker/protocol/library';
   import { getRunContext } from '../../run/context';
   import { startHash } from './entries.svelte';
   import { library as t } from './messages/library';

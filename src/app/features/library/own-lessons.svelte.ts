@@ -1,4 +1,4 @@
-import type { OwnLessons } from '../../../worker/protocol-lessons';
+import type { OwnLessons } from '../../../worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { myLessons as t } from './messages/my-lessons';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../lessons/catalogue';
-import { libraryEntryOf } from '../../../worker/library';
+import { scenarios } from '../../../content/catalogue';
+import { libraryEntryOf } from '../../../worker/library/library';
 import { search, searchIndexOf } from './search';
 
 const entries = scenarios.map(libraryEntryOf);

@@ -1,4 +1,4 @@
-import type { LibraryEntry } from '../../../worker/protocol-library';
+import type { LibraryEntry } from '../../../worker/protocol/library';
 import { SYNONYMS } from './search-synonyms';
 
 export interface SearchResult {

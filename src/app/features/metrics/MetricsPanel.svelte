@@ -7,7 +7,7 @@
   import MetricRows from './MetricRows.svelte';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
-  import { clockStepFrom } from '../why/layout/clock-step';
+  import { clockStepFrom } from '../../run/clock-step';
 
   const { moment }: Pick<PanelProps, 'moment'> = $props();
   const { session, player, narrative } = getRunContext();

@@ -3,7 +3,7 @@
   import { common } from '../../ui/messages/common';
   import { foreign } from '../../../i18n/format';
   import { revealLine } from '../../ui/reveal-line';
-  import Terms from '../glossary/Terms.svelte';
+  import Terms from '../../ui/glossary/Terms.svelte';
   import Sources from './Sources.svelte';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
@@ -12,7 +12,7 @@
   const { run }: Pick<PanelProps, 'run'> = $props();
   const { player, narrative, predictions } = getRunContext();
   const { blankAfter } = $derived(predictions);
-  const told = $derived(
+  const narrated = $derived(
     run.beats.filter(
       ({ text, frame }) => text !== null && (blankAfter === null || frame <= blankAfter),
     ),
@@ -21,13 +21,13 @@
 </script>
 
 <div class="notes" data-testid="notes">
-  {#if told.length === 0}
+  {#if narrated.length === 0}
     <p>
       {t().noNotes}
     </p>
   {:else}
     <ol lang={foreign(run.language)}>
-      {#each told as beat (beat.step)}
+      {#each narrated as beat (beat.step)}
         <li
           aria-current={beat === here ? 'step' : undefined}
           {@attach beat === here ? revealLine : null}

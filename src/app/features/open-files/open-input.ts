@@ -10,7 +10,8 @@ import { adoptPlaylist } from '../playlists/carried-lessons';
 import { playlistStore } from '../playlists/store.svelte';
 import { isLog } from './is-log';
 import { openFiles } from './messages/open-files';
-import { readerNotLoaded, type Input } from './input';
+import type { Input } from '../../ui/file-opener';
+import { readerNotLoaded } from './reader-not-loaded';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {

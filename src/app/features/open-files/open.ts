@@ -1,8 +1,6 @@
 import type { RunContext } from '../../run/context';
-import { readerNotLoaded, type Input } from './input';
-
-/** What a file picker offers. The reader goes by a file's content, not by its name. */
-export const ACCEPTED_FILES = '.json,.jsonc,.txt,application/json';
+import type { Input } from '../../ui/file-opener';
+import { readerNotLoaded } from './reader-not-loaded';
 
 /** Opens files or pasted text of any kind. Every entry point calls this; it loads the reader on first use. */
 export async function openFiles(

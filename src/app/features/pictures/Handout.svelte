@@ -4,10 +4,9 @@
   import type { RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import type { Moment } from '../../run/moment';
-  import { captionText } from '../caption/layout/caption-text';
-  import { lessonEnding } from '../lesson/messages/lesson-ending';
+  import { captionText, clockText } from '../../drawing/layout';
+  import { lessonEnding } from '../../ui/messages/lesson-ending';
   import { answerLine } from '../present/stops';
-  import { clockText } from '../timeline/layout/clock';
   import { handoutFigures, type HandoutFigure } from './layout/handout';
   import { pictures as t } from './messages/pictures';
   import Slide from './Slide.svelte';

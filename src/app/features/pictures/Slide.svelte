@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Internal } from '../../../core/internals';
   import type { Moment } from '../../run/moment';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
   import { slideLayout } from './layout/slide';
   import { SLIDE_STAGE } from './slide-moments';
 

@@ -2,7 +2,7 @@ import type { RunInfo } from '../../../worker/protocol';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
 import { presentationScale, PROJECTOR_STAGE } from '../present/layout/audience-view';
-import { stageColumns } from '../stage/layout/columns';
+import { stageColumns } from '../../drawing/layout';
 
 /** A slide's stage is that of a presentation, whatever the size of the window. */
 export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { PlaylistItem } from './playlist';
+  import type { PlaylistItem } from '../../../lessons/playlist';
   import type { Catalogue, ScenarioSummary } from '../../../worker/protocol';
   import { scenarioOf } from '../../run/scenario-of';
 

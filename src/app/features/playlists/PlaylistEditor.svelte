@@ -1,6 +1,6 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { Playlist, PlaylistItem } from './playlist';
+  import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
   import { lastingItems, portablePlaylist } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '../../../i18n/file-name';
@@ -15,7 +15,6 @@
   import PlaylistAdd from './PlaylistAdd.svelte';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
-  import type { PlaylistPosition } from '../present/window-messages';
   import { getRunContext } from '../../run/context';
 
   /** A playlist of this browser; each change is kept at once. */

@@ -1,12 +1,11 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import { tick } from 'svelte';
-  import type { Playlist, PlaylistItem } from './playlist';
+  import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
   import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
   import { inserted, moved, noted, without } from './edit';
   import { stepName, itemProblem, playlistProblem, scenarioName } from './labels';
-  import type { PlaylistPosition } from '../present/window-messages';
 
   /** The items of a playlist in their order; with `onchange` they can be changed. */
   const {

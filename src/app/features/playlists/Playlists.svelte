@@ -1,7 +1,7 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import { isLinkCode } from '../../../files/link-code';
-  import { ACCEPTED_FILES, openFiles } from '../open-files/open';
+  import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
   import { playlistStore, type SavedPlaylist } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import { saveFile } from '../../run/run-files';
@@ -9,8 +9,8 @@
   import SharedPlaylist from './SharedPlaylist.svelte';
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
   import TalkList from './TalkList.svelte';
-  import { readyMadeTalks } from './talks';
-  import type { PlaylistPosition } from '../present/window-messages';
+  import { readyMadeTalks } from '../../../content/talks/talks';
+  import type { PlaylistPosition } from '../../../lessons/playlist';
   import { getRunContext } from '../../run/context';
 
   /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
@@ -21,8 +21,9 @@
     onpresent: (from: PlaylistPosition) => void;
     /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
-  const context = getRunContext();
-  const { catalogue } = $derived(context.session);
+  const { session } = getRunContext();
+  const openFiles = getFileOpener();
+  const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
   const talk = $derived(readyMadeTalks().find((each) => each.id === id));
 
@@ -109,7 +110,7 @@
         type="file"
         accept={ACCEPTED_FILES}
         onchange={(event) => {
-          void openFiles([...(event.currentTarget.files ?? [])], context);
+          openFiles([...(event.currentTarget.files ?? [])]);
           event.currentTarget.value = '';
         }}
       />

@@ -1,9 +1,8 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { Playlist } from './playlist';
+  import type { Playlist, PlaylistPosition } from '../../../lessons/playlist';
   import type { Catalogue } from '../../../worker/protocol';
   import { playlistProblem } from './labels';
-  import type { PlaylistPosition } from '../present/window-messages';
 
   /** Presents a playlist from its first step. */
   const {

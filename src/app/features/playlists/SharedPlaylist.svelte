@@ -8,7 +8,7 @@
   import { lengthText, problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
-  import type { PlaylistPosition } from '../present/window-messages';
+  import type { PlaylistPosition } from '../../../lessons/playlist';
 
   /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
   const {

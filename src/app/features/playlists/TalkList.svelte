@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Catalogue } from '../../../worker/protocol';
-  import type { PlaylistPosition } from '../present/window-messages';
+  import type { PlaylistPosition } from '../../../lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
   import { playlist as t } from './messages/playlist';
-  import { readyMadeTalks } from './talks';
+  import { readyMadeTalks } from '../../../content/talks/talks';
 
   const {
     catalogue,

@@ -7,7 +7,7 @@ import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { playlist as t } from './messages/playlist';
-import type { Playlist, PlaylistItem } from './playlist';
+import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
 import { writePlaylist } from '../../../files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */

@@ -1,7 +1,7 @@
 import { charactersOf } from '../../../i18n/characters';
 import type { Catalogue } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
-import type { Playlist } from './playlist';
+import type { Playlist } from '../../../lessons/playlist';
 
 /** About 140 spoken words a minute. */
 const CHARACTERS_PER_SECOND = 14;

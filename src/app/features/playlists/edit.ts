@@ -1,4 +1,4 @@
-import type { Playlist, PlaylistItem } from './playlist';
+import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
 import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX, TITLE_LENGTH_MAX } from '../../../core/limits';
 
 /** Changes of a playlist; each answers a new one. `at` counts items from 0. */

@@ -1,5 +1,5 @@
 import { playlistMinutes } from './duration';
-import type { Playlist, PlaylistItem } from './playlist';
+import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
 import { problemOf } from './playlist-file';
 import { playlist as t } from './messages/playlist';
 import type { Catalogue } from '../../../worker/protocol';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PLAYLIST_ITEMS_MAX } from '../../../core/limits';
-import type { Playlist } from './playlist';
+import type { Playlist } from '../../../lessons/playlist';
 import { problemOf, readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../../files/write-playlist';
 

@@ -6,7 +6,7 @@ import { FORMAT } from '../../../files/write-playlist';
 import { checks as t } from '../../../input/messages/checks';
 import { text } from '../../../input/schemas';
 import { validate, parseJson } from '../../../input/validate';
-import type { Playlist, PlaylistItem } from './playlist';
+import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
 
 const KIND = /^isrscope-playlist\//;
 

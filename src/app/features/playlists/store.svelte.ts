@@ -1,4 +1,4 @@
-import type { Playlist } from './playlist';
+import type { Playlist } from '../../../lessons/playlist';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../../files/write-playlist';
 import { InputError } from '../../../core/model';

@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest';
 import { choose, ENGLISH } from '../../../i18n/messages';
-import { scenarios } from '../../../lessons/catalogue';
+import { scenarios } from '../../../content/catalogue';
 import { openTab } from '../../../worker/testing/worlds';
 import { playlistMinutes } from './duration';
 import { playlistProblem } from './labels';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../../files/write-playlist';
-import { readyMadeTalks } from './talks';
+import { readyMadeTalks } from '../../../content/talks/talks';
 
 afterEach(() => {
   choose(ENGLISH);

@@ -1,8 +1,7 @@
 <script lang="ts">
   import type { Moment } from '../../run/moment';
   import { motionOf } from '../../run/motion';
-  import { clockText } from '../timeline/layout/clock';
-  import { timeline as t } from '../timeline/messages/timeline';
+  import { clockText, timelineMessages as t } from '../../drawing/layout';
 
   /** The time since the start of the run, and whether it passes in slow motion or fast-forward. */
   const { moment }: { moment: Moment } = $props();

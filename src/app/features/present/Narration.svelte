@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { captionText } from '../caption/layout/caption-text';
+  import { captionText } from '../../drawing/layout';
   import { captionStyle } from './layout/caption';
 
   /** The caption of a presentation or video: a headline and its explanation. */

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { brokerZoom, presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
-  import { phoneStageHeight } from '../stage/layout/layout';
-  import { stageColumns } from '../stage/layout/columns';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
+  import { phoneStageHeight, stageColumns } from '../../drawing/layout';
   import type { StagePoint } from './window-messages';
   import type { Presentation } from './presentation.svelte';
   import { observeSize } from '../../ui/observe-size';

@@ -21,7 +21,7 @@
     const request = { type: 'sentences', from: at, to: at + 1 } as const;
     const { sentences } = await session.request(request);
     const [first] = sentences;
-    const narration = beats.find(({ frame: told }) => told === at)?.text ?? null;
+    const narration = beats.find(({ frame: stepFrame }) => stepFrame === at)?.text ?? null;
     return first === undefined ? '' : audienceSentenceIn(session.run, first, narration);
   }
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { misconceptions } from '../../../lessons/misconceptions';
+  import { misconceptions } from '../../../content/misconceptions';
   import { present as t } from './messages/present';
   import type { QuestionInfo } from '../../../worker/protocol';
   import { letterOf } from './stops';
@@ -13,7 +13,9 @@
     state,
   }: { question: QuestionInfo; number: number; total: number; state: string } = $props();
   const right = $derived(question.choices[question.right]);
-  const belief = $derived(question.corrects === null ? null : misconceptions[question.corrects]);
+  const misconception = $derived(
+    question.corrects === null ? null : misconceptions[question.corrects],
+  );
 </script>
 
 <PresenterPane label={t().question}>
@@ -32,8 +34,8 @@
         </li>
       {/each}
     </ol>
-    {#if belief !== null}
-      <p class="note">{t().misconception(belief.claim, belief.right)}</p>
+    {#if misconception !== null}
+      <p class="note">{t().misconception(misconception.belief, misconception.right)}</p>
     {:else}
       <p class="note">{t().computedAnswer(right?.label ?? '')}</p>
     {/if}

@@ -1,5 +1,5 @@
 import { present as t } from './messages/present';
-import type { Playlist } from '../playlists/playlist';
+import type { Playlist } from '../../../lessons/playlist';
 import type { Catalogue } from '../../../worker/protocol';
 import { charactersOf } from '../../../i18n/characters';
 import { scenarioOf } from '../../run/scenario-of';

@@ -1,4 +1,4 @@
-import type { PlaylistItem } from '../playlists/playlist';
+import type { PlaylistItem } from '../../../lessons/playlist';
 import type { Language } from '../../../i18n/messages';
 import type { QuestionInfo } from '../../../worker/protocol';
 import { sendRequest, type Simulator } from '../../run/simulator';

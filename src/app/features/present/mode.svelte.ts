@@ -1,4 +1,4 @@
-import type { PlaylistPosition } from './window-messages';
+import type { PlaylistPosition } from '../../../lessons/playlist';
 
 /** Whether the window is presenting, and the playlist that the next presentation starts with. */
 export class PresentationMode {

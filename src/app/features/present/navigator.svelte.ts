@@ -1,10 +1,10 @@
-import type { Playlist, PlaylistItem } from '../playlists/playlist';
+import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
 import { agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
-import type { PlaylistPosition, PresentationState } from './window-messages';
+import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
@@ -47,7 +47,7 @@ export class PresentationNavigator {
     if (this.following === null) return stopsOf(run);
     return this.item !== null && shows(run, this.item) ? stopsTo(stopsOf(run), this.item.beat) : [];
   });
-  private readonly told: readonly Stop[] = $derived.by(() =>
+  private readonly ownStops: readonly Stop[] = $derived.by(() =>
     this.stops.filter(({ asks }) => asks === null),
   );
   /** The stop that one press leads to; null: none in this run. */
@@ -60,7 +60,7 @@ export class PresentationNavigator {
   );
   /** The index of the current step. */
   readonly at: number = $derived.by(() =>
-    this.following === null ? (reachedStep(this.told, this.reached) ?? 0) : this.following.item,
+    this.following === null ? (reachedStep(this.ownStops, this.reached) ?? 0) : this.following.item,
   );
   /** The step whose question is on screen, or null. */
   readonly askedFor: number | null = $derived.by(() => {
@@ -73,7 +73,7 @@ export class PresentationNavigator {
     const name = this.beats[this.at + 1]?.name;
     if (name === undefined) return null;
     if (this.following === null) {
-      const stop = this.told[this.at + 1];
+      const stop = this.ownStops[this.at + 1];
       return { name, frame: stop?.frame ?? null, text: stop?.beat?.text ?? '' };
     }
     const item = this.following.playlist.items[this.at + 1];
@@ -98,9 +98,9 @@ export class PresentationNavigator {
   readonly coming: QuestionInfo | null = $derived.by(() => {
     const { run } = this.context.session;
     if (this.question !== null || run === null) return this.question;
-    const isTold = (question: QuestionInfo): boolean =>
+    const isIncluded = (question: QuestionInfo): boolean =>
       this.following === null || this.followed(run).some(({ asks }) => asks === question);
-    return run.questions.find((one) => one.answeredAt > this.reached && isTold(one)) ?? null;
+    return run.questions.find((one) => one.answeredAt > this.reached && isIncluded(one)) ?? null;
   });
 
   constructor(
@@ -178,7 +178,7 @@ export class PresentationNavigator {
   }
 
   private jumpInRun(at: number, to: 'beat' | 'question'): void {
-    const stop = this.told[at];
+    const stop = this.ownStops[at];
     const asks = this.stops.find((one) => one.asks !== null && one.asks === stop?.answers);
     const wanted = to === 'question' ? asks : stop;
     if (wanted !== undefined) this.goTo(wanted);

@@ -1,6 +1,6 @@
 import type { Command } from '../../../core/command';
-import { captionText } from '../caption/layout/caption-text';
-import { lessonEnding } from '../lesson/messages/lesson-ending';
+import { captionText } from '../../drawing/layout';
+import { lessonEnding } from '../../ui/messages/lesson-ending';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
@@ -11,13 +11,8 @@ import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
-import type {
-  PlaylistPosition,
-  RunReference,
-  StagePoint,
-  WindowRole,
-  PresentationState,
-} from './window-messages';
+import type { PlaylistPosition } from '../../../lessons/playlist';
+import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import { audienceSentenceIn } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';

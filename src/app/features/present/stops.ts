@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../../core/ids';
 import { isUserLessonId } from '../../../lessons/user-lesson';
-import { captionText } from '../caption/layout/caption-text';
+import { captionText } from '../../drawing/layout';
 import { present as t } from './messages/present';
 import type { StepInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
 
@@ -27,7 +27,7 @@ export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): reado
   const { beats, questions } = run;
   const answered = (frame: FrameIndex): QuestionInfo | null =>
     questions.find(({ answeredAt }) => answeredAt === frame) ?? null;
-  const told = beats.map((beat) => ({
+  const narrated = beats.map((beat) => ({
     frame: beat.frame,
     beat,
     asks: null,
@@ -42,7 +42,7 @@ export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): reado
   const bare = questions
     .filter(({ answeredAt }) => !beats.some(({ frame }) => frame === answeredAt))
     .map((answers) => ({ frame: answers.answeredAt, beat: null, asks: null, answers }));
-  return [...told, ...asked, ...bare].sort(
+  return [...narrated, ...asked, ...bare].sort(
     (a, b) => orderOf(positionOf(a)) - orderOf(positionOf(b)),
   );
 }

@@ -54,7 +54,7 @@ export class WindowLink {
   private readonly rename: (room: string | null) => string;
   private readonly timers: ReturnType<typeof setInterval>[];
   private revision = 0;
-  private told = '';
+  private lastSent = '';
   /** States of the other window that are being followed. */
   private taking = 0;
   private heardAt = 0;
@@ -94,8 +94,8 @@ export class WindowLink {
     if (state === null) return;
     this.quiet = false;
     const text = JSON.stringify(state);
-    if (text === this.told) return;
-    this.told = text;
+    if (text === this.lastSent) return;
+    this.lastSent = text;
     this.revision += 1;
     this.say({ type: 'state', revision: this.revision, state });
   };
@@ -112,9 +112,9 @@ export class WindowLink {
     this.channel.close();
   };
 
-  /** Also what was not done by the presentation itself is told: playing, another scenario, a command. */
+  /** Also sends what the presentation did not do itself: playing, another scenario, a command. */
   private readonly look = (): void => {
-    // What is half followed is no news: told back, it would undo what the other does meanwhile.
+    // What is half followed is no news: sent back, it would undo what the other does meanwhile.
     if (!this.quiet && this.taking === 0) this.tell();
   };
 
@@ -177,8 +177,8 @@ export class WindowLink {
         this.quiet = false;
         this.taking += 1;
         void this.presentation.follow(message.state).finally(() => {
-          // What could not be followed is not told back: it would take the other along.
-          this.told = JSON.stringify(this.presentation.state());
+          // What could not be followed is not sent back: it would take the other along.
+          this.lastSent = JSON.stringify(this.presentation.state());
           this.taking -= 1;
         });
         return;
@@ -197,7 +197,7 @@ export class WindowLink {
   }
 
   private repeat(): void {
-    this.told = '';
+    this.lastSent = '';
     this.tell();
   }
 }

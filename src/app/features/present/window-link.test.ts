@@ -78,7 +78,7 @@ test('a window that joins mirrors the audience view, and then each controls the 
   expect(presenter.presentation.shown.black).toBe(true);
 });
 
-test('what is half followed is not told back', async () => {
+test('what is half followed is not sent back', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
   await wait(500);

@@ -1,4 +1,4 @@
-import type { Playlist } from '../playlists/playlist';
+import type { PlaylistPosition } from '../../../lessons/playlist';
 import type { FrameIndex } from '../../../core/ids';
 import type { Language } from '../../../i18n/messages';
 
@@ -13,14 +13,6 @@ export interface RunReference {
 export interface StagePoint {
   readonly x: number;
   readonly y: number;
-}
-
-/** A presentation's position in a playlist; `item` counts from 0. */
-export interface PlaylistPosition {
-  readonly playlist: Playlist;
-  readonly item: number;
-  /** The planned duration, if the playlist is written for a time slot. */
-  readonly minutes?: number;
 }
 
 /** What both windows of a presentation show alike. */

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import blocks from 'virtual:fidelity';
   import type { ComparisonSummary } from '../../../worker/protocol';
-  import { plainText, type Inline } from './document';
+  import { plainText, type Inline } from '../../ui/documents/document';
   import { placeLink } from './scenario-link';
   import { getRunContext } from '../../run/context';
 

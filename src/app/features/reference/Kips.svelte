@@ -32,7 +32,7 @@
       {#each comparisons.filter(({ recorded }) => recorded) as comparison (comparison.id)}
         <li lang={foreign('en')}>
           <h3><a href={hrefOf(comparison)}>{comparison.title}</a></h3>
-          <p>{comparison.claim}</p>
+          <p>{comparison.summary}</p>
           <dl>
             <dt>{comparison.before.name}</dt>
             <dd>{comparison.before.outcome}</dd>
@@ -80,7 +80,7 @@
               </td>
               <td lang={foreign('en')}>
                 <a href={hrefOf(change)}>{change.title}</a>
-                <p>{change.claim}</p>
+                <p>{change.summary}</p>
               </td>
             </tr>
           {/each}

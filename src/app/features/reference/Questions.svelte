@@ -2,8 +2,8 @@
   import { foreign } from '../../../i18n/format';
   import { reference as t } from './messages/reference';
   import { untrack } from 'svelte';
-  import type { Verdict } from '../../../lessons/faq-entry';
-  import { questionGroups } from '../../../lessons/faq';
+  import type { Verdict } from '../../../content/questions/entry';
+  import { questionGroups } from '../../../content/questions';
   import type { ComparisonSummary } from '../../../worker/protocol';
   import { shownLink } from './scenario-link';
   import { getRunContext } from '../../run/context';
@@ -45,10 +45,10 @@
         <h3 id={question.id} tabindex="-1">
           <a href={`#/questions/${question.id}`} lang={foreign('en')}>{question.ask}</a>
         </h3>
-        <p class="claim">
+        <p class="belief">
           <span class="who">{t().commonExplanationLabel}</span>
           <span>
-            <span lang={foreign('en')}>{question.claim}</span>
+            <span lang={foreign('en')}>{question.belief}</span>
             <span class="verdict {question.verdict}"
               ><span aria-hidden="true">{verdict.sign}</span> {verdict.words}</span
             >
@@ -123,7 +123,7 @@
     grid-template-columns: 84px 1fr;
     align-items: baseline;
   }
-  .claim {
+  .belief {
     color: var(--ink2);
   }
   .who {

@@ -2,7 +2,7 @@
   import { foreign } from '../../../i18n/format';
   import type { RuleReference } from '../../../models/common/rule-reference';
   import { RULE_REFERENCES } from '../../../models/rule-references';
-  import { ruleNames } from '../why/messages/rule-names';
+  import { ruleNames } from '../../run/messages/rule-names';
   import { rules as t } from './messages/rules';
 
   /** The rules of every model. Names are translated; everything else exists only in English. */

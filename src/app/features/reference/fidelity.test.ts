@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import blocks from 'virtual:fidelity';
 import { nonStandardWording } from '../../../i18n/testing/dialect';
 import { lessonStepsOf } from '../../../lessons/check';
-import { comparisons } from '../../../lessons/comparisons';
-import { scenarios } from '../../../lessons/catalogue';
+import { comparisons } from '../../../content/comparisons';
+import { scenarios } from '../../../content/catalogue';
 import { isContentPage } from '../../ui/routes/content-route';
-import { plainText, type Block, type Inline } from './document';
+import { plainText, type Block, type Inline } from '../../ui/documents/document';
 
 function textsOf(block: Block): readonly (readonly Inline[])[] {
   switch (block.kind) {

@@ -1,4 +1,4 @@
-import type { Shown } from '../../../lessons/faq-entry';
+import type { Shown } from '../../../content/questions/entry';
 import type { Catalogue, ComparisonSummary, ScenarioSummary } from '../../../worker/protocol';
 import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';

@@ -18,7 +18,7 @@
 
 {#if target !== null && frame !== undefined}
   {@const { selection, anchor } = target}
-  {@const { title, items } = menuOf(selection, frame.view, frame.ledger.total)}
+  {@const { title, items } = menuOf(selection, frame.view, frame.produceRequests.total)}
   {@const inspect = selector.inspect.bind(null, selection)}
   <CommandMenu
     {title}

@@ -15,7 +15,7 @@ const VIEW: FormContext['view'] = {
       to: 1,
       sentMs: 0,
       dueMs: 1,
-      saying: { says: 'fetchFrom', offset: 3, leaderEpoch: 0 },
+      summary: { says: 'fetchFrom', offset: 3, leaderEpoch: 0 },
       records: [],
     },
   ],

@@ -3,11 +3,11 @@
   import { tick, untrack } from 'svelte';
   import { frameSpacing, frameUnder, spaceTimeLayout } from './layout/layout';
   import { pageAround, type Page as FramePage } from './layout/pages';
-  import { stageScale } from '../stage/layout/layout';
+  import { isMark, scrub } from '../../drawing';
+  import { stageScale } from '../../drawing/layout';
   import SpaceTime from './marks/SpaceTime.svelte';
   import TextList from './marks/TextList.svelte';
   import { SpaceTimePages } from './space-time.svelte';
-  import { isMark, scrub } from '../timeline/scrub';
   import type { RunInfo, SpaceTime as Data } from '../../../worker/protocol';
   import SpaceTimeBar from './SpaceTimeBar.svelte';
   import SpaceTimePrint from './SpaceTimePrint.svelte';

@@ -28,7 +28,7 @@ export class SpaceTimePages {
 
   /** The page if it is here. */
   get(range: Range): SpaceTime | null {
-    // Reading it, who asks is told when a page comes.
+    // Reading it subscribes the caller to the arrival of a page.
     return this.arrived === 0 ? null : (this.pages.get(this.keyOf(range)) ?? null);
   }
 

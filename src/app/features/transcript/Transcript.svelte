@@ -89,7 +89,7 @@
           </li>
         {/each}
       </ol>
-      {#if text !== null}<p class="told" lang={foreign(run.language)}>{text}</p>{/if}
+      {#if text !== null}<p class="narration" lang={foreign(run.language)}>{text}</p>{/if}
     {/each}
   </div>
   {#if isWhole && sentences.length < frames}
@@ -144,7 +144,7 @@
   .sentence {
     overflow-wrap: anywhere;
   }
-  .told {
+  .narration {
     margin: 4px 0 0 160px;
     font-size: 13px;
     color: var(--ink2);
@@ -162,7 +162,7 @@
     .time {
       text-align: left;
     }
-    .told {
+    .narration {
       margin-left: 54px;
     }
     .tools button {

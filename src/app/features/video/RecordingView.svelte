@@ -2,9 +2,9 @@
   import { onMount } from 'svelte';
   import { INTERNALS } from '../../../core/internals';
   import ComparisonSlide from '../compare/ComparisonSlide.svelte';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
+  import { stageColumns } from '../../drawing/layout';
   import { stageArea } from './layout/stage-area';
-  import { stageColumns } from '../stage/layout/columns';
   import { Recording } from './recording.svelte';
   import VideoFrame from './VideoFrame.svelte';
   import { observeSize } from '../../ui/observe-size';
@@ -36,7 +36,7 @@
 </script>
 
 <main
-  data-testid="film"
+  data-testid="recording"
   data-ready={recording.script === null ? undefined : 'true'}
   {@attach observeSize(resized)}
 >

@@ -6,7 +6,7 @@
   import type { VideoScript } from './layout/script';
   import type { Moment } from '../../run/moment';
   import { stageArea } from './layout/stage-area';
-  import Stage from '../stage/Stage.svelte';
+  import { Stage } from '../../drawing';
   import { agendaOfStops } from '../present/agenda';
   import { stopsOf } from '../present/stops';
   import ProgressBar from '../present/ProgressBar.svelte';
@@ -45,8 +45,8 @@
   const head = $derived(
     [scenario?.number ?? '', run?.modelTitle ?? ''].filter(Boolean).join(' · '),
   );
-  const text = $derived(words.kind === 'told' ? words.text : (moment?.frame.sentence ?? ''));
-  const letter = $derived(words.kind === 'told' ? words.letter : null);
+  const text = $derived(words.kind === 'text' ? words.text : (moment?.frame.sentence ?? ''));
+  const letter = $derived(words.kind === 'text' ? words.letter : null);
   const lead = $derived(captionHeadingOf(words, index, run?.questions ?? []));
 </script>
 

@@ -5,7 +5,7 @@ import { captionHeadingOf } from './caption-heading';
 
 function leadsAt(at: number): readonly string[] {
   const shots = shotsOf(SCRIPT, 1).filter(
-    ({ frame, words }) => frame === at && words.kind === 'told',
+    ({ frame, words }) => frame === at && words.kind === 'text',
   );
   return [...new Set(shots.map(({ words }) => captionHeadingOf(words, at, SCRIPT.questions)))];
 }

@@ -1,5 +1,5 @@
 import type { FrameIndex } from '../../../core/ids';
-import { why as t } from '../why/messages/why';
+import { common as t } from '../../ui/messages/common';
 import type { QuestionInfo } from '../../../worker/protocol';
 import type { Caption } from './layout/script';
 import { answerLine } from '../present/stops';
@@ -10,7 +10,7 @@ export function captionHeadingOf(
   frame: FrameIndex,
   questions: readonly QuestionInfo[],
 ): string {
-  if (words.kind !== 'told') return '';
+  if (words.kind !== 'text') return '';
   if (frame < words.at) return t().endOfStepLabel;
   const answered = questions.find(({ answeredAt }) => answeredAt === words.at);
   return answered === undefined || words.letter === null ? '' : answerLine(answered);

@@ -4,7 +4,7 @@ import type { Catalogue, ComparisonInfo } from '../../../worker/protocol';
 import { parseRoute } from '../../ui/routes/route';
 import { ComparedMoments, type ComparedMoment } from '../compare/compared-moments';
 import { columnsFor, slideLayout } from '../compare/layout/slide';
-import { sourceOf } from '../compare/source';
+import { sourceOf } from '../../ui/routes/comparison-route';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { scriptOfComparison } from './script-of-comparison';
@@ -107,7 +107,7 @@ export class Recording {
 
 declare global {
   interface Window {
-    /** Only on a page that is filmed. */
+    /** Only on a page that is being recorded. The recorder also drives released builds, so the name stays. */
     isrscopeFilm?: Recording;
   }
 }

@@ -55,7 +55,7 @@ export async function scriptOfComparison(
       id: comparisonFileName(source),
       number: '',
       title: info.title,
-      summary: info.kip?.claim ?? captionAt(info, info.opensAt).text,
+      summary: info.kip?.summary ?? captionAt(info, info.opensAt).text,
     },
     modelTitle: series(info.sides.map(({ name }) => name)),
     frames,

@@ -1,5 +1,5 @@
 import { FAULT_MARKS, type VideoScript } from './layout/script';
-import { lessonEnding } from '../lesson/messages/lesson-ending';
+import { lessonEnding } from '../../ui/messages/lesson-ending';
 import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 

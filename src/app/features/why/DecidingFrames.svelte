@@ -2,7 +2,7 @@
   import { why as t } from './messages/why';
   import { untrack } from 'svelte';
   import type { FrameData, FrameSentence } from '../../../worker/protocol';
-  import { decidingFrames } from './layout/clock-step';
+  import { decidingFrames } from '../../run/clock-step';
   import { getRunContext } from '../../run/context';
 
   /** Ways from the `frame` that ends a run of the clock to those, since `from`, whose numbers decided. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Why } from '../../../core/why';
-  import { ruleNames } from './messages/rule-names';
+  import { ruleNames } from '../../run/messages/rule-names';
   import { why as t } from './messages/why';
   import WhyTable from './WhyTable.svelte';
 

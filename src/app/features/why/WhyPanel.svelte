@@ -5,10 +5,11 @@
   import type { Selection } from '../../../core/model';
   import { foreign } from '../../../i18n/format';
   import type { Language } from '../../../i18n/messages';
-  import { endsClock } from './layout/clock-step';
-  import { termOf } from '../glossary/term-lookup.svelte';
-  import Terms from '../glossary/Terms.svelte';
-  import TermEntry from '../glossary/TermEntry.svelte';
+  import { common } from '../../ui/messages/common';
+  import { endsClock } from '../../run/clock-step';
+  import { termOf } from '../../ui/glossary/term-lookup.svelte';
+  import Terms from '../../ui/glossary/Terms.svelte';
+  import TermEntry from '../../ui/glossary/TermEntry.svelte';
   import DecidingRule from './DecidingRule.svelte';
 
   const {
@@ -136,7 +137,7 @@
     <p class="broken">
       <span aria-hidden="true">⊠</span>
       <span>
-        <b>{invariant.claim}</b>
+        <b>{invariant.statement}</b>
         {(invariant.broken?.expected === true ? t().expectedViolation : t().violation)(
           invariant.broken?.finding ?? '',
         )}
@@ -145,7 +146,7 @@
   {/each}
   {#if isFrame && beat !== null && beat.text !== null}
     <p class="narration" lang={foreign(language)}>
-      {#if ahead}<span class="ahead">{t().endOfStepLabel}</span>{/if}
+      {#if ahead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
       <Terms text={beat.text} onterm={open} />
     </p>
   {/if}

@@ -4,7 +4,7 @@
   import Prediction from '../lesson/Prediction.svelte';
   import BrokerLog from './BrokerLog.svelte';
   import DecidingFrames from './DecidingFrames.svelte';
-  import { clockStepFrom } from './layout/clock-step';
+  import { clockStepFrom } from '../../run/clock-step';
   import WhyPanel from './WhyPanel.svelte';
 
   interface Props extends PanelProps {

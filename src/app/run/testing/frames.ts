@@ -105,7 +105,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     view,
     windowFrom,
     held: picture.held ?? null,
-    ledger: { promises: [], counts, total: 0, astray: [] },
+    produceRequests: { promises: [], counts, total: 0, astray: [] },
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
     readableEnd: highWatermark,

@@ -58,7 +58,7 @@ function frameFrom(picture: KafkaSnapshot): FrameData {
     to: 1,
     sentMs: 0,
     dueMs: 10,
-    saying: { says: 'fetchFrom' as const, offset: 3, leaderEpoch: 0 },
+    summary: { says: 'fetchFrom' as const, offset: 3, leaderEpoch: 0 },
     records: [],
     ...message,
   }));

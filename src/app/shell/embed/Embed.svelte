@@ -4,8 +4,7 @@
   import { common } from '../../ui/messages/common';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { stageColumns } from '../../features/stage/layout/columns';
-  import { phoneStageHeight } from '../../features/stage/layout/layout';
+  import { stageColumns, phoneStageHeight } from '../../drawing/layout';
   import MainView from '../MainView.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';

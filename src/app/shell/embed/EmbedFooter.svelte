@@ -4,7 +4,7 @@
   import { ownUrl, type Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
-  import { clockText } from '../../features/timeline/layout/clock';
+  import { clockText } from '../../drawing/layout';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
-  import { why as whyTexts } from '../../features/why/messages/why';
+  import { common } from '../../ui/messages/common';
   import type { Moment } from '../../run/moment';
   import type { RunInfo } from '../../../worker/protocol';
   import { longest } from './longest';
@@ -17,7 +17,9 @@
   const { session, narrative } = getRunContext();
   const { step } = $derived(narrative);
   const narrated = $derived(session.selection.kind === 'frame');
-  const told = $derived(narrated ? (step?.text ?? '') : (session.selectedAnswer?.sentence ?? ''));
+  const narration = $derived(
+    narrated ? (step?.text ?? '') : (session.selectedAnswer?.sentence ?? ''),
+  );
   /** The narration tells of the whole step, also under its earlier frames. */
   const isAhead = $derived(narrated && step !== null && moment.frame.index < step.frame);
   const narrates = $derived(!embedding.has('panel'));
@@ -36,12 +38,12 @@
   </div>
   {#if narrates}
     <div class="room">
-      <p class="told" data-testid="told">
-        {#if isAhead && told !== ''}{whyTexts().endOfStepLabel}{/if}
-        <span lang={narrated ? foreign(run.language) : undefined}>{told}</span>
+      <p class="narration" data-testid="narration">
+        {#if isAhead && narration !== ''}{common().endOfStepLabel}{/if}
+        <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
       </p>
       {#each narrations as text, at (at)}
-        <p class="told ruler" aria-hidden="true">{whyTexts().endOfStepLabel} {text}</p>
+        <p class="narration ruler" aria-hidden="true">{common().endOfStepLabel} {text}</p>
       {/each}
     </div>
   {/if}
@@ -73,7 +75,7 @@
     font-weight: 600;
     line-height: 1.3;
   }
-  .told {
+  .narration {
     color: var(--ink2);
     font-size: clamp(14px, 1.5vw, 17px);
     line-height: 1.35;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { shell as t } from '../messages/shell';
   import type { Overview, RunInfo } from '../../../worker/protocol';
-  import RunTimeline from '../../features/timeline/RunTimeline.svelte';
+  import { RunTimeline } from '../../drawing';
 
   /** The timeline of an embedded page. */
   interface Props {

@@ -52,7 +52,7 @@ function embedded(search = '', hash = LESSON) {
 }
 
 /** Sets the page right as its effect would, and answers the frame that the host heard of last. */
-async function toldFrame({ embedding, heard }: ReturnType<typeof embedded>, frame: number) {
+async function reportedFrame({ embedding, heard }: ReturnType<typeof embedded>, frame: number) {
   await expect
     .poll(() => {
       embedding.reportPosition();
@@ -132,7 +132,7 @@ describe('another address in the same frame', () => {
     }
     expect(frame.session.run?.scenarioId).toBe('lesson');
     frame.send({ type: 'seek', frame: 2 });
-    await toldFrame(frame, 2);
+    await reportedFrame(frame, 2);
     expect(frame.heard.filter(({ type }) => type === 'error')).toHaveLength(1);
   });
 
@@ -149,7 +149,7 @@ describe('another address in the same frame', () => {
     expect(await view('?embed=1', '#/minikafka/nowhere')).toBe('space-time');
   });
 
-  test('the later of two counts, and is told alone', async () => {
+  test('the later of two counts, and is the only one reported', async () => {
     const frame = embedded();
     await frame.embedding.start();
     frame.heard.length = 0;
@@ -168,9 +168,9 @@ describe('what the host says', () => {
     const frame = embedded('&frame=0');
     await frame.embedding.start();
     frame.send({ type: 'seek', frame: 4 });
-    await toldFrame(frame, 4);
+    await reportedFrame(frame, 4);
     frame.send({ type: 'seek', beat: 'recover' });
-    await toldFrame(frame, LAST);
+    await reportedFrame(frame, LAST);
     expect(frame.heard.at(-1)).toMatchObject({ type: 'beat', label: 'recover' });
   });
 
@@ -190,7 +190,7 @@ describe('what the host says', () => {
     const frame = embedded('&frame=0');
     await frame.embedding.start();
     frame.send({ type: 'play' });
-    await toldFrame(frame, 1);
+    await reportedFrame(frame, 1);
     frame.send({ type: 'play' });
     expect(frame.player.playing).toBe(true);
     frame.send({ type: 'pause' });

@@ -8,4 +8,5 @@ export const common = messages('common', {
   cancel: 'Cancel',
   close: 'Close',
   legend: 'Legend',
+  endOfStepLabel: 'By the end of this step:',
 });

@@ -7,4 +7,5 @@ export const common: Translation<typeof english> = {
   cancel: '取消',
   close: '关闭',
   legend: '图例',
+  endOfStepLabel: '到这一步结束时：',
 };

@@ -135,9 +135,9 @@ function messageInput({ view: { messages } }: FormContext) {
       start: messages[0]?.id,
       hint: messages.length === 0 ? t().noMessageHint : '',
       missing: t().messageMissing,
-      choices: messages.map(({ id, from, to, kind, saying }) => ({
+      choices: messages.map(({ id, from, to, kind, summary }) => ({
         value: String(id),
-        label: `${kind} ${from} → ${to}: ${labelText(saying)}`,
+        label: `${kind} ${from} → ${to}: ${labelText(summary)}`,
       })),
     },
   };

@@ -67,7 +67,7 @@ describe('why a follower is not back in the ISR', () => {
     expect(ask(parked, broker(2)).notes).toMatch('Its fetch is waiting at the leader');
     const cut = new Run().then(link(1, 2, 'cut'), clock(2_000));
     expect(ask(cut, broker(2)).notes).toMatch('the link from broker 2 to broker 1 is disconnected');
-    const back = cut.until(() => cut.told('FetchFailed').length > 0);
+    const back = cut.until(() => cut.eventsOf('FetchFailed').length > 0);
     expect(ask(back, broker(2)).notes).toMatch(/backing off and will fetch again in [\d,]+ ms/);
   });
 });

@@ -117,9 +117,9 @@ function held(
   state: KafkaState,
   leader: BrokerState,
   leading: Leading,
-  told: { finding: HighWatermarkFinding; ends: string; readable: string },
+  parts: { finding: HighWatermarkFinding; ends: string; readable: string },
 ): Explanation {
-  const { finding, ends, readable } = told;
+  const { finding, ends, readable } = parts;
   const { highWatermark, leaderEpoch } = leader.replica;
   const why = whyOf(finding, highWatermark);
   const holders = finding.counted.filter(({ logEndOffset }) => logEndOffset <= highWatermark);

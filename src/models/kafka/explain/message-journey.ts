@@ -37,7 +37,7 @@ function explainEnded(
   journey: EndedJourney,
   { inFlight, arrival, startMs }: { inFlight: Explanation; arrival: string; startMs: number },
 ): Explanation {
-  const { kind, from, to, saying, sent, end, hasEffect } = journey;
+  const { kind, from, to, summary, sent, end, hasEffect } = journey;
   const ends = { from: nodeNamed(from), to: nodeNamed(to) };
   const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
   // These two facts are relative to the earlier frame.
@@ -46,7 +46,7 @@ function explainEnded(
     sentence: t().message(
       kind,
       ends,
-      labelText(saying),
+      labelText(summary),
       ended(milliseconds(sent.ms - startMs), milliseconds(end.ms - startMs)),
     ),
     why: inFlight.why,

@@ -27,21 +27,25 @@ export function observeEstablishedLeader(
 }
 
 /**
- * The ledger with what an event of a cluster loses or brings back. A new leader keeps its log, so that decides when it
+ * The produce requests with what an event of a cluster loses or brings back. A new leader keeps its log, so that decides when it
  * becomes leader, and not before: until then its fetches go on. An acknowledgement that arrives when the leader lacks
  * its record (from one who was deposed, or very late) is lost at once.
  */
 export function observeLosses(
-  ledger: ProduceRequests,
+  produceRequests: ProduceRequests,
   terms: { before: EstablishedLeader | null; now: EstablishedLeader | null },
   event: SimulationEvent,
 ): ProduceRequests {
   const { before, now } = terms;
-  if (now === null) return ledger;
+  if (now === null) return produceRequests;
   if (before !== null && before.leaderEpoch !== now.leaderEpoch) {
     const common = Math.min(before.log.endOffset, now.log.endOffset);
-    return checkLossesAbove(ledger, now.log, firstDifference(before.log, now.log) ?? common);
+    return checkLossesAbove(
+      produceRequests,
+      now.log,
+      firstDifference(before.log, now.log) ?? common,
+    );
   }
-  if (event.type !== 'ProduceAcknowledged') return ledger;
-  return checkLossOf(ledger, now.log, event.request);
+  if (event.type !== 'ProduceAcknowledged') return produceRequests;
+  return checkLossOf(produceRequests, now.log, event.request);
 }

@@ -75,8 +75,8 @@ function histories(...frames: readonly ScriptedFrame[]) {
 }
 
 function statuses(...frames: readonly ScriptedFrame[]): readonly string[] {
-  return histories(...frames).map(({ ledger }) =>
-    slice(ledger.promises)
+  return histories(...frames).map(({ produceRequests }) =>
+    slice(produceRequests.promises)
       .map(({ status }) => status)
       .join(' '),
   );
@@ -91,13 +91,13 @@ const NAMED: ClusterPicture = {
 };
 const IN_OFFICE: ClusterPicture = { ...NAMED, beliefs: { 1: [1, 0], 3: [1, 0] } };
 
-describe('the ledger of a cluster', () => {
+describe('the produce requests of a cluster', () => {
   it('promises what was sent, fills in the offsets, and settles it', () => {
     const [one, two, three] = histories(
       [sent(1), START],
       [appended(1, 0), LED],
       [acknowledged(1, 0), LED],
-    ).map(({ ledger }) => at(ledger.promises, 0));
+    ).map(({ produceRequests }) => at(produceRequests.promises, 0));
     expect(one).toMatchObject({ status: 'pending', baseOffset: null, nextOffset: null });
     expect(two).toMatchObject({ status: 'pending', baseOffset: 0, nextOffset: 1 });
     expect(three).toMatchObject({ status: 'acknowledged', baseOffset: 0 });
@@ -122,11 +122,13 @@ describe('the ledger of a cluster', () => {
       [acknowledged(1, 0, { duplicate: true }), holding],
       [refusal, holding],
     ).at(-1);
-    expect(slice(end?.ledger.promises ?? { size: 0, shift: 5, root: [], tail: [] })).toMatchObject([
+    expect(
+      slice(end?.produceRequests.promises ?? { size: 0, shift: 5, root: [], tail: [] }),
+    ).toMatchObject([
       { status: 'acknowledged', duplicate: true, baseOffset: 0, nextOffset: 1 },
       { status: 'refused', error: 'NOT_LEADER_OR_FOLLOWER' },
     ]);
-    expect(end?.ledger.counts).toMatchObject({ pending: 0, acknowledged: 1, refused: 1 });
+    expect(end?.produceRequests.counts).toMatchObject({ pending: 0, acknowledged: 1, refused: 1 });
   });
 
   it.each(['REQUEST_TIMED_OUT', 'NOT_LEADER_OR_FOLLOWER'] as const)(
@@ -234,7 +236,7 @@ describe('the ledger of a cluster', () => {
       [appended(6, 1), zombie],
       [acknowledged(6, 1), zombie],
       [cut, { ...IN_OFFICE, logs: { 1: '', 2: 'b1', 3: '' } }],
-    ).map(({ ledger }) => ledger.counts.lost);
+    ).map(({ produceRequests }) => produceRequests.counts.lost);
     expect(counts).toEqual([0, 0, 0, 0, 1, 1, 1, 2, 2]);
   });
 });

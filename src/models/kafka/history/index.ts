@@ -26,15 +26,22 @@ export const history: HistoryTracker<KafkaHistory> = {
     const next = observePausesAndReads(observeShared(known, event, after), event, after.nowMs);
     const divergences = observeLostRecords(next.divergences, event);
     const lastLeader = observeEstablishedLeader(next.lastLeader, event, after);
-    const sent = event.type === 'ProduceSent' ? trackSentRequest(next.ledger, event) : next.ledger;
-    const ledger = observeLosses(sent, { before: next.lastLeader, now: lastLeader }, event);
+    const sent =
+      event.type === 'ProduceSent'
+        ? trackSentRequest(next.produceRequests, event)
+        : next.produceRequests;
+    const produceRequests = observeLosses(
+      sent,
+      { before: next.lastLeader, now: lastLeader },
+      event,
+    );
     const durability = observeDurability(next.durability, before, event, after);
     const isSame =
       divergences === next.divergences &&
       lastLeader === next.lastLeader &&
-      ledger === next.ledger &&
+      produceRequests === next.produceRequests &&
       durability === next.durability;
-    return isSame ? next : { ...next, divergences, lastLeader, ledger, durability };
+    return isSame ? next : { ...next, divergences, lastLeader, produceRequests, durability };
   },
 };
 

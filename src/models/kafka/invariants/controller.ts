@@ -14,7 +14,7 @@ import { changedBrokers } from './high-watermark';
  */
 export const quorumSuperset: KafkaInvariant = {
   id: 'quorumSuperset',
-  claim: () => t().quorumSuperset,
+  statement: () => t().quorumSuperset,
   source: 'KIP-497; ReplicationQuorumSuperset in Vanlightly/kafka-tlaplus',
   check(_before, _event, { view }) {
     const leader = establishedLeader(view);
@@ -28,7 +28,7 @@ export const quorumSuperset: KafkaInvariant = {
 
 export const oneLeaderPerEpoch: KafkaInvariant = {
   id: 'oneLeaderPerEpoch',
-  claim: () => invariantMessages().oneLeaderPerEpoch,
+  statement: () => invariantMessages().oneLeaderPerEpoch,
   source: 'PartitionRegistration.merge',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
@@ -60,7 +60,7 @@ export const oneLeaderPerEpoch: KafkaInvariant = {
 /** A process that starts anew knows nothing. */
 export const epochsNeverFall: KafkaInvariant = {
   id: 'epochsNeverFall',
-  claim: () => t().epochsNeverFall,
+  statement: () => t().epochsNeverFall,
   source: 'PartitionRegistration.merge',
   check(before, _event, after) {
     const [was, is] = [before.view.partition, after.view.partition];
@@ -117,7 +117,7 @@ function fencedFinding({ partition, controller }: ClusterView): string | null {
 /** May break when fenced brokers may join the ISR (before KIP-841). */
 export const registrationShape: KafkaInvariant = {
   id: 'registrationShape',
-  claim: () => t().registrationShape,
+  statement: () => t().registrationShape,
   source: 'KIP-841; ValidControllerIsrAndElr in Vanlightly/kafka-tlaplus',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {
@@ -132,7 +132,7 @@ export const registrationShape: KafkaInvariant = {
  */
 export const uncleanExclusion: KafkaInvariant = {
   id: 'uncleanExclusion',
-  claim: () => t().uncleanExclusion,
+  statement: () => t().uncleanExclusion,
   source: 'KIP-966',
   check(before, event, { view, history }) {
     const elr = view.partition.eligibleLeaderReplicas;

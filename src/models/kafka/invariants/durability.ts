@@ -47,7 +47,7 @@ function missingAtLeader(
 /** Whoever leads holds what was committed before. Holds unless lossy. */
 export const noCommittedLoss: KafkaInvariant = {
   id: 'noCommittedLoss',
-  claim: () => t().noCommittedLoss,
+  statement: () => t().noCommittedLoss,
   source: 'LeaderCompleteness in Vanlightly/kafka-tlaplus',
   check(before, event, after) {
     const missing = missingAtLeader(event, after, before.history.committed);
@@ -59,7 +59,7 @@ export const noCommittedLoss: KafkaInvariant = {
 /** acks=all is answered for committed records only, and they stay. Holds unless lossy. */
 export const ackedAllDurable: KafkaInvariant = {
   id: 'ackedAllDurable',
-  claim: () => t().ackedAllDurable,
+  statement: () => t().ackedAllDurable,
   source: 'Kafka design documentation, Replication',
   check(before, event, after) {
     const { exposed, acknowledged } = after.history.durability;
@@ -87,7 +87,7 @@ export const ackedAllDurable: KafkaInvariant = {
  */
 export const consistentRead: KafkaInvariant = {
   id: 'consistentRead',
-  claim: () => t().consistentRead,
+  statement: () => t().consistentRead,
   source: 'ConsistentRead in Vanlightly/kafka-tlaplus',
   check(before, _event, after) {
     const { exposed } = before.history.durability;
@@ -140,7 +140,7 @@ function membersToCheck(
 /** Whoever could be elected cleanly holds what is committed. Holds unless lossy. */
 export const isrHoldsCommitted: KafkaInvariant = {
   id: 'isrHoldsCommitted',
-  claim: () => t().isrHoldsCommitted,
+  statement: () => t().isrHoldsCommitted,
   source: 'KIP-966; LeaderCandidateCompleteness in Vanlightly/kafka-tlaplus',
   check(before, event, after) {
     const check = membersToCheck(before, event, after);

@@ -19,7 +19,7 @@ export function changedBrokers(
 
 export const highWatermarkInsideLog: KafkaInvariant = {
   id: 'highWatermarkInsideLog',
-  claim: () => t().highWatermarkInsideLog,
+  statement: () => t().highWatermarkInsideLog,
   source: 'UnifiedLog.updateHighWatermark',
   check(before, _event, after) {
     for (const { is } of changedBrokers(before, after)) {
@@ -35,7 +35,7 @@ export const highWatermarkInsideLog: KafkaInvariant = {
 /** Not true for a replica that follows, nor across elections (FF-13). */
 export const highWatermarkNeverFallsInEpoch: KafkaInvariant = {
   id: 'termHighWatermarkNeverFalls',
-  claim: () => t().termHighWatermarkNeverFalls,
+  statement: () => t().termHighWatermarkNeverFalls,
   source: 'UnifiedLog.maybeIncrementHighWatermark',
   check(before, _event, after) {
     for (const { was, is } of changedBrokers(before, after)) {
@@ -60,7 +60,7 @@ function advanced(event: SimulationEvent, view: ClusterView): BrokerView | undef
 /** May break before 3.7 (strict min ISR off). */
 export const highWatermarkNeedsMinIsr: KafkaInvariant = {
   id: 'highWatermarkNeedsMinIsr',
-  claim: () => t().highWatermarkNeedsMinIsr,
+  statement: () => t().highWatermarkNeedsMinIsr,
   source: 'KIP-966',
   check(_before, event, { view }) {
     const leader = advanced(event, view);
@@ -78,7 +78,7 @@ export const highWatermarkNeedsMinIsr: KafkaInvariant = {
  */
 export const countsSameEpochOnly: KafkaInvariant = {
   id: 'countsSameEpochOnly',
-  claim: () => t().countsSameEpochOnly,
+  statement: () => t().countsSameEpochOnly,
   source: 'KIP-320; Kip320 in hachikuji/kafka-specification',
   check(_before, event, { view }) {
     const leader = advanced(event, view);

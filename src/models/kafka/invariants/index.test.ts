@@ -17,10 +17,10 @@ function cluster(minInsyncReplicas: number, commands: readonly Command[], leader
 }
 
 function broken(player: Player): readonly string[] {
-  return player.violations.map(({ step, event, claim }) => `${step} ${event}: ${claim}`);
+  return player.violations.map(({ step, event, invariant }) => `${step} ${event}: ${invariant}`);
 }
 
-describe('the claims of Kafka', () => {
+describe('the invariants of Kafka', () => {
   it('hold through a failover and a rolling restart', () => {
     const restart = (broker: number): readonly Command[] => [
       { type: 'shutdown', broker },
@@ -96,10 +96,10 @@ describe('the claims of Kafka', () => {
     expect(run.unexcused).toEqual([]);
   });
 
-  it('name themselves, their claims and their sources', () => {
+  it('name themselves, their statements and their sources', () => {
     expect(new Set(INVARIANTS.map(({ id }) => id)).size).toBe(18);
-    for (const { claim, source } of INVARIANTS) {
-      expect(claim()).toMatch(/^[A-Z].*[.]$/);
+    for (const { statement, source } of INVARIANTS) {
+      expect(statement()).toMatch(/^[A-Z].*[.]$/);
       // A KIP, a Kafka method, a TLA+ property or Kafka's documentation.
       expect(source).toMatch(/^(KIP-\d+|[A-Z]\w+[.]\w+$|\w+ in [\w-]+\/|Kafka design)/);
     }
@@ -107,7 +107,7 @@ describe('the claims of Kafka', () => {
 });
 
 /** What no command can break is shown a situation that no run has: broker 1, which leads, with changes. */
-describe('the claims that can only be broken by a bug', () => {
+describe('the invariants that can only be broken by a bug', () => {
   const twice: Command = {
     type: 'produce',
     acks: '1',
@@ -136,9 +136,9 @@ describe('the claims that can only be broken by a bug', () => {
     after: KafkaSituation,
     event: SimulationEvent = TICK,
   ): string | null {
-    const claim = INVARIANTS.find((invariant) => invariant.id === id);
-    if (claim === undefined) throw new Error(`there is no claim ${id}`);
-    return claim.check(before, event, after);
+    const invariant = INVARIANTS.find((each) => each.id === id);
+    if (invariant === undefined) throw new Error(`there is no invariant ${id}`);
+    return invariant.check(before, event, after);
   }
 
   const TICK: SimulationEvent = { type: 'ClockAdvanced', fromMs: 0, toMs: 0, why: because('0.4') };

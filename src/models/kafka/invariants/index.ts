@@ -22,7 +22,7 @@ import {
 } from './logs';
 
 /**
- * The claims that are evaluated on Kafka, what it promises first. The comment of each says when it may break.
+ * The invariants that are evaluated on Kafka, what it promises first. The comment of each says when it may break.
  */
 export const INVARIANTS: readonly KafkaInvariant[] = [
   noCommittedLoss,

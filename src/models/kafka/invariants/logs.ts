@@ -16,7 +16,7 @@ export const logMatching: KafkaInvariant = {
 /** An epoch has one leader, and that writes each offset once. */
 export const epochOffsetUnique: KafkaInvariant = {
   id: 'epochOffsetUnique',
-  claim: () => t().epochOffsetUnique,
+  statement: () => t().epochOffsetUnique,
   source: 'KIP-101, KIP-279',
   check(before, _event, { view, history }) {
     if (history.divergences === before.history.divergences) return null;
@@ -67,7 +67,7 @@ function* batchesFrom(log: Log, from: Offset): Generator<{ batch: Batch; former?
 
 export const epochsRiseAlongLog: KafkaInvariant = {
   id: 'epochsRiseAlongLog',
-  claim: () => t().epochsRiseAlongLog,
+  statement: () => t().epochsRiseAlongLog,
   source: 'PartitionRegistration.merge',
   check(_before, event, { view }) {
     const changed = changedLog(event);
@@ -89,7 +89,7 @@ export const epochsRiseAlongLog: KafkaInvariant = {
 
 export const epochCacheFits: KafkaInvariant = {
   id: 'epochCacheFits',
-  claim: () => t().epochCacheFits,
+  statement: () => t().epochCacheFits,
   source: 'LeaderEpochFileCache.assign',
   check(_before, event, { view }) {
     const changed = changedLog(event) ?? becameLeader(event);
@@ -145,7 +145,7 @@ function recordFinding(
 /** Looks back only to the producer's batch before this one. */
 export const idempotence: KafkaInvariant = {
   id: 'idempotence',
-  claim: () => t().idempotence,
+  statement: () => t().idempotence,
   source: 'KIP-98',
   check(_before, event, { view }) {
     if (event.type !== 'RecordsAppended' || event.batch.producer === null) return null;

@@ -1,6 +1,6 @@
 import { messages, type Value } from '../../../i18n/messages';
 
-/** Long and short labels for messages between processes (`MessageSaying`). */
+/** Long and short labels for messages between processes (`MessageSummary`). */
 export const messageLabels = messages('message-label', {
   records: (count: number) => `${count} ${count === 1 ? 'record' : 'records'}`,
   rec: (count: Value) => `${count} rec`,

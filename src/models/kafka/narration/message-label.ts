@@ -3,69 +3,69 @@ import type { MessageSummary } from '../../../core/message-summary';
 import { braces, series } from '../../../i18n/words';
 
 /** What a message says, in a few words, in the language that is chosen. */
-export function labelText(saying: MessageSummary): string {
-  switch (saying.says) {
+export function labelText(summary: MessageSummary): string {
+  switch (summary.says) {
     case 'error':
-      return saying.error;
+      return summary.error;
     case 'records':
-      return series([t().records(saying.count), `acks=${saying.acks}`]);
+      return series([t().records(summary.count), `acks=${summary.acks}`]);
     case 'appended':
-      return t().offset(saying.offset ?? '?');
+      return t().offset(summary.offset ?? '?');
     case 'fetchFrom':
-      return t().fetchFrom(saying.offset, saying.leaderEpoch);
+      return t().fetchFrom(summary.offset, summary.leaderEpoch);
     case 'reply': {
-      const { count, highWatermark } = saying;
+      const { count, highWatermark } = summary;
       return series([count === 0 ? t().nothing : t().records(count), `HW ${highWatermark}`]);
     }
     case 'diverging':
-      return t().divergingAt(saying.offset);
+      return t().divergingAt(summary.offset);
     case 'end':
-      return t().end(saying.offset);
+      return t().end(summary.offset);
     case 'proposedIsr':
-      return `ISR ${braces(saying.isr)}?`;
+      return `ISR ${braces(summary.isr)}?`;
     case 'registeredIsr':
-      return `ISR ${braces(saying.isr)}`;
+      return `ISR ${braces(summary.isr)}`;
     case 'brokerEpoch':
-      return `broker epoch ${saying.epoch}`;
+      return `broker epoch ${summary.epoch}`;
     case 'metadata':
-      return t().upTo(saying.end - 1);
+      return t().upTo(summary.end - 1);
     case 'readFrom':
-      return t().from(saying.offset);
+      return t().from(summary.offset);
     case 'ask':
-      return saying.api;
+      return summary.api;
     case 'setting':
-      return `${saying.name}=${saying.value}`;
+      return `${summary.name}=${summary.value}`;
     case 'unregister':
-      return t().unregister(saying.broker);
+      return t().unregister(summary.broker);
     default:
-      return t()[saying.says];
+      return t()[summary.says];
   }
 }
 
 /** The same in as few letters as the stage has room for, beside a word that tells the kind of message. */
-export function shortLabelText(saying: MessageSummary): string {
-  switch (saying.says) {
+export function shortLabelText(summary: MessageSummary): string {
+  switch (summary.says) {
     case 'records':
-      return t().records(saying.count);
+      return t().records(summary.count);
     case 'appended':
-      return `${saying.offset ?? '?'}`;
+      return `${summary.offset ?? '?'}`;
     case 'fetchFrom':
-      return `${saying.offset} e${saying.leaderEpoch}`;
+      return `${summary.offset} e${summary.leaderEpoch}`;
     case 'reply': {
-      const { count, highWatermark } = saying;
+      const { count, highWatermark } = summary;
       return `${count === 0 ? '' : `${t().rec(count)} `}HW ${highWatermark}`;
     }
     case 'diverging':
-      return t().truncateTo(saying.offset);
+      return t().truncateTo(summary.offset);
     case 'proposedIsr':
-      return `ISR {${saying.isr.join()}}?`;
+      return `ISR {${summary.isr.join()}}?`;
     case 'registeredIsr':
-      return `ISR {${saying.isr.join()}}`;
+      return `ISR {${summary.isr.join()}}`;
     case 'metadata':
-      return t().to(saying.end - 1);
+      return t().to(summary.end - 1);
     case 'readFrom':
-      return `${saying.offset}`;
+      return `${summary.offset}`;
     default:
-      return labelText(saying);
+      return labelText(summary);
   }
 }

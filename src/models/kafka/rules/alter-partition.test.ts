@@ -59,10 +59,12 @@ describe('LR: the leader on the answer', () => {
   it('LR-1: metadata came first: the answer is ignored', () => {
     const rig = expanding();
     rig.register({ isr: [1, 2], partitionEpoch: 2 }).learn(1);
-    expect(rig.told('IsrCommitted')).toMatchObject([{ by: 'metadata', isr: [1, 2] }]);
+    expect(rig.eventsOf('IsrCommitted')).toMatchObject([{ by: 'metadata', isr: [1, 2] }]);
     rig.reply(1, { isr: [1, 2], partitionEpoch: 2 });
-    expect(rig.told('IsrCommitted')).toHaveLength(1);
-    expect(rig.told('AlterPartitionFailed')).toMatchObject([{ error: null, action: 'ignores' }]);
+    expect(rig.eventsOf('IsrCommitted')).toHaveLength(1);
+    expect(rig.eventsOf('AlterPartitionFailed')).toMatchObject([
+      { error: null, action: 'ignores' },
+    ]);
     expect(rig.broker(1).alter).toBeNull();
   });
 
@@ -72,7 +74,7 @@ describe('LR: the leader on the answer', () => {
   ])('LR-2: %s: it stays pending', (_, change) => {
     const rig = expanding().reply(1, { isr: [1, 2], ...change });
     expect(rig.leading(1)).toMatchObject({ isr: [1], proposal: { isr: [1, 2] } });
-    expect(rig.told('AlterPartitionFailed')).toMatchObject([{ action: 'staysPending' }]);
+    expect(rig.eventsOf('AlterPartitionFailed')).toMatchObject([{ action: 'staysPending' }]);
   });
 
   it('LR-3: success: committed, and the high watermark is checked', () => {
@@ -132,7 +134,7 @@ describe('LR: the leader on the answer', () => {
     rig.register({ isr: [1], partitionEpoch: 2 }).learn(1);
     expect(rig.leading(1).proposal).toBeNull();
     rig.fetch(1, 2, 5);
-    expect(rig.told('AlterPartitionFailed')).toMatchObject([
+    expect(rig.eventsOf('AlterPartitionFailed')).toMatchObject([
       { error: 'OPERATION_NOT_ATTEMPTED', action: 'goesBack' },
     ]);
     expect(rig.leading(1).proposal).toBeNull();
@@ -158,6 +160,6 @@ describe('the controller cannot be reached', () => {
     run.then(link(1, 'controller', 'open'), clock(31_000));
     expect(run.broker(1).leading).toMatchObject({ isr: [1, 2], proposal: null });
     expect(run.broker(1).replica.highWatermark).toBe(1);
-    expect(run.told('ProduceFailed')).toMatchObject([{ error: 'REQUEST_TIMED_OUT' }]);
+    expect(run.eventsOf('ProduceFailed')).toMatchObject([{ error: 'REQUEST_TIMED_OUT' }]);
   });
 });

@@ -119,7 +119,7 @@ describe('AP-2 row 14: what is written and answered', () => {
   it('no record where nothing changes: success with the state as it is', () => {
     const rig = registered().arrives('controller', { ...RIGHT, isr: [THREE, TWO, ONE] }, 1);
     expect(rig.registered.partitionEpoch).toBe(9);
-    expect(rig.told('PartitionChanged')).toEqual([]);
+    expect(rig.eventsOf('PartitionChanged')).toEqual([]);
     expect(rig.sent('AlterPartitionReply')).toMatchObject([
       { error: null, registration: { isr: [1, 2, 3], partitionEpoch: 9 } },
     ]);

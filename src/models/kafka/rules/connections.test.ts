@@ -11,7 +11,7 @@ describe('disconnect', () => {
     expect(run.underWay('FetchReply')).toHaveLength(2);
     run.then({ type: 'disconnect', node: 2, peer: 1 }, clock(1_000));
     expect(faults(run)).toEqual(['1>2 cut', '2>1 cut']);
-    expect(run.told('ConnectionChanged')).toMatchObject([{ connected: false, lost: 1 }]);
+    expect(run.eventsOf('ConnectionChanged')).toMatchObject([{ connected: false, lost: 1 }]);
     expect([run.log(2), run.log(3)]).toEqual(['', 'a0']);
   });
 
@@ -32,8 +32,8 @@ describe('disconnect', () => {
       { type: 'disconnect', node: 1, peer: 8 },
       { type: 'disconnect', node: 1, peer: 1 },
     );
-    expect(run.told('CommandRejected').map(({ broker }) => broker)).toEqual([7, 8]);
-    expect(run.told('CommandNotApplicable')).toHaveLength(1);
+    expect(run.eventsOf('CommandRejected').map(({ broker }) => broker)).toEqual([7, 8]);
+    expect(run.eventsOf('CommandNotApplicable')).toHaveLength(1);
     expect(faults(run)).toEqual([]);
   });
 });

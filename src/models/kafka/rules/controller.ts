@@ -86,7 +86,7 @@ export function heedsUncleanSetting(sim: Sim): boolean {
 export function changePartition(
   sim: Sim,
   wish: Partial<ChangeRequest>,
-  told: { cause: PartitionChangeCause; broker: BrokerId | null; why: Why },
+  reason: { cause: PartitionChangeCause; broker: BrokerId | null; why: Why },
 ): Registration | null {
   const before = registeredPartition(sim);
   const change = buildPartitionChange(before, { ...changeContext(sim), ...wish });
@@ -97,8 +97,8 @@ export function changePartition(
     ? completionChecks(assignment, wish.targetIsr ?? before.isr)
     : [];
   const completes = checks.length > 0 && !isReassigning(change.after);
-  const why = completes ? because(RULES.reassignmentComplete, ...checks) : told.why;
-  writePartition(sim, change.after, { ...told, why, before, election: change.election });
+  const why = completes ? because(RULES.reassignmentComplete, ...checks) : reason.why;
+  writePartition(sim, change.after, { ...reason, why, before, election: change.election });
   return change.after;
 }
 
@@ -106,7 +106,7 @@ export function changePartition(
 export function writePartition(
   sim: Sim,
   after: Registration,
-  told: {
+  reason: {
     cause: PartitionChangeCause;
     broker: BrokerId | null;
     before: Registration | null;
@@ -114,7 +114,7 @@ export function writePartition(
     why: Why;
   },
 ): void {
-  const { cause, broker, before, election, why } = told;
+  const { cause, broker, before, election, why } = reason;
   countElection(sim, before, after);
   commit(sim, { partition: after }, { kind: 'partition', registration: after });
   sim.emit({ type: 'PartitionChanged', cause, broker, before, after, election }, why);
@@ -141,23 +141,23 @@ function countElection(sim: Sim, before: Registration | null, after: Registratio
 export function writeBroker(
   sim: Sim,
   registration: BrokerRegistration,
-  told: { change: 'fenced' | 'unfenced' | 'shuttingDown' | 'registered'; why: Why },
+  reason: { change: 'fenced' | 'unfenced' | 'shuttingDown' | 'registered'; why: Why },
 ): void {
   const { image } = sim.state.controller;
   const others = image.brokers.filter(({ brokerId }) => brokerId !== registration.brokerId);
   const brokers = [...others, registration].sort((one, other) => one.brokerId - other.brokerId);
   const { brokerId: broker, brokerEpoch, fenced, shuttingDown } = registration;
-  commit(sim, { brokers }, { kind: 'broker', broker, change: told.change, brokerEpoch });
+  commit(sim, { brokers }, { kind: 'broker', broker, change: reason.change, brokerEpoch });
   sim.emit(
     {
       type: 'BrokerRegistrationChanged',
       broker,
-      change: told.change,
+      change: reason.change,
       brokerEpoch,
       fenced,
       shuttingDown,
     },
-    told.why,
+    reason.why,
   );
 }
 
@@ -165,10 +165,10 @@ export function writeBroker(
 export function removeFromIsr(
   sim: Sim,
   brokerId: BrokerId,
-  told: { cause: PartitionChangeCause; why: Why; uncleanShutdown?: boolean },
+  reason: { cause: PartitionChangeCause; why: Why; uncleanShutdown?: boolean },
 ): void {
   const { isr, elr } = registeredPartition(sim);
-  const unclean = told.uncleanShutdown === true;
+  const unclean = reason.uncleanShutdown === true;
   if (!isr.includes(brokerId) && !(unclean && elr.includes(brokerId))) return;
   const { isAcceptable } = changeContext(sim);
   changePartition(
@@ -179,7 +179,7 @@ export function removeFromIsr(
       bumpsEpoch: sim.behaviour.epochBumpOnShrink,
       ...(unclean ? { uncleanShutdown: brokerId } : {}),
     },
-    { cause: told.cause, broker: brokerId, why: told.why },
+    { cause: reason.cause, broker: brokerId, why: reason.why },
   );
 }
 

@@ -26,7 +26,7 @@ describe('one record, two replicas, acks=all, no delay', () => {
     const start = run.ms;
     run.then(produce('all', 'a'), clock(0));
     expect(run.broker(1).replica.highWatermark).toBe(1);
-    expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     expect(run.broker(2)).toMatchObject({ disk: { log: { endOffset: 1 } } });
     expect(run.broker(2).replica.highWatermark).toBe(0);
     run.then(clock(499));
@@ -58,7 +58,7 @@ describe('FF-10: which answers count', () => {
     const request = { ...rig.request(1, 2, 3), ...change };
     rig.sim.updateFetcher(2, { inFlight: { id: request.id, sentMs: rig.sim.nowMs, to: 1 } });
     if (change.id !== undefined) request.id = change.id;
-    const [batch] = rig.told('RecordsAppended').map((event) => event.batch);
+    const [batch] = rig.eventsOf('RecordsAppended').map((event) => event.batch);
     const reply = { error: null, highWatermark: 0, batches: batch ? [batch] : [], diverging: null };
     return rig.arrives(
       2,
@@ -80,7 +80,7 @@ describe('FF-10: which answers count', () => {
   });
 });
 
-it('without the guard, a late refusal is told as that of who sent it', () => {
+it('without the guard, a late rejection is reported under the broker that sent it', () => {
   const rig = new Rig({ behaviour: { staleFetchGuard: false } })
     .lead(1, { leaderEpoch: 2 })
     .learn(2);
@@ -92,7 +92,7 @@ it('without the guard, a late refusal is told as that of who sent it', () => {
     diverging: null,
   } as const;
   rig.arrives(2, { kind: 'FetchReply', request, reply, why: { rule: 'FF-2', compared: [] } }, 3);
-  expect(rig.told('FetchFailed')).toMatchObject([{ broker: 2, leader: 3 }]);
+  expect(rig.eventsOf('FetchFailed')).toMatchObject([{ broker: 2, leader: 3 }]);
 });
 
 describe('FF-12: records', () => {
@@ -182,7 +182,7 @@ describe('FF-13: errors', () => {
     expect(answer).toMatchObject({ error: null, endOffset: 1 });
     rig.arrives(2, answer, 1);
     expect(rig.end(2)).toBe(1);
-    expect(rig.told('LogTruncated')).toMatchObject([{ cause: 'leaderEnd' }]);
+    expect(rig.eventsOf('LogTruncated')).toMatchObject([{ cause: 'leaderEnd' }]);
   });
 
   it.each([
@@ -221,7 +221,7 @@ describe('FF-11: the back-off after a divergence', () => {
   it('is none where this fetch state has had none', () => {
     const rig = diverged(false);
     round(rig, 2);
-    expect(rig.told('LogTruncated')).toHaveLength(1);
+    expect(rig.eventsOf('LogTruncated')).toHaveLength(1);
     expect(rig.broker(2).fetcher).toMatchObject({ dueMs: rig.sim.nowMs, backoffMs: null });
   });
 
@@ -232,7 +232,7 @@ describe('FF-11: the back-off after a divergence', () => {
       round(rig, 2);
       expect(rig.broker(2).fetcher?.dueMs).toBe(rig.sim.nowMs + 1_000);
     }
-    expect(rig.told('LogTruncated')).toHaveLength(2);
+    expect(rig.eventsOf('LogTruncated')).toHaveLength(2);
     rig.at(3_000);
     round(rig, 2);
     expect(rig.end(2)).toBe(6);
@@ -248,18 +248,18 @@ describe('FF-11: the back-off after a divergence', () => {
 describe('FF-13: a lost connection', () => {
   it('backs off when the leader dies, and moves at once to the next one', () => {
     const run = new Run().then({ type: 'crash', node: 1 });
-    expect(run.told('FetchFailed')).toMatchObject([
+    expect(run.eventsOf('FetchFailed')).toMatchObject([
       { broker: 2, error: 'CONNECTION_LOST' },
       { broker: 3, error: 'CONNECTION_LOST' },
     ]);
-    run.until(() => run.told('BecameFollower').some(({ broker }) => broker === 3));
+    run.until(() => run.eventsOf('BecameFollower').some(({ broker }) => broker === 3));
     expect(run.broker(3).fetcher).toMatchObject({ leader: 2, backoffMs: null });
   });
 
   it('a reply that has left its dead leader still arrives (FF-8)', () => {
     const run = new Run().then(produce('1', 'a'));
     run.until(() => run.underWay('FetchReply').length === 2).then({ type: 'crash', node: 1 });
-    expect(run.told('FetchFailed')).toEqual([]);
+    expect(run.eventsOf('FetchFailed')).toEqual([]);
     expect(run.then(clock(5)).log(2)).toBe('a0');
   });
 
@@ -271,15 +271,15 @@ describe('FF-13: a lost connection', () => {
     run.then({ type: 'electLeader', election: 'preferred' }, clock(2_000));
     expect(run.broker(2).fetcher).toMatchObject({ leader: 3, inFlight: { to: 3 } });
     run.then({ type: 'crash', node: 1 });
-    const lost = run.told('FetchFailed').filter(({ error }) => error === 'CONNECTION_LOST');
+    const lost = run.eventsOf('FetchFailed').filter(({ error }) => error === 'CONNECTION_LOST');
     expect(lost.filter(({ broker, leader }) => broker === 2 && leader === 3)).toEqual([]);
     expect(run.broker(2).fetcher).toMatchObject({ inFlight: { to: 3 }, dueMs: null });
   });
 
   it('without an answer it gives up after replica.socket.timeout.ms', () => {
     const run = new Run().then(link(1, 2, 'held'), clock(29_000));
-    expect(run.told('FetchFailed')).toEqual([]);
+    expect(run.eventsOf('FetchFailed')).toEqual([]);
     run.then(clock(2_000));
-    expect(run.told('FetchFailed')).toMatchObject([{ broker: 2, error: 'CONNECTION_LOST' }]);
+    expect(run.eventsOf('FetchFailed')).toMatchObject([{ broker: 2, error: 'CONNECTION_LOST' }]);
   });
 });

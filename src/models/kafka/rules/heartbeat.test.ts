@@ -13,10 +13,10 @@ describe('FN-1 to FN-3: sessions and fencing', () => {
   it('a session is over when more than the time-out has passed', () => {
     const rig = new Rig().at(SESSION_MS);
     checkSessions(rig.sim);
-    expect(rig.told('BrokerRegistrationChanged')).toEqual([]);
+    expect(rig.eventsOf('BrokerRegistrationChanged')).toEqual([]);
     rig.at(SESSION_MS + 1);
     checkSessions(rig.sim);
-    expect(rig.told('BrokerRegistrationChanged')).toHaveLength(3);
+    expect(rig.eventsOf('BrokerRegistrationChanged')).toHaveLength(3);
   });
 
   it('a heartbeat of another broker epoch does not keep it', () => {
@@ -39,7 +39,7 @@ describe('FN-1 to FN-3: sessions and fencing', () => {
   it('FN-2: a dead broker is fenced 7 to 10.1 s after it died', () => {
     const run = new Run().then({ type: 'crash', node: 3 });
     const died = run.ms;
-    run.until(() => run.told('BrokerRegistrationChanged').length > 0);
+    run.until(() => run.eventsOf('BrokerRegistrationChanged').length > 0);
     expect(run.ms - died).toBeGreaterThanOrEqual(7_000);
     expect(run.ms - died).toBeLessThanOrEqual(10_125);
   });
@@ -82,7 +82,7 @@ describe('UF: unfencing', () => {
     const run = new Run().then({ type: 'pause', node: 3 }, clock(12_000));
     expect(run.registered.isr).toEqual([1, 2]);
     run.then({ type: 'resume', node: 3 }, clock(40));
-    expect(run.told('BrokerRegistrationChanged').at(-1)).toMatchObject({
+    expect(run.eventsOf('BrokerRegistrationChanged').at(-1)).toMatchObject({
       broker: 3,
       change: 'unfenced',
       brokerEpoch: 2,
@@ -94,7 +94,7 @@ describe('UF: unfencing', () => {
   it('UF-4: a controller that becomes active gives everybody a full session', () => {
     const run = new Run().then({ type: 'crash', node: 'controller' }, clock(20_000));
     run.then({ type: 'start', node: 'controller' }, clock(8_000));
-    expect(run.told('BrokerRegistrationChanged')).toEqual([]);
+    expect(run.eventsOf('BrokerRegistrationChanged')).toEqual([]);
     expect(run.registered.isr).toEqual([1, 2, 3]);
   });
 });

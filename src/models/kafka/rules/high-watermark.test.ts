@@ -11,7 +11,7 @@ describe('what the high watermark follows', () => {
     rig.append(1, 5).at(10_001).fetch(1, 2, 10);
     expect(rig.remote(1, 2).lastCaughtUpMs).toBe(rig.sim.nowMs - 5_001);
     expect(rig.highWatermark(1)).toBe(10);
-    expect(rig.checkIsr(1).told('IsrChangeProposed')).toEqual([]);
+    expect(rig.checkIsr(1).eventsOf('IsrChangeProposed')).toEqual([]);
   });
 
   it('below min ISR a pending expansion does not unfreeze it, the answer does', () => {
@@ -19,7 +19,7 @@ describe('what the high watermark follows', () => {
     rig.fetch(1, 2, 10);
     rig.fetch(1, 3, 10);
     expect(rig.highWatermark(1)).toBe(0);
-    expect(rig.told('IsrChangeProposed')).toHaveLength(1);
+    expect(rig.eventsOf('IsrChangeProposed')).toHaveLength(1);
     expect(rig.leading(1)).toMatchObject({ isr: [1, 2], proposal: { isr: [1, 2, 3] } });
     rig.reply(1, { isr: [1, 2, 3], partitionEpoch: 2 });
     expect(rig.highWatermark(1)).toBe(10);

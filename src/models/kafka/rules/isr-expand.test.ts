@@ -14,9 +14,9 @@ describe('who is asked into the ISR', () => {
     rig.append(1, 2);
     rig.fetch(1, 2, 0);
     rig.fetch(1, 2, 1);
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
     rig.fetch(1, 2, 5);
-    expect(rig.told('IsrChangeProposed')).toMatchObject([{ proposed: [1, 2, 3] }]);
+    expect(rig.eventsOf('IsrChangeProposed')).toMatchObject([{ proposed: [1, 2, 3] }]);
     expect(rig.leading(1)).toMatchObject({ isr: [1, 3], proposal: { change: 'expand' } });
   });
 
@@ -31,17 +31,17 @@ describe('who is asked into the ISR', () => {
   it('HW 10: a fetch at 9 is too low, one at 10 is enough', () => {
     const rig = highWatermarkTen(10);
     rig.fetch(1, 2, 9);
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
     rig.fetch(1, 2, 10);
-    expect(rig.told('IsrChangeProposed')).toHaveLength(1);
+    expect(rig.eventsOf('IsrChangeProposed')).toHaveLength(1);
   });
 
   it('with epoch start 12: 10 is too low, 12 is enough', () => {
     const rig = highWatermarkTen(12);
     rig.fetch(1, 2, 10);
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
     rig.fetch(1, 2, 12);
-    expect(rig.told('IsrChangeProposed')).toHaveLength(1);
+    expect(rig.eventsOf('IsrChangeProposed')).toHaveLength(1);
   });
 
   it('without the epoch start check (before KAFKA-7128): 10 is enough', () => {
@@ -49,7 +49,7 @@ describe('who is asked into the ISR', () => {
     const rig = leaderWith({ records: 12, isr: [1, 3], behaviour });
     rig.fetch(1, 3, 10);
     rig.fetch(1, 2, 10);
-    expect(rig.told('IsrChangeProposed')).toHaveLength(1);
+    expect(rig.eventsOf('IsrChangeProposed')).toHaveLength(1);
   });
 });
 
@@ -58,7 +58,7 @@ describe('EX-1: eligible', () => {
     const rig = leaderWith({ records: 5, isr: [1], behaviour });
     rig.registerBroker(2, change).learn(1);
     rig.fetch(1, 2, 5, { brokerEpoch: 1 });
-    return rig.told('IsrChangeProposed').length;
+    return rig.eventsOf('IsrChangeProposed').length;
   }
 
   it('a broker that is unfenced, not stopping, and fetched with its registered epoch', () => {
@@ -82,7 +82,7 @@ describe('EX-1: eligible', () => {
     const rig = leaderWith({ records: 5, isr: [1] });
     rig.arrives('controller', { kind: 'UnregisterBroker', broker: 2 }).learn(1);
     rig.fetch(1, 2, 5, { brokerEpoch: 1 });
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
   });
 });
 
@@ -92,18 +92,18 @@ describe('EX-3: on a fetch of that follower only', () => {
     rig.registerBroker(2, { fenced: true }).learn(1);
     rig.fetch(1, 2, 5);
     rig.registerBroker(2, { fenced: false }).learn(1);
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
     rig.fetch(1, 2, 5);
-    expect(rig.told('IsrChangeProposed')).toHaveLength(1);
+    expect(rig.eventsOf('IsrChangeProposed')).toHaveLength(1);
   });
 
   it('one at a time: not while another change is in flight', () => {
     const rig = leaderWith({ records: 5, isr: [1] });
     rig.fetch(1, 2, 5);
     rig.fetch(1, 3, 5);
-    expect(rig.told('IsrChangeProposed')).toMatchObject([{ proposed: [1, 2] }]);
+    expect(rig.eventsOf('IsrChangeProposed')).toMatchObject([{ proposed: [1, 2] }]);
     rig.reply(1, { isr: [1, 2], partitionEpoch: 2 });
     rig.fetch(1, 3, 5);
-    expect(rig.told('IsrChangeProposed').at(-1)).toMatchObject({ proposed: [1, 2, 3] });
+    expect(rig.eventsOf('IsrChangeProposed').at(-1)).toMatchObject({ proposed: [1, 2, 3] });
   });
 });

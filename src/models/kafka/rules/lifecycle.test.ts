@@ -53,7 +53,7 @@ describe('CS-8: what an orderly stop leaves', () => {
     run.then({ type: 'pause', node: 2 }, produce('all', 'a'), clock(20));
     expect(run.broker(1).leading?.waiters.size).toBe(1);
     run.then({ type: 'crash', node: 1 });
-    expect(run.told('ProduceAbandoned')).toMatchObject([{ request: 2 }]);
+    expect(run.eventsOf('ProduceAbandoned')).toMatchObject([{ request: 2 }]);
   });
 
   it('a crash leaves no clean-shutdown file, and a start deletes it', () => {
@@ -76,8 +76,8 @@ describe('a rolling restart', () => {
       run.then(clock(20_000));
       expect(run.registered.isr).toEqual([1, 2, 3]);
     }
-    expect(run.told('ProduceAcknowledged')).toHaveLength(6);
-    expect(run.told('ProduceRejected')).toEqual([]);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(6);
+    expect(run.eventsOf('ProduceRejected')).toEqual([]);
     expect(run.log(1)).toBe(run.log(2));
     expect(run.log(1)).toBe(run.log(3));
   });

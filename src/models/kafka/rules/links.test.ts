@@ -15,7 +15,7 @@ describe('a link that is held', () => {
 
 it('a link to a broker that does not exist is refused', () => {
   const run = new Run().then({ type: 'setLink', from: 1, to: 7, state: 'cut' });
-  expect(run.told('CommandRejected')).toMatchObject([{ broker: 7, error: 'KEY_ERROR' }]);
+  expect(run.eventsOf('CommandRejected')).toMatchObject([{ broker: 7, error: 'KEY_ERROR' }]);
   expect(run.state.links).toEqual([]);
 });
 
@@ -24,14 +24,16 @@ describe('a link that is cut', () => {
     const run = new Run().then({ type: 'setLink', from: 'client', to: 2, state: 'cut' });
     const message = run.then(produce('1', 'a')).state.nextMessageId;
     run.then({ type: 'listOffsets', broker: 2 });
-    expect(run.told('MessageChanged')).toMatchObject([{ message, change: 'dropped', dueMs: null }]);
+    expect(run.eventsOf('MessageChanged')).toMatchObject([
+      { message, change: 'dropped', dueMs: null },
+    ]);
   });
 
   it('loses what is on its way and what is sent, and only in its direction', () => {
     const run = new Run().then(produce('1', 'a'), clock(3));
     expect(run.underWay('FetchReply')).toHaveLength(2);
     run.then({ type: 'setLink', from: 1, to: 2, state: 'cut' }, clock(1_000));
-    expect(run.told('LinkChanged')).toMatchObject([{ lost: 1 }]);
+    expect(run.eventsOf('LinkChanged')).toMatchObject([{ lost: 1 }]);
     expect(run.log(2)).toBe('');
     expect(run.log(3)).toBe('a0');
     const sent = run.broker(2).fetcher?.inFlight?.sentMs ?? 0;
@@ -81,8 +83,8 @@ describe('one message', () => {
     const [message] = run.underWay('Produce');
     run.then({ type: 'dropMessage', message: message?.id ?? -1 }, clock(100));
     expect(run.log(1)).toBe('');
-    expect(run.told('MessageChanged')).toMatchObject([{ change: 'dropped', kind: 'Produce' }]);
-    expect(run.told('ProduceAcknowledged')).toEqual([]);
+    expect(run.eventsOf('MessageChanged')).toMatchObject([{ change: 'dropped', kind: 'Produce' }]);
+    expect(run.eventsOf('ProduceAcknowledged')).toEqual([]);
   });
 
   it('delayed and held', () => {
@@ -93,11 +95,11 @@ describe('one message', () => {
     run.then({ type: 'delayMessage', message, ms: 7 }, clock(6));
     expect(run.log(1)).toBe('');
     expect(run.then(clock(1)).log(1)).toBe('a0');
-    expect(run.told('MessageChanged').map(({ change }) => change)).toEqual(['held', 'delayed']);
+    expect(run.eventsOf('MessageChanged').map(({ change }) => change)).toEqual(['held', 'delayed']);
   });
 
   it('that is not there: nothing happens', () => {
     const run = new Run().then({ type: 'dropMessage', message: 9_999 });
-    expect(run.told('CommandNotApplicable')).toHaveLength(1);
+    expect(run.eventsOf('CommandNotApplicable')).toHaveLength(1);
   });
 });

@@ -9,7 +9,7 @@ describe('the log start offset', () => {
     const run = new Run().then({ type: 'shutdown', broker: 3 }, clock(5_000));
     run.then(produce('all', 'a'), produce('all', 'b', 'c'), clock(1_000));
     run.then({ type: 'deleteRecords', before: 2 }, clock(2_000));
-    expect(run.told('DeleteRecordsAnswered')).toMatchObject([{ lowWatermark: 2 }]);
+    expect(run.eventsOf('DeleteRecordsAnswered')).toMatchObject([{ lowWatermark: 2 }]);
     run.then({ type: 'start', node: 3 }, clock(20_000));
     expect(starts(run)).toEqual([2, 2, 2]);
     expect(run.registered.isr).toEqual([1, 2, 3]);

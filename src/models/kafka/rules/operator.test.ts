@@ -28,7 +28,7 @@ describe('OP-1: preferred election', () => {
   ])('is not available where the first replica %s', (_, change) => {
     const rig = new Rig().register(change);
     expect(elect(rig, 'preferred')).toBe('PREFERRED_LEADER_NOT_AVAILABLE');
-    expect(rig.told('PartitionChanged')).toEqual([]);
+    expect(rig.eventsOf('PartitionChanged')).toEqual([]);
   });
 });
 
@@ -65,14 +65,14 @@ describe('OP-4 and OP-6: unclean.leader.election.enable', () => {
     expect(run.registered.leader).toBeNull();
     run.then({ type: 'setTimer', node: 'controller', timer: 'uncleanElection', ms: 10 }, clock(20));
     expect(run.registered).toMatchObject({ leader: 3, recovering: true });
-    expect(run.told('PartitionChanged').at(-1)).toMatchObject({ cause: 'uncleanElection' });
+    expect(run.eventsOf('PartitionChanged').at(-1)).toMatchObject({ cause: 'uncleanElection' });
   });
 
   it('a value that is set already writes nothing', () => {
     const { offset } = new Run().state.controller.image;
     const run = new Run().then(unclean(0), clock(100));
     expect(run.state.controller.image.offset).toBe(offset);
-    expect(run.told('ConfigChanged')).toEqual([]);
+    expect(run.eventsOf('ConfigChanged')).toEqual([]);
   });
 });
 
@@ -93,10 +93,10 @@ describe('OP-5: min.insync.replicas', () => {
 
   it('writes no record of the partition without them, or with ELR off', () => {
     const without = new Rig({ minIsr: 2 }).arrives('controller', minIsr(1));
-    expect(without.told('PartitionChanged')).toEqual([]);
+    expect(without.eventsOf('PartitionChanged')).toEqual([]);
     const off = new Rig({ behaviour: { eligibleLeaderReplicas: false } });
     off.register({ elr: [2], isr: [1] }).arrives('controller', minIsr(2));
-    expect(off.told('PartitionChanged')).toEqual([]);
+    expect(off.eventsOf('PartitionChanged')).toEqual([]);
   });
 
   it('lowered with an ELR: the HW stays 2 at LEO 3, and the next append moves it to 4', () => {
@@ -126,8 +126,8 @@ describe('OP-5: min.insync.replicas', () => {
     run.then({ type: 'alterConfig', name: 'min.insync.replicas', value: 3 }, clock(100));
     expect(run.broker(1).minInsyncReplicas).toBe(3);
     run.then(produce('all', 'a'), produce('1', 'b'), clock(2_000));
-    expect(run.told('ProduceRejected')).toMatchObject([{ error: 'NOT_ENOUGH_REPLICAS' }]);
-    expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+    expect(run.eventsOf('ProduceRejected')).toMatchObject([{ error: 'NOT_ENOUGH_REPLICAS' }]);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     expect(run.broker(1).replica.highWatermark).toBe(0);
   });
 });
@@ -144,11 +144,11 @@ describe('the answer to an election', () => {
       type: 'shutdown',
       broker: 1,
     });
-    run.until(() => run.told('ElectionAnswered').length > 0);
+    run.until(() => run.eventsOf('ElectionAnswered').length > 0);
     const view = kafka.view(run.state);
     expect(view.partition.leader).toBe(2);
     expect(
-      run.told('ElectionAnswered').map((event) => kafka.sentenceOf(event, view, view)),
+      run.eventsOf('ElectionAnswered').map((event) => kafka.sentenceOf(event, view, view)),
     ).toEqual([sentence]);
   });
 });

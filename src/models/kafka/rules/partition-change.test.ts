@@ -27,7 +27,7 @@ describe('the controller, ELR on, broker 0 leads', () => {
     const rig = new Rig(RF4).fence(1, 2, 3);
     expect(rig.summary).toBe('{0} / {2,3} / [] / 0');
     expect(rig.heartbeat(2).fence(0).summary).toBe('{2} / {0,3} / [] / 2');
-    expect(rig.told('PartitionChanged').at(-1)).toMatchObject({ election: 'elr' });
+    expect(rig.eventsOf('PartitionChanged').at(-1)).toMatchObject({ election: 'elr' });
   });
 
   it('RF 4, min 3, after fence 1, 2, 3: unclean restarts of 3 and of 0', () => {
@@ -49,7 +49,7 @@ describe('the controller, ELR on, broker 0 leads', () => {
     expect(rig.registerBroker(0, { fenced: true }).heartbeat(0).summary).toBe(
       '{1} / {} / [] / 1 RECOVERING',
     );
-    expect(rig.told('PartitionChanged').at(-1)).toMatchObject({ election: 'lastKnown' });
+    expect(rig.eventsOf('PartitionChanged').at(-1)).toMatchObject({ election: 'lastKnown' });
   });
 
   it('the last known leader is not elected when it is not active; 4.0 would', () => {
@@ -66,7 +66,7 @@ describe('the controller, ELR on, broker 0 leads', () => {
     const rig = new Rig({ ...RF3, behaviour: NO_ELR, kafka: { uncleanLeaderElection: true } });
     rig.register({ isr: [0] });
     expect(rig.fence(0).summary).toBe('{1} / {} / [] / 1 RECOVERING');
-    expect(rig.told('PartitionChanged').at(-1)).toMatchObject({ election: 'unclean' });
+    expect(rig.eventsOf('PartitionChanged').at(-1)).toMatchObject({ election: 'unclean' });
   });
 
   it('a preferred election is never unclean: the leader is kept', () => {
@@ -141,7 +141,7 @@ describe('EL-7: broker 1 leads, ISR {1}, and dies', () => {
       const rig = die({ minIsr });
       if (how === 'clean') rig.reregister(1, 'clean');
       expect(rig.heartbeat(1).summary).toBe('{1} / {} / [] / 1');
-      expect(rig.told('PartitionChanged').at(-1)).toMatchObject({ election: 'elr' });
+      expect(rig.eventsOf('PartitionChanged').at(-1)).toMatchObject({ election: 'elr' });
     });
 
     it('after an unclean restart it is elected as last known leader', () => {

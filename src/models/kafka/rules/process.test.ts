@@ -15,8 +15,8 @@ describe('pause and resume', () => {
     run.then({ type: 'produce', acks: '1', values: ['a'], broker: 1 }, clock(12_000));
     expect(run.registered.leader).toBe(2);
     run.then(produce('all', 'b'), clock(2_500), { type: 'resume', node: 1 }, clock(2_500));
-    const answered = run.told('ProduceAcknowledged').map(({ values }) => values);
-    const refused = run.told('ProduceRejected').map(({ values }) => values);
+    const answered = run.eventsOf('ProduceAcknowledged').map(({ values }) => values);
+    const refused = run.eventsOf('ProduceRejected').map(({ values }) => values);
     // Metadata and request are both there when it resumes: the one that came first is first.
     expect([...answered, ...refused]).toContainEqual(['a']);
     expect(run.log(1)).toBe('b1');
@@ -47,7 +47,7 @@ describe('commands that make no sense', () => {
     [{ type: 'start', node: 1 }, 'broker 1 is not down'],
     [{ type: 'loseLog', broker: 1 }, 'broker 1 is not down'],
   ] as const)('%o: %s', (command, reason) => {
-    expect(new Run().then(command).told('CommandNotApplicable')).toMatchObject([{ reason }]);
+    expect(new Run().then(command).eventsOf('CommandNotApplicable')).toMatchObject([{ reason }]);
   });
 
   it.each([
@@ -56,12 +56,12 @@ describe('commands that make no sense', () => {
     [{ type: 'shutdown', broker: 1 }, 'broker 1 is down'],
   ] as const)('after a crash, %o: %s', (command, reason) => {
     const run = new Run().then({ type: 'crash', node: 1 }, command);
-    expect(run.told('CommandNotApplicable')).toMatchObject([{ reason }]);
+    expect(run.eventsOf('CommandNotApplicable')).toMatchObject([{ reason }]);
   });
 
   it('for a broker that the cluster does not have', () => {
     const run = new Run().then({ type: 'crash', node: 9 });
-    expect(run.told('CommandRejected')).toMatchObject([{ error: 'KEY_ERROR' }]);
+    expect(run.eventsOf('CommandRejected')).toMatchObject([{ error: 'KEY_ERROR' }]);
   });
 });
 
@@ -69,7 +69,7 @@ describe('a dead follower of an idle partition', () => {
   it('is removed by the controller; the leader never asks', () => {
     const run = new Run().then({ type: 'crash', node: 3 }, clock(60_000));
     expect(run.registered).toMatchObject({ isr: [1, 2], leaderEpoch: 0, partitionEpoch: 1 });
-    expect(run.told('IsrChangeProposed')).toEqual([]);
+    expect(run.eventsOf('IsrChangeProposed')).toEqual([]);
   });
 });
 
@@ -85,7 +85,7 @@ describe('last replica standing', () => {
 
   it('ELR off: the short log leads and an acknowledged record is gone', () => {
     const run = play(false);
-    expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     expect([run.log(1), run.log(2), run.log(3)]).toEqual(['', '', '']);
   });
 

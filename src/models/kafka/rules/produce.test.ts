@@ -71,7 +71,10 @@ describe('PR-2: the order of the checks', () => {
 describe('PR-3 to PR-7: append and answer', () => {
   it('stamps the records with the leader epoch and extends the epoch cache', () => {
     const rig = leaderWith({ records: 2, isr: [1] }).append(1, 1);
-    expect(rig.told('RecordsAppended')[0]?.batch).toMatchObject({ baseOffset: 2, leaderEpoch: 5 });
+    expect(rig.eventsOf('RecordsAppended')[0]?.batch).toMatchObject({
+      baseOffset: 2,
+      leaderEpoch: 5,
+    });
     expect(rig.broker(1).disk.epochs.at(-1)).toEqual({ epoch: 5, startOffset: 2 });
   });
 
@@ -81,8 +84,8 @@ describe('PR-3 to PR-7: append and answer', () => {
       .produce(1, '0')
       .produce(2, '0');
     expect(rig.sent('ProduceReply')).toEqual([]);
-    expect(rig.told('ProduceAcknowledged')).toMatchObject([{ baseOffset: null }]);
-    expect(rig.told('ProduceRejected')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER' }]);
+    expect(rig.eventsOf('ProduceAcknowledged')).toMatchObject([{ baseOffset: null }]);
+    expect(rig.eventsOf('ProduceRejected')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER' }]);
   });
 
   it('PR-6: acks=1 is answered with the append, visible or not', () => {
@@ -94,7 +97,7 @@ describe('PR-3 to PR-7: append and answer', () => {
   it('PR-7: acks=all is answered at once where the leader is alone in the ISR', () => {
     const rig = leaderWith({ records: 0, isr: [1], replicas: [1] }).produce(1, 'all');
     expect(answer(rig)).toMatchObject({ error: null, baseOffset: 0, nextOffset: 1 });
-    expect(rig.told('ProduceWaiting')).toEqual([]);
+    expect(rig.eventsOf('ProduceWaiting')).toEqual([]);
   });
 });
 
@@ -173,13 +176,13 @@ describe('PR-11: a leader that does not know that it is deposed', () => {
       { type: 'produce', acks: 'all', values: ['b'], broker: 1 },
       clock(100),
     );
-    expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     run.then(
       { type: 'setLink', from: 'controller', to: 1, state: 'open' },
       { type: 'setLink', from: 1, to: 'controller', state: 'open' },
       clock(5_000),
     );
-    expect(run.told('ProduceFailed')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER' }]);
+    expect(run.eventsOf('ProduceFailed')).toMatchObject([{ error: 'NOT_LEADER_OR_FOLLOWER' }]);
     expect(run.log(1)).toBe('');
     expect(run.then(produce('all', 'c'), clock(2_000)).log(1)).toBe('c1');
   });

@@ -23,7 +23,7 @@ describe('a reassignment', () => {
 
   it('rejects invalid targets and a needless cancellation', () => {
     const run = started().then(reassign(), reassign(1, 1), reassign(9), cancel);
-    expect(run.told('ReassignmentAnswered').map(({ error }) => error)).toEqual([
+    expect(run.eventsOf('ReassignmentAnswered').map(({ error }) => error)).toEqual([
       ...Array<string>(3).fill('INVALID_REPLICA_ASSIGNMENT'),
       'NO_REASSIGNMENT_IN_PROGRESS',
     ]);

@@ -11,19 +11,19 @@ describe('RG-2: a new incarnation within the session of the old one', () => {
   ])('%i ms after its last heartbeat: %s', (ms, error) => {
     const rig = new Rig().at(ms).reregister(3, 'unclean');
     expect(rig.sent('BrokerRegistrationReply')).toMatchObject([{ error }]);
-    expect(rig.told('RegistrationRefused')).toHaveLength(error === null ? 0 : 1);
+    expect(rig.eventsOf('RegistrationRefused')).toHaveLength(error === null ? 0 : 1);
   });
 
   it('also refuses a broker that stopped in order just now, until its session is over', () => {
     const run = new Run().then({ type: 'shutdown', broker: 3 }, clock(100));
     expect(run.broker(3).process).toBe('stopped');
     run.then({ type: 'start', node: 3, registerMs: 10 }, clock(100));
-    expect(run.told('RegistrationRefused')).toMatchObject([
+    expect(run.eventsOf('RegistrationRefused')).toMatchObject([
       { broker: 3, error: 'DUPLICATE_BROKER_REGISTRATION', retryMs: 2_000 },
     ]);
     run.until(() => run.broker(3).lifecycle === 'running');
     expect(run.ms).toBeGreaterThan(SESSION_MS);
-    expect(run.told('RegistrationRefused').length).toBeGreaterThan(3);
+    expect(run.eventsOf('RegistrationRefused').length).toBeGreaterThan(3);
   });
 
   it('does not with a controller that has just become active: it tracks no fenced broker', () => {
@@ -35,7 +35,7 @@ describe('RG-2: a new incarnation within the session of the old one', () => {
       { type: 'start', node: 3, registerMs: 10 },
       clock(100),
     );
-    expect(run.told('RegistrationRefused')).toEqual([]);
+    expect(run.eventsOf('RegistrationRefused')).toEqual([]);
     expect(run.broker(3).brokerEpoch).toBeGreaterThan(2);
   });
 });
@@ -46,7 +46,7 @@ describe('RG-3 and RG-4: what an unclean stop costs', () => {
   it('clean: it stays in the ELR', () => {
     const rig = new Rig({ minIsr: 2 }).register(ELR).at(SESSION_MS + 1);
     expect(rig.reregister(3, 'clean').summary).toBe('{1} / {2,3} / [] / 1');
-    expect(rig.told('PartitionChanged')).toEqual([]);
+    expect(rig.eventsOf('PartitionChanged')).toEqual([]);
   });
 
   it('unclean: it leaves ISR and ELR in the batch of its registration', () => {
@@ -77,7 +77,7 @@ describe('RG-3 and RG-4: what an unclean stop costs', () => {
       .register({ isr: [1], leader: null })
       .at(SESSION_MS + 1)
       .reregister(1, 'unclean');
-    expect(rig.told('PartitionChanged')).toEqual([]);
+    expect(rig.eventsOf('PartitionChanged')).toEqual([]);
     expect(rig.heartbeat(1).summary).toBe('{1} / {} / [] / 1');
   });
 });
@@ -117,7 +117,7 @@ describe('RG-10: a restart within the session has two orders', () => {
     const rig = start().fence(2);
     expect(rig.summary).toBe('{1} / {2} / [] / 1');
     expect(rig.reregister(2, 'unclean').summary).toBe('{1} / {} / [] / 1');
-    expect(rig.told('BrokerRegistrationChanged').map(({ change }) => change)).toEqual([
+    expect(rig.eventsOf('BrokerRegistrationChanged').map(({ change }) => change)).toEqual([
       'fenced',
       'registered',
     ]);
@@ -126,7 +126,7 @@ describe('RG-10: a restart within the session has two orders', () => {
   it('(b) the registration first: never fenced, never in the ELR', () => {
     const rig = start().silence(2).reregister(2, 'unclean');
     expect(rig.summary).toBe('{1} / {} / [] / 1');
-    expect(rig.told('BrokerRegistrationChanged').map(({ change }) => change)).toEqual([
+    expect(rig.eventsOf('BrokerRegistrationChanged').map(({ change }) => change)).toEqual([
       'registered',
     ]);
   });
@@ -144,7 +144,7 @@ describe('RG-6: from the start to the end of fencing', () => {
     run.until(() => run.registered.isr.length === 3);
     expect(run.broker(3).lifecycle).toBe('running');
     expect(
-      run.told('BrokerRegistrationChanged').filter(({ broker }) => broker === 3),
+      run.eventsOf('BrokerRegistrationChanged').filter(({ broker }) => broker === 3),
     ).toMatchObject([{ change: 'fenced' }, { change: 'registered' }, { change: 'unfenced' }]);
   });
 });
@@ -168,7 +168,7 @@ describe('RG-8: the log after a restart', () => {
       { type: 'crash', node: 1, keep: 1 },
     );
     expect(run.log(1)).toBe('a0');
-    expect(run.told('LogTruncated')).toMatchObject([{ broker: 1, cause: 'lostLog', to: 1 }]);
+    expect(run.eventsOf('LogTruncated')).toMatchObject([{ broker: 1, cause: 'lostLog', to: 1 }]);
   });
 
   it('is empty after its folder was deleted, and the checkpoint is cut to it', () => {

@@ -14,7 +14,7 @@ const untilTime = (atMs: number, limitMs = 60_000) =>
 
 /** What the last run of the clock says. */
 function ended(run: Run) {
-  const event = run.told('RunEnded').at(-1);
+  const event = run.eventsOf('RunEnded').at(-1);
   if (event === undefined) throw new Error('no run ended');
   return event;
 }
@@ -96,10 +96,10 @@ describe('a run until nothing but routine follows', () => {
     const { quietMs, met } = ended(run);
     expect(met).toBe(true);
     expect(view(run.state).partition).toMatchObject({ leader: 2, isr: [2, 3], highWatermark: 1 });
-    // It is no promise: nothing is told until the stretch is over.
-    const told = run.events.length;
+    // It is no promise: no event is emitted until the stretch is over.
+    const emitted = run.events.length;
     run.then(clock(quietMs ?? 0));
-    expect(run.events.slice(told).map(({ type }) => type)).toEqual([]);
+    expect(run.events.slice(emitted).map(({ type }) => type)).toEqual([]);
   });
 
   it('waits for a request to time out', () => {
@@ -107,7 +107,7 @@ describe('a run until nothing but routine follows', () => {
     run.then(until('settled', 200_000));
     expect(ended(run).met).toBe(true);
     expect(view(run.state).waiters).toEqual([]);
-    expect(run.told('ProduceFailed')).toHaveLength(1);
+    expect(run.eventsOf('ProduceFailed')).toHaveLength(1);
   });
 
   it('takes no time where nothing is under way', () => {
@@ -129,7 +129,7 @@ describe('a run until nothing but routine follows', () => {
     const quiet = new Run().then(...commands);
     const loud = new Run({ kafka: { showRoutine: true } }).then(...commands);
     expect(loud.state.nowMs).toBe(quiet.state.nowMs);
-    expect(loud.told('Routine').length).toBeGreaterThan(10);
+    expect(loud.eventsOf('Routine').length).toBeGreaterThan(10);
   });
 });
 
@@ -138,7 +138,7 @@ describe('a message that is delivered by hand', () => {
     const run = new Run().then(produce('1', 'a'), link(1, 2, 'held'), clock(1_000));
     const [held] = run.underWay('FetchReply');
     run.then({ type: 'deliverMessage', message: held?.id ?? -1 });
-    expect(run.told('MessageChanged').at(-1)?.change).toBe('delivered');
+    expect(run.eventsOf('MessageChanged').at(-1)?.change).toBe('delivered');
     expect(run.log(2)).toBe('a0');
     expect(messagesIn(run.state.inFlight).some(({ id }) => id === held?.id)).toBe(false);
   });

@@ -120,14 +120,14 @@ describe('FF-4: a fetch of a former start', () => {
     const rig = stale(true);
     rig.fetch(1, 2, 6, { brokerEpoch: 1 });
     expect(rig.remote(1, 2)).toMatchObject({ logEndOffset: 6, brokerEpoch: 1 });
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
   });
 
   it('a fetch of a later start than the leader knows is served, but is not eligible (EX-1)', () => {
     const rig = leaderWith({ records: 6, isr: [1], replicas: [1, 2] });
     expect(rig.fetch(1, 2, 6, { brokerEpoch: 60 })).toBeNull();
     expect(rig.remote(1, 2).brokerEpoch).toBe(60);
-    expect(rig.told('IsrChangeProposed')).toEqual([]);
+    expect(rig.eventsOf('IsrChangeProposed')).toEqual([]);
   });
 });
 

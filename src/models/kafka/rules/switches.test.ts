@@ -4,16 +4,16 @@ import { GENERATIONS } from '../versions';
 import { INVARIANTS } from '../invariants/index';
 import { VIOLATIONS } from '../testing/violations';
 
-/** What older versions wrote down otherwise; the specification names no claim that these break. */
+/** What older versions wrote down otherwise; the specification names no invariant that these break. */
 const HARMLESS = ['uncleanElectionSetting', 'epochEntryAtElection', 'epochBumpOnShrink'];
 
 describe('a switch that is as in older versions', () => {
-  it('has a violation for every switch, of a claim that is evaluated', () => {
+  it('has a violation for every switch, of an invariant that is evaluated', () => {
     const switches = VIOLATIONS.map(({ switched }) => switched);
     const expected = Object.keys(KAFKA_4_4).filter((key) => !HARMLESS.includes(key));
     expect(switches.toSorted()).toEqual(expected.toSorted());
-    const claims = INVARIANTS.map(({ id }) => id);
-    expect(VIOLATIONS.every(({ claim }) => claims.includes(claim))).toBe(true);
+    const invariants = INVARIANTS.map(({ id }) => id);
+    expect(VIOLATIONS.every(({ invariant }) => invariants.includes(invariant))).toBe(true);
   });
 });
 

@@ -111,7 +111,7 @@ describe('TR-5: cutting a log', () => {
     expect(disk.epochs).toEqual([{ epoch: 0, startOffset: 0 }]);
     expect(disk.producers[0]?.batches.map(({ firstSequence }) => firstSequence)).toEqual([0, 1]);
     expect(replica.highWatermark).toBe(2);
-    expect(rig.told('LogTruncated')[0]).toMatchObject({ from: 4, to: 2 });
+    expect(rig.eventsOf('LogTruncated')[0]).toMatchObject({ from: 4, to: 2 });
   });
 
   it('drops an epoch without records although the log is not longer (KAFKA-10706)', () => {
@@ -121,7 +121,7 @@ describe('TR-5: cutting a log', () => {
     });
     truncateReplica(rig.sim, 2, { offset: 2, ...cut });
     expect(rig.broker(2).disk.epochs).toEqual([{ epoch: 0, startOffset: 0 }]);
-    expect(rig.told('LogTruncated')).toEqual([]);
+    expect(rig.eventsOf('LogTruncated')).toEqual([]);
   });
 });
 

@@ -84,7 +84,9 @@ export class Run {
   }
 
   /** All events of one kind. */
-  told<Type extends EventType>(type: Type): readonly Extract<SimulationEvent, { type: Type }>[] {
+  eventsOf<Type extends EventType>(
+    type: Type,
+  ): readonly Extract<SimulationEvent, { type: Type }>[] {
     return this.events.filter(
       (event): event is Extract<SimulationEvent, { type: Type }> => event.type === type,
     );

@@ -11,15 +11,15 @@ import { effectiveMinIsr, type KafkaState } from '../state';
 import { assertWellFormed } from '../well-formed';
 import type { KafkaSituation } from '../history';
 
-/** A claim that broke: at which step, by which event, with which values. */
+/** An invariant that broke: at which step, by which event, with which values. */
 export interface Violation {
-  readonly claim: string;
+  readonly invariant: string;
   readonly step: StepNumber;
   readonly event: SimulationEvent['type'];
   readonly finding: string;
 }
 
-/** What 5.2 says of its claims under "Holds when": these rest on clean elections and on disks that keep records. */
+/** What 5.2 says of its invariants under "Holds when": these rest on clean elections and on disks that keep records. */
 const CONDITIONAL = new Set([
   'noCommittedLoss',
   'ackedAllDurable',
@@ -33,14 +33,14 @@ const CONDITIONAL = new Set([
 export type Excuse =
   'dropped proposal' | 'min ISR raised' | 'unclean' | 'lastKnown' | 'lost log' | 'lossy crashes';
 
-/** One run of Kafka with every claim evaluated on every frame, and what excuses a broken promise. */
+/** One run of Kafka with every invariant evaluated on every frame, and what excuses a broken promise. */
 export class Player {
   state: KafkaState;
   /** Whether a leader dropped a proposal for a record that it knew: the known gap in Kafka's quorum superset invariant. */
   dropped = false;
   readonly commands: Command[] = [];
   readonly events: SimulationEvent[] = [];
-  /** The first break of each claim, in their order. */
+  /** The first break of each invariant, in their order. */
   readonly violations: Violation[] = [];
   /** Breaks that nothing excuses: bugs, unless a switch is set. */
   readonly unexcused: Violation[] = [];
@@ -89,10 +89,10 @@ export class Player {
   #check(before: KafkaSituation, event: SimulationEvent, after: KafkaSituation): void {
     for (const invariant of INVARIANTS) {
       const { id } = invariant;
-      if (this.violations.some(({ claim }) => claim === id)) continue;
+      if (this.violations.some(({ invariant }) => invariant === id)) continue;
       const finding = invariant.check(before, event, after);
       if (finding === null) continue;
-      const violation = { claim: id, step: this.commands.length, event: event.type, finding };
+      const violation = { invariant: id, step: this.commands.length, event: event.type, finding };
       this.violations.push(violation);
       const excused =
         id === 'quorumSuperset' ? this.dropped : this.excuse !== null && CONDITIONAL.has(id);

@@ -32,15 +32,15 @@ export function round(rig: Rig, follower: BrokerId): Round {
 
 /** Rounds until the follower's fetch is parked or backs off; as text: `fetch(8, e0) -> {0, 5}, cut to 5`. */
 export function rounds(rig: Rig, follower: BrokerId): readonly string[] {
-  const told: string[] = [];
+  const lines: string[] = [];
   for (;;) {
     const { request, reply } = round(rig, follower);
-    if (reply === null) return told;
+    if (reply === null) return lines;
     const asked = `fetch(${request.fetchOffset}, e${request.lastFetchedEpoch ?? '-'})`;
     const { diverging, batches, error } = reply;
-    if (error !== null) return [...told, `${asked} -> ${error}`];
+    if (error !== null) return [...lines, `${asked} -> ${error}`];
     const end = rig.end(follower);
-    told.push(
+    lines.push(
       diverging === null
         ? `${asked} -> ${batches.length} records`
         : `${asked} -> {${diverging.epoch ?? '-'}, ${diverging.endOffset}}, cut to ${end}`,

@@ -6,10 +6,10 @@ import { play, type Excuse, type Player } from './player';
 import { anyWalk, walk, WALK_STEPS, type Walk } from './walk';
 import { anyPlainCluster } from './walk-clusters';
 
-/** What is looked for: a break of this claim while this switch, and no other, is as in older versions. */
+/** What is looked for: a break of this invariant while this switch, and no other, is as in older versions. */
 export interface Target {
   readonly switched: keyof KafkaBehaviour;
-  readonly claim: string;
+  readonly invariant: string;
 }
 
 /** A walk that shows a target, and how many walks were taken, this one included. */
@@ -46,15 +46,15 @@ export function search(
   });
 }
 
-/** Plays a walk with the target's switch as it was, until the claim breaks or something else would excuse that. */
-export function walkOlder({ switched, claim }: Target, { config, wishes }: Walk): Player {
+/** Plays a walk with the target's switch as it was, until the invariant breaks or something else would excuse that. */
+export function walkOlder({ switched, invariant }: Target, { config, wishes }: Walk): Player {
   const older = withBehaviour(config, { [switched]: !KAFKA_4_4[switched] });
-  return walk(older, wishes, (player) => isExcused(switched, player) || breaks(claim, player));
+  return walk(older, wishes, (player) => isExcused(switched, player) || breaks(invariant, player));
 }
 
-/** Whether the switch is to blame: the claim broke without an excuse, and in 4.4 the same commands break nothing. */
-export function shows({ switched, claim }: Target, player: Player): boolean {
-  if (!breaks(claim, player) || isExcused(switched, player)) return false;
+/** Whether the switch is to blame: the invariant broke without an excuse, and in 4.4 the same commands break nothing. */
+export function shows({ switched, invariant }: Target, player: Player): boolean {
+  if (!breaks(invariant, player) || isExcused(switched, player)) return false;
   const today = play(withBehaviour(player.config, {}), [...player.commands, AFTERMATH]);
   return today.violations.length === 0;
 }
@@ -64,8 +64,8 @@ export function withBehaviour(config: KafkaConfig, changes: Partial<KafkaBehavio
   return { ...config, kafka: { ...settingsOf(config), behaviour: { ...KAFKA_4_4, ...changes } } };
 }
 
-function breaks(claim: string, { violations }: Player): boolean {
-  return violations.some((one) => one.claim === claim);
+function breaks(invariant: string, { violations }: Player): boolean {
+  return violations.some((one) => one.invariant === invariant);
 }
 
 /** Two switches are about the very thing that is an excuse otherwise. */

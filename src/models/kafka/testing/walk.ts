@@ -8,7 +8,7 @@ import { pick, type Dice, type Move } from './walk-move';
 import { WAITS } from './walk-waits';
 import { anyZonedCluster, ZONE_ACTIONS } from './walk-zones';
 
-/** Most wishes in a walk that looks for broken claims. */
+/** Most wishes in a walk that looks for broken invariants. */
 export const WALK_STEPS = 60;
 
 /** A move by its name, with its dice. */
@@ -63,7 +63,7 @@ export function anyZoneWalk(steps: number): fc.Arbitrary<Walk> {
   return anyWalk(steps, anyZonedCluster, { ...ACTIONS, ...ZONE_ACTIONS });
 }
 
-/** Plays wishes; stops after the command that makes `ends` true: by default where a claim breaks that must hold. */
+/** Plays wishes; stops after the command that makes `ends` true: by default where an invariant breaks that must hold. */
 export function walk(
   config: KafkaConfig,
   wishes: readonly Wish[],

@@ -15,7 +15,7 @@ const failZone = (zone: string): Command => ({ type: 'failZone', zone });
 const partitionZone = (zone: string): Command => ({ type: 'partitionZone', zone });
 const healZone = (zone: string): Command => ({ type: 'healZone', zone });
 const quorumChanges = (run: Run) =>
-  run.told('QuorumChanged').map(({ change, connected }) => `${change} ${connected}`);
+  run.eventsOf('QuorumChanged').map(({ change, connected }) => `${change} ${connected}`);
 const cutLinks = (run: Run) => run.state.links.map(({ from, to }) => `${from}>${to}`).sort();
 
 describe('roundRobinPlacement', () => {
@@ -68,11 +68,11 @@ describe('two of three combined nodes die, as recorded on a real cluster', () =>
 
   it('cannot shrink the ISR, so acks=all times out and consumers see only the old record', () => {
     const run = play({ voters }, [crash(0), crash(2)]);
-    expect(run.told('ProduceAcknowledged').map(({ acks }) => acks)).toEqual(['all', '1']);
-    expect(run.told('ProduceFailed').map(({ error }) => error)).toEqual(['REQUEST_TIMED_OUT']);
+    expect(run.eventsOf('ProduceAcknowledged').map(({ acks }) => acks)).toEqual(['all', '1']);
+    expect(run.eventsOf('ProduceFailed').map(({ error }) => error)).toEqual(['REQUEST_TIMED_OUT']);
     expect(run.registered).toMatchObject({ leader: 1, isr: [0, 1, 2] });
-    expect(run.told('ClientAnswered')).toMatchObject([{ highWatermark: 1, values: ['r0'] }]);
-    expect(run.told('QuorumChanged').at(-1)?.why).toMatchObject({
+    expect(run.eventsOf('ClientAnswered')).toMatchObject([{ highWatermark: 1, values: ['r0'] }]);
+    expect(run.eventsOf('QuorumChanged').at(-1)?.why).toMatchObject({
       rule: 'QU-1',
       compared: [{ left: { value: 1 }, operator: '>=', right: { value: 2 }, holds: false }],
     });
@@ -92,7 +92,7 @@ describe('a zone failure', () => {
       produce('all', 'x'),
       clock(100),
     );
-    expect(run.told('ZoneChanged')).toMatchObject([
+    expect(run.eventsOf('ZoneChanged')).toMatchObject([
       {
         brokers: [1],
         voters: 1,
@@ -100,7 +100,7 @@ describe('a zone failure', () => {
       },
     ]);
     expect(run.registered).toMatchObject({ leader: 2, isr: [2, 3] });
-    expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+    expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     run.then({ type: 'restoreZone', zone: 'a' }, clock(10_000));
     expect(run.registered.isr).toEqual([1, 2, 3]);
     expect(quorumChanges(run)).toEqual(['resized 2', 'resized 3']);
@@ -110,11 +110,11 @@ describe('a zone failure', () => {
     'of the larger of two zones stops %s controllers',
     (placement) => {
       const run = cluster(2, placement).then(failZone('a'), clock(60_000));
-      expect(run.told('ZoneChanged')[0]?.why.compared).toMatchObject([{ left: { value: 1 } }]);
+      expect(run.eventsOf('ZoneChanged')[0]?.why.compared).toMatchObject([{ left: { value: 1 } }]);
       expect(quorumChanges(run)).toEqual(['lost 1']);
       expect(run.registered).toMatchObject({ leader: 1, isr: [1, 2, 3] });
       run.then({ type: 'restoreZone', zone: 'a' }, clock(30_000), produce('all', 'x'), clock(100));
-      expect(run.told('ProduceAcknowledged')).toHaveLength(1);
+      expect(run.eventsOf('ProduceAcknowledged')).toHaveLength(1);
     },
   );
 });
@@ -188,7 +188,7 @@ describe('the return of the majority', () => {
 
   it('does not start a controller that a command crashed', () => {
     const run = cluster(3, 'dedicated').then(crash('controller'), crashVoters, start('controller'));
-    expect(run.told('CommandNotApplicable')).toHaveLength(1);
+    expect(run.eventsOf('CommandNotApplicable')).toHaveLength(1);
     expect(run.then({ type: 'startVoter', voter: 1 }).state.controller.process).toBe('crashed');
     expect(run.then(start('controller')).state.controller.process).toBe('running');
   });
@@ -205,7 +205,7 @@ describe('a command that cannot apply', () => {
       'voter 1 is combined with broker 1, so crash or start that broker instead',
     ],
   ])('%j says why', (command, reason) => {
-    expect(cluster(3, 'combined').then(command).told('CommandNotApplicable')).toMatchObject([
+    expect(cluster(3, 'combined').then(command).eventsOf('CommandNotApplicable')).toMatchObject([
       { reason },
     ]);
   });

@@ -22,7 +22,7 @@ export type DescribeResult =
   | { readonly kind: 'answered'; readonly description: Description }
   | { readonly kind: 'silent'; readonly reason: string };
 
-/** Asks a broker for the topic. Throws nothing: a broker that cannot answer is told with its reason. */
+/** Asks a broker for the topic. Throws nothing: a broker that cannot answer is reported with its reason. */
 export function describeTopic(view: ClusterView<LogEnd>, brokerId: BrokerId): DescribeResult {
   const broker = brokerOf(view, brokerId);
   if (broker === undefined || broker.internals === null)

@@ -69,11 +69,11 @@ describe('what no tool shows', () => {
     const acked = { status: 'acknowledged', nextOffset: 3 };
     const below = { status: 'acknowledged', nextOffset: 1 };
     const pending = { status: 'pending', nextOffset: 2 };
-    const ledger = {
+    const produceRequests = {
       promises: [acked, below, pending],
       counts: { lost: 0 },
-    } as unknown as FrameData['ledger'];
-    expect(facts(tail, { ledger })[0]).toContain(
+    } as unknown as FrameData['produceRequests'];
+    expect(facts(tail, { produceRequests })[0]).toContain(
       '1 of the requests below was acknowledged before being committed.',
     );
   });
@@ -122,9 +122,9 @@ describe('what no tool shows', () => {
   });
 
   test('acknowledged writes that are lost', () => {
-    const { ledger } = kafkaMoment(LEVEL).frame;
-    const counts = { ...ledger.counts, lost: 2 };
-    expect(facts(LEVEL, { ledger: { ...ledger, counts } }).join()).toContain(
+    const { produceRequests } = kafkaMoment(LEVEL).frame;
+    const counts = { ...produceRequests.counts, lost: 2 };
+    expect(facts(LEVEL, { produceRequests: { ...produceRequests, counts } }).join()).toContain(
       '2 acknowledged writes have been lost',
     );
   });

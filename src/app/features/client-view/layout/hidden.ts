@@ -68,14 +68,14 @@ function proposals(view: View): readonly HiddenFact[] {
   });
 }
 
-function tails({ view, ledger }: FrameData): readonly HiddenFact[] {
+function tails({ view, produceRequests }: FrameData): readonly HiddenFact[] {
   const leader = brokerOf(view, view.partition.leader);
   // One that is down has only its checkpoint, and what stands above that may well have been read.
   if (leader?.internals?.role !== 'leader') return [];
   const { highWatermark, brokerId } = leader;
   const tail = leader.log.endOffset - highWatermark;
   if (tail <= 0) return [];
-  const told = ledger.promises.filter(
+  const acknowledged = produceRequests.promises.filter(
     ({ status, nextOffset }) =>
       status === 'acknowledged' && nextOffset !== null && nextOffset > highWatermark,
   ).length;
@@ -85,7 +85,7 @@ function tails({ view, ledger }: FrameData): readonly HiddenFact[] {
       what: t().uncommittedTitle,
       fact: paragraph([
         t().uncommittedRecords(tail, brokerId, highWatermark),
-        ...(told === 0 ? [] : [t().uncommittedButAcknowledged(told)]),
+        ...(acknowledged === 0 ? [] : [t().uncommittedButAcknowledged(acknowledged)]),
       ]),
     },
   ];
@@ -161,8 +161,8 @@ function shortLogs({ brokers, partition }: View): readonly HiddenFact[] {
     }));
 }
 
-function losses({ ledger }: FrameData): readonly HiddenFact[] {
-  const { lost } = ledger.counts;
+function losses({ produceRequests }: FrameData): readonly HiddenFact[] {
+  const { lost } = produceRequests.counts;
   return lost === 0 ? [] : [{ what: t().lostWritesTitle, fact: t().lostWrites(lost) }];
 }
 

@@ -22,7 +22,10 @@ const PROMISE: TrackedProduce = {
 function line(produce: Partial<TrackedProduce>, picture = LOGS): ProduceLine {
   const { frame } = kafkaMoment(picture);
   const promises = [{ ...PROMISE, ...produce }];
-  const [only] = produceLines({ ...frame, ledger: { ...frame.ledger, promises } });
+  const [only] = produceLines({
+    ...frame,
+    produceRequests: { ...frame.produceRequests, promises },
+  });
   if (only === undefined) throw new Error('no line');
   return only;
 }
@@ -31,7 +34,10 @@ describe('a produce request as its client sees it', () => {
   test('the newest comes first, named by its values', () => {
     const { frame } = kafkaMoment(LOGS);
     const promises = [PROMISE, { ...PROMISE, request: 4, values: ['b', null], acks: '1' }];
-    const lines = produceLines({ ...frame, ledger: { ...frame.ledger, promises } });
+    const lines = produceLines({
+      ...frame,
+      produceRequests: { ...frame.produceRequests, promises },
+    });
     expect(lines.map(({ request, title }) => [request, title])).toEqual([
       [4, '“b”, null, acks=1'],
       [1, '“a”, acks=all'],
@@ -152,10 +158,10 @@ describe('where the record is stored', () => {
 
 test('a client of MiniKafka waits without a timeout', () => {
   const { frame } = kafkaMoment(LOGS);
-  const ledger = { ...frame.ledger, promises: [PROMISE] };
+  const produceRequests = { ...frame.produceRequests, promises: [PROMISE] };
   const [only] = produceLines({
     ...frame,
-    ledger,
+    produceRequests,
     view: { ...frame.view, controller: null, capabilities: modelOf('minikafka').capabilities },
   });
   expect(only?.client).toBe('The producer keeps waiting, because MiniKafka has no timeout.');

@@ -23,12 +23,12 @@ export interface ProduceLine {
   readonly storedIn: string | null;
 }
 
-/** The requests of the frame's ledger, newest first. */
-export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[] {
-  return ledger.promises.toReversed().map((produce) => {
+/** The frame's produce requests, newest first. */
+export function produceLines({ produceRequests, view }: FrameData): readonly ProduceLine[] {
+  return produceRequests.promises.toReversed().map((produce) => {
     // PR-5: Kafka tells a producer with acks=0 of no error, it closes the connection.
-    const isUntold = produce.acks === '0' && view.capabilities.network;
-    const error = isUntold ? null : produce.error;
+    const getsNoResponse = produce.acks === '0' && view.capabilities.network;
+    const error = getsNoResponse ? null : produce.error;
     const known = error === null ? null : clientError(error);
     return {
       request: produce.request,
@@ -36,7 +36,7 @@ export function produceLines({ ledger, view }: FrameData): readonly ProduceLine[
       isError: error !== null,
       code: known?.code ?? null,
       message: known?.message ?? null,
-      ...(isUntold
+      ...(getsNoResponse
         ? withoutResponse(produce)
         : { answer: responseOf(produce), client: nextOf(produce, view) }),
       written: writtenOf(produce),

@@ -1,6 +1,6 @@
 import type { Difference } from '../../../../engine/comparison/difference';
 import type { ComparisonInfo } from '../../../../worker/protocol';
-import { clockText } from '../../timeline/layout/clock';
+import { clockText } from '../../../drawing/layout';
 import { compare as t } from '../messages/compare';
 import { differenceSentence } from './sentence';
 

@@ -1,8 +1,7 @@
 import type { Difference } from '../../../../engine/comparison/difference';
 import type { FrameData } from '../../../../worker/protocol';
 import { grow, type Box } from '../../../ui/layout/geometry';
-import { boundaryX, cellBox, columnsOf } from '../../stage/layout/columns';
-import { laneOf, type StageLayout } from '../../stage/layout/layout';
+import { boundaryX, cellBox, columnsOf, laneOf, type StageLayout } from '../../../drawing/layout';
 
 /** The parts of one run's stage that show a difference, in the stage's units. */
 export function differenceBoxes(

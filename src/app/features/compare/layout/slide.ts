@@ -1,5 +1,5 @@
 import type { ComparisonInfo } from '../../../../worker/protocol';
-import { stageColumns } from '../../stage/layout/columns';
+import { stageColumns } from '../../../drawing/layout';
 
 /** Heights in the units of a 1280x720 screen. */
 export const SLIDE_NAME_HEIGHT = 40;

@@ -1,11 +1,15 @@
 /** Logs print offsets but no records, so a replica's log is a plain bar. Bars keep the order of offsets, not their scale. */
 import type { ExplainedEvent } from '../../../../evidence/explain/explanation';
 import { clamp, middleOf, type Box } from '../../../ui/layout/geometry';
-import { labelSize, widthOf, type Text } from '../../stage/layout/labels';
-import { laneOf, type StageLayout } from '../../stage/layout/layout';
-import type { Watermark } from '../../stage/layout/watermarks';
-import { descriptions } from '../../stage/messages/descriptions';
-import { stage } from '../../stage/messages/stage';
+import { laneOf, type StageLayout } from '../../../drawing/layout';
+import {
+  labelSize,
+  widthOf,
+  descriptionMessages as descriptions,
+  stageMessages as stage,
+  type Text,
+  type Watermark,
+} from '../../../drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 
 export interface OffsetBar {

@@ -4,7 +4,7 @@ import { explainPartition } from '../../../../evidence/explain/explain';
 import { brokersOf } from '../../../../evidence/explain/partition';
 import { readEvidence } from '../../../../evidence/read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../../../evidence/testing/sample-files';
-import { overlapArea, textBox } from '../../stage/layout/labels';
+import { overlapArea, textBox } from '../../../drawing/stage/layout/labels';
 import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
 import { tracksOf } from './tracks';
 

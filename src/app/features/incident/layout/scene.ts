@@ -3,23 +3,32 @@ import { NO_LEADER, type Brokers } from '../../../../evidence/evidence';
 import type { ExplainedEvent, Situation } from '../../../../evidence/explain/explanation';
 import { ended, paragraph, series } from '../../../../i18n/words';
 import { grow, middleOf, phase, rightOf, bottomOf } from '../../../ui/layout/geometry';
-import { listCard, stripCard, type Card, type Row } from '../../stage/layout/cards';
-import { plainRow } from '../../stage/layout/clients';
-import { enclosureCorners, enclosurePadding, roundedPath } from '../../stage/layout/enclosure';
+import { stageLayout, type StageLayout } from '../../../drawing/layout';
 import {
+  listCard,
+  stripCard,
+  plainRow,
+  enclosureCorners,
+  enclosurePadding,
+  roundedPath,
   placeLabels,
   textBox,
+  laneHead,
+  labelPadding,
+  annotationMessages as annotations,
+  cardMessages as cards,
+  stageMessages as stage,
+  type Card,
+  type Row,
   type LabelRequest,
   type Line,
   type Tone,
-} from '../../stage/layout/labels';
-import { laneHead, type Icon, type LaneMark } from '../../stage/layout/lanes';
-import { stageLayout, type Lane, type StageLayout } from '../../stage/layout/layout';
-import type { Moving, Still } from '../../stage/layout/scene';
-import { labelPadding } from '../../stage/layout/watermarks';
-import { annotations } from '../../stage/messages/annotations';
-import { cards } from '../../stage/messages/cards';
-import { stage } from '../../stage/messages/stage';
+  type Icon,
+  type LaneMark,
+  type Lane,
+  type Moving,
+  type Still,
+} from '../../../drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 

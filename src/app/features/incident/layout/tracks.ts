@@ -6,13 +6,19 @@ import type {
   Situation,
 } from '../../../../evidence/explain/explanation';
 import { lengthText, msBetween } from '../../../../evidence/explain/time';
-import { PADDING, thinned, type Segment } from '../../timeline/layout/bands';
-import { idleMarks } from '../../timeline/layout/idle-time';
-import { firstThatFits, layoutOf } from '../../timeline/layout/layout';
-import { frameScale, type FrameScale } from '../../timeline/layout/scale';
-import type { Marker } from '../../timeline/layout/steps';
-import type { Drawn } from '../../timeline/layout/target';
-import { timeline } from '../../timeline/messages/timeline';
+import { timelineMessages as timeline } from '../../../drawing/layout';
+import {
+  PADDING,
+  thinned,
+  idleMarks,
+  firstThatFits,
+  layoutOf,
+  frameScale,
+  type Segment,
+  type FrameScale,
+  type Marker,
+  type Drawn,
+} from '../../../drawing/parts';
 import { eventLabels } from '../messages/event-labels';
 import { incidentStage as t } from '../messages/incident-stage';
 

@@ -32,7 +32,7 @@ function frame(more: Partial<ClusterView<LogWindow>>): FrameData {
     controller: null,
     ...more,
   };
-  return { view, readableEnd: 2, ledger: { counts: { lost: 0 } } } as unknown as FrameData;
+  return { view, readableEnd: 2, produceRequests: { counts: { lost: 0 } } } as unknown as FrameData;
 }
 
 function numbers(at: FrameData): Readonly<Record<string, string>> {

@@ -53,8 +53,8 @@ interface Measured {
   readonly since: FrameIndex | null | undefined;
 }
 
-function reading({ view, ledger }: FrameData): Reading {
-  return readingOf(view, ledger.counts.lost);
+function reading({ view, produceRequests }: FrameData): Reading {
+  return readingOf(view, produceRequests.counts.lost);
 }
 
 /**
@@ -102,7 +102,7 @@ function groupOf(name: string, measured: readonly Measured[], frame: FrameData):
     : measured.map(numberOf).toSorted(byPlace(measured));
   const lines = entries.flatMap((entry) => entry.lines);
   const changed = lines.filter(isChanged).length;
-  return { name: isBeans ? name : told(name), isBeans, entries, changed };
+  return { name: isBeans ? name : localizedName(name), isBeans, entries, changed };
 }
 
 /** A metric that changes with the frame, as one names it. */
@@ -140,13 +140,13 @@ function byPlace(measured: readonly Measured[]): (one: MetricEntry, other: Metri
 }
 
 /** The name of a number that no MBean has, or of their group, in the language chosen (texts/zh/metric-names). */
-function told(name: string): string {
+function localizedName(name: string): string {
   return nameIn('metric-names', name);
 }
 
 function numberOf(item: Measured): MetricEntry {
   const { broker } = item.metric;
-  const name = told(item.metric.name);
+  const name = localizedName(item.metric.name);
   const label = broker === null ? name : t().metricOfBroker(name, broker);
   return { name: label, meaning: '', lines: [lineOf(label, item)] };
 }

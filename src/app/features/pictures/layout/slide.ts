@@ -1,5 +1,5 @@
 import { textWidth, type Font } from '../../../ui/layout/text';
-import { captionText } from '../../caption/layout/caption-text';
+import { captionText } from '../../../drawing/layout';
 import { PROJECTOR_STAGE } from '../../present/layout/audience-view';
 
 export interface CaptionLine {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { INTERNALS } from '../../../../core/internals';
-import { stageLayout } from '../../stage/layout/layout';
+import { stageLayout } from '../../../drawing/stage/layout/layout';
 import { brokerZoom, presentationScale, PROJECTOR_STAGE, zoomTo } from './audience-view';
 import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 

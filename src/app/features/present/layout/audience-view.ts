@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../../../core/ids';
-import { laneOf, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
+import { laneOf, stageLayout, stageScale, type StageSize } from '../../../drawing/layout';
 import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 
 /** The stage on a 1280x720 screen. It is just high enough for six brokers at `PROJECTOR_SCALE`. */

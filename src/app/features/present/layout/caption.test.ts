@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { captionText } from '../../caption/layout/caption-text';
+import { captionText } from '../../../drawing/caption/layout/caption-text';
 import { captionStyle } from './caption';
 
 test('a longer caption gets smaller type, but never less than 20 px', () => {

@@ -1,5 +1,5 @@
 import { textWidth } from '../../../ui/layout/text';
-import type { CaptionText } from '../../caption/layout/caption-text';
+import type { CaptionText } from '../../../drawing/layout';
 
 /** Font sizes in a caption, in pixels at 1280x720. */
 export interface CaptionStyle {

@@ -3,7 +3,7 @@
   import type { RunInfo, SettingChanges } from '../../../../worker/protocol';
   import { getRunContext } from '../../../run/context';
   import { getUiContext } from '../../../ui/context';
-  import { openComparison } from '../../compare/source';
+  import { openComparison } from '../../../ui/routes/comparison-route';
   import { callItem, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';

@@ -4,7 +4,7 @@
   import type { ResponseTo } from '../../../../worker/protocol';
   import { getRunContext } from '../../../run/context';
   import Dialog from '../../../ui/Dialog.svelte';
-  import { clockText } from '../../timeline/layout/clock';
+  import { clockText } from '../../../drawing/layout';
   import { liveSandbox as t } from '../messages/live-sandbox';
 
   /** What the application has seen up to the playhead. Each count opens the moments at which it rose. */

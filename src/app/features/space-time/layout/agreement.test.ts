@@ -28,7 +28,7 @@ function covers(
 }
 
 /** What the picture says of a frame. */
-function told({ outline, lines, flags, arrows }: Scene, frame: number) {
+function drawnAt({ outline, lines, flags, arrows }: Scene, frame: number) {
   const isr = outline.sets.find((set) => covers(set, frame))?.isr;
   const bands = lines.bands.filter((band) => covers(band, frame));
   const leads = bands.filter(({ state }) => state.look === 'leads');
@@ -102,7 +102,7 @@ describe.each([
       const data = await run.page(page.from, page.to);
       const count = page.to - page.from;
       const scene = sceneOf(data, spaceTimeLayout(desktop, page, count));
-      const says = told(scene, index);
+      const says = drawnAt(scene, index);
       const where = `frame ${index} of page ${page.from} to ${page.to}`;
       expect(says.isr, where).toEqual(frame.view.partition.isr);
       expect(says, where).toMatchObject(staged(frame));

@@ -35,8 +35,8 @@ export function arrowLabels(
 }
 
 /** What is sent to several at once is named once, beside the arrow with the most room, also over several frames. */
-function sendingOf({ journey: { kind, saying, from, sent }, look }: ArrowMark): string {
-  return `${kind} ${summaryKey(saying)} ${from} ${from === 'client' ? sent.at : sent.ms} ${look}`;
+function sendingOf({ journey: { kind, summary, from, sent }, look }: ArrowMark): string {
+  return `${kind} ${summaryKey(summary)} ${from} ${from === 'client' ? sent.at : sent.ms} ${look}`;
 }
 
 function wordsOf({ journey }: ArrowMark): readonly string[] {

@@ -158,12 +158,12 @@ function nodeName(end: EndPoint): string {
 
 /** All about a message, in one sentence. */
 export function sentenceOf(
-  { kind, from, to, saying, sent, wait, end, count }: Journey,
+  { kind, from, to, summary, sent, wait, end, count }: Journey,
   startMs: number,
 ): string {
   const seconds = (ms: number): string => `${((ms - startMs) / 1000).toFixed(3)} s`;
   const sentences = [
-    t().messageSent(kind, nodeName(from), nodeName(to), labelText(saying), seconds(sent.ms)),
+    t().messageSent(kind, nodeName(from), nodeName(to), labelText(summary), seconds(sent.ms)),
   ];
   if (count > 1) sentences.push(t().messageRepeated(count));
   if (wait !== null) {

@@ -3,18 +3,18 @@ import { shortLabelText } from '../../../../models/kafka/narration/message-label
 import { messageLabels } from '../../../../models/kafka/messages/message-label';
 import { arrowWords as t } from '../messages/arrow-words';
 
-type Saying = Pick<MessageView, 'saying'>;
+type Summarized = Pick<MessageView, 'summary'>;
 
 /**
  * Whether a message is left out as long as nothing holds it up: a heartbeat or its answer, which come and go all the
  * time, with nothing in it that one would look at.
  */
-function isBackgroundTraffic({ saying }: Saying): boolean {
-  return saying.says === 'alive' || saying.says === 'ok';
+function isBackgroundTraffic({ summary }: Summarized): boolean {
+  return summary.says === 'alive' || summary.says === 'ok';
 }
 
 /** Whether a message is drawn in flight. Background traffic is drawn only while it is held up (`isHeldUp`). */
-export function isShown(message: Saying, heldUp: boolean): boolean {
+export function isShown(message: Summarized, heldUp: boolean): boolean {
   return heldUp || !isBackgroundTraffic(message);
 }
 
@@ -42,11 +42,11 @@ const kindNames = (): Readonly<Record<string, string>> => ({
 /** What to write beside a message, the longest first: the first that fits is shown. */
 export function messageWords({
   kind,
-  saying,
-}: Pick<MessageView, 'kind' | 'saying'>): readonly string[] {
+  summary,
+}: Pick<MessageView, 'kind' | 'summary'>): readonly string[] {
   const name = kindNames()[kind] ?? kind;
-  const short = shortLabelText(saying);
-  switch (saying.says) {
+  const short = shortLabelText(summary);
+  switch (summary.says) {
     case 'error':
       return [`✗ ${short}`, t().rejected, '✗'];
     case 'records':
@@ -55,7 +55,7 @@ export function messageWords({
       return [t().offset(short), `✓ ${short}`];
     case 'fetchFrom': {
       // Its leader epoch is what its receiver compares: it is never left out.
-      const epoch = `e${saying.leaderEpoch}`;
+      const epoch = `e${summary.leaderEpoch}`;
       return [`${name} ${short}`, `${name} ${epoch}`, epoch];
     }
     case 'proposedIsr':
@@ -64,7 +64,7 @@ export function messageWords({
     case 'alive':
     case 'register':
     case 'unregister':
-      // The kind is told by the arrow, or by what it says.
+      // The kind is clear from the arrow or its label.
       return [short, name];
     case 'answer':
       return [name];
@@ -78,6 +78,6 @@ export function messageWords({
 }
 
 /** Whether a message is a negative answer. */
-export function isRejection({ saying }: Saying): boolean {
-  return saying.says === 'error';
+export function isRejection({ summary }: Summarized): boolean {
+  return summary.says === 'error';
 }

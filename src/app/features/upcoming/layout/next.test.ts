@@ -28,7 +28,7 @@ describe('what happens next', () => {
           from: 2,
           to: 1,
           dueMs: 100_004,
-          saying: { says: 'readFrom', offset: 1 } as const,
+          summary: { says: 'readFrom', offset: 1 } as const,
         },
         { id: 8, kind: 'Fetch', from: 3, to: 1, dueMs: null },
       ],

@@ -24,14 +24,14 @@ type View = ClusterView<LogWindow>;
  * sessions that end. Empty where nothing happens by itself (MiniKafka).
  */
 export function upcoming(view: View): readonly Upcoming[] {
-  return inOrder(view).map((one) => told(one, view.nowMs));
+  return inOrder(view).map((one) => upcomingOf(one, view.nowMs));
 }
 
 /** The soonest that is not quiet, else the soonest at all; null when nothing is due. */
 export function soonest(view: View): Upcoming | null {
   const due = inOrder(view).filter(({ atMs }) => atMs !== null);
   const first = due.find(({ isQuiet }) => !isQuiet) ?? due[0];
-  return first === undefined ? null : told(first, view.nowMs);
+  return first === undefined ? null : upcomingOf(first, view.nowMs);
 }
 
 /** Its sentence is written when it is shown: there can be many. */
@@ -45,7 +45,7 @@ function inOrder(view: View): readonly Found[] {
   );
 }
 
-function told({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
+function upcomingOf({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
   const inMs = found.atMs === null ? null : Math.max(0, found.atMs - nowMs);
   return { ...found, inMs, sentence: sentence() };
 }
@@ -54,7 +54,7 @@ function told({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
 const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatReply']);
 
 function messages(view: View): readonly Found[] {
-  return view.messages.map(({ id, kind, from, to, dueMs, saying }) => {
+  return view.messages.map(({ id, kind, from, to, dueMs, summary }) => {
     const held = dueMs === null || linkState(view, from, to) === 'held';
     const paused = stateOf(view, to) === 'paused';
     return {
@@ -64,7 +64,7 @@ function messages(view: View): readonly Found[] {
         const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
         const delivery = isDown ? t().messageLost : t().messageArrives;
         const describe = paused ? t().messageWaits : held ? t().messageHeld : delivery;
-        return describe(kind, nodeNamed(from), nodeNamed(to), labelText(saying));
+        return describe(kind, nodeNamed(from), nodeNamed(to), labelText(summary));
       },
       isQuiet: QUIET_MESSAGES.has(kind),
     };

@@ -62,5 +62,5 @@ test.each([
 ])('frames $from to $to have question and answer, or neither', ({ has, ...range }) => {
   const { shots } = planOf(SCRIPT, range, USUAL);
   expect(shots.some(({ words }) => words.kind === 'question')).toBe(has);
-  expect(shots.some(({ words }) => words.kind === 'told' && words.letter !== null)).toBe(has);
+  expect(shots.some(({ words }) => words.kind === 'text' && words.letter !== null)).toBe(has);
 });

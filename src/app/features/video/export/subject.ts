@@ -10,7 +10,7 @@ import type { Session } from '../../../run/session.svelte';
 import { ComparedMoments } from '../../compare/compared-moments';
 import ComparisonSlide from '../../compare/ComparisonSlide.svelte';
 import { columnsFor, slideLayout } from '../../compare/layout/slide';
-import { stageColumns } from '../../stage/layout/columns';
+import { stageColumns } from '../../../drawing/layout';
 import type { VideoFrameState } from '../layout/frames';
 import type { VideoScript } from '../layout/script';
 import { stageArea } from '../layout/stage-area';

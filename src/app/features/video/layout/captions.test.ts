@@ -17,7 +17,7 @@ test('each cue stands exactly while its text is in the picture', () => {
     const fromMs = (index * 1_000) / fps;
     const cue = cues.find((one) => one.fromMs <= fromMs + 1e-6 && fromMs + 1e-6 < one.toMs);
     if (words.kind === 'silent') expect(cue).toBeUndefined();
-    if (words.kind === 'told') expect(cue?.text).toContain(words.text);
+    if (words.kind === 'text') expect(cue?.text).toContain(words.text);
     if (words.kind === 'question') expect(cue?.text).toContain('Does it count?');
     if (words.kind === 'title') expect(cue?.text).toBe('X.1 An example');
     index += count;
@@ -61,13 +61,13 @@ test('the transcript of a shortened video covers only what it shows', () => {
     const text = transcriptOf(SCRIPT, cut);
     for (const { text: narration } of SCRIPT.beats) {
       if (narration === null) continue;
-      const shown = cut.some(({ words }) => words.kind === 'told' && words.text === narration);
+      const shown = cut.some(({ words }) => words.kind === 'text' && words.text === narration);
       expect(text.includes(narration), `${count} shots: ${narration}`).toBe(shown);
     }
     for (const { ask, askedAt, right } of SCRIPT.questions) {
       const asked = cut.some(({ words }) => words.kind === 'question' && words.at === askedAt);
       expect(text.includes(ask), `${count} shots`).toBe(asked);
-      const answered = cut.some(({ words }) => words.kind === 'told' && words.letter !== null);
+      const answered = cut.some(({ words }) => words.kind === 'text' && words.letter !== null);
       expect(text.includes(`**Answer ${letterOf(right)}:**`), `${count} shots`).toBe(answered);
     }
   }
@@ -77,8 +77,8 @@ test('the transcript of a shortened video has its steps and frames', () => {
   const [, crash] = chaptersOf(shots);
   const cut = beginningOf(shots, (crash?.toMs ?? 0) - 100);
   const text = transcriptOf(SCRIPT, cut);
-  const told = SCRIPT.frames.filter(({ sentence }) => text.includes(sentence));
-  expect(told.map(({ index }) => index)).toEqual([0, 1, 2]);
+  const quoted = SCRIPT.frames.filter(({ sentence }) => text.includes(sentence));
+  expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2]);
   expect(text.match(/^## \w+/gm)).toEqual(['## start', '## crash']);
 });
 

@@ -43,7 +43,7 @@ function captionOf(script: VideoScript, words: Caption): string | null {
       return null;
     case 'title':
       return `${script.scenario.number} ${script.scenario.title}`;
-    case 'told':
+    case 'text':
       return words.letter === null ? words.text : t().answer(words.letter, words.text);
     case 'question': {
       const question = script.questions.find(({ askedAt }) => askedAt === words.at);

@@ -5,8 +5,8 @@ import type { Shot } from './script';
 import { SCRIPT } from './testing/script';
 
 const shots = shotsOf(SCRIPT, 1);
-const told = (text: string): readonly Shot[] =>
-  shots.filter(({ words }) => words.kind === 'told' && words.text === text);
+const shotsWith = (text: string): readonly Shot[] =>
+  shots.filter(({ words }) => words.kind === 'text' && words.text === text);
 const sum = (some: readonly Shot[]): number => some.reduce((ms, shot) => ms + shot.ms, 0);
 const near = (value: number): number => Math.round(value);
 
@@ -19,10 +19,12 @@ test('every frame is reached once, in order, and only frame 0 stands from the st
 
 test('a text stands as long as it takes to read, motion included, and never shorter', () => {
   for (const { text } of SCRIPT.beats)
-    expect(near(sum(told(text ?? '')))).toBeGreaterThanOrEqual(near(readingMs(text ?? '')));
-  expect(near(sum(told('Sentence of frame 3.')))).toBe(near(readingMs('Sentence of frame 3.')));
+    expect(near(sum(shotsWith(text ?? '')))).toBeGreaterThanOrEqual(near(readingMs(text ?? '')));
+  expect(near(sum(shotsWith('Sentence of frame 3.')))).toBe(
+    near(readingMs('Sentence of frame 3.')),
+  );
   const long = SCRIPT.beats[1]?.text ?? '';
-  expect(near(sum(told(long)))).toBe(near(readingMs(long)));
+  expect(near(sum(shotsWith(long)))).toBe(near(readingMs(long)));
 });
 
 test('a frame is reached in the time that the page plays it in', () => {
@@ -52,7 +54,7 @@ test('a question is read, then counted down for five seconds at any pace, then a
       [1_000, 1],
     ]);
   }
-  const answer = shots.findIndex(({ words }) => words.kind === 'told' && words.letter === 'B');
+  const answer = shots.findIndex(({ words }) => words.kind === 'text' && words.letter === 'B');
   expect(shots[answer]).toMatchObject({ frame: 5, moves: false });
   expect(shots.slice(answer - 2, answer).every(({ words }) => words.kind === 'silent')).toBe(true);
 });

@@ -84,7 +84,7 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   }
   if (script.takeaway !== undefined) {
     const frame = script.frames.length - 1;
-    const words: Caption = { kind: 'told', text: script.takeaway, at: frame, letter: null };
+    const words: Caption = { kind: 'text', text: script.takeaway, at: frame, letter: null };
     add({ ms: readingMs(script.takeaway), frame, moves: false, words });
   }
   const end = shots.at(-1);
@@ -111,7 +111,7 @@ function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] 
   return rows.flatMap((row) => {
     const frame = row.index;
     if (row !== last) return movesTo(script, frame, { kind: 'silent' });
-    const words: Caption = { kind: 'told', text: row.sentence, at: frame, letter: null };
+    const words: Caption = { kind: 'text', text: row.sentence, at: frame, letter: null };
     const moves = movesTo(script, frame, words);
     const left = Math.max(REST_MS, readingMs(row.sentence) - sumOf(moves, words));
     return [...moves, { ms: left, frame, moves: false, words }];
@@ -122,12 +122,12 @@ function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] 
 function beatShots(script: VideoScript, { from, to, beat, answers }: Part): readonly Cut[] {
   const text = beat?.text ?? script.frames[to]?.sentence ?? '';
   const letter = answers === null ? null : letterOf(answers.right);
-  const told: Caption = { kind: 'told', text, at: to, letter };
-  const words: Caption = answers === null ? told : { kind: 'silent' };
+  const narration: Caption = { kind: 'text', text, at: to, letter };
+  const words: Caption = answers === null ? narration : { kind: 'silent' };
   const shots: Cut[] = [];
   for (let frame = from; frame <= to; frame += 1) shots.push(...movesTo(script, frame, words));
-  const left = Math.max(REST_MS, readingMs(text) - sumOf(shots, told));
-  return [...shots, { ms: left, frame: to, moves: false, words: told }];
+  const left = Math.max(REST_MS, readingMs(text) - sumOf(shots, narration));
+  return [...shots, { ms: left, frame: to, moves: false, words: narration }];
 }
 
 /** How a frame is reached: its transition, as long as the page plays it, and a breath after a fault. */

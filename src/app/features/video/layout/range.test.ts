@@ -29,8 +29,10 @@ test('a range ends with its own caption, not the next step or an unanswered ques
   const asked = between(3, 3);
   expect(asked.every(({ words }) => words.kind !== 'question')).toBe(true);
   // Frame 2 ends the step about a crash, and no other text follows it.
-  const told = between(1, 2).map(({ words }) => (words.kind === 'told' ? words.text : words.kind));
-  expect(new Set(told)).toEqual(new Set(['Broker 2 crashes. '.repeat(12).trim()]));
+  const captions = between(1, 2).map(({ words }) =>
+    words.kind === 'text' ? words.text : words.kind,
+  );
+  expect(new Set(captions)).toEqual(new Set(['Broker 2 crashes. '.repeat(12).trim()]));
 });
 
 test('the last picture stays until its text is read', () => {

@@ -27,7 +27,7 @@ export function shotsBetween(
   );
   const last = part[end];
   if (last === undefined) return [];
-  const text = last.words.kind === 'told' ? last.words.text : '';
+  const text = last.words.kind === 'text' ? last.words.text : '';
   const stood = part
     .slice(0, end + 1)
     .filter(({ words }) => words === last.words)

@@ -30,7 +30,7 @@ export type Caption =
   | { readonly kind: 'silent' }
   /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
-      readonly kind: 'told';
+      readonly kind: 'text';
       readonly text: string;
       readonly at: FrameIndex;
       readonly letter: string | null;

@@ -20,18 +20,18 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
     '',
     t().transcriptSummary(modelTitle, scenario.summary),
   ];
-  const told = new Set(shots.map(({ words }) => (words.kind === 'told' ? words.text : null)));
+  const shownTexts = new Set(shots.map(({ words }) => (words.kind === 'text' ? words.text : null)));
   const answers = new Set(
     shots.map(({ words, frame }) =>
-      words.kind === 'told' && words.letter !== null ? frame : null,
+      words.kind === 'text' && words.letter !== null ? frame : null,
     ),
   );
   const asks = new Set(shots.map(({ words }) => (words.kind === 'question' ? words.at : null)));
   let next = 0;
   const narrate = (text: string | null): void => {
-    if (text !== null && told.has(text)) lines.push('', text);
+    if (text !== null && shownTexts.has(text)) lines.push('', text);
   };
-  /** Tells the frames up to `to` and the narration; a question comes after all that is told of its frame. */
+  /** Writes the frames up to `to` and the narration; a question comes after everything else about its frame. */
   const tell = (to: number, text: string | null): void => {
     const rows = frames.slice(next, to + 1);
     next = Math.max(next, to + 1);

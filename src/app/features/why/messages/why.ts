@@ -28,7 +28,6 @@ export const why = messages('why', {
   expectedViolation: (finding: Value) =>
     `This invariant is violated here, as the scenario intends. ${finding}`,
   violation: (finding: Value) => `This invariant is violated here. ${finding}`,
-  endOfStepLabel: 'By the end of this step:',
   replayStepEvents: (count: number) =>
     `← Go through this step’s ${count} earlier ${count === 1 ? 'event' : 'events'}`,
   brokerLogSummary: 'In a real broker’s log',

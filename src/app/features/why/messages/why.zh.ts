@@ -27,7 +27,6 @@ export const why: Translation<typeof english> = {
   causedByFrame: (cause) => `起因在第 ${cause} 帧`,
   expectedViolation: (finding) => `这条不变量在此被违反，这正是本场景要演示的。${finding}`,
   violation: (finding) => `这条不变量在此被违反。${finding}`,
-  endOfStepLabel: '到这一步结束时：',
   replayStepEvents: (count) => `← 逐个查看这一步之前的 ${count} 个事件`,
   brokerLogSummary: '在真实 broker 的日志中',
   holds: '成立：',

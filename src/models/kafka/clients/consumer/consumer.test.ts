@@ -18,7 +18,9 @@ const why = (run: Run) => explain(run.state, { kind: 'client', role: 'consumer' 
 describe('a consumer', () => {
   it('without a position or a reset policy throws once, and goes on after a seek', () => {
     const run = withRecords().then(consumer('none'), clock(2_000));
-    expect(run.told('PollFailed')).toMatchObject([{ exception: 'NoOffsetForPartitionException' }]);
+    expect(run.eventsOf('PollFailed')).toMatchObject([
+      { exception: 'NoOffsetForPartitionException' },
+    ]);
     expect(viewOf(run)?.state).toBe('failed');
     expect(viewOf(run.then(seek(1), clock(100)))).toMatchObject({ read: 2, exception: null });
   });
@@ -43,7 +45,7 @@ describe('a consumer', () => {
 
   it('returns at most max.poll.records at a time', () => {
     const run = withRecords().then(consumer('earliest', { 'max.poll.records': 2 }), clock(100));
-    expect(run.told('RecordsPolled').map(({ records }) => records.length)).toEqual([2, 1]);
+    expect(run.eventsOf('RecordsPolled').map(({ records }) => records.length)).toEqual([2, 1]);
   });
 
   it('keeps a response that arrives between polls for the next one', () => {
@@ -58,8 +60,8 @@ describe('a consumer', () => {
     const run = withRecords().then({ type: 'shutdown', broker: 1 }, clock(6_000));
     run.then({ type: 'start', node: 1 }, clock(8_000), consumer('earliest'), clock(100));
     run.then({ type: 'electLeader', election: 'preferred' }, clock(100));
-    expect(run.told('LeaderDiscovered')).toMatchObject([{ leader: 1, source: 2 }]);
-    expect(run.told('PositionChanged').at(-1)).toMatchObject({ reason: 'validated', to: 3 });
-    expect(run.told('PollFailed')).toEqual([]);
+    expect(run.eventsOf('LeaderDiscovered')).toMatchObject([{ leader: 1, source: 2 }]);
+    expect(run.eventsOf('PositionChanged').at(-1)).toMatchObject({ reason: 'validated', to: 3 });
+    expect(run.eventsOf('PollFailed')).toEqual([]);
   });
 });

@@ -28,7 +28,7 @@ describe('settings', () => {
     [{ constructor: 1 }, 'unknown'],
   ])('%j are rejected, and the producer keeps its own', (config, reason) => {
     const run = withProducer({ acks: 1 }).then(configure(config));
-    expect(run.told('ClientConfigRejected')).toMatchObject([{ problem: { reason } }]);
+    expect(run.eventsOf('ClientConfigRejected')).toMatchObject([{ problem: { reason } }]);
     expect(clientsOf(run)?.producers[0]?.settings['acks']).toBe('1');
   });
 
@@ -37,7 +37,7 @@ describe('settings', () => {
     run.then(configure({ acks: 1 }), send('b'), clock(100));
     expect(run.log(1)).toBe('a0');
     run.then({ type: 'resume', node: 3 }, clock(100));
-    expect(run.told('RecordAcknowledged').map(({ acks }) => acks)).toEqual(['all', '1']);
+    expect(run.eventsOf('RecordAcknowledged').map(({ acks }) => acks)).toEqual(['all', '1']);
   });
 
   it('belong to a named producer', () => {
@@ -45,15 +45,15 @@ describe('settings', () => {
       { type: 'send', client: 'q' },
       { type: 'configureConsumer', client: 'p' },
     );
-    expect(run.told('CommandNotApplicable')).toHaveLength(2);
+    expect(run.eventsOf('CommandNotApplicable')).toHaveLength(2);
   });
 });
 
 describe('the buffer', () => {
   it('holds a batch for linger.ms', () => {
     const run = withProducer({ 'linger.ms': 300 }).then(send('a'), clock(299));
-    expect(run.told('RecordSent')).toEqual([]);
-    expect(run.then(clock(1)).told('RecordSent')).toHaveLength(1);
+    expect(run.eventsOf('RecordSent')).toEqual([]);
+    expect(run.then(clock(1)).eventsOf('RecordSent')).toHaveLength(1);
   });
 
   it('blocks send() when it is full, for max.block.ms', () => {
@@ -65,20 +65,20 @@ describe('the buffer', () => {
       send('d'),
       clock(1_000),
     );
-    expect(run.told('RecordFailed')).toMatchObject([
+    expect(run.eventsOf('RecordFailed')).toMatchObject([
       { value: 'c', exception: 'BufferExhaustedException' },
       { value: 'd', exception: 'BufferExhaustedException' },
     ]);
     expect(why(run)?.why.rule).toBe('PC-6');
     run.then(clock(12_000), send('e'), clock(100));
     expect(run.log(2)).toBe('a1 b1 e1');
-    expect(run.told('RecordRetried')).toEqual([]);
+    expect(run.eventsOf('RecordRetried')).toEqual([]);
   });
 
   it('blocks send() while no broker can describe the topic', () => {
     const crashes = [1, 2, 3].map((node): Command => ({ type: 'crash', node }));
     const run = new Run().then(crashes, configure({}), send('a'), clock(60_000));
-    expect(run.told('RecordFailed')).toMatchObject([
+    expect(run.eventsOf('RecordFailed')).toMatchObject([
       { exception: 'TimeoutException', reason: 'maxBlock' },
     ]);
   });
@@ -98,7 +98,7 @@ describe('metadata', () => {
     const run = withProducer().then({ type: 'pause', node: 1 }, send('a'), clock(29_000));
     expect(why(run)?.sentence).toContain('waiting for broker 1');
     expect(run.then(clock(2_000)).log(2)).toBe('a1');
-    expect(run.told('RecordRetried')).toMatchObject([{ brokerError: 'REQUEST_TIMED_OUT' }]);
+    expect(run.eventsOf('RecordRetried')).toMatchObject([{ brokerError: 'REQUEST_TIMED_OUT' }]);
   });
 });
 
@@ -106,7 +106,7 @@ describe('retries', () => {
   it('back off exponentially, and the timeout hides their error', () => {
     const config = { 'request.timeout.ms': 1_000, 'delivery.timeout.ms': 3_000 };
     const run = withProducer(config, 3).then(belowMinIsr, send('a'), clock(3_000));
-    expect(run.told('RecordRetried').map(({ backoffMs }) => backoffMs)).toEqual([
+    expect(run.eventsOf('RecordRetried').map(({ backoffMs }) => backoffMs)).toEqual([
       100, 200, 400, 800, 1_000, 1_000,
     ]);
     expect(clientsOf(run)?.producers[0]?.lastFailure).toMatchObject({
@@ -138,8 +138,10 @@ describe('retries', () => {
   it('repair the gap that a failed batch leaves with a new producer epoch', () => {
     const run = withProducer({ retries: 1 }, 3).then(send('a'), clock(100), belowMinIsr);
     run.then(send('x'), clock(1_000), restart, send('b'), clock(1_000));
-    expect(run.told('RecordFailed')).toMatchObject([{ exception: 'NotEnoughReplicasException' }]);
-    expect(run.told('ProducerEpochBumped').map(({ why }) => why.rule)).toEqual(['PC-16']);
+    expect(run.eventsOf('RecordFailed')).toMatchObject([
+      { exception: 'NotEnoughReplicasException' },
+    ]);
+    expect(run.eventsOf('ProducerEpochBumped').map(({ why }) => why.rule)).toEqual(['PC-16']);
     expect(run.log(1)).toBe('a0 b0');
   });
 
@@ -155,7 +157,7 @@ describe('retries', () => {
     const crashes = [1, 2, 3].map((node): Command => ({ type: 'crash', node }));
     const run = withProducer().then(crashes, send('a'));
     run.then({ type: 'runUntil', until: { kind: 'settled' }, limitMs: 200_000 });
-    expect(run.told('RecordFailed')).toMatchObject([{ reason: 'deliveryTimeout' }]);
+    expect(run.eventsOf('RecordFailed')).toMatchObject([{ reason: 'deliveryTimeout' }]);
   });
 });
 
@@ -176,6 +178,6 @@ describe('acks=0', () => {
     run.then({ type: 'pause', node: 1 }, clock(12_000), { type: 'resume', node: 1 }, clock(2_000));
     run.then(send('x'), clock(500), send('b'), clock(100));
     expect(run.log(2)).toBe('a0 b1');
-    expect(run.told('RecordsLost')).toMatchObject([{ values: ['x'] }]);
+    expect(run.eventsOf('RecordsLost')).toMatchObject([{ values: ['x'] }]);
   });
 });

@@ -1,0 +1,244 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { foreign } from '../../../i18n/format';
+  import { quoted } from '../../../i18n/words';
+  import { getRunContext } from '../../run/context';
+  import { keepFocus } from '../../ui/keep-focus';
+  import type { CaptionButton } from './caption-button';
+  import { captionText } from './layout/caption-text';
+  import { caption as t } from './messages/caption';
+
+  /** What the stage shows, in words, with the buttons that move through a lesson. */
+  interface Props {
+    /** A question or an exercise. It takes the headline's place, and receives the text that it replaces. */
+    readonly prompt?: Snippet<[Snippet]> | undefined;
+    /** Shows only the buttons, while a sheet takes the place of the text. */
+    readonly collapsed: boolean;
+    /** Replace Back and Next at the end of a lesson. */
+    readonly back?: CaptionButton | undefined;
+    readonly next?: CaptionButton | undefined;
+    /** Called when Back or Next is pressed. */
+    readonly onstep: () => void;
+    readonly onwhy: () => void;
+    readonly oninvariants: () => void;
+  }
+  const { prompt, collapsed, back, next, onstep, onwhy, oninvariants }: Props = $props();
+  const { session, player, narrative } = getRunContext();
+  /** A headline with more characters than this gets smaller type. */
+  const LONG_HEADLINE = 90;
+
+  const text = $derived(narrative.narration ?? session.moment?.frame.sentence ?? '');
+  const { headline, explanation } = $derived(captionText(text));
+  const lang = $derived(
+    narrative.narration === null || session.run === null
+      ? undefined
+      : foreign(session.run.language),
+  );
+  /** That the clock has advanced tells a learner nothing about the question below it. */
+  const isBareClockStep = $derived(
+    narrative.narration === null &&
+      session.moment?.frame.event.type === 'ClockAdvanced' &&
+      session.run?.isOwn === false &&
+      session.run.conclusion !== null,
+  );
+  const atStart = $derived(session.position === 0);
+  const atEnd = $derived(session.position >= session.lastFrame);
+  const { lostValues, violatedSoFar } = $derived(narrative);
+
+  /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
+  function scrollToTop(narration: string | null): Attachment {
+    return (node) => {
+      if (narration !== null) node.scrollTop = 0;
+    };
+  }
+</script>
+
+{#snippet context()}
+  {#if !isBareClockStep}<p class="context" data-testid="caption-text" {lang}>{text}</p>{/if}
+{/snippet}
+
+<section
+  class="caption"
+  class:collapsed
+  aria-label={t().region}
+  data-testid="caption"
+  tabindex="-1"
+  {@attach keepFocus}
+>
+  <!-- The caption's height is fixed, so that the stage never moves. A text that is too long scrolls, also by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="text" tabindex="0" {@attach scrollToTop(narrative.narration)}>
+    {#if prompt !== undefined}
+      {@render prompt(context)}
+    {:else if text !== ''}
+      <div data-testid="caption-text" {lang}>
+        <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
+        <p class="explanation">{explanation}</p>
+      </div>
+    {/if}
+    {#each narrative.violations as { id, statement } (id)}
+      <p class="violation">{t().violatedHere(statement)}</p>
+    {/each}
+  </div>
+  <div class="controls">
+    <div class="alerts" role="status">
+      {#if lostValues.length > 0 || violatedSoFar.length > 0}
+        <button type="button" class="alert" data-testid="caption-alert" onclick={oninvariants}>
+          {#if lostValues.length > 0}<span>{t().recordsLost(quoted(lostValues))}</span>{/if}
+          {#if violatedSoFar.length > 0}
+            <span>{t().invariantsViolated(violatedSoFar.length)}</span>
+          {/if}
+        </button>
+      {/if}
+    </div>
+    <div class="buttons">
+      {#if back === undefined}
+        <button type="button" id="why-button" aria-keyshortcuts="w" onclick={onwhy}>
+          {t().whyButton}
+        </button>
+      {/if}
+      <button
+        type="button"
+        aria-disabled={atStart}
+        onclick={() => {
+          onstep();
+          if (back === undefined) player.lessonStep(-1);
+          else back.perform();
+        }}><span aria-hidden="true">‹</span> {back?.label ?? t().backButton}</button
+      >
+      <button
+        type="button"
+        id="next-button"
+        class:primary={next === undefined ? !atEnd : next.isPrimary}
+        aria-disabled={atEnd && next === undefined}
+        onclick={() => {
+          onstep();
+          if (next !== undefined) next.perform();
+          else if (!atEnd) player.playToNextStep();
+        }}>{next?.label ?? t().nextButton} <span aria-hidden="true">›</span></button
+      >
+    </div>
+  </div>
+</section>
+
+<style>
+  .caption {
+    display: grid;
+    grid-template: 100% / minmax(0, 1fr) 300px;
+    background: var(--surface);
+    border-top: 1px solid var(--line);
+  }
+  .caption:focus-visible,
+  .text:focus-visible {
+    outline-offset: -2px;
+  }
+  .text {
+    display: grid;
+    /* Unlike plain centring, this never pushes the first line out of reach. */
+    align-content: safe center;
+    gap: 4px;
+    padding: 6px 20px 6px 24px;
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+  h2,
+  p {
+    margin: 0;
+  }
+  h2 {
+    font-size: 20px;
+    font-weight: 600;
+    line-height: 1.3;
+  }
+  h2.long {
+    font-size: 18px;
+  }
+  .explanation {
+    margin-top: 3px;
+    color: var(--ink2);
+    font-size: 16px;
+    line-height: 1.35;
+  }
+  .context,
+  .violation {
+    color: var(--ink2);
+    font-size: 15px;
+    line-height: 1.3;
+  }
+  .violation {
+    color: var(--bad);
+    font-weight: 600;
+  }
+  .controls {
+    display: flex;
+    flex-direction: column;
+    justify-content: flex-end;
+    padding: 0 24px 18px 0;
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+  .buttons button {
+    flex: 1 1 auto;
+    min-height: 42px;
+    font-size: 15px;
+    white-space: nowrap;
+  }
+  [aria-disabled='true'] {
+    border-style: dashed;
+    color: var(--ink2);
+    cursor: default;
+  }
+  .alert {
+    width: 100%;
+    margin-bottom: 6px;
+    padding-block: 3px;
+    border-color: var(--bad);
+    background: var(--bad-bg);
+    color: var(--bad);
+    font-weight: 600;
+    text-align: left;
+  }
+  .alert span {
+    display: block;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  /* Phones and tablets: the text grows, and the buttons stay in reach below it. */
+  @media (width < 1024px) {
+    .caption {
+      grid-template: 1fr auto / 100%;
+    }
+    .text {
+      align-content: start;
+      padding: 10px 14px 2px;
+      overflow: visible;
+    }
+    h2,
+    h2.long {
+      font-size: 17px;
+    }
+    .explanation {
+      font-size: 15px;
+    }
+    .controls {
+      padding: 6px 14px;
+      background: var(--surface);
+    }
+    .buttons button {
+      min-height: 44px;
+    }
+    .collapsed :is(.text, .alerts) {
+      display: none;
+    }
+  }
+  @media (width < 1024px) and (height >= 560px) {
+    .controls {
+      position: sticky;
+      bottom: 0;
+    }
+  }
+</style>

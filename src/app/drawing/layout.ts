@@ -1,0 +1,14 @@
+// The sizes and texts of a drawing, for code that places one or says what it shows.
+export { captionText, type CaptionText } from './caption/layout/caption-text';
+export { boundaryX, cellBox, columnsOf, stageColumns } from './stage/layout/columns';
+export { describeFrame } from './stage/layout/describe';
+export {
+  stageLayout,
+  phoneStageHeight,
+  laneOf,
+  stageScale,
+  type StageLayout,
+  type StageSize,
+} from './stage/layout/layout';
+export { clockText } from './timeline/layout/clock';
+export { timeline as timelineMessages } from './timeline/messages/timeline';

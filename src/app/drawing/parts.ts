@@ -1,0 +1,28 @@
+// The shapes that a drawing is built from, for a picture of something other than a run.
+export { listCard, stripCard, type Card, type Row } from './stage/layout/cards';
+export { plainRow } from './stage/layout/clients';
+export { enclosureCorners, enclosurePadding, roundedPath } from './stage/layout/enclosure';
+export {
+  labelSize,
+  widthOf,
+  placeLabels,
+  textBox,
+  type Text,
+  type LabelRequest,
+  type Line,
+  type Tone,
+} from './stage/layout/labels';
+export { laneHead, type Icon, type LaneMark } from './stage/layout/lanes';
+export type { Lane } from './stage/layout/layout';
+export type { Moving, Still } from './stage/layout/scene';
+export { labelPadding, type Watermark } from './stage/layout/watermarks';
+export { annotations as annotationMessages } from './stage/messages/annotations';
+export { cards as cardMessages } from './stage/messages/cards';
+export { descriptions as descriptionMessages } from './stage/messages/descriptions';
+export { stage as stageMessages } from './stage/messages/stage';
+export { PADDING, thinned, type Segment } from './timeline/layout/bands';
+export { idleMarks } from './timeline/layout/idle-time';
+export { firstThatFits, layoutOf } from './timeline/layout/layout';
+export { frameScale, type FrameScale } from './timeline/layout/scale';
+export type { Marker } from './timeline/layout/steps';
+export type { Drawn } from './timeline/layout/target';

@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { modelOf } from '../../../models';
+  import Terms from '../../ui/glossary/Terms.svelte';
+  import type { Label as LabelMark } from './layout/labels';
+  import type { Pin as PinMark } from './layout/watermarks';
+  import Cell from './marks/Cell.svelte';
+  import { setStage } from './marks/context';
+  import Hatches from './marks/Hatches.svelte';
+  import Icon from './marks/Icon.svelte';
+  import Label from './marks/Label.svelte';
+  import Pin from './marks/Pin.svelte';
+  import { legend as t } from './messages/legend';
+
+  /** The legend: every mark of the stage, with what it means. */
+  const { modelId }: { modelId: string } = $props();
+
+  type Name = keyof ReturnType<typeof t>;
+
+  const id = $props.id();
+  setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
+
+  const NEED_A_NETWORK: readonly Name[] = ['deposed', 'pending', 'waitingPin', 'disconnected'];
+  const names = $derived(
+    (Object.keys(t()) as Name[]).filter(
+      (name) => modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
+    ),
+  );
+
+  const box = { x: 13, y: 2, width: 38, height: 38 };
+  const wide = { x: 2, y: 9, width: 60, height: 24 };
+  const cell = { box, text: 'a', fontSize: 16, epoch: 0, startsEpoch: false };
+
+  function pin(state: PinMark['state'], hollow = false): PinMark {
+    const head = { x: 20, y: 14, width: 24, height: 24 };
+    const tip = { x: 32, y: 4 };
+    return { follower: 2, leader: 1, offset: 0, state, hollow, tip, box: head, description: '' };
+  }
+
+  function label(text: string, look: LabelMark['look'], tone: LabelMark['tone']): LabelMark {
+    const lines = [{ text, tone, bold: true }];
+    return { key: text, testId: 'sample', box: wide, lines, tone, look, tooltip: '' };
+  }
+</script>
+
+<svg width="0" height="0" aria-hidden="true"><defs><Hatches /></defs></svg>
+<ul data-testid="marks">
+  {#each names as name (name)}
+    <li>
+      <span inert aria-hidden="true">
+        <svg width="64" height="42" stroke-linecap="round">
+          {#if name === 'committed'}
+            <Cell cell={{ ...cell, startsEpoch: true }} solid />
+          {:else if name === 'uncommitted' || name === 'truncated'}
+            <Cell {cell} solid={false} truncated={name === 'truncated'} />
+          {:else if name === 'slot'}
+            <rect {...box} rx="6" fill="none" stroke="var(--ink3)" stroke-dasharray="4 4" />
+          {:else if name === 'leader' || name === 'deposed'}
+            <Icon name={name === 'leader' ? 'crown' : 'hollow-crown'} x={32} y={22} />
+          {:else if name === 'enclosure'}
+            <rect {...wide} rx="8" fill="var(--isr)" stroke="var(--accent)" stroke-width="2" />
+          {:else if name === 'pending'}
+            <rect
+              {...wide}
+              rx="8"
+              fill="none"
+              stroke="var(--warn)"
+              stroke-width="3"
+              stroke-dasharray="0.5 7"
+            />
+          {:else if name === 'flag'}
+            <path
+              d="M32 16v24M14 6h36v8H14z"
+              fill="var(--accent)"
+              stroke="var(--accent)"
+              stroke-width="4"
+            />
+          {:else if name === 'pin' || name === 'waitingPin'}
+            <Pin pin={pin('in-sync', name === 'waitingPin')} lit={false} />
+          {:else if name === 'slowestPin' || name === 'outsidePin'}
+            <Pin pin={pin(name === 'slowestPin' ? 'slowest' : 'outside')} lit={false} />
+          {:else if name === 'lag'}
+            <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
+          {:else if name === 'message'}
+            <Label label={label('Fetch', 'message', 'ink')} />
+          {:else if name === 'rejection'}
+            <path d="M6 13h42l-7-4v8l7-4" fill="var(--ink)" stroke="var(--ink)" stroke-width="2" />
+            <path
+              d="M48 29H6l7-4v8l-7-4M54 5h4v32h-4z"
+              fill="var(--bad)"
+              stroke="var(--bad)"
+              stroke-width="2"
+            />
+          {:else}
+            <path
+              d="M4 21h16m24 0h16"
+              stroke="var(--bad)"
+              stroke-width="2"
+              stroke-dasharray="4 5"
+            />
+            <Icon name="cross" x={32} y={21} />
+          {/if}
+        </svg>
+      </span>
+      <div><Terms text={t()[name]} /></div>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(260px, 1fr));
+    gap: 4px 14px;
+    list-style: none;
+    margin: 0;
+    padding: 0;
+    font-size: 14px;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    line-height: 1.25;
+  }
+  span {
+    flex: none;
+    line-height: 0;
+  }
+</style>

@@ -1,0 +1,48 @@
+import type { KafkaBehaviour } from '../../models/kafka/config-schema';
+import { KAFKA_4_4 } from '../../models/kafka/defaults';
+import type { GenerationName } from '../../models/kafka/versions';
+import type { Comparison, Side } from '../../lessons/comparison';
+import type { Scenario } from '../../lessons/scenario';
+
+/** The parts of a comparison that do not come from its scenario. */
+interface RuleWords {
+  readonly id: string;
+  readonly changes: readonly string[];
+  readonly since: GenerationName;
+  readonly version: string;
+  readonly title: string;
+  readonly summary: string;
+  /** The behaviour switch that the `before` side inverts. */
+  readonly rule: keyof KafkaBehaviour;
+  /** Needs a name if no release ever behaved this way. */
+  readonly before: Pick<Side, 'outcome' | 'expect'> & Partial<Pick<Side, 'name'>>;
+  readonly after: Pick<Side, 'outcome' | 'expect'>;
+  /** How many of the scenario's commands to run; all by default. */
+  readonly steps?: number;
+}
+
+/** Runs a scenario's commands on Kafka 4.4 twice: without one change and with it. */
+export function ruleOf(
+  scenario: Pick<Scenario, 'config' | 'steps'> & { readonly id: string | null },
+  words: RuleWords,
+): Comparison {
+  const { id, changes, since, version, title, summary, rule, before, after, steps } = words;
+  return {
+    id,
+    changes,
+    since,
+    version,
+    title,
+    summary,
+    recordings: [],
+    scenarioId: scenario.id,
+    config: scenario.config,
+    commands: scenario.steps.slice(0, steps).map(({ command }) => command),
+    before: {
+      name: `before ${version}`,
+      behaviour: { ...KAFKA_4_4, [rule]: !KAFKA_4_4[rule] },
+      ...before,
+    },
+    after: { name: `since ${version}`, behaviour: KAFKA_4_4, ...after },
+  };
+}

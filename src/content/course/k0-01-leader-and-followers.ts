@@ -1,0 +1,121 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 1 introduces replicas, offsets and fetching. The ISR and the high watermark are left to lesson 2. */
+export const scenario = defineScenario({
+  id: 'leader-and-followers',
+  number: '1',
+  chapter: 'The course',
+  title: 'Leader and followers',
+  summary:
+    'A partition is stored on three brokers. Clients talk to the leader, and the followers copy its log.',
+  level: 'beginner',
+  keywords: ['replica', 'replication factor', 'fetch', 'offset', 'NotLeaderOrFollowerException'],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Three replicas',
+    text: 'This is one partition, stored on three brokers. Each copy is called a replica. Broker 1 has the crown, so it is the leader. Brokers 2 and 3 are its followers.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'append',
+        name: 'The leader appends',
+        text: 'The producer sends “a” to the leader, which appends it to its log. A log is a sequence of records, and a record’s position is its offset. The first record gets offset 0.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 7 },
+      beat: {
+        label: 'copied',
+        name: 'The followers fetch',
+        text: 'The followers copy “a” by fetching it, much as a consumer does. The leader never pushes. Each follower keeps a fetch request waiting at the leader, which responds as soon as it has a new record.',
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['b'], broker: 2 } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'rejected',
+        name: 'A follower rejects a write',
+        text: 'Broker 2 rejects “b” with NOT_LEADER_OR_FOLLOWER. Only the leader accepts writes. With one broker deciding the order, every replica stores the same record at the same offset.',
+      },
+      question: {
+        ask: 'This time the producer sends “b” to broker 2, a follower. What response does it get?',
+        about: { of: 'produceResponse' },
+        choices: [
+          { answer: 'NOT_LEADER_OR_FOLLOWER' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'followers accepted writes or forwarded them to the leader',
+          },
+        ],
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['b'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'retried',
+        name: 'The producer retries',
+        text: 'The producer sends “b” to the leader instead, and all three replicas store it. Your Kafka client does this for you: it looks up the current leader and retries.',
+      },
+    },
+    { command: { type: 'pause', node: 3 } },
+    { command: { type: 'produce', acks: 'all', values: ['c'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'behind',
+        name: 'Broker 3 falls behind',
+        text: 'Broker 3 pauses for garbage collection and falls one record behind. Each follower copies at its own pace. Brokers 1 and 2 have “c”, but broker 3 does not.',
+      },
+    },
+    { command: { type: 'resume', node: 3 } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'caught up',
+        name: 'Broker 3 catches up',
+        text: 'Broker 3 resumes and continues where its log ends. That position, the offset of the next record, is called the log end offset. It is now 3 on every replica.',
+      },
+    },
+    { command: { type: 'read', offset: 0, max: 0 } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'read',
+        name: 'The consumer reads',
+        text: 'The consumer reads all three records from the leader. By default, followers serve no clients. They exist so that one of them can take over if the leader fails.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'Every write goes to the leader. Followers fetch the leader’s log at their own pace, so they can fall behind.',
+    challenge: {
+      task: 'Make broker 2 fall two records behind the leader.',
+      hint: 'Click broker 2 and pause it. Then click the producer and produce a record, twice.',
+      success: 'Broker 2 has stopped fetching, so it falls further behind with every record.',
+      waitMs: 20,
+      goal: [{ of: 'lag', broker: 2, records: 2 }],
+    },
+    related: ['second-fetch', 'always-behind'],
+  },
+  checks: [
+    { after: 'append', expect: { logEndOffset: { '1': 1, '2': 0, '3': 0 } } },
+    { after: 'copied', expect: { values: { '2': ['a'], '3': ['a'] } } },
+    { after: 'rejected', expect: { logEndOffset: { '1': 1, '2': 1, '3': 1 } } },
+    { after: 'retried', expect: { values: { '1': ['a', 'b'], '2': ['a', 'b'], '3': ['a', 'b'] } } },
+    { after: 'behind', expect: { logEndOffset: { '1': 3, '2': 3, '3': 2 } } },
+    { after: 'caught up', expect: { logEndOffset: { '1': 3, '2': 3, '3': 3 } } },
+    { after: 'read', expect: { readValues: ['a', 'b', 'c'] } },
+  ],
+  breaks: [],
+});

@@ -1,0 +1,130 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 2. The link to broker 3 is slow, so that each follower’s part in the commit can be seen on its own. */
+export const scenario = defineScenario({
+  id: 'how-a-record-is-committed',
+  number: '2',
+  chapter: 'The course',
+  title: 'How a record gets committed',
+  summary:
+    'A record is committed once every in-sync replica has it. Only then can consumers read it.',
+  level: 'beginner',
+  keywords: ['high watermark', 'ISR', 'commit', 'log end offset', 'consumer visibility'],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'The in-sync replicas',
+    text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR. The ISR includes the leader. A record is committed once every member of the ISR has it.',
+  },
+  steps: [
+    { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 20 } },
+    { command: { type: 'produce', acks: 'all', values: ['a', 'b'] } },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'append',
+        name: 'The leader appends',
+        text: 'The leader appends “a” and “b”, which are not committed yet. Uncommitted records are hatched. They are on their way to both followers, but the link to broker 3 is slow.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'stored',
+        name: 'Broker 2 fetches again',
+        text: 'Broker 2 stores both records and fetches again, from offset 2. Followers send no separate acknowledgement. Asking for offset 2 tells the leader that broker 2 has every earlier record.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'tracked',
+        name: 'The leader tracks progress',
+        text: 'The leader notes that broker 2 has reached offset 2. The numbered pins show each follower’s progress. The flag is the high watermark: records before it are committed. It follows the slowest ISR member.',
+      },
+    },
+    { command: { type: 'read', offset: 0, max: 0 } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'invisible',
+        name: 'The consumer gets nothing',
+        text: 'The consumer gets nothing, because it can read only committed records. Two brokers have “a” and “b”, but broker 3 is in the ISR too, and is still waiting for them.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 12 },
+      beat: {
+        label: 'all stored',
+        name: 'Broker 3 stores the records',
+        text: 'Broker 3 stores the records, but the leader does not know that yet. The leader will find out from broker 3’s next fetch, which has just been sent.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 1 },
+      beat: {
+        label: 'committed',
+        name: 'The records are committed',
+        text: 'The high watermark advances to 2, so both records are committed. Like the log end offset, the high watermark points just past the last record that it covers.',
+      },
+      question: {
+        ask: 'The records are at offsets 0 and 1. What is the high watermark once this fetch reaches the leader?',
+        corrects: 'M28',
+        about: { of: 'highWatermark' },
+        choices: [
+          { answer: 2 },
+          { answer: 1, ifOnly: 'the high watermark were the offset of the last committed record' },
+          { answer: 0, ifOnly: 'another ISR member were still missing the records' },
+        ],
+      },
+    },
+    { command: { type: 'advanceClock', ms: 2 } },
+    { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: null } },
+    { command: { type: 'read', offset: 0, max: 0 } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'read',
+        name: 'Acknowledged and readable',
+        text: 'The producer has its acknowledgement, and the consumer can now read both records. Followers learn the new high watermark from their next fetch response, so their copies stay hatched a little longer.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'A record is committed when every in-sync replica has fetched it. The high watermark marks that point, and consumers cannot read past it.',
+    challenge: {
+      task: 'Keep a new acks=all record from being committed. Then let it commit.',
+      hint: 'Click a follower and pause it. Click the producer and produce with acks=all. Then resume the follower.',
+      success: 'One slow ISR member held back the high watermark until it fetched the record.',
+      waitMs: 50,
+      goal: [
+        { of: 'state', expect: { promises: { pending: 1 } } },
+        { of: 'event', event: { type: 'ProduceAcknowledged', acks: 'all' } },
+      ],
+    },
+    related: ['second-fetch', 'the-whole-isr'],
+  },
+  checks: [
+    { after: 'append', expect: { logEndOffset: { '1': 2, '2': 0, '3': 0 }, highWatermark: 0 } },
+    { after: 'stored', expect: { logEndOffset: { '2': 2, '3': 0 }, inFlight: ['Fetch'] } },
+    { after: 'tracked', expect: { highWatermark: 0 } },
+    { after: 'invisible', expect: { readValues: [], logEndOffset: { '3': 0 } } },
+    { after: 'all stored', expect: { logEndOffset: { '3': 2 }, highWatermark: 0 } },
+    { after: 'committed', expect: { highWatermark: 2 } },
+    {
+      after: 'read',
+      expect: {
+        readValues: ['a', 'b'],
+        promises: { acknowledged: 1 },
+        highWatermarks: { '2': 0, '3': 0 },
+      },
+    },
+  ],
+  breaks: [],
+});

@@ -1,0 +1,138 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 4. Broker 3 still reaches the controller, so only the leader can notice that it lags. */
+export const scenario = defineScenario({
+  id: 'follower-leaves-the-isr',
+  number: '4',
+  chapter: 'The course',
+  title: 'A follower falls out of the ISR',
+  summary:
+    'The leader notices a lagging follower and proposes a smaller ISR. The controller decides and tells every broker.',
+  level: 'beginner',
+  keywords: [
+    'ISR shrink',
+    'under-replicated',
+    'replica lag',
+    'IsrShrinksPerSec',
+    'UnderReplicatedPartitions',
+    'UnderMinIsrPartitionCount',
+    'KIP-497',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KIP-497' }],
+  internals: ['metadataLog'],
+  config: kafkaCluster({ lagMs: 10_000 }),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'The controller',
+    text: 'One stuck follower must not block writes forever, so the ISR can shrink. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    { command: { type: 'disconnect', node: 3, peer: 1 } },
+    { command: { type: 'produce', acks: 'all', values: ['b'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'waiting',
+        name: 'Broker 3 cannot fetch',
+        text: 'Broker 3 loses its connection to the leader and cannot fetch “b”. Broker 3 is still in the ISR, so “b” is not committed, and the producer waits.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 6_000 },
+      beat: {
+        label: 'lagging',
+        name: 'The lag grows',
+        text: 'The leader tracks how long ago each follower was last caught up. Lag is measured in time, not in records. The limit is replica.lag.time.max.ms: 10 s here, and 30 s by default.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 4_041 },
+      beat: {
+        label: 'proposed',
+        name: 'The leader proposes',
+        text: 'The leader asks the controller to remove broker 3 from the ISR. This request is called AlterPartition. The leader checks its followers periodically, every 5 s here, and has just found broker 3 over the limit.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'accepted',
+        name: 'The controller decides',
+        text: 'The controller accepts, and writes the new ISR to its metadata log. That log records every change to the cluster. Until the controller confirms the change, the leader keeps waiting for broker 3.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 31 },
+      beat: {
+        label: 'confirmed',
+        name: 'The write completes',
+        text: 'The leader gets the confirmation, commits “b” and acknowledges it. Brokers 1 and 2 are now the whole ISR, and both have the record. The producer saw a 10 s delay, but no error.',
+      },
+      question: {
+        ask: 'Broker 3 never received “b”. What response does the producer get once the controller confirms?',
+        corrects: 'M02',
+        about: { of: 'produceResponse' },
+        choices: [
+          { answer: 'acknowledged' },
+          {
+            answer: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+            ifOnly: 'the write needed every replica that was in the ISR when it arrived',
+          },
+          { answer: 'none', ifOnly: 'acks=all waited for all replicas, in sync or not' },
+        ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 16 },
+      beat: {
+        label: 'propagated',
+        name: 'Every broker learns',
+        text: 'The other brokers learn the new ISR from the metadata log. Every broker fetches that log from the controller and applies the change a few milliseconds later. The leader does not notify anyone.',
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['c'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'metrics',
+        name: 'The metrics move',
+        text: 'Writes are fast again, but the partition is under-replicated. On the leader, IsrShrinksPerSec has counted one shrink, and UnderReplicatedPartitions is 1. UnderMinIsrPartitionCount stays at 0, because two replicas are still in sync.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'The leader detects a lagging follower and proposes a smaller ISR. The controller decides, and its metadata log carries the change to every broker.',
+    challenge: {
+      task: 'Make the leader remove broker 2 from the ISR too, while broker 2 keeps running.',
+      hint: 'Click broker 2 and disconnect it from broker 1. Then produce a record: a follower lags only if it is missing something.',
+      success:
+        'The ISR is below min.insync.replicas, so UnderMinIsrPartitionCount is 1 and acks=all writes fail.',
+      waitMs: 16_000,
+      goal: [
+        { of: 'event', event: { type: 'IsrChangeProposed' } },
+        { of: 'state', expect: { isr: [1] } },
+      ],
+    },
+    related: ['slow-follower', 'two-clocks', 'the-answer-is-lost'],
+  },
+  checks: [
+    { after: 'waiting', expect: { isr: [1, 2, 3], highWatermark: 1, promises: { pending: 1 } } },
+    { after: 'lagging', expect: { isr: [1, 2, 3] } },
+    { after: 'proposed', expect: { isr: [1, 2, 3], inFlight: ['AlterPartition'] } },
+    {
+      after: 'accepted',
+      expect: { isr: [1, 2], highWatermark: 1, beliefs: { '1': { isr: [1, 2, 3] } } },
+    },
+    { after: 'confirmed', expect: { highWatermark: 2, promises: { acknowledged: 2 } } },
+    { after: 'propagated', expect: { isr: [1, 2] } },
+    { after: 'metrics', expect: { highWatermark: 3, logEndOffset: { '3': 1 } } },
+  ],
+  breaks: [],
+});

@@ -1,0 +1,134 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 5. The follower leaves by a crash, which shows the controller’s own way of shrinking the ISR. */
+export const scenario = defineScenario({
+  id: 'follower-rejoins-the-isr',
+  number: '5',
+  chapter: 'The course',
+  title: 'A follower rejoins the ISR',
+  summary:
+    'A crashed follower restarts and catches up. The leader proposes adding it to the ISR, and the controller decides.',
+  level: 'beginner',
+  keywords: [
+    'ISR expand',
+    'under-replicated',
+    'broker restart',
+    'heartbeat',
+    'IsrExpandsPerSec',
+    'UnderReplicatedPartitions',
+    'broker.session.timeout.ms',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KIP-841' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Heartbeats and sessions',
+    text: 'The controller keeps its own watch on the brokers. Each broker sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    { command: { type: 'crash', node: 3 } },
+    {
+      command: { type: 'advanceClock', ms: 4_000 },
+      beat: {
+        label: 'crash',
+        name: 'Broker 3 crashes',
+        text: 'Broker 3 crashes, and its heartbeats stop. It is still in the ISR. In this lesson, replica.lag.time.max.ms has its default value of 30 s.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 4_999 },
+      beat: {
+        label: 'fenced',
+        name: 'The controller removes it',
+        text: 'The session expires, so the controller fences broker 3 and removes it from the ISR. A fenced broker cannot lead or join an ISR. UnderReplicatedPartitions rises to 1, but IsrShrinksPerSec counts only shrinks that the leader proposes.',
+      },
+      question: {
+        ask: 'The lag limit is 30 s. What is the ISR 9 s after the crash?',
+        corrects: 'M20',
+        about: { of: 'isr' },
+        choices: [
+          { answer: [1, 2] },
+          { answer: [1, 2, 3], ifOnly: 'only the leader’s lag check could remove a follower' },
+        ],
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['b', 'c'] } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'missed',
+        name: 'Writes continue',
+        text: 'Brokers 1 and 2 commit “b” and “c” without broker 3. To rejoin, broker 3 must first have every committed record, because any ISR member may become the next leader.',
+      },
+    },
+    { command: { type: 'start', node: 3 } },
+    {
+      command: { type: 'advanceClock', ms: 3_052 },
+      beat: {
+        label: 'caught up',
+        name: 'Broker 3 catches up',
+        text: 'Broker 3 restarts and fetches the records that it missed. A follower can fetch while it is outside the ISR. Broker 3 cannot rejoin yet, because it is still fenced.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 504 },
+      beat: {
+        label: 'proposed',
+        name: 'The leader proposes',
+        text: 'The leader asks the controller to add broker 3 to the ISR. Broker 3 is no longer fenced, and its latest fetch has reached the high watermark. It need not reach the leader’s log end offset.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 50 },
+      beat: {
+        label: 'rejoined',
+        name: 'Broker 3 is back in the ISR',
+        text: 'The controller accepts the AlterPartition request, and broker 3 is back in the ISR. The change reaches every broker just as a shrink does. On the leader, IsrExpandsPerSec counts one expansion, and UnderReplicatedPartitions returns to 0.',
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['d'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'three copies',
+        name: 'Three copies again',
+        text: 'New records are committed with three copies again. If IsrShrinksPerSec and IsrExpandsPerSec keep moving in your cluster, a follower is flapping. Check its disk, network and garbage collection.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'A follower rejoins the ISR once it is unfenced and has reached the high watermark. Again, the leader proposes and the controller decides.',
+    challenge: {
+      task: 'Take broker 2 out of the ISR and bring it back, without stopping its process.',
+      hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, and then resume it.',
+      success:
+        'Broker 2 was fenced while it was silent. Once it was back, the leader proposed adding it again.',
+      waitMs: 12_000,
+      goal: [
+        { of: 'outOfSync', broker: 2 },
+        { of: 'state', expect: { isr: [1, 2, 3] } },
+      ],
+    },
+    related: ['as-far-as-the-watermark', 'in-and-out-again', 'rolling-restart'],
+  },
+  checks: [
+    { after: 'crash', expect: { isr: [1, 2, 3] } },
+    { after: 'fenced', expect: { isr: [1, 2], fenced: [3] } },
+    { after: 'missed', expect: { highWatermark: 3, logEndOffset: { '3': 1 } } },
+    { after: 'caught up', expect: { isr: [1, 2], fenced: [3], logEndOffset: { '3': 3 } } },
+    {
+      after: 'proposed',
+      expect: { isr: [1, 2], fenced: [], maximalIsr: [1, 2, 3], inFlight: ['AlterPartition'] },
+    },
+    { after: 'rejoined', expect: { isr: [1, 2, 3], beliefs: { '1': { isr: [1, 2, 3] } } } },
+    { after: 'three copies', expect: { highWatermark: 4, logEndOffset: { '3': 4 } } },
+  ],
+  breaks: [],
+});

@@ -1,0 +1,134 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 6. The logs are equal when the leader crashes, so that truncation is left to lesson 8. */
+export const scenario = defineScenario({
+  id: 'leader-failover',
+  number: '6',
+  chapter: 'The course',
+  title: 'Leader failover',
+  summary:
+    'The leader crashes. The controller elects an in-sync replica and starts a new leader epoch.',
+  level: 'beginner',
+  keywords: [
+    'leader election',
+    'leader epoch',
+    'broker crash',
+    'preferred leader',
+    'auto.leader.rebalance.enable',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KAFKA-50' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'The leader epoch',
+    text: 'Every leadership of a partition has a number, called the leader epoch. Broker 1 is the leader in epoch 0. Each record is stamped with the epoch in which it was written.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    {
+      command: { type: 'crash', node: 1 },
+      beat: {
+        label: 'crash',
+        name: 'The leader crashes',
+        text: 'The leader crashes after committing “a”. The followers lose their connections to it, but they do not hold a vote. Only the controller can choose a new leader.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 6_000 },
+      beat: {
+        label: 'unavailable',
+        name: 'The partition is unavailable',
+        text: 'Clients cannot write or read until the controller notices the crash. The controller sees only that heartbeats are missing, and waits for broker 1’s 9 s session to expire.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 2_924 },
+      beat: {
+        label: 'elected',
+        name: 'Broker 2 is elected',
+        text: 'The controller fences broker 1 and elects broker 2 in leader epoch 1. It picks the first live ISR member in the partition’s replica list. Any member is safe, because each has every committed record.',
+      },
+      question: {
+        ask: 'Broker 1’s session is about to expire. What is the ISR after the controller has acted?',
+        about: { of: 'isr' },
+        choices: [
+          { answer: [2, 3] },
+          { answer: [2], ifOnly: 'the other follower had to catch up with the new leader first' },
+          { answer: [1, 2, 3], ifOnly: 'only a leader could remove a replica from the ISR' },
+        ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 50 },
+      beat: {
+        label: 'takes over',
+        name: 'Broker 2 takes over',
+        text: 'Brokers 2 and 3 learn the result from the controller and switch roles. Broker 2 starts serving clients, and broker 3 now fetches from it. No data had to be moved.',
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['b'] } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'write',
+        name: 'Writes resume in epoch 1',
+        text: 'The producer finds the new leader, and “b” is committed in epoch 1. The new colour marks the new epoch. Nothing was lost, but the partition was unavailable for about 9 s.',
+      },
+    },
+    { command: { type: 'start', node: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 3_600 },
+      beat: {
+        label: 'returns',
+        name: 'Broker 1 returns',
+        text: 'Broker 1 restarts as a follower, catches up and rejoins the ISR. It does not take the leadership back. As the first broker in the replica list, however, it is still the preferred leader.',
+      },
+    },
+    { command: { type: 'electLeader', election: 'preferred' } },
+    {
+      command: { type: 'advanceClock', ms: 60 },
+      beat: {
+        label: 'preferred',
+        name: 'Broker 1 leads again',
+        text: 'A preferred leader election makes broker 1 the leader again, in epoch 2. An epoch is never reused. By default, the controller runs such elections every five minutes to balance the load.',
+      },
+      question: {
+        ask: 'An operator asks the controller to make broker 1 the leader again. What will the leader epoch be?',
+        about: { of: 'leaderEpoch' },
+        choices: [
+          { answer: 2 },
+          { answer: 0, ifOnly: 'each broker kept its own epoch' },
+          { answer: 1, ifOnly: 'only a failure started a new epoch' },
+        ],
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'When the leader fails, the controller elects another ISR member, so no committed record is lost. Every election raises the leader epoch.',
+    challenge: {
+      task: 'Make broker 3 the leader.',
+      hint: 'The controller picks the first live ISR member in the order 1, 2, 3. Crash or shut down both of the others.',
+      success:
+        'Broker 3 leads with every committed record. An election needs one in-sync replica, not a majority.',
+      waitMs: 12_000,
+      goal: [{ of: 'state', expect: { leader: 3 } }],
+    },
+    related: ['leader-crash', 'order-not-length', 'planned-move'],
+  },
+  checks: [
+    { after: 'crash', expect: { leader: 1, highWatermarks: { '2': 1, '3': 1 } } },
+    { after: 'unavailable', expect: { leader: 1, fenced: [] } },
+    { after: 'elected', expect: { leader: 2, leaderEpoch: 1, isr: [2, 3] } },
+    { after: 'takes over', expect: { beliefs: { '2': { leader: 2 }, '3': { leader: 2 } } } },
+    { after: 'write', expect: { highWatermark: 2 } },
+    { after: 'returns', expect: { leader: 2, isr: [1, 2, 3] } },
+    { after: 'preferred', expect: { leader: 1, leaderEpoch: 2, beliefs: { '1': { leader: 1 } } } },
+  ],
+  breaks: [],
+});

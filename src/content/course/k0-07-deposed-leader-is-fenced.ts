@@ -1,0 +1,164 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 7. The controller’s links hold their messages instead of dropping them, so that the stale requests do arrive. */
+export const scenario = defineScenario({
+  id: 'deposed-leader-is-fenced',
+  number: '7',
+  chapter: 'The course',
+  title: 'A deposed leader is fenced',
+  summary:
+    'A replaced leader still thinks it leads. Requests with its old leader epoch are rejected with FENCED_LEADER_EPOCH.',
+  level: 'intermediate',
+  keywords: [
+    'split brain',
+    'zombie leader',
+    'network partition',
+    'stale epoch',
+    'fencing',
+    'FencedLeaderEpochException',
+    'AlterPartition',
+    'KIP-320',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KIP-320' }],
+  config: kafkaCluster({ lagMs: 10_000 }),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'A leader that seems dead',
+    text: 'A leader that seems dead may only be unreachable. It can be replaced without knowing it. To keep it from doing harm, fetch and AlterPartition requests carry the sender’s leader epoch.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    { command: { type: 'disconnect', node: 1, peer: 2 } },
+    { command: { type: 'setLink', from: 1, to: 'controller', state: 'held' } },
+    { command: { type: 'setLink', from: 'controller', to: 1, state: 'held' } },
+    { command: { type: 'produce', acks: 'all', values: ['b'] } },
+    {
+      command: { type: 'advanceClock', ms: 9 },
+      beat: {
+        label: 'partition',
+        name: 'The network fails',
+        text: 'A network fault separates broker 1 from the controller and from broker 2. Broker 1 appends “b”, and broker 3 copies it. The record cannot be committed without broker 2.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 7_900 } },
+    { command: { type: 'setLink', from: 'controller', to: 3, state: 'held' } },
+    {
+      command: { type: 'advanceClock', ms: 1_100 },
+      beat: {
+        label: 'deposed',
+        name: 'Two brokers think they lead',
+        text: 'The controller elects broker 2 in epoch 1, but broker 1 still thinks it leads. The news is slow to reach broker 3 as well, so broker 3 keeps fetching from broker 1.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 1_041 },
+      beat: {
+        label: 'proposed',
+        name: 'The old leader proposes',
+        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. If the request succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
+      },
+    },
+    { command: { type: 'setLink', from: 1, to: 'controller', state: 'open' } },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'fenced',
+        name: 'The controller rejects it',
+        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current epoch is 1. The ISR does not change, so broker 1 cannot commit “b”.',
+      },
+      question: {
+        ask: 'The network now lets broker 1’s AlterPartition request through. How does the controller respond?',
+        corrects: 'M23',
+        about: { of: 'error', in: 'AlterPartitionAnswered' },
+        choices: [
+          { answer: 'FENCED_LEADER_EPOCH' },
+          { answer: 'none', ifOnly: 'broker 1 were still the leader in the current epoch' },
+          {
+            answer: 'NOT_ENOUGH_REPLICAS',
+            ifOnly: 'the controller checked the size of the proposed ISR instead of the epoch',
+          },
+        ],
+      },
+    },
+    { command: { type: 'advanceClock', ms: 30 } },
+    { command: { type: 'setLink', from: 'controller', to: 1, state: 'open' } },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'steps down',
+        name: 'The old leader steps down',
+        text: 'Broker 1 learns of epoch 1 and steps down. The producer gets NOT_LEADER_OR_FOLLOWER for “b” instead of a false acknowledgement, and can retry. Broker 3 still has not heard, and sends another fetch.',
+      },
+      question: {
+        ask: 'Broker 1 is about to hear from the controller. What response does the producer then get for “b”?',
+        about: { of: 'produceResponse' },
+        choices: [
+          { answer: 'NOT_LEADER_OR_FOLLOWER' },
+          {
+            answer: 'acknowledged',
+            ifOnly: 'two copies were enough, even though broker 2 is in the ISR and has none',
+          },
+          { answer: 'none', ifOnly: 'broker 1 handed its waiting requests over to the new leader' },
+        ],
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2 },
+      beat: {
+        label: 'stale fetch',
+        name: 'A stale fetch is rejected',
+        text: 'Broker 1 rejects broker 3’s fetch, also with FENCED_LEADER_EPOCH. The fetch carries epoch 0, and broker 1 now knows about epoch 1. The error makes broker 3 stop fetching until it learns the new leader.',
+      },
+    },
+    { command: { type: 'reconnect', node: 1, peer: 2 } },
+    { command: { type: 'setLink', from: 'controller', to: 3, state: 'open' } },
+    {
+      command: { type: 'advanceClock', ms: 33_000 },
+      beat: {
+        label: 'recovered',
+        name: 'One leader again',
+        text: 'The network recovers, and brokers 1 and 3 follow broker 2. Both have removed “b”, which was never committed. The next lesson shows how they knew what to remove.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'Two brokers can both think they lead, but the leader epoch settles it. The controller and the brokers reject requests that carry an old epoch.',
+    challenge: {
+      task: 'Depose broker 2 without letting it find out: it must still think that it leads.',
+      hint: 'Broker 2 must keep running but lose contact with the controller. Click it and isolate it from the cluster.',
+      success:
+        'Broker 2 still thinks it leads, but with its old epoch it can neither change the ISR nor commit a record.',
+      waitMs: 12_000,
+      goal: [{ of: 'state', expect: { fenced: [2], beliefs: { '2': { leader: 2 } } } }],
+    },
+    related: ['cut-off-leader', 'frozen-leader', 'stale-alter-partition'],
+  },
+  checks: [
+    { after: 'partition', expect: { logEndOffset: { '1': 2, '2': 1, '3': 2 }, highWatermark: 1 } },
+    {
+      after: 'deposed',
+      expect: {
+        leader: 2,
+        beliefs: { '1': { leader: 1 }, '2': { leader: 2 }, '3': { leader: 1 } },
+      },
+    },
+    { after: 'proposed', expect: { isr: [2, 3], inFlight: ['AlterPartition'] } },
+    { after: 'fenced', expect: { isr: [2, 3], leader: 2, highWatermarks: { '1': 1 } } },
+    {
+      after: 'steps down',
+      expect: {
+        beliefs: { '1': { leader: 2 }, '3': { leader: 1 } },
+        promises: { acknowledged: 1, pending: 0 },
+        inFlight: ['Fetch'],
+      },
+    },
+    { after: 'stale fetch', expect: { beliefs: { '3': { leader: 1 } }, inFlight: ['FetchReply'] } },
+    { after: 'recovered', expect: { isr: [1, 2, 3], values: { '1': ['a'], '3': ['a'] } } },
+  ],
+  breaks: [],
+});

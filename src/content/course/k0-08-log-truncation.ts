@@ -1,0 +1,132 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 8. An isolated leader accepts acks=1 writes, so its log diverges from the new leader’s. */
+export const scenario = defineScenario({
+  id: 'log-truncation',
+  number: '8',
+  chapter: 'The course',
+  title: 'Log truncation',
+  summary:
+    'A former leader has records that the new leader never got. It removes them, even if acks=1 acknowledged them.',
+  level: 'intermediate',
+  keywords: ['data loss', 'acks=1', 'diverging epoch', 'truncate', 'divergence', 'KIP-101'],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KIP-101' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Logs must match',
+    text: 'A follower’s log must match the leader’s log, offset for offset. After a failover, a replica may have records that the new leader never received. This lesson shows what happens to them.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    { command: { type: 'disconnect', node: 1 } },
+    { command: { type: 'produce', acks: '1', values: ['b', 'c'] } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'isolated',
+        name: 'Only broker 1 has them',
+        text: 'Broker 1 is isolated from the cluster, but still acknowledges “b” and “c” with acks=1. The producer can reach it, and the followers cannot. The two records are not committed.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 8_995 },
+      beat: {
+        label: 'elected',
+        name: 'Broker 2 is elected',
+        text: 'The controller elects broker 2, which has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
+      },
+      question: {
+        ask: 'Only broker 1 has the two acknowledged records. Which broker is the leader after its session expires?',
+        corrects: 'M36',
+        about: { of: 'leader' },
+        choices: [
+          { answer: 2 },
+          { answer: 1, ifOnly: 'the controller preferred the replica with the longest log' },
+          {
+            answer: 'none',
+            ifOnly: 'a new leader needed every acknowledged record, not just every committed one',
+          },
+        ],
+      },
+    },
+    { command: { type: 'produce', acks: 'all', values: ['d'] } },
+    {
+      command: { type: 'advanceClock', ms: 1_608 },
+      beat: {
+        label: 'diverged',
+        name: 'The logs diverge',
+        text: 'The new leader commits “d” at offset 1, so the logs now diverge. At that offset, broker 1 has “b” from epoch 0. Comparing offsets alone would not reveal the conflict.',
+      },
+    },
+    { command: { type: 'reconnect', node: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 1_199 },
+      beat: {
+        label: 'steps down',
+        name: 'Broker 1 becomes a follower',
+        text: 'The network recovers, and broker 1 becomes a follower of broker 2. Its first fetch asks for offset 3, and also says that its last record is from epoch 0.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'truncated',
+        name: 'Broker 1 truncates',
+        text: 'Broker 1 truncates its log, which removes “b” and “c”. The leader responded that epoch 0 ends at offset 1 in its own log. Everything from that offset on had to go.',
+      },
+    },
+    {
+      command: { type: 'advanceClock', ms: 2_100 },
+      beat: {
+        label: 'rejoined',
+        name: 'The logs match again',
+        text: 'Broker 1 fetches “d” and rejoins the ISR. All three logs are identical again. The leader’s log always wins, and records are never merged.',
+      },
+    },
+    { command: { type: 'read', offset: 0, max: 0 } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'lost',
+        name: 'Acknowledged, then lost',
+        text: 'No consumer will ever see “b” or “c”, although both were acknowledged. That is the risk of acks=1. With acks=all, the producer would have received an error and could have retried.',
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'A follower uses leader epochs to find where its log diverges, and truncates from there. After a normal election, only uncommitted records are removed.',
+    challenge: {
+      task: 'Make broker 2, the current leader, truncate a record.',
+      hint: 'Isolate broker 2. Then use “Produce to this broker…” in its menu, and finally restore its connections.',
+      success:
+        'Your record reached only the deposed leader, which removed it on becoming a follower.',
+      waitMs: 6_000,
+      goal: [{ of: 'event', event: { type: 'LogTruncated', broker: 2 } }],
+    },
+    related: ['leader-crash', 'three-histories', 'cut-to-high-watermark'],
+  },
+  checks: [
+    {
+      after: 'isolated',
+      expect: {
+        logEndOffset: { '1': 3, '2': 1, '3': 1 },
+        highWatermark: 1,
+        promises: { acknowledged: 2 },
+      },
+    },
+    { after: 'elected', expect: { leader: 2, leaderEpoch: 1 } },
+    { after: 'diverged', expect: { values: { '1': ['a', 'b', 'c'], '2': ['a', 'd'] } } },
+    { after: 'steps down', expect: { beliefs: { '1': { leader: 2 } }, logEndOffset: { '1': 3 } } },
+    { after: 'truncated', expect: { values: { '1': ['a'] } } },
+    { after: 'rejoined', expect: { values: { '1': ['a', 'd'] }, isr: [1, 2, 3] } },
+    { after: 'lost', expect: { readValues: ['a', 'd'] } },
+  ],
+  breaks: [],
+});

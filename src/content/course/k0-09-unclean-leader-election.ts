@@ -1,0 +1,136 @@
+import { defineScenario } from '../../lessons/scenario';
+import { kafkaCluster } from '../../models/kafka/scenario-config';
+
+/** Lesson 9. The challenge returns to the offline partition and makes the other choice. */
+export const scenario = defineScenario({
+  id: 'unclean-leader-election',
+  number: '9',
+  chapter: 'The course',
+  title: 'Unclean leader election',
+  summary:
+    'Every in-sync replica is down. Electing an out-of-sync replica restores service, but loses committed records.',
+  level: 'intermediate',
+  keywords: [
+    'data loss',
+    'offline partition',
+    'availability',
+    'unclean.leader.election.enable',
+    'OfflinePartitionsCount',
+  ],
+  modelId: 'kafka',
+  sources: [{ of: 'proposal', id: 'KAFKA-1028' }],
+  config: kafkaCluster(),
+  opensAt: 'start',
+  start: {
+    label: 'start',
+    name: 'Clean elections',
+    text: 'So far, every election was clean: the new leader had every committed record. This lesson shows what happens when no such replica is running.',
+  },
+  steps: [
+    { command: { type: 'produce', acks: 'all', values: ['a'] } },
+    { command: { type: 'advanceClock', ms: 600 } },
+    { command: { type: 'crash', node: 3 } },
+    { command: { type: 'advanceClock', ms: 9_000 } },
+    { command: { type: 'produce', acks: 'all', values: ['b'] } },
+    {
+      command: { type: 'advanceClock', ms: 600 },
+      beat: {
+        label: 'two copies',
+        name: 'Broker 3 misses a record',
+        text: 'Broker 3 crashes and leaves the ISR, and “b” is committed without it. The producer used acks=all and got an acknowledgement. Brokers 1 and 2 have the only copies.',
+      },
+    },
+    { command: { type: 'crash', node: 1 } },
+    { command: { type: 'crash', node: 2 } },
+    {
+      command: { type: 'start', node: 3 },
+      beat: {
+        label: 'outage',
+        name: 'The whole ISR crashes',
+        text: 'Brokers 1 and 2 both crash, just as broker 3 restarts. The only broker that will be running is the one that never received “b”.',
+      },
+    },
+    { command: { type: 'advanceClock', ms: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 10_499 },
+      beat: {
+        label: 'offline',
+        name: 'The partition is offline',
+        text: 'The controller elects no leader, and the partition goes offline. Broker 3 may be missing committed records. By default, Kafka waits for a replica that has them, however long that takes.',
+      },
+      question: {
+        ask: 'Which broker is the leader once the sessions of brokers 1 and 2 have expired?',
+        corrects: 'M40',
+        about: { of: 'leader' },
+        choices: [
+          { answer: 'none' },
+          { answer: 3, ifOnly: 'unclean.leader.election.enable were true' },
+        ],
+      },
+    },
+    { command: { type: 'electLeader', election: 'unclean' } },
+    {
+      command: { type: 'advanceClock', ms: 60 },
+      beat: {
+        label: 'unclean',
+        name: 'An unclean election',
+        text: 'An operator forces an unclean election, and broker 3 becomes the leader without “b”. The partition is back online, but a committed record is gone. With unclean.leader.election.enable=true, the controller does this by itself.',
+      },
+    },
+    { command: { type: 'produce', acks: '1', values: ['c'] } },
+    {
+      command: { type: 'advanceClock', ms: 4 },
+      beat: {
+        label: 'reused',
+        name: 'Offset 1 is reused',
+        text: 'The new leader writes “c” at offset 1, the offset that “b” had. A consumer that had read “b” now knows a history that the partition no longer has.',
+      },
+    },
+    { command: { type: 'start', node: 1 } },
+    {
+      command: { type: 'advanceClock', ms: 3_600 },
+      beat: {
+        label: 'truncated',
+        name: 'The loss is permanent',
+        text: 'Broker 1 returns, truncates “b” and copies “c” in its place. The record had survived on broker 1’s disk, but the leader’s log always wins. Broker 2 will do the same.',
+      },
+      question: {
+        ask: 'Broker 1 is restarting with the committed record “b” on its disk. What will its log contain once it has caught up?',
+        about: { of: 'values', broker: 1 },
+        choices: [
+          { answer: ['a', 'c'] },
+          { answer: ['a', 'b'], ifOnly: 'a replica never truncated committed records' },
+          { answer: ['a', 'b', 'c'], ifOnly: 'Kafka merged diverging logs' },
+        ],
+      },
+    },
+  ],
+  conclusion: {
+    takeaway:
+      'An unclean election restores availability at the price of committed records, even those written with acks=all. That is why it is off by default.',
+    challenge: {
+      task: 'You are back at the moment when the partition went offline. Bring it online without losing “b”.',
+      hint: 'Restart brokers 1 and 2. After a crash, the controller cannot trust either disk, so it waits for both.',
+      success: 'The outage lasted longer, but “b” survived, and broker 3 has now copied it too.',
+      from: 'offline',
+      waitMs: 6_000,
+      goal: [{ of: 'state', expect: { values: { '3': ['a', 'b'] }, promises: { lost: 0 } } }],
+    },
+    related: ['unclean-election', 'one-after-another', 'last-known-leader'],
+  },
+  checks: [
+    { after: 'two copies', expect: { isr: [1, 2], highWatermark: 2, logEndOffset: { '3': 1 } } },
+    { after: 'outage', expect: { leader: 1 } },
+    { after: 'offline', expect: { leader: null, fenced: [1, 2] } },
+    { after: 'unclean', expect: { leader: 3, values: { '3': ['a'] } } },
+    { after: 'reused', expect: { values: { '1': ['a', 'b'], '3': ['a', 'c'] } } },
+    { after: 'truncated', expect: { values: { '1': ['a', 'c'] }, isr: [1, 3] } },
+  ],
+  breaks: [
+    { invariant: 'noCommittedLoss', at: 'unclean' },
+    { invariant: 'ackedAllDurable', at: 'unclean' },
+    { invariant: 'isrHoldsCommitted', at: 'unclean' },
+    { invariant: 'uncleanExclusion', at: 'unclean' },
+    { invariant: 'consistentRead', at: 'truncated' },
+  ],
+});

@@ -1,0 +1,66 @@
+import type { ScenarioTexts } from '../../../i18n/lesson-texts';
+import type { LabelOf } from '../../../lessons/scenario';
+import type { scenario } from '../k0-07-deposed-leader-is-fenced';
+
+export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
+  title: '旧 leader 被隔离',
+  summary:
+    '已被替换的 leader 仍以为自己在任。携带旧 leader epoch 的请求会被 FENCED_LEADER_EPOCH 拒绝。',
+  beats: {
+    start: {
+      name: '看似宕机的 leader',
+      text: '看似宕机的 leader 可能只是联系不上，它可能被替换了还不自知。为了防止它造成破坏，拉取请求和 AlterPartition 请求都带有发送方的 leader epoch。',
+    },
+    partition: {
+      name: '网络故障',
+      text: '网络故障把 broker 1 与 controller、broker 2 隔开了。broker 1 追加了“b”，broker 3 也复制了它。但缺了 broker 2，这条记录无法提交。',
+    },
+    deposed: {
+      name: '两个 broker 都自认是 leader',
+      text: 'controller 选出 broker 2 作为 epoch 1 的 leader，但 broker 1 仍以为自己是 leader。消息也迟迟没有传到 broker 3，所以它还在向 broker 1 拉取。',
+    },
+    proposed: {
+      name: '旧 leader 发起提议',
+      text: 'broker 1 想把真正的 leader broker 2 移出 ISR。在它看来，broker 2 只是一个滞后的 follower。一旦成功，它就会确认“b”，而真正的 leader 并没有这条记录。',
+    },
+    fenced: {
+      name: 'controller 拒绝提议',
+      text: 'controller 以 FENCED_LEADER_EPOCH 拒绝了这个 AlterPartition 请求。请求携带的 leader epoch 是 0，而当前是 1。ISR 保持不变，broker 1 因此无法提交“b”。',
+      question: {
+        ask: '网络现在放行了 broker 1 的 AlterPartition 请求。controller 会如何响应？',
+        ifOnly: [
+          null,
+          'broker 1 仍是当前 epoch 的 leader',
+          'controller 检查的是提议的 ISR 大小，而不是 epoch',
+        ],
+      },
+    },
+    'steps down': {
+      name: '旧 leader 卸任',
+      text: 'broker 1 得知 epoch 1，随即卸任。生产者的“b”得到的是 NOT_LEADER_OR_FOLLOWER，而不是虚假的确认，它可以重试。broker 3 仍不知情，又发出了一次拉取。',
+      question: {
+        ask: 'broker 1 即将收到 controller 的消息。之后，生产者的“b”会得到什么响应？',
+        ifOnly: [
+          null,
+          '有两份拷贝就够了，哪怕 ISR 中的 broker 2 没有',
+          'broker 1 会把等待中的请求转交给新的 leader',
+        ],
+      },
+    },
+    'stale fetch': {
+      name: '过期的拉取被拒绝',
+      text: 'broker 1 同样以 FENCED_LEADER_EPOCH 拒绝了 broker 3 的拉取。这个请求携带的是 epoch 0，而 broker 1 已经知道 epoch 1。收到这个错误后，broker 3 会暂停拉取，直到得知新的 leader。',
+    },
+    recovered: {
+      name: '只剩一个 leader',
+      text: '网络恢复，broker 1 和 3 都跟随 broker 2。它们都删除了从未提交的“b”。下一课会说明它们怎么知道该删什么。',
+    },
+  },
+  conclusion: {
+    takeaway:
+      '两个 broker 可能都自认是 leader，但一切以 leader epoch 为准。controller 和 broker 都会拒绝携带旧 epoch 的请求。',
+    task: '让 broker 2 失去 leader 身份，但不要让它察觉：它必须仍以为自己是 leader。',
+    hint: 'broker 2 要继续运行，但联系不上 controller。点击它，让它与集群断开。',
+    success: 'broker 2 仍以为自己是 leader，但凭着旧的 epoch，它既改不了 ISR，也提交不了记录。',
+  },
+};

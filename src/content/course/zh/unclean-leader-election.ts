@@ -1,0 +1,53 @@
+import type { ScenarioTexts } from '../../../i18n/lesson-texts';
+import type { LabelOf } from '../../../lessons/scenario';
+import type { scenario } from '../k0-09-unclean-leader-election';
+
+export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
+  title: 'Unclean leader 选举',
+  summary: '所有同步副本都宕机了。选一个不同步的副本能恢复服务，但会丢失已提交的记录。',
+  beats: {
+    start: {
+      name: 'clean 选举',
+      text: '到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。本课来看没有这样的副本在运行时会怎样。',
+    },
+    'two copies': {
+      name: 'broker 3 错过记录',
+      text: 'broker 3 崩溃并离开 ISR，“b”在没有它的情况下提交了。生产者使用 acks=all，也收到了确认。只有 broker 1 和 2 保存着这条记录。',
+    },
+    outage: {
+      name: '整个 ISR 崩溃',
+      text: '就在 broker 3 重启时，broker 1 和 2 双双崩溃。唯一能运行的，恰好是从未收到“b”的那个 broker。',
+    },
+    offline: {
+      name: '分区离线',
+      text: 'controller 没有选出 leader，分区离线了。broker 3 可能缺少已提交的记录。默认情况下，Kafka 会一直等待拥有这些记录的副本，无论多久。',
+      question: {
+        ask: 'broker 1 和 2 的会话过期之后，谁是 leader？',
+        ifOnly: [null, 'unclean.leader.election.enable 为 true'],
+      },
+    },
+    unclean: {
+      name: 'unclean 选举',
+      text: '运维人员强制执行 unclean 选举，没有“b”的 broker 3 成为 leader。分区恢复了，但一条已提交的记录丢了。如果 unclean.leader.election.enable=true，controller 会自动这样做。',
+    },
+    reused: {
+      name: '偏移量 1 被重用',
+      text: '新的 leader 把“c”写在偏移量 1，那原本是“b”的位置。读过“b”的消费者，所见的历史已经与分区不一致了。',
+    },
+    truncated: {
+      name: '丢失无法挽回',
+      text: 'broker 1 回来后截断了“b”，在原位置复制了“c”。这条记录本来还在它的磁盘上，但永远以 leader 的日志为准。broker 2 回来时也会这样做。',
+      question: {
+        ask: 'broker 1 正在重启，磁盘上还有已提交的“b”。追上之后，它的日志里是什么？',
+        ifOnly: [null, '副本从不截断已提交的记录', 'Kafka 会合并有分歧的日志'],
+      },
+    },
+  },
+  conclusion: {
+    takeaway:
+      'unclean 选举用已提交的记录换取可用性，即使是 acks=all 写入的记录也不例外。所以它默认是关闭的。',
+    task: '回到分区离线的那一刻。这一次，请在不丢失“b”的前提下恢复它。',
+    hint: '重启 broker 1 和 2。崩溃之后，controller 无法确信哪块磁盘完好，所以要等两个都回来。',
+    success: '停机时间更长，但“b”保住了，broker 3 现在也复制到了它。',
+  },
+};

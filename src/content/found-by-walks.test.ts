@@ -1,0 +1,45 @@
+import { assert, describe, expect, it, vi } from 'vitest';
+import { play } from '../models/kafka/testing/player';
+import { search, withBehaviour } from '../models/kafka/testing/search';
+import { shrink } from '../models/kafka/testing/shrink';
+import { VIOLATIONS } from '../models/kafka/testing/violations';
+import { scenarios } from './catalogue';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+/** Of a longer search only the last walks are taken again; `npm run walks` takes all. */
+const WALKS_MAX = 150;
+
+const kept = scenarios.filter(
+  ({ chapter }) => chapter === 'Counterexamples found by random testing',
+);
+
+describe('random walks with one older rule', () => {
+  it.each(VIOLATIONS)(
+    '$switched: walk $walks of seed $seed breaks $invariant, and shrinks to $scenario',
+    (violation) => {
+      const { seed, walks, invariant } = violation;
+      const find = search(violation, {
+        seed,
+        skip: Math.max(0, walks - WALKS_MAX),
+        walksMax: WALKS_MAX,
+      });
+      assert(find !== null, 'no walk violates the invariant: search again as CONTRIBUTING.md says');
+      expect(find.walks).toBe(walks);
+
+      const { config, commands } = shrink(violation, find);
+      expect(play(config, commands).violations.map((broken) => broken.invariant)).toContain(
+        invariant,
+      );
+      expect(play(withBehaviour(config, {}), commands).violations).toEqual([]);
+
+      const scenario = kept.find(({ id }) => id === violation.scenario);
+      expect(scenario?.config).toEqual(config);
+      expect(scenario?.steps.map(({ command }) => command)).toEqual(commands);
+    },
+  );
+
+  it('have found every scenario of their chapter', () => {
+    expect(kept.map(({ id }) => id)).toEqual(VIOLATIONS.map(({ scenario }) => scenario));
+  });
+});

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { INTERNALS, type Internal } from '../core/internals';
+import { scenarios } from './catalogue';
+import type { Scenario } from '../lessons/scenario';
+
+/** The words by which a text points at something that the Basic level does not draw. */
+const TERMS: Record<Internal, RegExp> = {
+  // A producer's old or new metadata is not the metadata log.
+  metadataLog: /(?<!old |new )metadata(?! file)/i,
+  partitionEpoch: /partition epoch/i,
+  eligibleLeaderReplicas: /\bELR\b|eligible leader|last known leader/i,
+  brokerEpochs: /broker epoch/i,
+  // Basic shows missed heartbeats and a session that expires, but not heartbeats that arrive.
+  sessions: /heartbeats? (reach|arrive|get through)|(first|next) heartbeat/i,
+  // Basic shows how long a follower has lagged.
+  fetchTimers: /replica\.fetch\.wait\.max\.ms|last fetch is/i,
+  epochCache: /epoch cache|start of (the|its) (leader )?epoch|epoch starts/i,
+  savedState: /checkpoint|clean-shutdown|is saved/i,
+  producerState: /producer (id|epoch)|sequences? \d|idempotent/i,
+};
+
+function narrationAndQuestions({ start, steps }: Scenario): string {
+  return [start.text, ...steps.flatMap(({ beat, question }) => [beat?.text, question?.ask])].join(
+    '\n',
+  );
+}
+
+test.each(scenarios)(
+  '$number $id names the internals that its texts mention, and no others',
+  (scenario) => {
+    const text = narrationAndQuestions(scenario);
+    expect(scenario.internals ?? []).toEqual(INTERNALS.filter((name) => TERMS[name].test(text)));
+  },
+);

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { nonStandardWording } from '../../i18n/testing/dialect';
+import { openTrack } from '../../models/load';
+import { lessonStepsOf } from '../../lessons/check';
+import { comparisons } from '../comparisons';
+import { scenarios } from '../catalogue';
+import { questionGroups } from './index';
+
+const questions = questionGroups.flatMap((group) => group.questions);
+
+describe('the questions', () => {
+  it.each(questions.map((question) => [question.id, question] as const))(
+    '%s links to steps and comparisons that exist',
+    (_id, { shown }) => {
+      expect(shown.length).toBeGreaterThan(0);
+      for (const place of shown) {
+        if (place.of === 'comparison') {
+          expect(comparisons.map(({ id }) => id)).toContain(place.id);
+          continue;
+        }
+        const scenario = scenarios.find(({ id }) => id === place.scenarioId);
+        if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
+        expect(lessonStepsOf(scenario).map(({ beat }) => beat.label)).toContain(place.beat);
+      }
+    },
+  );
+
+  it('cover every common belief, 1 to 14 and a to h', () => {
+    const covers = new Set(questions.flatMap((question) => question.covers));
+    const numbers = Array.from({ length: 14 }, (_, index) => String(index + 1));
+    expect([...covers].toSorted()).toEqual(
+      [...numbers, ...'a b c d e f g h'.split(' ')].toSorted(),
+    );
+  });
+
+  it('on fencing first link to a step at which the controller sends FENCED_LEADER_EPOCH', async () => {
+    const [place] = questions.find(({ id }) => id === 'which-epoch')?.shown ?? [];
+    if (place?.of !== 'beat') throw new Error('the first link is not to a scenario');
+    const scenario = scenarios.find(({ id }) => id === place.scenarioId);
+    if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
+    const linked = lessonStepsOf(scenario).find(({ beat }) => beat.label === place.beat);
+    const track = await openTrack(scenario.modelId, scenario.config);
+    for (const { command } of scenario.steps.slice(0, linked?.step)) track.perform(command);
+    expect(linked?.beat.text).toContain('FENCED_LEADER_EPOCH');
+    expect(
+      track.end.view.messages.map(({ from, summary }) => ({ from, ...summary })),
+    ).toContainEqual(expect.objectContaining({ from: 'controller', error: 'FENCED_LEADER_EPOCH' }));
+  });
+
+  it('have ids that are unique among questions and groups', () => {
+    const ids = [...questions, ...questionGroups].map(({ id }) => id);
+    expect(new Set(ids).size).toBe(ids.length);
+    for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
+  });
+
+  it('use standard terms', () => {
+    const texts = [
+      ...questionGroups.map(({ title }) => title),
+      ...questions.flatMap(({ ask, belief, exact }) => [ask, belief, exact]),
+    ];
+    expect(texts.flatMap(nonStandardWording)).toEqual([]);
+  });
+
+  it('are asked and answered in short texts', () => {
+    for (const { ask, belief, exact } of questions) {
+      expect(ask).toMatch(/[?]( |$)/);
+      for (const text of [ask, belief, exact]) {
+        expect(text.length, text).toBeLessThanOrEqual(300);
+        expect(text).not.toMatch(/!|\s\s|["']/);
+      }
+    }
+  });
+});

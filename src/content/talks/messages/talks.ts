@@ -1,0 +1,156 @@
+import { messages } from '../../../i18n/messages';
+
+/** The titles and speaker notes of the ready-made talks. */
+export const talks = messages('talks', {
+  overviewTitle: 'Kafka replication in five minutes',
+  isrTitle: 'The ISR: shrinking, rejoining and fencing',
+  courseTitle: 'How Kafka keeps your data, and how it can lose it',
+  opening:
+    'Open with a question: what has to happen before a record is safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
+  overviewClosing:
+    'Close with the one idea to remember: Kafka commits a record only when every in-sync replica has it, so any of them can take over. Use acks=all to wait for that.',
+  isrClosing:
+    'Close with three points: the leader proposes ISR changes, the controller decides, and the leader epoch keeps a replaced leader from interfering. Take questions.',
+  replicasStart:
+    'Ask who has set acks or a replication factor without being sure what it guarantees. We will follow one partition and break it in several ways. Each row is one broker’s copy.',
+  replicasAppend:
+    'Point at the cell as it lands. For the moment, one broker has this record. Everything in this talk is about the time between now and the last copy.',
+  replicasCopied:
+    'Stress the direction: followers pull. That choice comes back again and again, because a fetch is the only way the leader learns how a follower is doing.',
+  replicasRejected:
+    'People often expect the follower to forward the write. Tell them that this error is normal in client logs after a leader change, and that the client retries by itself.',
+  replicasRetried:
+    'This is why a client needs only a few bootstrap addresses. It asks any broker for the metadata, and then talks directly to the leader of each partition.',
+  replicasBehind:
+    'Leave the audience with a question: two brokers have this record and one does not. Is it safe? May a consumer see it? The next part answers both.',
+  commitStart:
+    'Trace the blue outline with the pointer. That is the ISR: the replicas that the leader waits for. It is also the list of brokers that can safely take over.',
+  commitAppend:
+    'Explain the two fills once: hatched means written, and solid means committed. Broker 3’s link is slow on purpose, so that we can stop in between.',
+  commitStored:
+    'Point at the offset in the fetch request. One number does two jobs: it asks for the next record, and it confirms everything before it.',
+  commitTracked:
+    'Show the two pins and the flag. Ask everyone to keep an eye on them: the flag never passes the slowest pin of an ISR member.',
+  commitInvisible:
+    'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
+  commitAllStored:
+    'Ask whether the records are committed now that all three brokers have them. They are not. The leader can act only on what it has been told.',
+  commitCommitted:
+    'This is the moment that acks=all waits for. From here on, every in-sync replica has the records, and consumers are allowed to read them.',
+  commitRead:
+    'Note the cost: the slowest in-sync replica sets the latency for producers that use acks=all, and for every consumer.',
+  acksStart:
+    'These two settings usually belong to different teams: the application sets acks, and the operator sets min.insync.replicas. Durability needs both.',
+  acksOne:
+    'The producer has been told that the write succeeded, yet the cell is still hatched. Ask people to remember this picture. Later we will lose records like this one.',
+  acksAll:
+    'This is a very common misunderstanding. min.insync.replicas is not the number of copies to wait for. It is only a lower limit on the size of the ISR.',
+  acksTwoLeft:
+    'This is why three replicas and a minimum of two go together: you can restart one broker and keep writing. With a minimum of three, every restart would block acks=all.',
+  acksRejected:
+    'Here Kafka gives up availability to protect durability. The error is a clean one: nothing was written, so a retry cannot create a duplicate.',
+  acksAccepted:
+    'Ask who has a producer with acks=1 somewhere. No topic setting forces that producer to wait for a second copy.',
+  acksRead:
+    'In production, this looks like healthy producers and stuck consumers. Check UnderMinIsrPartitionCount before you debug the consumer.',
+  shrinkStart:
+    'Introduce the controller card. Then set up the question for this part: when a follower is stuck, who notices, who decides, and how does everyone else find out?',
+  shrinkWaiting:
+    'Broker 3 is healthy and still talks to the controller. Only the leader can see that something is wrong, because only the leader receives its fetches.',
+  shrinkLagging:
+    'Point at the ring as it fills. Early versions also counted records, and a burst of traffic could push healthy followers out. A time limit works at any throughput.',
+  shrinkProposed:
+    'The leader only asks. Its check runs at half the lag limit, so with the defaults a stuck follower holds up writes for 30 to 45 seconds.',
+  shrinkAccepted:
+    'Ask why the leader cannot simply stop waiting. Until this entry exists, the controller could still elect broker 3, and broker 3 does not have the record.',
+  shrinkConfirmed:
+    'The record was committed because the ISR shrank, not because anyone copied it. From the outside, an ISR shrink often looks like one spike in produce latency.',
+  shrinkPropagated:
+    'People who ran Kafka with ZooKeeper will remember the controller pushing updates. With KRaft, brokers pull metadata, much as followers pull records.',
+  shrinkMetrics:
+    'Give the operators a rule of thumb. Under-replicated means that the safety margin is shrinking. Under min ISR means that acks=all writes are already failing.',
+  rejoinStart:
+    'There is a second way out of the ISR. The leader watches fetches, and the controller watches heartbeats. Whichever timer expires first removes the follower.',
+  rejoinFenced:
+    'This time broker 3 has crashed, and the controller acts without being asked. Warn the operators: an alert on IsrShrinksPerSec alone can miss a dead broker.',
+  rejoinMissed:
+    'Point at the gap in broker 3’s log. If it were let back in now and then elected, two committed records would disappear.',
+  rejoinCaughtUp:
+    'A running broker is not necessarily in sync. In a rolling restart, wait for the ISR to be complete, not just for the process to start.',
+  rejoinProposed:
+    'The target is the high watermark, because that is what has been promised to clients. The leader starts waiting for broker 3 now, before the controller responds.',
+  rejoinRejoined:
+    'Sum up both directions in one sentence: the leader proposes, the controller decides, and the metadata log tells everyone.',
+  rejoinThreeCopies:
+    'Raising replica.lag.time.max.ms hides flapping, but a stuck follower then blocks writes for longer. Look for the cause before you change the limit.',
+  failoverStart:
+    'So far, only followers have failed. Now it is the leader’s turn. Think of the epoch as a version number for leadership: the higher number always wins.',
+  failoverCrash:
+    'Now we crash the leader. The record is committed, so both followers have it. What remains is for the controller, which manages the cluster, to notice.',
+  failoverUnavailable:
+    'Most of a failover is this wait. A controlled shutdown avoids it, because the broker hands over its leadership before it stops.',
+  failoverElected:
+    'Nobody compares logs, and nobody votes. The hard work was done at commit time, so the controller can simply pick a live member of the ISR.',
+  failoverWrite:
+    'To the application, this was a pause and a few retries. Check that your producers’ delivery.timeout.ms is comfortably longer than a failover.',
+  failoverReturns:
+    'The old leader gets no special treatment. It takes the same path back into the ISR as any other follower.',
+  failoverPreferred:
+    'Without this step, leaders would pile up on the brokers that restarted least recently. The same broker leads again, but the epoch is new, and that matters next.',
+  fencingStart:
+    'A crash is the easy case. The hard case is a leader that is replaced while it keeps running. Every election raises the leader epoch, and that number is the defence.',
+  fencingPartition:
+    'Take a moment to show which links are down. Broker 1 can still reach the producer and one follower, so it has no reason to stop.',
+  fencingDeposed:
+    'Point at the two crowns. This is what people call split brain. Kafka does not prevent it. Kafka prevents the old leader from committing anything.',
+  fencingProposed:
+    'Broker 1 is following the normal rule for a lagging follower. If leaders could change the ISR on their own, we would now lose an acknowledged record.',
+  fencingFenced:
+    'Pause here, because this is the central idea. The controller needs no clock and no knowledge of the network fault. It compares two integers.',
+  fencingStaleFetch:
+    'The same check protects replication between brokers. A few of these errors around a leader change are normal, and they show that fencing works.',
+  fencingStepsDown:
+    'Because the producer used acks=all, it was never told that the write had succeeded. Ask what would have happened with acks=1.',
+  fencingRecovered:
+    'Two of three brokers had this record, and it was still removed. Only a commit makes a record safe, not the number of copies.',
+  truncationIsolated:
+    'Here is the answer for acks=1. The producer has two acknowledgements and has moved on. Both records exist only on a broker that is about to be replaced.',
+  truncationElected:
+    'Nothing is misconfigured on the brokers, and this election is clean. Kafka protects committed records, and these two were never committed.',
+  truncationDiverged:
+    'Read down the column for offset 1. The offset is the same, but the records and the colours differ. Only an offset and an epoch together identify a record.',
+  truncationStepsDown:
+    'Broker 1 does not guess what to remove. It tells the new leader where its log ends and in which epoch, and lets the leader compare.',
+  truncationTruncated:
+    'Before Kafka 0.11, followers truncated to their own high watermark, which could lose committed records. KIP-101 replaced that with this epoch comparison.',
+  truncationLost:
+    'No client saw an error. That is what makes this kind of data loss hard to find. Use acks=1 only for data that you can afford to lose.',
+  uncleanTwoCopies:
+    'Can acks=all lose data too? Set the scene: the producer did everything right, and the record is committed on two brokers.',
+  uncleanOutage:
+    'Two failures at once sound unlikely, until both brokers share a rack or a power supply. This is the reason to set broker.rack.',
+  uncleanOffline:
+    'Ask for a show of hands: who would wait, and who would bring the partition back now? The answer may differ between payments and click tracking.',
+  uncleanElected:
+    'This is a business decision, so make it for each topic before the outage. Once the new leader is elected, it cannot be taken back.',
+  uncleanReused:
+    'The damage reaches beyond Kafka. Any system that stored this offset now refers to a different record.',
+  uncleanTruncated:
+    'Many people expect the record to come back with the broker. If you need to rescue it, copy the log directory before you restart that broker.',
+  retriesStart:
+    'We have told producers to retry several times today. The last part is about what a retry costs, and why you should leave idempotence turned on.',
+  retriesTimeout:
+    'Point at the pending retry on the producer, and then at the record in the log. A timeout means that the outcome is unknown, not that the write failed.',
+  retriesCommitted:
+    'We can see that the write succeeded, but the producer cannot. If it gives up, it may lose a record. If it retries, it may write one twice.',
+  retriesDuplicate:
+    'This is at-least-once delivery. Ask what a second copy of a record would do in the audience’s own systems.',
+  retriesIdempotent:
+    'The sequence number lives in the log, not only in the leader’s memory. That is why a new leader can recognize a retry after a failover.',
+  retriesAgain:
+    'The failure is exactly the same as before. Idempotence does not prevent timeouts, and the producer knows no more than it did. It only makes the retry safe.',
+  retriesRecognized:
+    'The producer gets an ordinary success and never learns that this was a duplicate. The application needs no code for it.',
+  retriesRead:
+    'Close with the checklist: three replicas, min.insync.replicas=2, acks=all, idempotence on, and unclean election off. The audience has now seen the reason for each. Take questions.',
+});

@@ -1,0 +1,149 @@
+import type { Translation } from '../../../i18n/messages';
+import type { talks as english } from './talks';
+
+export const talks: Translation<typeof english> = {
+  overviewTitle: '五分钟看懂 Kafka 副本复制',
+  isrTitle: 'ISR：收缩、重新加入与隔离',
+  courseTitle: 'Kafka 如何保住你的数据，又如何丢掉它',
+  opening:
+    '用一个问题开场：一条记录要经过什么才算安全？每一行是一个 broker 上的分区副本。戴王冠的是 leader，蓝色轮廓就是 ISR。',
+  overviewClosing:
+    '用唯一需要记住的一点收尾：只有每个同步副本都拥有一条记录，Kafka 才提交它，所以其中任何一个都能接任。要等到这一刻，请用 acks=all。',
+  isrClosing:
+    '用三点收尾：leader 提议 ISR 变更，controller 做决定，leader epoch 让被替换的 leader 无法干扰。然后进入提问。',
+  replicasStart:
+    '先问问谁设置过 acks 或副本数，却说不准它保证了什么。我们会跟踪一个分区，用几种方式让它出故障。每一行是一个 broker 上的副本。',
+  replicasAppend:
+    '记录落下时指给大家看。此刻只有一个 broker 拥有它。整场讲座讲的都是从现在到最后一份副本写完之间的这段时间。',
+  replicasCopied:
+    '强调方向：是 follower 主动拉取。这一点会反复出现，因为拉取请求是 leader 了解 follower 状况的唯一途径。',
+  replicasRejected:
+    '很多人以为 follower 会转发写入。告诉大家：leader 变更之后，客户端日志里出现这个错误很正常，客户端会自己重试。',
+  replicasRetried:
+    '所以客户端只需要几个引导地址：它向任意一个 broker 请求元数据，然后直接与每个分区的 leader 通信。',
+  replicasBehind:
+    '给听众留一个问题：两个 broker 有这条记录，一个没有。它安全吗？消费者可以看到它吗？下一部分会回答这两个问题。',
+  commitStart:
+    '用指针描一下蓝色轮廓。这就是 ISR，也就是 leader 要等待的那些副本，同时也是可以安全接任的 broker 名单。',
+  commitAppend:
+    '把两种填充解释一次：斜线表示已写入，实心表示已提交。通往 broker 3 的链路是故意放慢的，这样我们可以停在中间观察。',
+  commitStored:
+    '指一下拉取请求里的偏移量。一个数字起两个作用：既请求下一条记录，也确认它之前的所有记录。',
+  commitTracked:
+    '指出两个标记和那面旗子。请大家一直留意它们：旗子永远不会越过 ISR 成员中最慢的那个标记。',
+  commitInvisible:
+    '熟悉 Raft 的人会以为三个里有两个就够了。Kafka 等的却是整个 ISR。正因为如此，之后任何一个成员都能单独接任。',
+  commitAllStored:
+    '问问大家：三个 broker 都有这些记录了，现在算提交了吗？还不算。leader 只能根据它已经得知的情况行事。',
+  commitCommitted:
+    'acks=all 等的就是这一刻。从现在起，每个同步副本都有这些记录，消费者也可以读取它们了。',
+  commitRead: '指出代价：最慢的同步副本决定了 acks=all 生产者的延迟，也决定了所有消费者的延迟。',
+  acksStart:
+    '这两个配置通常归不同的团队管：应用设置 acks，运维设置 min.insync.replicas。要保证持久性，两者缺一不可。',
+  acksOne:
+    '生产者已被告知写入成功，可格子仍然是斜线。请大家记住这个画面，稍后我们会丢掉这样的记录。',
+  acksAll: '这是非常常见的误解。min.insync.replicas 不是要等待的副本数，它只是 ISR 大小的下限。',
+  acksTwoLeft:
+    '这就是三副本要搭配最小值 2 的原因：重启一个 broker 时仍然可以写入。如果最小值是 3，每次重启都会挡住 acks=all。',
+  acksRejected:
+    '在这里，Kafka 为了持久性放弃了可用性。这个错误很干净：什么都没有写入，所以重试不会产生重复。',
+  acksAccepted:
+    '问问谁的系统里还有 acks=1 的生产者。没有任何主题配置能强迫这样的生产者等待第二份副本。',
+  acksRead:
+    '在生产环境里，这表现为生产者正常而消费者卡住。先看 UnderMinIsrPartitionCount，再去排查消费者。',
+  shrinkStart:
+    '先介绍 controller 卡片，再提出这一部分的问题：follower 卡住时，谁来发现，谁来决定，其他人又怎么得知？',
+  shrinkWaiting:
+    'Broker 3 本身是健康的，也仍在和 controller 通信。只有 leader 能看出问题，因为只有 leader 接收它的拉取请求。',
+  shrinkLagging:
+    '指一下逐渐填满的圆环。早期版本还按记录条数计算，一阵突发流量就可能把健康的 follower 挤出去。按时间计算则适用于任何吞吐量。',
+  shrinkProposed:
+    'leader 只是提出请求。它的检查周期是滞后上限的一半，所以在默认配置下，卡住的 follower 会让写入停顿 30 到 45 秒。',
+  shrinkAccepted:
+    '问问大家：leader 为什么不能直接停止等待？因为在这条元数据写下之前，controller 仍可能选出 broker 3，而它没有这条记录。',
+  shrinkConfirmed:
+    '这条记录得以提交，是因为 ISR 收缩了，而不是因为又有谁复制了它。从外面看，ISR 收缩往往只是生产延迟的一个尖峰。',
+  shrinkPropagated:
+    '用过 ZooKeeper 版 Kafka 的人会记得 controller 主动推送更新。在 KRaft 中，broker 自己拉取元数据，就像 follower 拉取记录一样。',
+  shrinkMetrics:
+    '给运维一条经验法则：副本不足表示安全余量在变小；低于最小 ISR 则表示 acks=all 的写入已经在失败。',
+  rejoinStart:
+    '离开 ISR 还有第二条路。leader 盯着拉取，controller 盯着心跳。哪个计时器先到期，就由哪一方移除 follower。',
+  rejoinFenced:
+    '这一次 broker 3 是崩溃了，controller 不等请求就自己动手。提醒运维：只对 IsrShrinksPerSec 设告警，可能会漏掉宕机的 broker。',
+  rejoinMissed:
+    '指一下 broker 3 日志里的缺口。如果现在就让它回来，随后它又当选，两条已提交的记录就会消失。',
+  rejoinCaughtUp:
+    'broker 在运行不等于它已同步。滚动重启时，要等 ISR 恢复完整，而不只是等进程启动。',
+  rejoinProposed:
+    '追赶的目标是高水位，因为那才是对客户端承诺过的内容。leader 从现在起就开始等待 broker 3，而不是等 controller 响应之后。',
+  rejoinRejoined: '用一句话总结两个方向：leader 提议，controller 决定，元数据日志通知所有人。',
+  rejoinThreeCopies:
+    '调大 replica.lag.time.max.ms 可以掩盖抖动，但卡住的 follower 也会把写入挡得更久。改上限之前，先找原因。',
+  failoverStart:
+    '到目前为止出故障的都是 follower，现在轮到 leader 了。可以把 epoch 看作领导权的版本号：数字大的总是获胜。',
+  failoverCrash:
+    '现在让 leader 崩溃。记录已经提交，所以两个 follower 都有它。剩下的就是等管理集群的 controller 发现这件事。',
+  failoverUnavailable:
+    '故障转移的大部分时间都花在这段等待上。受控关闭可以避免它，因为 broker 会在停止之前交出领导权。',
+  failoverElected:
+    '没有人比较日志，也没有人投票。难的工作在提交时已经做完，所以 controller 只需从 ISR 里挑一个存活的成员。',
+  failoverWrite:
+    '对应用来说，这只是一次停顿加几次重试。请确认生产者的 delivery.timeout.ms 明显长于一次故障转移。',
+  failoverReturns: '旧 leader 没有任何特殊待遇。它和其他 follower 一样，走同一条路回到 ISR。',
+  failoverPreferred:
+    '没有这一步，leader 会堆积在最久没有重启的 broker 上。还是同一个 broker 当 leader，epoch 却是新的，这一点马上就会用到。',
+  fencingStart:
+    '崩溃是简单的情况。难的是 leader 还在运行就被替换了。每次选举都会增大 leader epoch，防线就是这个数字。',
+  fencingPartition:
+    '花点时间说明哪些链路断了。Broker 1 仍能联系到生产者和一个 follower，所以它没有理由停下来。',
+  fencingDeposed:
+    '指一下两顶王冠。这就是人们说的脑裂。Kafka 并不阻止它发生，Kafka 阻止的是旧 leader 提交任何东西。',
+  fencingProposed:
+    'Broker 1 只是在按常规处理落后的 follower。如果 leader 可以自行修改 ISR，我们现在就会丢掉一条已确认的记录。',
+  fencingFenced:
+    '在这里停一下，因为这是核心思想。controller 不需要时钟，也不需要知道网络出了什么故障，它只比较两个整数。',
+  fencingStaleFetch:
+    '同样的检查也保护着 broker 之间的复制。leader 变更前后出现几条这样的错误是正常的，说明隔离在起作用。',
+  fencingStepsDown:
+    '因为生产者用的是 acks=all，它从未被告知写入成功。问问大家：如果用的是 acks=1，会发生什么？',
+  fencingRecovered:
+    '三个 broker 里有两个拥有这条记录，它还是被删掉了。让记录安全的是提交，而不是副本的份数。',
+  truncationIsolated:
+    '这就是 acks=1 的答案。生产者拿到两个确认，已经去做别的事了。而这两条记录只存在于一个即将被替换的 broker 上。',
+  truncationElected:
+    'broker 的配置没有任何问题，这次选举也是干净的。Kafka 保护的是已提交的记录，而这两条从未提交。',
+  truncationDiverged:
+    '沿着偏移量 1 这一列往下看：偏移量相同，记录和颜色却不同。偏移量加上 epoch 才能确定一条记录。',
+  truncationStepsDown:
+    'Broker 1 不去猜该删掉什么。它告诉新 leader 自己的日志在哪里结束、属于哪个 epoch，让 leader 来比较。',
+  truncationTruncated:
+    '在 Kafka 0.11 之前，follower 会截断到自己的高水位，这可能丢掉已提交的记录。KIP-101 用这种 epoch 比较取代了它。',
+  truncationLost:
+    '没有任何客户端看到错误，所以这种数据丢失很难发现。只有丢得起的数据才应该用 acks=1。',
+  uncleanTwoCopies:
+    'acks=all 也会丢数据吗？先交代背景：生产者没有做错任何事，记录已在两个 broker 上提交。',
+  uncleanOutage:
+    '两个故障同时发生听起来不太可能，除非这两个 broker 在同一个机架上或共用电源。这就是要设置 broker.rack 的原因。',
+  uncleanOffline: '请大家举手：谁会继续等，谁会马上恢复分区？支付数据和点击统计的答案可能不一样。',
+  uncleanElected: '这是业务决策，所以要在故障发生之前按主题定好。新 leader 一旦选出，就无法撤回。',
+  uncleanReused: '损害不止于 Kafka。任何保存过这个偏移量的系统，现在指向的都是另一条记录。',
+  uncleanTruncated:
+    '很多人以为 broker 回来，记录也就回来了。如果需要抢救它，请在重启那个 broker 之前先复制日志目录。',
+  retriesStart:
+    '今天我们好几次让生产者去重试。最后一部分讲重试的代价，以及为什么应该让幂等性保持开启。',
+  retriesTimeout:
+    '先指生产者上等待重试的记录，再指日志里的那条记录。超时意味着结果未知，而不是写入失败。',
+  retriesCommitted:
+    '我们看得到写入成功了，生产者却看不到。放弃，可能丢一条记录；重试，可能把它写两次。',
+  retriesDuplicate:
+    '这就是“至少一次”投递。问问大家：在他们自己的系统里，多出一条重复记录会造成什么后果？',
+  retriesIdempotent:
+    '序列号保存在日志里，而不只是在 leader 的内存里。所以故障转移之后，新 leader 也能认出重试。',
+  retriesAgain:
+    '故障和刚才完全一样。幂等性不能避免超时，生产者知道的也不比刚才多，它只是让重试变得安全。',
+  retriesRecognized:
+    '生产者得到的是普通的成功响应，根本不知道这是一次重复。应用不需要为此写任何代码。',
+  retriesRead:
+    '用这份清单收尾：三个副本、min.insync.replicas=2、acks=all、开启幂等性、关闭 unclean 选举。每一项的理由大家都已看到。然后进入提问。',
+};

@@ -1,0 +1,57 @@
+import type { Chapter } from '../lessons/scenario';
+import type { LessonTexts } from '../i18n/lesson-texts';
+import { exercises } from './exercises.zh';
+import { texts as acksAndMinIsr } from './course/zh/acks-and-min-isr';
+import { texts as deposedLeaderIsFenced } from './course/zh/deposed-leader-is-fenced';
+import { texts as followerLeavesTheIsr } from './course/zh/follower-leaves-the-isr';
+import { texts as followerRejoinsTheIsr } from './course/zh/follower-rejoins-the-isr';
+import { texts as howARecordIsCommitted } from './course/zh/how-a-record-is-committed';
+import { texts as leaderAndFollowers } from './course/zh/leader-and-followers';
+import { texts as leaderFailover } from './course/zh/leader-failover';
+import { texts as logTruncation } from './course/zh/log-truncation';
+import { texts as retriesAndIdempotence } from './course/zh/retries-and-idempotence';
+import { texts as uncleanLeaderElection } from './course/zh/unclean-leader-election';
+import { texts as capturedSet } from './library/minikafka/zh/captured-set';
+import { texts as minInsync } from './library/minikafka/zh/min-insync';
+import { texts as shrinkRecoverFence } from './library/minikafka/zh/shrink-recover-fence';
+import { texts as threePredicates } from './library/minikafka/zh/three-predicates';
+import { texts as twoWays } from './library/minikafka/zh/two-ways-acks-all-fails';
+
+const chapters: Readonly<Record<Chapter, string>> = {
+  Templates: '模板',
+  'My lessons': '我的课程',
+  'The course': '课程',
+  'MiniKafka: ISR and fencing': 'MiniKafka：ISR 与隔离',
+  'Committing records': '提交',
+  'Leaving the ISR': '掉出 ISR',
+  'Rejoining the ISR': '回到 ISR',
+  'Leader failover': 'leader 故障转移',
+  'Losing every in-sync replica': '失去全部同步副本',
+  'Producer guarantees': '对生产者的保证',
+  'Clients, reassignment and retention': '客户端、副本重分配与日志保留',
+  'Bugs fixed in earlier Kafka releases': '旧版 Kafka 中已修复的缺陷',
+  'Counterexamples found by random testing': '随机测试发现的反例',
+};
+
+/** The Chinese lesson texts: chapter titles, exercises, the course and the first MiniKafka scenarios. */
+export const lessons: LessonTexts = {
+  chapters,
+  exercises,
+  scenarios: {
+    'leader-and-followers': leaderAndFollowers,
+    'how-a-record-is-committed': howARecordIsCommitted,
+    'acks-and-min-isr': acksAndMinIsr,
+    'follower-leaves-the-isr': followerLeavesTheIsr,
+    'follower-rejoins-the-isr': followerRejoinsTheIsr,
+    'leader-failover': leaderFailover,
+    'deposed-leader-is-fenced': deposedLeaderIsFenced,
+    'log-truncation': logTruncation,
+    'unclean-leader-election': uncleanLeaderElection,
+    'retries-and-idempotence': retriesAndIdempotence,
+    'shrink-recover-fence': shrinkRecoverFence,
+    'three-predicates': threePredicates,
+    'two-ways-acks-all-fails': twoWays,
+    'captured-set': capturedSet,
+    'min-insync': minInsync,
+  },
+};

@@ -1,0 +1,141 @@
+import type { ClientConfig } from '../../core/clients-view';
+import type { Command } from '../../core/command';
+import type { ClusterConfig } from '../../core/model';
+import type { Pair } from '../../engine/comparison/axis';
+import type { TrackHandle } from '../../engine/track-handle';
+import { series } from '../../i18n/words';
+import { configFormOf } from '../../models/config-forms';
+import { comparisons as t } from '../messages/comparisons';
+import type { SettingChanges } from '../protocol';
+import { Rejection } from '../rejection';
+
+interface Replayable {
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  readonly commands: readonly Command[];
+}
+
+const ACKS = ['all', '1', '0'];
+const CLIENT_SETTING = /^(producer|consumer)\.(.+)$/;
+
+export function cannotCompare(reason: string): Rejection {
+  return new Rejection({ kind: 'input', field: 'comparison' }, () => ({
+    reason,
+    advice: t().chooseAnother,
+  }));
+}
+
+/** The same commands with other settings. Throws a Rejection for an unknown setting or a malformed value. */
+export function withChanges(run: Replayable, changes: SettingChanges): Replayable {
+  const configForm = configFormOf(run.modelId);
+  const fields = configForm.fields(run.config);
+  const values = Object.fromEntries(fields.map(({ name, start }) => [name, start]));
+  let changed = run;
+  for (const [name, value] of Object.entries(changes)) {
+    const [, role, setting = ''] = CLIENT_SETTING.exec(name) ?? [];
+    const field = fields.find((each) => each.name === name);
+    if (role !== undefined) changed = withClientSetting(changed, role, { [setting]: value });
+    else if (name === 'acks') changed = withAcks(changed, value);
+    else if (field === undefined) throw cannotCompare(t().unknownSetting(name));
+    else {
+      const choices = field.choices.map((choice) => choice.value);
+      if (choices.length > 0 && !choices.includes(value)) {
+        throw cannotCompare(t().unknownChoice(value, field.label, series(choices.filter(Boolean))));
+      }
+      values[name] = value;
+      // The new value holds for the whole run, so the run's own changes of that setting are left out.
+      const commands = changed.commands.filter(
+        (command) => command.type !== 'alterConfig' || command.name !== field.label,
+      );
+      changed = { ...changed, commands };
+    }
+  }
+  const parsed = configForm.parse(values, changed.config);
+  if ('config' in parsed) return { ...changed, config: parsed.config };
+  throw invalidSetting(run, parsed.problem);
+}
+
+/** The Rejection for a value that the form or the model does not accept. */
+export function invalidSetting(
+  run: Replayable,
+  problem: { field: string; reason: string },
+): Rejection {
+  const name = problem.field.replace(/^config\./, '');
+  const fields = configFormOf(run.modelId).fields(run.config);
+  const label = fields.find((field) => name.startsWith(field.name))?.label ?? name;
+  return cannotCompare(t().invalidValue(label, problem.reason.replace(/[.。]$/, '')));
+}
+
+/** The changed settings as they were and as they are now, such as `min.insync.replicas=2` and `min.insync.replicas=3`. */
+export function changeNames(track: TrackHandle, changes: SettingChanges): Pair<string> {
+  const fields = configFormOf(track.modelId).fields(track.config);
+  const names = Object.entries(changes).map(([name, value]): Pair<string | null> => {
+    const field = fields.find((each) => each.name === name);
+    if (name === 'generation') {
+      return [track.modelTitle.replace(/^Apache /, ''), `Kafka ${value}`];
+    }
+    const label = field?.label ?? name.replace(CLIENT_SETTING, '$2');
+    const values =
+      field === undefined || field.start === '' ? valuesIn(track, name) : [field.start];
+    const before = [...new Set(values)].join('/');
+    return [before === '' || before === value ? null : `${label}=${before}`, `${label}=${value}`];
+  });
+  const before = names.flatMap(([name]) => name ?? []);
+  return [
+    before.length === names.length ? series(before) : t().asConfigured,
+    series(names.flatMap(([, name]) => name ?? [])),
+  ];
+}
+
+/** The values of a setting that the configuration form does not show. Those of clients are taken at the run's end. */
+function valuesIn({ commands, config, end }: TrackHandle, name: string): readonly string[] {
+  if (name === 'acks') {
+    return commands.flatMap((command) => (command.type === 'produce' ? command.acks : []));
+  }
+  if (name === 'kafka.behaviour.eligibleLeaderReplicas' && 'kafka' in config) {
+    return [String(config.kafka.behaviour.eligibleLeaderReplicas)];
+  }
+  const [, role, setting = ''] = CLIENT_SETTING.exec(name) ?? [];
+  if (role === undefined) return [];
+  const clients = end.view.clients?.[role === 'producer' ? 'producers' : 'consumers'] ?? [];
+  return clients.flatMap(({ settings }) => settings[setting] ?? []).map(String);
+}
+
+function withAcks(run: Replayable, acks: string): Replayable {
+  if (!ACKS.includes(acks)) throw cannotCompare(t().unknownChoice(acks, 'acks', series(ACKS)));
+  if (!run.commands.some(({ type }) => type === 'produce')) {
+    throw cannotCompare(t().unknownSetting('acks'));
+  }
+  const commands = run.commands.map((command) =>
+    command.type === 'produce' ? { ...command, acks } : command,
+  );
+  return { ...run, commands };
+}
+
+function withClientSetting(run: Replayable, role: string, setting: ClientConfig): Replayable {
+  // A configuration replaces all earlier settings, and a command without one keeps them.
+  const known = new Map<string, ClientConfig>();
+  const changed = <Client extends { client: string; config?: ClientConfig }>(
+    client: Client,
+  ): Client => {
+    const config = { ...(client.config ?? known.get(client.client)), ...setting };
+    known.set(client.client, config);
+    return { ...client, config };
+  };
+  const isProducer = role === 'producer';
+  let { config } = run;
+  if ('clients' in config) {
+    const { producers, consumers } = config.clients;
+    const clients = isProducer
+      ? { producers: producers.map(changed), consumers }
+      : { producers, consumers: consumers.map(changed) };
+    config = { ...config, clients };
+  }
+  const type = isProducer ? 'configureProducer' : 'configureConsumer';
+  const commands = run.commands.map((command) =>
+    command.type === type && 'client' in command ? changed(command) : command,
+  );
+  if (known.size === 0)
+    throw cannotCompare(t().unknownSetting(`${role}.${Object.keys(setting).join()}`));
+  return { ...run, config, commands };
+}

@@ -1,0 +1,189 @@
+import type { Command } from '../../core/command';
+import type { StepNumber } from '../../core/ids';
+import type { Internal } from '../../core/internals';
+import { InputError, LimitError, type ClusterConfig } from '../../core/model';
+import {
+  alignBySteps,
+  alignByTime,
+  mapPair,
+  type Instant,
+  type Pair,
+} from '../../engine/comparison/axis';
+import type { Difference } from '../../engine/comparison/difference';
+import type { TrackHandle } from '../../engine/track-handle';
+import { isShareCode } from '../../input/share-code';
+import { configOfSide, type Comparison, type Side } from '../../lessons/comparison';
+import { comparisons } from '../../content/comparisons';
+import { modelPairs, type StepLabel } from '../../content/comparisons/model-pairs';
+import { modelDifferences } from '../../content/comparisons/messages/model-differences';
+import { topicId, topicTexts } from '../../content/comparisons/model-differences';
+import { openTrack } from '../../models/load';
+import { cannotCompare, changeNames, invalidSetting, withChanges } from './changed-settings';
+import { checkConfig } from '../runs/check-input';
+import { timedCommands } from '../runs/create-run';
+import { findRun } from '../runs/find-run';
+import { replayLink } from '../links/read-link';
+import { comparisons as t } from '../messages/comparisons';
+import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protocol';
+import { replay } from '../storage/load-run';
+import { UnusableRun } from '../storage/store-problem';
+import type { WorkerContext } from '../worker-context';
+
+type Context = Pick<WorkerContext, 'scenarios' | 'repository' | 'runs'>;
+
+/** Two runs, replayed and aligned. */
+export interface ComparedRuns {
+  readonly title: string;
+  readonly tracks: Pair<TrackHandle>;
+  readonly instants: readonly Instant[];
+  readonly names: Pair<string>;
+  readonly internals: readonly Internal[];
+  readonly outcomes?: Pair<string>;
+  readonly steps?: ComparisonInfo['steps'];
+  readonly focus?: Difference['kind'];
+  readonly kip?: Comparison;
+  readonly differsFromLink?: boolean;
+}
+
+/** Replays what a source names. Rejects with a Rejection if it does not exist or cannot be compared. */
+export function comparedRuns(context: Context, source: ComparisonSource): Promise<ComparedRuns> {
+  switch (source.kind) {
+    case 'kips':
+      return twoVersions(context, source.id);
+    case 'versus':
+      return twoModels(source.id);
+    case 'runs':
+      return twoRuns(context, [source.run, source.other]);
+    case 'changes':
+      return twoConfigurations(context, source.run, source.changes);
+  }
+}
+
+async function twoVersions({ scenarios }: Context, id: string): Promise<ComparedRuns> {
+  const kip = comparisons.find((each) => each.id === id);
+  if (kip === undefined) throw cannotCompare(t().unknownComparison(id));
+  const trackOfSide = (side: Side) => trackOf('kafka', configOfSide(kip, side), kip.commands);
+  const tracks = [await trackOfSide(kip.before), await trackOfSide(kip.after)] as const;
+  const sides = [kip.before, kip.after] as const;
+  return {
+    title: kip.title,
+    tracks,
+    instants: alignByTime(tracks),
+    names: mapPair(sides, ({ name }) => name.replace(/\d/, 'Kafka $&')),
+    internals: (await scenarios.find(kip.scenarioId))?.internals ?? [],
+    outcomes: mapPair(sides, ({ outcome }) => outcome),
+    kip,
+  };
+}
+
+async function twoModels(id: string): Promise<ComparedRuns> {
+  const pair = modelPairs.find(({ topic }) => topicId(topic) === id);
+  if (pair === undefined) throw cannotCompare(t().unknownComparison(id));
+  const tracks = [
+    await openTrack('minikafka', pair.miniKafka),
+    await openTrack('kafka', pair.kafka),
+  ] as const;
+  const ends: { label: StepLabel | 'start'; steps: Pair<StepNumber> }[] = [
+    { label: 'start', steps: [0, 0] },
+  ];
+  for (const { label, miniKafka, kafka } of pair.steps) {
+    for (const command of miniKafka) tracks[0].perform(command);
+    for (const command of kafka) tracks[1].perform(command);
+    ends.push({ label, steps: mapPair(tracks, ({ commands }) => commands.length) });
+  }
+  const instants = alignBySteps(
+    tracks,
+    ends.map(({ steps }) => steps),
+  );
+  const settled = instants.flatMap(({ isSettled }, at) => (isSettled ? [at] : []));
+  const { title, miniKafka, kafka } = topicTexts(pair.topic);
+  return {
+    title,
+    tracks,
+    instants,
+    names: ['MiniKafka', 'Kafka'],
+    internals: [],
+    outcomes: [miniKafka, kafka],
+    steps: ends.map(({ label }, index) => ({
+      label,
+      name: modelDifferences()[`${label}Step`],
+      at: settled[index] ?? 0,
+    })),
+    focus: pair.focus,
+  };
+}
+
+async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRuns> {
+  const [a, b] = [await comparedRun(context, ids[0]), await comparedRun(context, ids[1])];
+  if (a.run.modelId !== b.run.modelId) throw cannotCompare(t().differentModels);
+  const tracks = [a.track, b.track] as const;
+  return {
+    title: t().twoRuns(a.title, b.title),
+    tracks,
+    instants: alignByTime(tracks),
+    names: [a.title, b.title],
+    internals: a.internals,
+    differsFromLink: a.isDifferent || b.isDifferent,
+  };
+}
+
+async function twoConfigurations(
+  context: Context,
+  id: string,
+  changes: SettingChanges,
+): Promise<ComparedRuns> {
+  const { run, track, title, internals, isDifferent } = await comparedRun(context, id);
+  // The timed form leaves out commands about one message, and their absence would show up as a difference.
+  const hasMessageCommands = track.commands.some((command) => 'message' in command);
+  const { config, commands } = withChanges(
+    {
+      modelId: run.modelId,
+      config: track.config,
+      commands: hasMessageCommands ? track.commands : timedCommands(track),
+    },
+    changes,
+  );
+  let changed: TrackHandle;
+  try {
+    changed = await replay({ run: { ...run, config: checkConfig(run.modelId, config) }, commands });
+  } catch (error) {
+    const isInvalid = error instanceof InputError && !(error instanceof LimitError);
+    throw isInvalid ? invalidSetting(track, error) : error;
+  }
+  const tracks = [track, changed] as const;
+  const names = changeNames(track, changes);
+  return {
+    title: t().changedRun(title, names[1]),
+    tracks,
+    instants: alignByTime(tracks),
+    names,
+    internals,
+    differsFromLink: isDifferent,
+  };
+}
+
+/** One side of a comparison: a scenario, a stored run, or what a share code carries. */
+async function comparedRun(context: Context, id: string) {
+  if (isShareCode(id)) {
+    const { link, run, track, isDifferent } = await replayLink(id);
+    const scenario = link.lesson ?? (await context.scenarios.find(run.scenarioId));
+    return { run, track, title: run.title, internals: scenario?.internals ?? [], isDifferent };
+  }
+  const found = await findRun(context, id).catch((error: unknown) => {
+    throw error instanceof UnusableRun ? cannotCompare(error.trouble.sentence) : error;
+  });
+  if (found === null) throw cannotCompare(t().unknownRun(id));
+  const { run, track } = found;
+  const internals = (await context.scenarios.find(run.scenarioId))?.internals ?? [];
+  return { run, track, title: context.repository.titleOf(run), internals, isDifferent: false };
+}
+
+async function trackOf(
+  modelId: string,
+  config: ClusterConfig,
+  commands: readonly Command[],
+): Promise<TrackHandle> {
+  const track = await openTrack(modelId, config);
+  for (const command of commands) track.perform(command);
+  return track;
+}

@@ -1,0 +1,136 @@
+import type { FrameIndex } from '../../core/ids';
+import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
+import { findingDifferences } from '../../engine/comparison/differences';
+import { lastEventFrame } from '../../engine/notable-frames';
+import { transitionTo } from '../../engine/playback/transition-to';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Comparison, ComparisonSummary } from '../../lessons/comparison';
+import { comparisons, recordedComparisons } from '../../content/comparisons';
+import { comparedRuns, type ComparedRuns } from './compared-runs';
+import { frameData, frameSentence } from '../frames/frame-data';
+import type {
+  ComparedFramesParams,
+  ComparedInstant,
+  ComparisonInfo,
+  ComparisonSource,
+} from '../protocol';
+import { columnsOf } from '../frames/queries';
+import type { WorkerContext } from '../worker-context';
+import { withProgress } from '../tasks/long-task';
+import { worker as t } from '../messages/worker';
+
+/** Instants per response. */
+const INSTANTS_MAX = 200;
+
+/** Handles the requests about comparisons. It keeps the runs of the newest one, which the user steps through. */
+export class ComparisonRunner {
+  private current: { readonly key: string; readonly runs: ComparedRuns } | null = null;
+
+  constructor(private readonly context: WorkerContext) {}
+
+  /** The comparisons of the KIP page. */
+  list() {
+    return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
+  }
+
+  /** Always replays, because a run or the language may have changed. */
+  async open(source: ComparisonSource) {
+    this.current = null;
+    const runs = await this.runsOf(source);
+    const { title, tracks, instants, names, outcomes, steps = [], internals, kip } = runs;
+    const { stops, opensAt } = await withProgress(
+      findingDifferences(tracks, instants, runs.focus),
+      t().comparing,
+    );
+    const comparison: ComparisonInfo = {
+      title,
+      sides: mapPair(tracks, ({ rows, end }, side) => ({
+        name: names[side],
+        isProduct: /^(Mini)?Kafka( [\d.]+)?$/.test(names[side]) && names[0] !== names[1],
+        brokers: rows.brokers,
+        outcome: outcomes?.[side] ?? null,
+        scoreboard: end.view.clients?.scoreboard ?? null,
+      })),
+      instants: instants.length,
+      opensAt,
+      differences: stops,
+      steps,
+      internals,
+      kip: kip === undefined ? null : summaryOf(kip),
+      differsFromLink: runs.differsFromLink === true,
+    };
+    return { type: 'comparison', comparison } as const;
+  }
+
+  /** A range of instants, and the frames that each run needs to draw them and the motion into them. */
+  async frames({ source, from, to, columns }: ComparedFramesParams) {
+    const { tracks, instants: all } = await this.runsOf(source);
+    const first = Math.max(0, Math.floor(from));
+    const start = Math.max(0, first - 1);
+    const placed = all
+      .slice(start, Math.min(to, first + INSTANTS_MAX))
+      .map(({ frames, elapsedMs }) => ({
+        elapsedMs,
+        positions: mapPair(tracks, (track, side) => positionAt(track, frames[side], elapsedMs)),
+      }));
+    const durationOf = (before: Pair<number>, after: Pair<number>): number =>
+      Math.max(
+        ...mapPair(tracks, (track, side) => {
+          const share = after[side] - before[side];
+          return share === 0
+            ? 0
+            : share * transitionTo(track, track.frame(Math.ceil(after[side]))).durationMs;
+        }),
+      );
+    const instants = placed
+      .map((instant, offset): ComparedInstant => ({
+        ...instant,
+        index: start + offset,
+        lastEvents: mapPair(tracks, (track, side) =>
+          lastEventOf(track, Math.floor(instant.positions[side])),
+        ),
+        durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
+      }))
+      .slice(first - start);
+    const window = { columns: columnsOf(columns) };
+    const frames = mapPair(tracks, (track, side) => {
+      const positions = instants.map((instant) => instant.positions[side]);
+      const range = {
+        from: Math.floor(positions[0] ?? 0) - 1,
+        to: Math.ceil(positions.at(-1) ?? -1) + 1,
+      };
+      return track.frames(range).map((frame) => frameData(track, frame, window));
+    });
+    return { type: 'comparedFrames', instants, frames } as const;
+  }
+
+  private async runsOf(source: ComparisonSource): Promise<ComparedRuns> {
+    const key = JSON.stringify(source);
+    if (this.current?.key !== key)
+      this.current = { key, runs: await comparedRuns(this.context, source) };
+    return this.current.runs;
+  }
+}
+
+function lastEventOf(track: TrackHandle, frame: FrameIndex): string | null {
+  const last = lastEventFrame(track.rows, frame);
+  return last === frame ? null : frameSentence(track, track.frame(last)).sentence;
+}
+
+function summaryOf(comparison: Comparison): ComparisonSummary {
+  const { id, changes, since, version, title, summary, recordings, scenarioId } = comparison;
+  const { before, after } = comparison;
+  return {
+    id,
+    changes,
+    since,
+    version,
+    title,
+    summary,
+    recordings,
+    scenarioId,
+    recorded: recordedComparisons.includes(comparison),
+    before: { name: before.name, outcome: before.outcome },
+    after: { name: after.name, outcome: after.outcome },
+  };
+}

@@ -1,0 +1,47 @@
+import type { FrameIndex } from '../../core/ids';
+import { findJourney, sentAt } from '../../engine/find-journey';
+import type { ExplainedTrack } from '../../engine/track-handle';
+import { localizeWhy } from '../../models/common/operand-name';
+import { causeAt, frameAnswer, startMsOf } from './frame-data';
+import type { Answer } from '../protocol';
+
+/**
+ * Explains a message that has arrived or was lost by frame `index`, and so is no longer in the model's state. Null for
+ * any other message, and for one that no frame shows in flight.
+ */
+export function explainEndedMessage(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  message: number,
+): Answer | null {
+  const { messages, rows } = track;
+  const journey = findJourney(track, message);
+  if (messages === null || !journey?.end || journey.end.frame > index) return null;
+  const { end } = journey;
+  const inFlight = track.explain(end.frame - 1, { kind: 'message', message });
+  if (inFlight === null) return null;
+  const arrival = frameAnswer(track, track.frame(end.frame));
+  const explanation = messages.explainEnded(
+    { ...journey, end },
+    { inFlight, arrival: arrival.sentence, startMs: startMsOf(track) },
+  );
+  // The only frame of a response to a client is its arrival, which knows the cause.
+  const isResponse = journey.hasEffect && journey.to === 'client';
+  return {
+    ...explanation,
+    why: localizeWhy(explanation.why, startMsOf(track)),
+    cause: isResponse ? arrival.cause : causeAt(track, messages.causeOf(rows, journey)),
+  };
+}
+
+/** The frame that caused a message which is in flight at frame `index`; null if no frame shows that. */
+export function causeUnderWay(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  id: number,
+): FrameIndex | null {
+  const message = track.frame(index).after.view.messages.find((one) => one.id === id);
+  if (message === undefined) return null;
+  const sent = { frame: sentAt(track, id), ms: message.sentMs };
+  return track.messages?.causeOf(track.rows, { ...message, sent }) ?? null;
+}

@@ -1,0 +1,165 @@
+import { firstIndex } from '../../core/first-index';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import type { Explanation, Fact, Selection } from '../../core/model';
+import { lackingComparison, sameOnLeader } from '../../models/common/record-comparison';
+import { localizeWhy } from '../../models/common/operand-name';
+import { milliseconds, quoted } from '../../i18n/words';
+import { at, last, search } from '../../core/vector';
+import { brokerOf, type TrackedProduce } from '../../core/view';
+import { because } from '../../core/why';
+import { explainClient } from '../messages/explain-client';
+import { requestFacts as t } from '../messages/request-facts';
+import { causeOfSelection } from '../../engine/selection-cause';
+import type { ExplainedTrack } from '../../engine/track-handle';
+import { committedBefore } from './explain-committed';
+import { causeAt, frameAnswer, startMsOf } from './frame-data';
+import type { Answer } from '../protocol';
+import { causeUnderWay, explainEndedMessage } from './explain-message';
+
+/** Why the selected thing is as it is after `frame`; null when there is no such thing. */
+export function explainSelection(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  selection: Selection,
+): Answer | null {
+  if (selection.kind === 'frame') return frameAnswer(track, track.frame(index));
+  const explanation = track.explain(index, selection);
+  if (explanation === null && selection.kind === 'client') {
+    return (selection.role === 'producer' ? producerAnswer : consumerAnswer)(track, index);
+  }
+  if (explanation === null && selection.kind === 'message') {
+    return explainEndedMessage(track, index, selection.message);
+  }
+  if (explanation === null) {
+    if (selection.kind !== 'request') return null;
+    const answer = requestAnswer(track, index, selection.request);
+    return answer === null
+      ? null
+      : { ...answer, facts: requestFacts(track, index, selection.request) };
+  }
+  const { rows, stepStarts } = track;
+  const cause =
+    selection.kind === 'message'
+      ? causeUnderWay(track, index, selection.message)
+      : causeOfSelection(rows, selection, { at: index, stepStarts });
+  const earlier =
+    selection.kind === 'record' ? committedBefore(track.frame(index).after, selection) : null;
+  return {
+    ...explanation,
+    sentence: earlier ?? explanation.sentence,
+    why: localizeWhy(explanation.why, startMsOf(track)),
+    cause: causeAt(track, cause),
+  };
+}
+
+/** The producer is explained by its latest request. */
+function producerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null {
+  const { promises } = track.frame(index).after.history.produceRequests;
+  const latest = last(promises);
+  if (latest !== undefined) {
+    const answer = explainSelection(track, index, { kind: 'request', request: latest.request });
+    const note = explainClient().latestRequest(promises.size);
+    return answer === null ? null : { ...answer, notes: [note, ...answer.notes] };
+  }
+  const answer = explainSelection(track, index, { kind: 'highWatermark' });
+  if (answer === null) return null;
+  const { nothingProduced, whenAcknowledged } = explainClient();
+  return {
+    sentence: nothingProduced,
+    why: because(answer.why.rule),
+    notes: [whenAcknowledged],
+    cause: null,
+  };
+}
+
+/** The consumer is explained by the high watermark, which decides what it can see. */
+function consumerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null {
+  const answer = explainSelection(track, index, { kind: 'highWatermark' });
+  if (answer === null) return null;
+  const { leader, highWatermark } = track.frame(index).after.view.partition;
+  const { noLeader, nothingVisible, visibleBelow } = explainClient();
+  const visible = highWatermark === 0 ? nothingVisible : visibleBelow(highWatermark);
+  return {
+    ...answer,
+    sentence: leader === null ? noLeader : visible,
+    notes: [answer.sentence, ...answer.notes],
+  };
+}
+
+/** A request that waits no more: the frame that gave it its outcome, caused by its append. */
+function requestAnswer(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  request: StepNumber,
+): Answer | null {
+  const first = track.stepStarts[request];
+  const promise = promiseAt(track, index, request);
+  if (first === undefined || promise === null) return null;
+  const reportedAt = firstIndex(first, index, (at) => {
+    const then = promiseAt(track, at, request);
+    return then?.status === promise.status && then.turns === promise.turns;
+  });
+  const turn = turnAnswer(track, index, promise);
+  if (turn !== null) return { ...turn, cause: causeAt(track, reportedAt) };
+  const answer = frameAnswer(track, track.frame(reportedAt));
+  return reportedAt === first ? answer : { ...answer, cause: causeAt(track, first) };
+}
+
+/** A promise that is lost, or was: what the newest leader has in its place. Null for any other. */
+function turnAnswer(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  { status, turns, batch, values, acks }: TrackedProduce,
+): Explanation | null {
+  const { view, history } = track.frame(index).after;
+  const leader = history.lastLeader?.broker ?? view.partition.leader;
+  const log = (history.lastLeader ?? brokerOf(view, leader))?.log;
+  if (turns === undefined || batch === undefined || leader === null || log === undefined)
+    return null;
+  const { baseOffset: offset, leaderEpoch } = batch;
+  const isLost = status === 'lost';
+  const compared = isLost
+    ? lackingComparison({ offset, leaderEpoch }, leader, log)
+    : sameOnLeader(leader, true);
+  return {
+    sentence: (isLost ? t().isLost : t().isBack)(quoted(values), offset, leader),
+    why: localizeWhy(because(t().leaderDecides, compared)),
+    notes: isLost && acks === '1' ? [t().oneCopy] : [],
+  };
+}
+
+function promiseAt(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  request: StepNumber,
+): TrackedProduce | null {
+  const { promises } = track.frame(index).after.history.produceRequests;
+  const found = at(
+    promises,
+    search(promises, (promise) => promise.request >= request),
+  );
+  return found?.request === request ? found : null;
+}
+
+/** A request that is over, field by field. */
+function requestFacts(
+  track: ExplainedTrack,
+  index: FrameIndex,
+  request: StepNumber,
+): readonly Fact[] {
+  const promise = promiseAt(track, index, request);
+  const first = track.stepStarts[request];
+  if (promise === null || first === undefined) return [];
+  const { values, acks, broker, status, error, baseOffset, nextOffset } = promise;
+  const sentMs = track.frame(first).after.view.nowMs - startMsOf(track);
+  const offsets =
+    baseOffset === null || nextOffset === null ? t().none : t().range(baseOffset, nextOffset - 1);
+  return [
+    { name: t().values, value: values.map((value) => value ?? 'null').join(' ') },
+    { name: 'acks', value: acks },
+    ...(broker === null ? [] : [{ name: t().sentTo, value: t().broker(broker) }]),
+    { name: t().sent, value: `t = ${milliseconds(sentMs)}` },
+    { name: t().offsets, value: offsets },
+    { name: t().outcome, value: error ?? t()[status] },
+  ];
+}

@@ -1,0 +1,105 @@
+import { localizeWhy } from '../../models/common/operand-name';
+import type { SimulationEvent } from '../../core/event';
+import { readableEnd } from '../../core/history';
+import type { FrameIndex, Offset } from '../../core/ids';
+import { WINDOW_RECORDS_MAX } from '../../core/limits';
+import { transitionTo } from '../../engine/playback/transition-to';
+import type { Frame } from '../../engine/track';
+import type { TrackHandle } from '../../engine/track-handle';
+import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
+import type { Answer, FrameData, FrameSentence } from '../protocol';
+
+/** The frame in one sentence. */
+function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
+  return track.sentenceOf(event, before.view, after.view);
+}
+
+/** The name of the error that an event tells, or null. */
+export function errorOf(event: SimulationEvent): string | null {
+  return 'error' in event ? event.error : null;
+}
+
+/**
+ * A frame as the page draws it, with logs cut to the last `columns` offsets (Kafka: at least `CLUSTER_COLUMNS`), or to
+ * those from `heldAt` on.
+ */
+export function frameData(
+  track: TrackHandle,
+  frame: Frame,
+  { columns: asked, heldAt }: { columns: number; heldAt?: Offset | undefined },
+): FrameData {
+  const { view, history } = frame.after;
+  const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
+  const { from, view: windowed } = windowOf(view, columns, heldAt);
+  const answer = frameAnswer(track, frame);
+  return {
+    index: frame.index,
+    step: frame.step,
+    event: lightEvent(frame.event),
+    sentence: answer.sentence,
+    view: windowed,
+    windowFrom: from,
+    held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
+    produceRequests: produceWindow(history.produceRequests, view),
+    divergences: history.divergences.flatMap(({ brokers, offset }) =>
+      offset === null ? [] : [{ brokers, offset }],
+    ),
+    answer,
+    readableEnd: readableEnd(view),
+    lastRead: history.lastRead,
+    pausedAtMs: history.pausedAtMs,
+    startMs: startMsOf(track),
+    transition: transitionTo(track, frame),
+  };
+}
+
+/** The model time of the first frame, where the timeline's clock shows 0. */
+export function startMsOf(track: TrackHandle): number {
+  return track.rows.nowMs[0] ?? 0;
+}
+
+/** A line of the Events list. */
+export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
+  return {
+    index: frame.index,
+    step: frame.step,
+    nowMs: frame.after.view.nowMs - startMsOf(track),
+    kind: frame.event.type,
+    sentence: sentenceOfFrame(track, frame),
+    error: errorOf(frame.event),
+  };
+}
+
+/** What a frame says, the reason of its event and the frame that caused it. */
+export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
+  return {
+    sentence: sentenceOfFrame(track, frame),
+    why: localizeWhy(frame.event.why, startMsOf(track)),
+    notes: [],
+    cause: causeAt(track, track.causeOf(frame)),
+  };
+}
+
+/** A frame as the cause of another; null for none. */
+export function causeAt(track: TrackHandle, frame: FrameIndex | null): Answer['cause'] {
+  if (frame === null) return null;
+  return { frame, sentence: sentenceOfFrame(track, track.frame(frame)) };
+}
+
+/** The event without records that no page draws: one event may cut or read a log of any length. */
+function lightEvent(event: SimulationEvent): SimulationEvent {
+  switch (event.type) {
+    case 'LogTruncated':
+      if (event.removed.length <= WINDOW_RECORDS_MAX) return event;
+      return { ...event, removed: event.removed.slice(0, WINDOW_RECORDS_MAX) };
+    case 'RecordsRead':
+      if (event.records.length <= WINDOW_RECORDS_MAX) return event;
+      return { ...event, records: event.records.slice(0, WINDOW_RECORDS_MAX) };
+    case 'FollowerFetched':
+      // The window ends where the fetch ended: the newest batches are the ones in it.
+      if (event.batches.length <= WINDOW_RECORDS_MAX) return event;
+      return { ...event, batches: event.batches.slice(-WINDOW_RECORDS_MAX) };
+    default:
+      return event;
+  }
+}

@@ -1,0 +1,181 @@
+import { isLive, type Command } from '../../core/command';
+import type { EventType } from '../../core/event';
+import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
+import { changedNumbers } from '../../models/common/changes';
+import { milliseconds } from '../../i18n/words';
+import { requestFacts as t } from '../messages/request-facts';
+import { commandSentence } from '../../models';
+import { forkAt } from '../../engine/fork';
+import { runsClock } from '../../engine/runs-clock';
+import type { TrackHandle } from '../../engine/track-handle';
+import { checkCommand } from '../runs/check-input';
+import { errorOf } from './frame-data';
+import { checkGrowth } from '../runs/growth-limits';
+import type { Outcome, Preview } from '../protocol';
+import { checkFrame } from './queries';
+import type { PreviewedEvent } from '../../engine/preview';
+import { PREVIEW_EVENTS_MAX } from '../../core/limits';
+
+/** How far ahead the clock is let run for a preview, in virtual ms: to look is to let it all happen. */
+const LOOK_AHEAD_MS = 60_000;
+
+/** How long one looks for the answer to a request, in virtual ms. */
+const ANSWER_MS = 2_000;
+
+/** What a command would do when given at frame `after`. */
+export function previewResponse(
+  run: TrackHandle,
+  request: { command: Command; after: FrameIndex },
+): Preview & { readonly type: 'previewed' } {
+  const after = checkFrame(run, request.after, 'after');
+  const command = checkCommand(request.command, 'command');
+  const { track, step, frame } = forkAt(run, after);
+  checkGrowth(track, command, 'command');
+  const nearer = track.rows.capabilities.network ? nearerOf(command) : command;
+  const found = track.preview(step, nearer);
+  const end = found.at(-1)?.event;
+  const isTooLong = found.length >= PREVIEW_EVENTS_MAX;
+  // What ends the run before the look ahead does ends it as the command itself would.
+  const isCut = isTooLong || (nearer !== command && !(end?.type === 'RunEnded' && end.met));
+  const events = isCut ? found.slice(0, -1) : found;
+  const [first, last] = [events[0], events.at(-1)];
+  const seenMs = isTooLong ? (last?.after.nowMs ?? 0) - (first?.before.nowMs ?? 0) : LOOK_AHEAD_MS;
+  return {
+    type: 'previewed',
+    notBefore: frame === after ? null : frame,
+    sentences: [
+      ...events.map((one) => sentenceOf(track, one)),
+      ...(isCut ? [t().looksAhead(milliseconds(seenMs))] : []),
+    ],
+    error: ownError(track, events, command),
+    changes:
+      first === undefined || last === undefined
+        ? []
+        : [...failures(track, events), ...changedNumbers(first.before, last.after)],
+    later: events.some(isSent) ? answerTo(track, step, command) : null,
+  };
+}
+
+/** The first error of a command's step. In a cluster of processes, what others meet is no error of the command. */
+function ownError(
+  track: TrackHandle,
+  events: readonly Pick<PreviewedEvent, 'event' | 'step'>[],
+  command: Command,
+): string | null {
+  const own = track.rows.capabilities.network
+    ? events.filter(
+        ({ event, step }) => event.type === 'CommandRejected' || isAnswer(event, command, step),
+      )
+    : events;
+  return own.map(({ event }) => errorOf(event)).find((error) => error !== null) ?? null;
+}
+
+const FAILS: ReadonlySet<EventType> = new Set(['ProduceRejected', 'ProduceFailed']);
+
+/** The errors that producers get in a cluster's step, each once: the numbers alone would read like success. */
+function failures(
+  track: TrackHandle,
+  events: readonly Pick<PreviewedEvent, 'event'>[],
+): readonly string[] {
+  if (!track.rows.capabilities.network) return [];
+  const errors = events.flatMap(({ event }) =>
+    FAILS.has(event.type) ? (errorOf(event) ?? []) : [],
+  );
+  return [...new Set(errors)].map((error) => t().writeFails(error));
+}
+
+/** The command as a preview follows it: a clock that runs for longer than one looks ahead runs that long. */
+function nearerOf(command: Command): Command {
+  if (command.type === 'advanceClock' && command.ms > LOOK_AHEAD_MS) {
+    return { ...command, ms: LOOK_AHEAD_MS };
+  }
+  if (command.type === 'runUntil' && command.limitMs > LOOK_AHEAD_MS) {
+    return { ...command, limitMs: LOOK_AHEAD_MS };
+  }
+  return command;
+}
+
+function sentenceOf(track: TrackHandle, { event, before, after }: PreviewedEvent): string {
+  return track.sentenceOf(event, before, after);
+}
+
+/** Whether the command itself only puts a request on its way. */
+function isSent({ event }: PreviewedEvent): boolean {
+  return (
+    event.type === 'ProduceSent' || (event.type === 'MessageChanged' && event.change === 'sent')
+  );
+}
+
+/** What comes of a request when the clock runs on; null when nothing does for {@link ANSWER_MS}. */
+function answerTo(track: TrackHandle, after: StepNumber, command: Command): Preview['later'] {
+  const time: Command = { type: 'advanceClock', ms: ANSWER_MS };
+  const events = track.preview(after, command, time);
+  const later = events.filter(({ step }) => step > after + 1);
+  const answer = later.findLast(({ event }) => isAnswer(event, command, after + 1));
+  const fromMs = events[0]?.before.nowMs ?? 0;
+  if (answer === undefined) return null;
+  return {
+    ms: answer.after.nowMs - fromMs,
+    sentence: sentenceOf(track, answer),
+    error: errorOf(answer.event),
+  };
+}
+
+function isAnswer(event: PreviewedEvent['event'], command: Command, request: StepNumber): boolean {
+  if ('request' in event) return event.request === request;
+  if (command.type === 'alterConfig') {
+    return event.type === 'ConfigChanged' && event.node === 'controller';
+  }
+  return (
+    command.type === 'unregisterBroker' &&
+    event.type === 'BrokerRegistrationChanged' &&
+    event.change === 'unregistered'
+  );
+}
+
+/** How far ahead one looks for something to happen, in virtual ms: near at first, since that is cheap. */
+const NEXT_EVENT_MS = [1_000, LOOK_AHEAD_MS];
+
+/** How long the clock must run after frame `after` until an event has a frame; null if none does within the look-ahead. */
+export function nextEventResponse(
+  run: TrackHandle,
+  { after }: { after: FrameIndex },
+): { readonly type: 'nextEvent'; readonly ms: Ms | null } {
+  const { track, step } = forkAt(run, checkFrame(run, after, 'after'));
+  for (const ms of NEXT_EVENT_MS) {
+    const command: Command = { type: 'advanceClock', ms };
+    checkGrowth(track, command, 'command');
+    const events = track.preview(step, command);
+    const next = events.find(({ event }) => event.type !== 'ClockAdvanced');
+    const fromMs = events[0]?.before.nowMs ?? 0;
+    if (next !== undefined) return { type: 'nextEvent', ms: next.after.nowMs - fromMs };
+  }
+  return { type: 'nextEvent', ms: null };
+}
+
+/** What the step of a frame did: the event that sums it up, and the numbers that it changed from its first frame on. */
+export function outcomeResponse(
+  track: TrackHandle,
+  { at }: { at: FrameIndex },
+): Outcome & { readonly type: 'outcome' } {
+  const shown = track.stepOf(checkFrame(track, at, 'at'));
+  // Live play is not a command of the user, so the step before it is summed up.
+  const step = isLive(track.commands[shown - 1]) ? shown - 1 : shown;
+  const first = track.frame(track.stepStarts[step] ?? 0);
+  const last = track.frame(track.lastFrameOf(step));
+  const command = track.commands[step - 1];
+  const inCluster = track.rows.capabilities.network && command !== undefined;
+  // There the command's own event comes first, then what others meet because of it; only the clock sums up at its end.
+  const reported = inCluster && !runsClock(track, step) ? first : last;
+  const failed = track.rows.kinds
+    .slice(first.index, last.index + 1)
+    .flatMap((kind, place) => (FAILS.has(kind) ? [track.frame(first.index + place)] : []));
+  return {
+    type: 'outcome',
+    step,
+    command: command === undefined ? null : commandSentence(command),
+    sentence: track.sentenceOf(reported.event, reported.before.view, reported.after.view),
+    error: inCluster ? ownError(track, [reported], command) : errorOf(reported.event),
+    changes: [...failures(track, failed), ...changedNumbers(first.before.view, last.after.view)],
+  };
+}

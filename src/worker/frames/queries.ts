@@ -1,0 +1,130 @@
+import type { FrameIndex, Offset } from '../../core/ids';
+import { WINDOW_RECORDS_MAX } from '../../core/limits';
+import type { Selection } from '../../core/model';
+import { notableFrames } from '../../engine/notable-frames';
+import { overviewOf } from '../../engine/overview';
+import { transitionTo } from '../../engine/playback/transition-to';
+import { spaceTimeOf } from '../../engine/space-time';
+import type { TrackHandle } from '../../engine/track-handle';
+import { frameData, frameSentence } from './frame-data';
+import { Rejection, wrongInput } from '../rejection';
+
+/** Read-only requests about one run. Each rejects bad input and names the field. */
+
+/** Frames per response. More do not fit on any screen, and the page can request the rest. */
+const FRAMES_MAX = 400;
+/** Sentences per response. */
+const SENTENCES_MAX = 1_000;
+/** Columns of the widest timeline. */
+const COLUMNS_MAX = 8_000;
+
+/** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
+interface FrameRange {
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
+}
+
+interface FramesParams extends FrameRange {
+  /** How many offsets of each log to include. */
+  readonly columns: number;
+  /** The first offset to include; by default the window shows the end of the logs. */
+  readonly heldAt?: Offset | undefined;
+}
+
+/** At most {@link FRAMES_MAX} frames. */
+export function framesResponse(track: TrackHandle, params: FramesParams) {
+  const { heldAt } = params;
+  if (heldAt !== undefined && !Number.isInteger(heldAt)) {
+    throw wrongInput('heldAt', (t) => t.notWhole(String(heldAt)));
+  }
+  const window = { columns: columnsOf(params.columns), heldAt };
+  const frames = track.frames(rangeOf(params, FRAMES_MAX));
+  return {
+    type: 'frames',
+    frames: frames.map((frame) => frameData(track, frame, window)),
+  } as const;
+}
+
+/** Clamps the width of a log window. Throws a Rejection if it is not a number. */
+export function columnsOf(columns: number): number {
+  return clamp(columns, 'columns', WINDOW_RECORDS_MAX);
+}
+
+/** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
+export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
+  return { type: 'spaceTime', spaceTime: spaceTimeOf(track, rangeOf(range, FRAMES_MAX)) } as const;
+}
+
+/** At most {@link SENTENCES_MAX} lines of the Events list. */
+export function sentencesResponse(track: TrackHandle, range: FrameRange) {
+  const frames = track.frames(rangeOf(range, SENTENCES_MAX));
+  return {
+    type: 'sentences',
+    sentences: frames.map((frame) => frameSentence(track, frame)),
+  } as const;
+}
+
+/** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */
+export function durationsResponse(track: TrackHandle, range: FrameRange) {
+  const frames = track.frames(rangeOf(range, SENTENCES_MAX));
+  const durations = frames.map((frame) => transitionTo(track, frame).durationMs);
+  return { type: 'durations', durations } as const;
+}
+
+/** The whole run, sampled to the columns of the timeline. */
+export function overviewResponse(track: TrackHandle, { columns }: { columns: number }) {
+  const overview = overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX));
+  return { type: 'overview', overview } as const;
+}
+
+/** The frames that tell the story of a run without narration. */
+export function notableFramesResponse(track: TrackHandle) {
+  return { type: 'notableFrames', frames: notableFrames(track.rows) } as const;
+}
+
+/** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */
+export function metricChangesResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
+  const last = track.lastChanges(checkFrame(track, frame, 'frame'));
+  return { type: 'metricChanges', last } as const;
+}
+
+/** Why the selected thing is in its state at a frame. */
+export async function explainResponse(
+  track: TrackHandle,
+  { frame, selection }: { frame: FrameIndex; selection: Selection },
+) {
+  const index = checkFrame(track, frame, 'frame');
+  const [{ explainSelection }, explained] = await Promise.all([
+    import('./explain-selection'),
+    track.explained(),
+  ]).catch(() => {
+    throw new Rejection({ kind: 'not-found', field: 'selection' }, (t) => ({
+      reason: t.explanationsNotLoaded,
+      advice: t.checkConnection,
+    }));
+  });
+  const answer = explainSelection(explained, index, selection);
+  return { type: 'explained', answer } as const;
+}
+
+/** Returns `value` if it is a frame of the run; otherwise throws a Rejection that names `field`. */
+export function checkFrame(track: TrackHandle, value: FrameIndex, field: string): FrameIndex {
+  if (Number.isInteger(value) && value >= 0 && value < track.frameCount) return value;
+  const last = track.frameCount - 1;
+  throw wrongInput(field, (t) => t.notAFrame(String(value), last));
+}
+
+function rangeOf(range: FrameRange, maxLength: number): FrameRange {
+  for (const field of ['from', 'to'] as const) {
+    if (!Number.isInteger(range[field])) {
+      throw wrongInput(field, (t) => t.notWhole(String(range[field])));
+    }
+  }
+  const from = Math.max(0, range.from);
+  return { from, to: Math.min(range.to, from + maxLength) };
+}
+
+function clamp(value: number, field: string, max: number): number {
+  if (!Number.isFinite(value)) throw wrongInput(field, (t) => t.notANumber(String(value)));
+  return Math.min(max, Math.max(1, Math.floor(value)));
+}

@@ -1,0 +1,139 @@
+import { isLive } from '../../core/command';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import { commandName } from '../../models';
+import { rightChoiceOf, type Grader } from '../../lessons/grading';
+import type { Scenario, Source } from '../../lessons/scenario';
+import { localizeScenario } from '../../lessons/localize';
+import { isUserLessonId } from '../../lessons/user-lesson';
+import { chosen, type Language } from '../../i18n/messages';
+import type { TrackHandle } from '../../engine/track-handle';
+import { worker as t } from '../messages/worker';
+import type { StepInfo, QuestionInfo } from '../protocol';
+import { sameData } from '../storage/same-data';
+
+/** How many of the user's newest commands are listed as steps. A progress bar with more would be unreadable. */
+const USER_STEPS_MAX = 500;
+
+/** The scenario's narration and questions for the steps that a run shares with it. */
+export interface Lesson {
+  readonly beats: readonly StepInfo[];
+  readonly questions: readonly QuestionInfo[];
+  /** The language of the narration and the questions. */
+  readonly language: Language;
+  /** What the scenario is taken from. */
+  readonly sources: readonly Source[];
+  /** Whether the scenario says that this invariant breaks and the run is still the scenario's at that frame. */
+  isExpected(invariant: string, frame: FrameIndex): boolean;
+}
+
+/**
+ * The lesson of a run. Leading steps that match the scenario get its labels, narration and questions. A run
+ * with another configuration gets none, because those texts depend on the scenario's numbers. All later steps
+ * are the user's and are named after their command. Throws if no choice of a built-in question is correct, which
+ * is a bug.
+ */
+export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
+  const taught = isConfigured(scenario, track) ? scenario : null;
+  const shared = sharedSteps(taught, track);
+  return {
+    beats: [
+      ...scenarioSteps(taught, track, shared),
+      ...userSteps(track, Math.max(shared, track.commands.length - USER_STEPS_MAX)),
+    ],
+    questions: taught === null ? [] : questionsOf(taught, track, { shared, grade }),
+    language: taught === null ? chosen().language : localizeScenario(taught).language,
+    sources: taught?.sources ?? [],
+    isExpected: (invariant, frame) =>
+      track.stepOf(frame) <= shared &&
+      (taught?.breaks.some((expected) => expected.invariant === invariant) ?? false),
+  };
+}
+
+/** How many leading steps of the run are the scenario's; none with another configuration. */
+export function sharedSteps(scenario: Scenario | null, track: TrackHandle): StepNumber {
+  return isConfigured(scenario, track) ? equalSteps(scenario, track) : 0;
+}
+
+/** How many leading commands of the run the scenario gave, under whatever configuration: undo ends there. */
+export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): StepNumber {
+  if (scenario === null) return 0;
+  const equal = equalSteps(scenario, track);
+  const next = track.commands[equal];
+  // A clock step of the scenario that a branch shortened is not the user's command.
+  const own = scenario.steps[equal]?.command.type;
+  const isShortened = next?.type === 'advanceClock' && next.stopAfter !== undefined;
+  return isShortened && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
+}
+
+function equalSteps(scenario: Scenario, track: TrackHandle): StepNumber {
+  const different = scenario.steps.findIndex(
+    ({ command }, index) => !sameData(command, track.commands[index]),
+  );
+  return different === -1 ? scenario.steps.length : different;
+}
+
+function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario is Scenario {
+  return scenario !== null && sameData(scenario.config, track.config);
+}
+
+function scenarioSteps(
+  scenario: Scenario | null,
+  track: TrackHandle,
+  shared: StepNumber,
+): readonly StepInfo[] {
+  if (scenario === null)
+    return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
+  const localized = localizeScenario(scenario);
+  const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
+  return beats.flatMap((beat, step) =>
+    beat === undefined ? [] : [stepInfo(track, step, localized.beat(beat))],
+  );
+}
+
+function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
+  return track.commands.slice(after).flatMap((command, index) => {
+    if (isLive(command)) return [];
+    const { type } = command;
+    return stepInfo(track, after + index + 1, { label: type, name: commandName(type), text: null });
+  });
+}
+
+function stepInfo(
+  track: TrackHandle,
+  step: StepNumber,
+  { label, name, text }: { label: string; name: string; text: string | null },
+): StepInfo {
+  const firstFrame = track.stepStarts[step] ?? 0;
+  const frame = track.lastFrameOf(step);
+  // A step without a caption shows its frame's sentence.
+  const caption = text?.trim() === '' ? null : text;
+  return {
+    label,
+    name,
+    text: caption,
+    step,
+    firstFrame,
+    frame,
+    nowMs: track.rows.nowMs[frame] ?? 0,
+  };
+}
+
+function questionsOf(
+  scenario: Scenario,
+  track: TrackHandle,
+  { shared, grade }: { shared: StepNumber; grade: Grader },
+): readonly QuestionInfo[] {
+  const localized = localizeScenario(scenario);
+  return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
+    if (asked === undefined) return [];
+    const question = localized.question(asked, beat);
+    const step = index + 1;
+    const from = track.stepStarts[step] ?? 0;
+    const answeredAt = track.lastFrameOf(step);
+    const frames = track.frames({ from, to: answeredAt + 1 });
+    // The editor and the command line report such a question to its author.
+    if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
+    const graded = grade(scenario, question, frames);
+    return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...graded }];
+  });
+}

@@ -1,0 +1,54 @@
+import type { Exercise } from '../../lessons/exercise';
+import type { Scenario } from '../../lessons/scenario';
+import { localizeChapter, localizeExercise, localizeScenario } from '../../lessons/localize';
+import { GUEST_PREFIX } from '../../lessons/user-lesson';
+import { MODELS } from '../../models';
+import { charactersOf } from '../../i18n/characters';
+import { worker as t } from '../messages/worker';
+import type { RunRepository } from '../storage/run-repository';
+import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
+
+/** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */
+export function catalogueOf(
+  scenarios: readonly Scenario[],
+  exercises: readonly Exercise[],
+  repository: RunRepository,
+): Catalogue {
+  return {
+    models: MODELS.map(({ id, name }) => ({ id, name })),
+    chapters: chaptersOf(scenarios),
+    exercises: exercises.map((exercise) => {
+      const { id, number, scenarioId } = exercise;
+      const solvedBy = repository.solutions.get(id) ?? null;
+      return { id, number, scenarioId, solvedBy, ...localizeExercise(exercise) };
+    }),
+    runs: repository.summaries(),
+  };
+}
+
+function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
+  const chapters = new Map<string, ScenarioSummary[]>();
+  for (const scenario of scenarios) {
+    const isGuest = scenario.id.startsWith(GUEST_PREFIX);
+    const title = isGuest ? t().guestChapter : localizeChapter(scenario.chapter);
+    chapters.set(title, [...(chapters.get(title) ?? []), summaryOf(scenario)]);
+  }
+  return [...chapters].map(([title, list]) => ({ title, scenarios: list }));
+}
+
+function summaryOf(scenario: Scenario): ScenarioSummary {
+  const { id, number, modelId, start, steps } = scenario;
+  const localized = localizeScenario(scenario);
+  const beats: StepSummary[] = [];
+  // A question counts towards the next labelled step, even if its own step has no label.
+  let asked = '';
+  for (const { beat, question } of [{ beat: start, question: undefined }, ...steps]) {
+    asked += question === undefined ? '' : localized.question(question, beat).ask;
+    if (beat === undefined) continue;
+    const { label, name, text } = localized.beat(beat);
+    beats.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
+    asked = '';
+  }
+  const { language, title, summary } = localized;
+  return { id, number, title, summary, language, modelId, beats };
+}

@@ -1,0 +1,48 @@
+import type { TrackHandle } from '../../engine/track-handle';
+import { localizeScenario } from '../../lessons/localize';
+import type { Scenario } from '../../lessons/scenario';
+import type { LastVisit } from '../protocol/library';
+import { replay, runOf } from '../storage/load-run';
+import type { WorkerContext } from '../worker-context';
+
+/**
+ * Where the user left off, read without opening the run, so it takes no lock and stores nothing. Null on a first
+ * visit, and if the run cannot be read: the library lists such a run with the reason.
+ */
+export async function lastVisit({
+  repository,
+  scenarios,
+}: WorkerContext): Promise<LastVisit | null> {
+  try {
+    const runId = (await repository.store?.lastOpened()) ?? null;
+    const stored = runId === null ? null : ((await repository.store?.read(runId)) ?? null);
+    if (stored === null) return null;
+    const { head, commands, playhead } = stored;
+    const isOwn = head.kind === 'own';
+    // A user's run can be long, so only a scenario is replayed to find its steps.
+    const scenario = isOwn ? null : await scenarios.find(head.scenarioId);
+    const beats =
+      scenario === null
+        ? []
+        : scenarioSteps(scenario, await replay({ run: runOf(head), commands }));
+    const frame = Math.min(playhead ?? Infinity, head.frames - 1);
+    const { scenarioId } = head;
+    return {
+      title: repository.titleOf(head),
+      scenarioId,
+      isOwn,
+      frame,
+      frames: head.frames,
+      beats,
+    };
+  } catch {
+    return null;
+  }
+}
+
+function scenarioSteps(scenario: Scenario, track: TrackHandle): LastVisit['beats'] {
+  const localized = localizeScenario(scenario);
+  return [scenario.start, ...scenario.steps.map(({ beat }) => beat)].flatMap((beat, step) =>
+    beat === undefined ? [] : { name: localized.beat(beat).name, frame: track.lastFrameOf(step) },
+  );
+}

@@ -1,0 +1,61 @@
+import { minutesOf } from '../../lessons/duration';
+import { kafkaVersionOf } from '../../lessons/kafka-version';
+import { localizeChapter, localizeScenario } from '../../lessons/localize';
+import type { Chapter, Scenario, Source } from '../../lessons/scenario';
+import type { LibraryEntry, LibraryGroup } from '../protocol/library';
+
+const GROUP_OF_CHAPTER: Partial<Record<Chapter, LibraryGroup>> = {
+  'The course': 'course',
+  'MiniKafka: ISR and fencing': 'minikafka',
+  'Bugs fixed in earlier Kafka releases': 'history',
+  'Counterexamples found by random testing': 'history',
+};
+
+const ERROR_NAME = /\b[A-Z]+(?:_[A-Z]+)+\b/g;
+
+/** A scenario's entry in the library, in the current language. */
+export function libraryEntryOf(scenario: Scenario): LibraryEntry {
+  const { id, modelId, number, chapter, level = null } = scenario;
+  const { title, summary, language } = localizeScenario(scenario);
+  return {
+    id,
+    modelId,
+    number,
+    group: GROUP_OF_CHAPTER[chapter] ?? 'kafka',
+    chapter: localizeChapter(chapter),
+    title,
+    summary,
+    language,
+    level,
+    minutes: minutesOf(scenario),
+    version: kafkaVersionOf(scenario),
+    terms: termsOf(scenario),
+    texts: textsOf(scenario),
+  };
+}
+
+function termsOf(scenario: Scenario): readonly string[] {
+  const { keywords = [], sources = [], checks } = scenario;
+  // The checks name the errors that really occur, unlike the choices of a question.
+  const errors = JSON.stringify(checks).match(ERROR_NAME) ?? [];
+  const englishTitle = localizeScenario(scenario).language === 'en' ? [] : [scenario.title];
+  return [...new Set([...keywords, ...sources.flatMap(sourceName), ...errors, ...englishTitle])];
+}
+
+function sourceName(source: Source): readonly string[] {
+  if (source.of === 'recording') return [];
+  return [source.of === 'proposal' ? source.id : source.title];
+}
+
+function textsOf(scenario: Scenario): readonly string[] {
+  const localized = localizeScenario(scenario);
+  const { start, steps, summary } = scenario;
+  const beats = [start, ...steps.flatMap(({ beat }) => beat ?? [])];
+  const questions = steps.flatMap(({ question, beat }) =>
+    question === undefined ? [] : [localized.question(question, beat).ask, question.ask],
+  );
+  const captions = [...beats.map((beat) => localized.beat(beat)), ...beats].flatMap(
+    ({ text, name }) => (name === undefined ? [text] : [text, name]),
+  );
+  return [...new Set([...captions, ...questions, summary])];
+}

@@ -1,0 +1,38 @@
+import type { FrameIndex, Ms } from '../../core/ids';
+import type { LessonProblem } from '../../lessons/problems';
+import type { Scenario } from '../../lessons/scenario';
+import type { LibraryEntry } from './library';
+
+/** What the model says about a user's lesson. */
+export interface LessonReview {
+  /** One entry for the opening, then one for each command. */
+  readonly steps: readonly {
+    readonly frame: FrameIndex;
+    /** On the timeline's clock, which starts at 0. */
+    readonly endMs: Ms;
+    /** The choices of the step's question in words, in the lesson's order, and the right one (-1 for none). */
+    readonly choices: readonly string[];
+    readonly right: number;
+  }[];
+  readonly problems: readonly LessonProblem[];
+}
+
+/** A lesson as it is stored. */
+export interface EditedLesson {
+  readonly type: 'lesson';
+  readonly lesson: Scenario;
+  readonly review: LessonReview;
+  /** The id of the lesson's run, which changes with its commands. */
+  readonly runId: string;
+  /** Identifies the stored text, so that a save can detect another tab's change. */
+  readonly checksum: string;
+  /** False if the browser did not store it. It then lasts as long as the tab. */
+  readonly isStored: boolean;
+}
+
+/** The lessons in the user's library. */
+export interface OwnLessons {
+  readonly type: 'ownLessons';
+  readonly entries: readonly LibraryEntry[];
+  readonly damaged: readonly { readonly id: string; readonly problem: string }[];
+}

@@ -1,0 +1,38 @@
+import type { FrameIndex } from '../../core/ids';
+import type { Language } from '../../i18n/messages';
+import type { KafkaVersion } from '../../lessons/kafka-version';
+import type { Level } from '../../lessons/scenario';
+
+/** The parts of the library. */
+export type LibraryGroup = 'course' | 'kafka' | 'minikafka' | 'history';
+
+/** A scenario as the library and the home page list it. */
+export interface LibraryEntry {
+  readonly id: string;
+  readonly modelId: string;
+  readonly number: string;
+  readonly group: LibraryGroup;
+  readonly chapter: string;
+  readonly title: string;
+  readonly summary: string;
+  /** The language of its texts: English if it has no translation. */
+  readonly language: Language;
+  readonly level: Level | null;
+  readonly minutes: number;
+  readonly version: KafkaVersion | null;
+  /** Keywords, sources and error names, for the search. */
+  readonly terms: readonly string[];
+  /** Step names, captions and questions, for the search. A translated scenario also has its English here. */
+  readonly texts: readonly string[];
+}
+
+/** The run that was open last, and the position in it. */
+export interface LastVisit {
+  readonly title: string;
+  readonly scenarioId: string | null;
+  readonly isOwn: boolean;
+  readonly frame: FrameIndex;
+  readonly frames: number;
+  /** The steps of a scenario. They are not needed for a user's run, and may be left out there. */
+  readonly beats: readonly { readonly name: string; readonly frame: FrameIndex }[];
+}

@@ -1,0 +1,302 @@
+import type { Capabilities } from '../../core/capabilities';
+import type { Internal } from '../../core/internals';
+import type { CommandType } from '../../core/command';
+import type { SimulationEvent } from '../../core/event';
+import type { History } from '../../core/history';
+import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../../core/ids';
+import type { ClusterConfig, Explanation } from '../../core/model';
+import type { ClusterView, LogWindow } from '../../core/view';
+import type { GradedQuestion } from '../../lessons/grading';
+import type { Source } from '../../lessons/scenario';
+import type { ConclusionTexts } from '../../i18n/lesson-texts';
+import type { Language } from '../../i18n/messages';
+import type { Transition } from '../../engine/playback/transition';
+import type { ProduceWindow } from '../../engine/window';
+
+export type { ComparisonSummary } from '../../lessons/comparison';
+export type { Source } from '../../lessons/scenario';
+export type { LiveMoment } from '../../engine/live';
+export type { Mark } from '../../engine/mark';
+export type { Gap, Overview } from '../../engine/overview';
+export type { SpaceTime } from '../../engine/space-time';
+
+/** The data that responses carry. This file holds only types. */
+
+/** What a command would do, computed on a copy of the run at the current frame. */
+export interface Preview {
+  /**
+   * The later frame after which the command would run, because the frames up to it are atomic; null if it runs
+   * after this one.
+   */
+  readonly notBefore: FrameIndex | null;
+  readonly sentences: readonly string[];
+  /** Name of the first error. */
+  readonly error: string | null;
+  /** Numbers and states that the command itself changes, such as `HW 1 → 0`. */
+  readonly changes: readonly string[];
+  /** For a command that only sends a request: the response that arrives if nothing else is done. */
+  readonly later: {
+    readonly ms: Ms;
+    readonly sentence: string;
+    readonly error: string | null;
+  } | null;
+}
+
+/** What one step did. */
+export interface Outcome {
+  readonly step: StepNumber;
+  /** The command as an imperative sentence; null for the opening. */
+  readonly command: string | null;
+  /** The event that sums the step up. */
+  readonly sentence: string;
+  readonly error: string | null;
+  readonly changes: readonly string[];
+}
+
+/** What can be opened. */
+export interface Catalogue {
+  /** The models there are, by id, with short names. */
+  readonly models: readonly { readonly id: string; readonly name: string }[];
+  readonly chapters: readonly {
+    readonly title: string;
+    readonly scenarios: readonly ScenarioSummary[];
+  }[];
+  readonly exercises: readonly ExerciseSummary[];
+  /** The user's runs in this browser, newest first. */
+  readonly runs: readonly RunSummary[];
+}
+
+/** A scenario's line in the list. */
+export interface ScenarioSummary {
+  readonly id: string;
+  readonly number: string;
+  readonly title: string;
+  readonly summary: string;
+  /** The language of its texts: English if it has no translation. */
+  readonly language: Language;
+  readonly modelId: string;
+  readonly beats: readonly StepSummary[];
+}
+
+/** A labelled step of a scenario, as the list knows it. */
+export interface StepSummary {
+  /** Identifies the step in URLs and files. */
+  readonly label: string;
+  /** The display name. */
+  readonly name: string;
+  /** The length of its narration and of the question before it, in characters. */
+  readonly letters: number;
+  /** Whether a question is asked before it. */
+  readonly isAsked: boolean;
+}
+
+/** One of the chapter's exercises and whether it was solved in this browser, and by which run. */
+export interface ExerciseSummary {
+  readonly id: string;
+  readonly number: string;
+  readonly title: string;
+  readonly task: string;
+  readonly hint: string;
+  /** The reference answer; shown on request or once solved. */
+  readonly answer: string;
+  readonly scenarioId: string;
+  readonly solvedBy: { readonly runId: string; readonly frame: FrameIndex } | null;
+}
+
+/** A stored run's line in the list. `damaged` runs can be exported and are never changed. */
+export interface RunSummary {
+  readonly runId: string;
+  readonly title: string;
+  readonly scenarioId: string | null;
+  readonly forkedFrom: { readonly runId: string; readonly step: StepNumber } | null;
+  readonly steps: number;
+  readonly problem: string | null;
+}
+
+/** Everything about the open run that does not depend on the frame. */
+export interface RunInfo {
+  readonly runId: string;
+  readonly title: string;
+  /** True for a user's run, which commands extend; false for a scenario's own run, which never changes. */
+  readonly isOwn: boolean;
+  readonly modelId: string;
+  readonly modelTitle: string;
+  /** The acks of the newest produce command; null if the run has none. */
+  readonly newestAcks: string | null;
+  readonly scenarioId: string | null;
+  readonly scenarioNumber: string | null;
+  /** The language of the narration and the questions. */
+  readonly language: Language;
+  readonly capabilities: Capabilities;
+  readonly config: ClusterConfig;
+  /** The commands that the model understands, in the order in which to offer them. */
+  readonly commandTypes: readonly CommandType[];
+  readonly steps: number;
+  readonly frames: number;
+  /** The first frame at which a command comes after all of the run. */
+  readonly endsFrom: FrameIndex;
+  readonly live: LiveInfo;
+  /** True while nothing of the run is stored. The user's first command or branch stores it. */
+  readonly isEphemeral: boolean;
+  readonly beats: readonly StepInfo[];
+  readonly questions: readonly QuestionInfo[];
+  /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
+  readonly conclusion: ConclusionInfo | null;
+  /** What the scenario is taken from; none for a run with other settings. */
+  readonly sources: readonly Source[];
+  /** The internals that the scenario is about; none for a run without a scenario. */
+  readonly internals: readonly Internal[];
+  readonly invariants: readonly InvariantInfo[];
+  readonly forkedFrom: {
+    readonly runId: string;
+    readonly step: StepNumber;
+    readonly frame: FrameIndex;
+  } | null;
+  /** For a branch, the oldest run that it descends from and the last frame that they share. */
+  readonly origin: {
+    readonly runId: string;
+    readonly frame: FrameIndex;
+    readonly isLesson: boolean;
+  } | null;
+  /** Runs of the same family (the scenario's own run, its branches), oldest first, this one included. */
+  readonly family: readonly RunBranch[];
+  readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
+  readonly role: 'writer' | 'reader';
+  /** The names of the commands that undo and redo would affect; null if there is none. */
+  readonly undo: string | null;
+  readonly redo: string | null;
+  readonly storage: StorageInfo;
+}
+
+/** The takeaway and the challenge of a lesson. */
+export interface ConclusionInfo extends ConclusionTexts {
+  /** The ids of scenarios that go deeper. */
+  readonly related: readonly string[];
+  /** How far the clock advances after each action in the challenge. */
+  readonly waitMs: Ms;
+  /** The frame of the lesson from which the learner acts. */
+  readonly startsAt: FrameIndex;
+  /** The frame at which this run reaches the goal; null if it does not. */
+  readonly solvedAt: FrameIndex | null;
+}
+
+/** The state of live play in a run. */
+export interface LiveInfo {
+  /** The first frame that live play made; null if the run has never been live. */
+  readonly from: FrameIndex | null;
+  /** The cluster time of the last frame. */
+  readonly endMs: Ms;
+  /** Whether the run has reached a limit of live play, so that only a new run can go on. */
+  readonly isFull: boolean;
+}
+
+/** One run in the tree of branches. */
+export interface RunBranch {
+  readonly runId: string;
+  readonly title: string;
+  readonly parentId: string | null;
+  /** The frame of the parent after which it diverges. */
+  readonly parentFrame: FrameIndex | null;
+  readonly frames: number;
+}
+
+/** A labelled step; `frame` is its last frame. The user's steps are named after their command. */
+export interface StepInfo {
+  /** Identifies the step in URLs and files. */
+  readonly label: string;
+  /** The display name. */
+  readonly name: string;
+  readonly step: StepNumber;
+  readonly firstFrame: FrameIndex;
+  readonly frame: FrameIndex;
+  /** Virtual time at that frame. */
+  readonly nowMs: Ms;
+  readonly text: string | null;
+}
+
+/** Asked while the playhead is just before `step`. */
+export interface QuestionInfo extends GradedQuestion {
+  readonly step: StepNumber;
+  /** Last frame before the step: where it is asked. */
+  readonly askedAt: FrameIndex;
+  /** Last frame of the step: where the answer is seen. */
+  readonly answeredAt: FrameIndex;
+  readonly ask: string;
+}
+
+/** An invariant and the first frame at which it broke. `expected` when the scenario says it breaks. */
+export interface InvariantInfo {
+  readonly id: string;
+  readonly statement: string;
+  readonly source: string;
+  readonly broken: {
+    readonly frame: FrameIndex;
+    readonly finding: string;
+    readonly expected: boolean;
+  } | null;
+}
+
+/** Where the run is stored. With `trouble`, the run continues in memory. */
+export interface StorageInfo {
+  readonly kind: 'indexeddb' | 'memory';
+  readonly trouble: StorageTrouble | null;
+}
+
+/** What went wrong with storage. `stored` and `replayed` are both values of a difference. */
+export interface StorageTrouble {
+  readonly kind: 'refused' | 'quota' | 'newer-version' | 'damaged' | 'different';
+  readonly sentence: string;
+  readonly field: string | null;
+  readonly stored: string | null;
+  readonly replayed: string | null;
+  /** The stored bytes as they are, for a file; null when there are none. */
+  readonly runId: string | null;
+}
+
+/**
+ * One frame as the page draws it. Logs are limited to a window of `columns` offsets that ends at the next free
+ * one.
+ */
+export interface FrameData {
+  readonly index: FrameIndex;
+  readonly step: StepNumber;
+  readonly event: SimulationEvent;
+  readonly sentence: string;
+  readonly view: ClusterView<LogWindow>;
+  /** First offset of the window, the same for every log. */
+  readonly windowFrom: Offset;
+  /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */
+  readonly held: { readonly from: Offset; readonly to: Offset } | null;
+  readonly produceRequests: ProduceWindow;
+  /** First diverging offset of each pair that differs. */
+  readonly divergences: readonly {
+    readonly brokers: readonly [BrokerId, BrokerId];
+    readonly offset: Offset;
+  }[];
+  /** The event's reason with the frame that caused it. */
+  readonly answer: Answer;
+  /** Last offset, exclusive, that an ordinary consumer can read. */
+  readonly readableEnd: Offset;
+  readonly lastRead: History['lastRead'];
+  readonly pausedAtMs: History['pausedAtMs'];
+  /** The cluster time of the run's first frame. */
+  readonly startMs: Ms;
+  /** How playback reaches this frame from the one before. */
+  readonly transition: Transition;
+}
+
+/** An explanation for Why, with the frame that caused it, if there is one. */
+export interface Answer extends Explanation {
+  readonly cause: { readonly frame: FrameIndex; readonly sentence: string } | null;
+}
+
+/** A line of the Events list. */
+export interface FrameSentence {
+  readonly index: FrameIndex;
+  readonly step: StepNumber;
+  /** On the timeline's clock, which starts at 0. */
+  readonly nowMs: Ms;
+  readonly kind: SimulationEvent['type'];
+  readonly sentence: string;
+  readonly error: string | null;
+}

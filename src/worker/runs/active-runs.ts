@@ -1,0 +1,326 @@
+import { isLive, type Command } from '../../core/command';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { Exercise } from '../../lessons/exercise';
+import { Cancelled } from '../tasks/long-task';
+import { runCommand } from './run-commands';
+import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
+import { Rejection } from '../rejection';
+import type { Run, RunSource } from './run';
+import { loadRun, newRun, replay } from '../storage/load-run';
+import type { RunRepository } from '../storage/run-repository';
+import {
+  saveRun,
+  sessionPut,
+  recordSolutions,
+  fallBackToMemory,
+  undonePut,
+  type Puts,
+} from '../storage/save-run';
+import { anyTrouble, browserTrouble } from '../storage/store-problem';
+import { sameData } from '../storage/same-data';
+import type { TabMessage } from '../tabs/tab-message';
+import type { Role, TabCoordinator } from '../tabs/tabs';
+
+interface Listeners {
+  /** This tab got the lock of a run that it was following. */
+  promoted(active: ActiveRun): void;
+  /** One session changed a run that another session of this worker also shows. */
+  sharedRunChanged(active: ActiveRun): Promise<void>;
+}
+
+/**
+ * The runs that are open in this worker, and every change to them. A change is stored before its promise resolves,
+ * so the page never shows a step that a reload would lose. If storage fails, the run continues in memory and
+ * records the problem. Sessions that show the same run share one entry and one lock.
+ */
+export class ActiveRuns {
+  private readonly runs = new Map<string, ActiveRun>();
+  private lastOpenedId: string | null = null;
+
+  constructor(
+    private readonly repository: RunRepository,
+    private readonly tabs: TabCoordinator,
+    private readonly exercises: readonly Exercise[],
+    private readonly listeners: Listeners,
+  ) {}
+
+  /** The run that was opened last, if it is still open. */
+  get lastOpened(): ActiveRun | null {
+    return this.lastOpenedId === null ? null : this.find(this.lastOpenedId);
+  }
+
+  find(runId: string): ActiveRun | null {
+    return this.runs.get(runId) ?? null;
+  }
+
+  /** An open run. Throws a Rejection for any other id. */
+  get(runId: string): ActiveRun {
+    const active = this.find(runId);
+    if (active !== null) return active;
+    throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
+      reason: t.noOpenRun,
+      advice: t.openOneFirst,
+    }));
+  }
+
+  retain(active: ActiveRun): void {
+    active.references += 1;
+    if (!active.open.isEphemeral) this.lastOpenedId = active.open.run.runId;
+  }
+
+  /** Releases one reference. The last one frees the run's memory and its lock. */
+  release(active: ActiveRun): void {
+    active.references -= 1;
+    if (active.references > 0) return;
+    this.runs.delete(active.open.run.runId);
+    active.lock.release();
+  }
+
+  /**
+   * Opens a stored run, or `fresh` if nothing is stored under the id. `frameOf` chooses the playhead; null leaves it
+   * where it was.
+   */
+  async open(
+    runId: string,
+    fresh: RunSource | null,
+    frameOf: (track: TrackHandle) => FrameIndex | null,
+    ignoresSize = false,
+  ): Promise<ActiveRun> {
+    const active = this.find(runId);
+    const puts = sessionPut(runId);
+    if (active === null) {
+      return await this.activate(runId, puts, async (role) => {
+        const open = await this.load(runId, fresh, role, ignoresSize);
+        movePlayhead(open, frameOf(open.fullTrack));
+        return open;
+      });
+    }
+    if (await active.open.writer?.isOutdated()) {
+      const { run, fullTrack } = active.open;
+      active.open = await this.load(runId, { run, commands: fullTrack.commands }, active.role);
+      await this.announce(active);
+    }
+    const { open } = active;
+    movePlayhead(open, frameOf(open.fullTrack));
+    if (active.role === 'writer') retryWriting(open);
+    await saveRun(this.repository, active, puts);
+    return active;
+  }
+
+  /** Opens and stores a run that was just created. Frames before `from` solve no exercise. */
+  async add(
+    run: Run,
+    track: TrackHandle,
+    {
+      playhead,
+      from,
+      isEphemeral = false,
+    }: { playhead: FrameIndex; from: FrameIndex; isEphemeral?: boolean },
+  ): Promise<ActiveRun> {
+    const open = newRun(this.repository, run, track);
+    open.playhead = playhead;
+    open.isEphemeral = isEphemeral;
+    const parent = this.parentWithUndoneCommands(run);
+    const puts = [
+      ...sessionPut(run.runId),
+      ...recordSolutions(this.repository, this.exercises, open, from),
+      ...(parent === null || parent.open.writer === null ? [] : undonePut(parent.open, 0)),
+    ];
+    const active = await this.activate(run.runId, puts, () => Promise.resolve(open));
+    // A stored parent changes only if the transaction that records the change succeeded.
+    if (parent !== null && (open.writer !== null || parent.open.writer === null)) {
+      showUpTo(parent.open, parent.open.fullTrack.commands.length);
+      await this.announce(parent);
+    }
+    return active;
+  }
+
+  /** Appends a command to a run that this tab writes. */
+  async extend(active: ActiveRun, command: Command): Promise<ActiveRun> {
+    const { open } = active;
+    const from = open.track.frameCount;
+    await runCommand(open.track, command);
+    open.playhead = open.track.frameCount - 1;
+    await this.keep(active);
+    await saveRun(
+      this.repository,
+      active,
+      recordSolutions(this.repository, this.exercises, open, from),
+    );
+    await this.announce(active);
+    return active;
+  }
+
+  /** Stores an ephemeral run, which is an ordinary one from then on. */
+  async keep(active: ActiveRun): Promise<void> {
+    const { open } = active;
+    if (!open.isEphemeral) return;
+    open.isEphemeral = false;
+    // Other runs may have been created since this one was named.
+    const { repository } = this;
+    open.run = {
+      ...open.run,
+      title: repository.freeTitle(open.run.title),
+      createdSeq: repository.nextSeq(),
+    };
+    await saveRun(repository, active, sessionPut(open.run.runId));
+  }
+
+  /** Lets `change` lengthen or shorten the live step at the end of a run that this tab writes, and stores the result. */
+  async changeLive(active: ActiveRun, change: (track: TrackHandle) => void): Promise<void> {
+    const { open } = active;
+    const from = open.track.frameCount - 1;
+    change(open.track);
+    // After a crash of the browser, the run reopens where it can continue.
+    open.playhead = open.track.frameCount - 1;
+    // An exercise is not solved by merely watching a cluster.
+    const hasActed = !open.track.commands.every(isLive);
+    const solved = hasActed ? recordSolutions(this.repository, this.exercises, open, from) : [];
+    await saveRun(this.repository, active, solved);
+    await this.announce(active);
+  }
+
+  /** Undoes or redoes commands so that the run ends with `step`. Only the number of undone commands is changed. */
+  async showStep(active: ActiveRun, step: StepNumber): Promise<ActiveRun> {
+    const { open } = active;
+    showUpTo(open, step);
+    open.playhead = open.track.frameCount - 1;
+    const puts = open.writer === null ? [] : undonePut(open, undoneCount(open));
+    await saveRun(this.repository, active, puts);
+    await this.announce(active);
+    return active;
+  }
+
+  /** Resolves when the playhead is stored. Of several that wait, only the latest is written. */
+  async savePlayhead({ open, role }: ActiveRun, frame: FrameIndex): Promise<void> {
+    open.playhead = frame;
+    if (role === 'reader' || open.isEphemeral) return;
+    this.broadcast(open);
+    try {
+      await open.writer?.savePlayhead(frame);
+    } catch (error) {
+      fallBackToMemory(this.repository, open, browserTrouble(error, open.run.runId));
+    }
+  }
+
+  /** Applies a change from the tab that writes a run. Returns that run, or null if this tab does not follow it. */
+  async follow(message: TabMessage): Promise<ActiveRun | null> {
+    const active = this.find(message.runId);
+    // A run that fell back to memory in this tab has steps of its own.
+    if (active?.role !== 'reader' || this.repository.memory.has(message.runId)) return null;
+    const { open } = active;
+    const { fullTrack } = open;
+    const known = fullTrack.commands.length;
+    try {
+      // The writer may have lengthened or shortened a live step that this tab already has.
+      const last = fullTrack.commands.at(-1);
+      const settled = isLive(last) ? known - 1 : known;
+      if (message.steps > settled) {
+        const stored = await this.repository.store?.readSince(message.runId, settled);
+        for (const [index, command] of (stored?.commands ?? []).entries()) {
+          if (settled + index >= known) fullTrack.perform(command);
+          else if (!sameData(command, last)) fullTrack.replaceClock(command);
+        }
+      }
+    } catch (error) {
+      open.trouble = anyTrouble(error, message.runId);
+    }
+    showUpTo(open, message.steps);
+    return active;
+  }
+
+  /** Becomes the writer of a run that this tab followed, and reloads it. False if the run has been closed. */
+  async takeOver(active: ActiveRun): Promise<boolean> {
+    const { run, fullTrack, playhead } = active.open;
+    if (this.find(run.runId) !== active) return false;
+    active.role = 'writer';
+    try {
+      const loaded = await this.load(run.runId, { run, commands: fullTrack.commands }, 'writer');
+      active.open = loaded;
+      loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
+      if (this.repository.memory.has(run.runId)) await saveRun(this.repository, active, []);
+    } catch (error) {
+      // After Cancel the run stays as it was followed, and a command starts a branch.
+      if (error instanceof Rejection && error.of.kind === 'cancelled') active.role = 'reader';
+      else fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
+    }
+    return true;
+  }
+
+  /** Replays every open run in the current language. After Cancel, its findings stay in the previous one. */
+  async replayAll(): Promise<void> {
+    for (const { open } of this.runs.values()) {
+      const { run, fullTrack, track } = open;
+      try {
+        open.fullTrack = await replay({ run, commands: fullTrack.commands }, true);
+      } catch (error) {
+        if (error instanceof Cancelled) return;
+        throw error;
+      }
+      open.track =
+        track === fullTrack ? open.fullTrack : open.fullTrack.upTo(track.commands.length);
+    }
+  }
+
+  /** Branching ends redo on the parent, which shows its undone commands again. Null if there are none to show. */
+  private parentWithUndoneCommands({ forkedFrom }: Run): ActiveRun | null {
+    const parent = forkedFrom === null ? null : this.find(forkedFrom.runId);
+    return parent?.role === 'writer' && undoneCount(parent.open) > 0 ? parent : null;
+  }
+
+  /** A run that is open already is reloaded whatever its size. */
+  private async load(
+    runId: string,
+    fresh: RunSource | null,
+    role: Role,
+    ignoresSize = true,
+  ): Promise<OpenRun> {
+    const open = await loadRun(this.repository, runId, fresh, ignoresSize);
+    if (role === 'reader') open.writer = null;
+    else retryWriting(open);
+    return open;
+  }
+
+  /** Requests the run's lock before loading it, so that the load includes all that the previous writer stored. */
+  private async activate(
+    runId: string,
+    puts: Puts,
+    load: (role: Role) => Promise<OpenRun>,
+  ): Promise<ActiveRun> {
+    // The other tab can release the lock while the run is still loading here.
+    const loading: { active: ActiveRun | null; wasPromoted: boolean } = {
+      active: null,
+      wasPromoted: false,
+    };
+    const lock = await this.tabs.lock(runId, () => {
+      if (loading.active === null) loading.wasPromoted = true;
+      else this.listeners.promoted(loading.active);
+    });
+    const open = await load(lock.role).catch((error: unknown) => {
+      lock.release();
+      throw error;
+    });
+    const active: ActiveRun = { open, lock, role: lock.role, references: 0 };
+    loading.active = active;
+    this.runs.set(runId, active);
+    await saveRun(this.repository, active, puts);
+    if (loading.wasPromoted) this.listeners.promoted(active);
+    return active;
+  }
+
+  /** Reports a change to other tabs and to the other sessions that show the run. */
+  private async announce(active: ActiveRun): Promise<void> {
+    this.broadcast(active.open);
+    if (active.references > 1) await this.listeners.sharedRunChanged(active);
+  }
+
+  private broadcast({ run, track, playhead }: OpenRun): void {
+    this.tabs.broadcast({ runId: run.runId, steps: track.commands.length, frame: playhead });
+  }
+}
+
+/** Moves the playhead to a frame (null leaves it), but never into undone commands. */
+function movePlayhead(open: OpenRun, frame: FrameIndex | null): void {
+  open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
+}

@@ -1,0 +1,35 @@
+import * as v from 'valibot';
+import type { Command } from '../../core/command';
+import type { ClusterConfig } from '../../core/config';
+import { TITLE_LENGTH_MAX } from '../../core/limits';
+import { isBlank } from '../../input/is-blank';
+import { text } from '../../input/schemas';
+import { validate, type Schema } from '../../input/validate';
+import { modelOf, MODELS } from '../../models';
+import { anyCommand } from '../../models/command-schema';
+
+/** Validates what enters from the page, a file or the store against the models' schemas. */
+
+/** The schema for the `config` of an object with a `modelId`. An unknown model is reported when the run is replayed. */
+export function configSchemaFor(run: unknown): Schema<ClusterConfig> {
+  const modelId = (run as { modelId?: unknown } | null | undefined)?.modelId;
+  return MODELS.find(({ id }) => id === modelId)?.configSchema ?? v.any();
+}
+
+export const runTitle = text(TITLE_LENGTH_MAX, 1);
+
+/** Throws InputError; `path` names the command in it. */
+export function checkCommand(value: unknown, path: string): Command {
+  return validate(anyCommand, value, path);
+}
+
+/** Throws InputError. */
+export function checkConfig(modelId: string, value: unknown): ClusterConfig {
+  return validate(modelOf(modelId).configSchema, value, 'config');
+}
+
+/** A title without the spaces around it. An invisible title counts as empty. Throws InputError. */
+export function checkTitle(value: unknown): string {
+  if (typeof value !== 'string') return validate(runTitle, value, 'title');
+  return validate(runTitle, isBlank(value) ? '' : value.trim(), 'title');
+}

@@ -1,0 +1,109 @@
+import type { Command } from '../../core/command';
+import type { FrameIndex } from '../../core/ids';
+import { InputError, type ClusterConfig } from '../../core/model';
+import type { TrackHandle } from '../../engine/track-handle';
+import { checkConfig, checkTitle } from './check-input';
+import { sharedSteps } from '../lessons/lesson';
+import { replay } from '../storage/load-run';
+import type { OpenRun } from './open-run';
+import { checkFrame } from '../frames/queries';
+import { notFound } from '../rejection';
+import type { Run } from './run';
+import type { Scenarios } from '../library/scenarios';
+
+/** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
+export interface NewRunOptions {
+  readonly title: string;
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  readonly scenarioId: string | null;
+  /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
+  readonly copyAt?: FrameIndex;
+  readonly runId?: string;
+  /** Stores nothing until the user gives a command or starts a branch. */
+  readonly ephemeral?: boolean;
+}
+
+/** A run that has no id yet. */
+export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;
+
+/** A new run, replayed. Frames before `from` are a scenario's and solve nothing. */
+export interface CreatedRun {
+  readonly run: Run;
+  readonly track: TrackHandle;
+  readonly from: FrameIndex;
+  /** Where it is shown first. */
+  readonly playhead: FrameIndex;
+}
+
+/**
+ * Creates a run; `open` is the run to copy, if any. Rejects with an InputError that names the field, or with a
+ * Rejection for an unknown scenario.
+ */
+export async function createdRun(
+  { scenarios, open }: { scenarios: Scenarios; open: OpenRun | null },
+  options: NewRunOptions,
+  named: (run: NewRun) => Run,
+): Promise<CreatedRun> {
+  if (open !== null) return await copiedRun(scenarios, { open, options }, named);
+  const { modelId, scenarioId } = options;
+  const scenario = await scenarios.find(scenarioId);
+  if (scenarioId !== null && scenario === null) throw notFound('scenario', scenarioId);
+  const title = checkTitle(options.title);
+  const config = checkConfig(modelId, options.config);
+  const commands = scenario?.steps.map((step) => step.command) ?? [];
+  const run = named({ title, scenarioId, modelId, config, forkedFrom: null });
+  return await replayNew(scenarios, run, commands);
+}
+
+async function copiedRun(
+  scenarios: Scenarios,
+  of: { open: OpenRun; options: NewRunOptions },
+  named: (run: NewRun) => Run,
+): Promise<CreatedRun> {
+  const { track, run } = of.open;
+  const step = track.stepOf(checkFrame(track, of.options.copyAt ?? 0, 'copyAt'));
+  const title = checkTitle(of.options.title);
+  const config = checkConfig(run.modelId, of.options.config);
+  const { scenarioId, modelId } = run;
+  const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
+  const result = await replayNew(scenarios, copy, track.commands);
+  return { ...result, playhead: result.track.lastFrameOf(step) };
+}
+
+/**
+ * A run's commands in a form that happens at the same cluster times under any configuration. Waiting for a condition
+ * becomes waiting for as long as it took. Commands about one message are left out, since its id would name another.
+ */
+export function timedCommands(track: TrackHandle): readonly Command[] {
+  const endOf = (step: number): number => track.rows.nowMs[track.lastFrameOf(step)] ?? 0;
+  return track.commands.flatMap((command, index): Command[] => {
+    if (command.type === 'runUntil') {
+      return [{ type: 'advanceClock', ms: endOf(index + 1) - endOf(index) }];
+    }
+    return 'message' in command ? [] : [command];
+  });
+}
+
+/** Replays a new run. Rejects with an InputError that names the field. */
+export async function replayNew(
+  scenarios: Scenarios,
+  run: Run,
+  commands: readonly Command[],
+): Promise<CreatedRun> {
+  const track = await replayInput({ run, commands });
+  // A lesson under its own settings is no solution; what is given after it may be one.
+  const shared = sharedSteps(await scenarios.find(run.scenarioId), track);
+  const from = track.stepStarts[shared + 1] ?? track.frameCount;
+  return { run, track, from, playhead: 0 };
+}
+
+/** Replays the user's input. If the model rejects the configuration, the error names the field under `config`. */
+export async function replayInput(source: Parameters<typeof replay>[0]): Promise<TrackHandle> {
+  try {
+    return await replay(source);
+  } catch (error) {
+    if (!(error instanceof InputError) || /^(commands|modelId)/.test(error.field)) throw error;
+    throw new InputError(`config.${error.field}`, error.reason);
+  }
+}

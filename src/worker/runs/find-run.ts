@@ -1,0 +1,23 @@
+import type { TrackHandle } from '../../engine/track-handle';
+import { scenarioIdOf, scenarioRun, type Run } from './run';
+import { loadRun, replay } from '../storage/load-run';
+import type { WorkerContext } from '../worker-context';
+
+/**
+ * A run by its id or its scenario's id; null if there is none. It is not opened, so neither its playhead nor its lock is
+ * affected. Rejects with UnusableRun if it is damaged.
+ */
+export async function findRun(
+  { scenarios, repository, runs }: Pick<WorkerContext, 'scenarios' | 'repository' | 'runs'>,
+  id: string,
+): Promise<{ run: Run; track: TrackHandle } | null> {
+  const active = runs.find(id);
+  if (active !== null) return active.open;
+  const scenario = await scenarios.find(scenarioIdOf(id) ?? id);
+  if (scenario !== null) {
+    const source = scenarioRun(scenario);
+    return { run: source.run, track: await replay(source) };
+  }
+  await repository.refresh();
+  return repository.has(id) ? await loadRun(repository, id, null) : null;
+}

@@ -1,0 +1,42 @@
+import { InputError, LimitError } from '../../core/model';
+import { FormatVersionError } from '../../files/file-error';
+import { files as t } from '../../files/messages/files';
+import { locate, readAs, type Source } from '../../files/read-file';
+import { replayNew, type CreatedRun, type NewRun } from './create-run';
+import { Rejection } from '../rejection';
+import type { Run } from './run';
+import type { Scenarios } from '../library/scenarios';
+import { pause } from '../tasks/long-task';
+import { worker } from '../messages/worker';
+
+/** Characters of a file that take a noticeable time to read. */
+const LONG_TEXT = 500_000;
+
+/** The run in a file, replayed. Rejects with a Rejection that gives the line, the column and the cause. */
+export async function importedRun(
+  scenarios: Scenarios,
+  source: Source,
+  named: (run: NewRun) => Run,
+): Promise<CreatedRun> {
+  // Reading cannot pause, so the page is told beforehand.
+  if (source.text.length > LONG_TEXT) await pause({ activity: worker().readingFile, share: null });
+  try {
+    const { commands, ...head } = readAs('run', source);
+    const scenarioId = (await scenarios.find(head.scenarioId))?.id ?? null;
+    return await replayNew(scenarios, named({ ...head, scenarioId, forkedFrom: null }), commands);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const problem = locate(error, source.text);
+    const kind =
+      problem instanceof FormatVersionError
+        ? 'version'
+        : error instanceof LimitError
+          ? 'limit'
+          : 'input';
+    throw new Rejection({ kind, field: problem.field }, () => ({
+      reason: problem.reason,
+      sentence: problem.sentence(source.name ?? t().pastedText),
+      advice: t().nothingChanged,
+    }));
+  }
+}

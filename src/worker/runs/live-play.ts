@@ -1,0 +1,88 @@
+import { isLive } from '../../core/command';
+import type { FrameIndex, Ms } from '../../core/ids';
+import { LIVE_FRAMES_MAX } from '../../core/limits';
+import {
+  endLiveAt,
+  isFull,
+  latestMs,
+  playLive,
+  skipTarget,
+  type LiveMoment,
+} from '../../engine/live';
+import type { TrackHandle } from '../../engine/track-handle';
+import { undoneCount, type ActiveRun } from './open-run';
+import type { LiveInfo, RunSnapshot } from '../protocol';
+import { checkFrame } from '../frames/queries';
+import { changedByAnotherTab, lockedByAnotherTab, nothingTo, wrongInput } from '../rejection';
+import type { WorkerContext } from '../worker-context';
+
+/** The requests of live play. The page has the clock run a little ahead of the playhead, and trims the rest on a pause. */
+
+/** A tick ends early once it has made this many frames, so that other requests do not wait long for it. */
+const TICK_FRAMES = 500;
+
+type LiveResponse = RunSnapshot & { readonly type: 'live' };
+
+export function liveInfo(track: TrackHandle): LiveInfo {
+  const step = track.commands.findIndex(isLive) + 1;
+  return {
+    from: step === 0 ? null : (track.stepStarts[step] ?? null),
+    endMs: track.end.view.nowMs,
+    isFull: isFull(track),
+  };
+}
+
+/** Runs the clock towards cluster time `untilMs`. */
+export async function advanceLive(
+  context: WorkerContext,
+  { runId, untilMs }: { runId: string; untilMs: Ms },
+): Promise<LiveResponse> {
+  checkTime(untilMs, 'untilMs');
+  return await change(context, context.runs.get(runId), (track) => {
+    if (isFull(track)) return;
+    playLive(track, {
+      nowMs: Math.min(untilMs, latestMs(track.rows)),
+      frames: Math.min(track.frameCount + TICK_FRAMES, LIVE_FRAMES_MAX),
+    });
+  });
+}
+
+/** Drops what was computed after the moment shown. */
+export async function trimLive(
+  context: WorkerContext,
+  { runId, at }: { runId: string; at: LiveMoment },
+): Promise<LiveResponse> {
+  const active = context.runs.get(runId);
+  if ('frame' in at) checkFrame(active.open.track, at.frame, 'at.frame');
+  else checkTime(at.nowMs, 'at.nowMs');
+  return await change(context, active, (track) => {
+    endLiveAt(track, at);
+  });
+}
+
+/** Where playback continues when it has fallen behind cluster time `toMs`. */
+export function skipAheadResponse(
+  track: TrackHandle,
+  { from, toMs }: { from: FrameIndex; toMs: Ms },
+) {
+  const frame = skipTarget(track.rows, checkFrame(track, from, 'from'), toMs);
+  return { type: 'skipAhead', frame } as const;
+}
+
+async function change(
+  context: WorkerContext,
+  active: ActiveRun,
+  action: (track: TrackHandle) => void,
+): Promise<LiveResponse> {
+  const { open, role } = active;
+  if (role === 'reader') throw lockedByAnotherTab(open.run.title);
+  if (open.run.kind !== 'own' || undoneCount(open) > 0)
+    throw nothingTo('cannotRunLive', 'branchFirst');
+  if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
+  await context.runs.changeLive(active, action);
+  return { type: 'live', ...(await context.snapshot(active)) };
+}
+
+function checkTime(ms: Ms, field: string): void {
+  if (!Number.isInteger(ms)) throw wrongInput(field, (t) => t.notWhole(String(ms)));
+}

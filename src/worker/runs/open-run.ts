@@ -1,0 +1,70 @@
+import { isLive } from '../../core/command';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import type { TrackHandle } from '../../engine/track-handle';
+import type { StorageTrouble } from '../protocol';
+import type { Run } from './run';
+import type { RunWriter } from '../storage/run-writer';
+import type { RunLock, Role } from '../tabs/tabs';
+
+/** A run that is loaded in this tab: its identity, its frames and its storage. */
+export interface OpenRun {
+  run: Run;
+  /** What is shown: the run without its undone commands. */
+  track: TrackHandle;
+  /** The run as it is stored, including undone commands. It is `track` itself if there are none. */
+  fullTrack: TrackHandle;
+  playhead: FrameIndex;
+  /** Exercises that this run solves, with the first frame at which it does. */
+  solved: ReadonlyMap<string, FrameIndex>;
+  /** Where it is written; null for a reader and for a run that goes on in memory. */
+  writer: RunWriter | null;
+  /** The writer to retry with when the run is reopened, if a write failed; otherwise null. */
+  retry: RunWriter | null;
+  trouble: StorageTrouble | null;
+  /** An ephemeral run is neither stored nor listed until the user acts on it. */
+  isEphemeral: boolean;
+}
+
+/** How many of the run's newest commands are undone. */
+export function undoneCount({
+  fullTrack,
+  track,
+}: Pick<OpenRun, 'fullTrack' | 'track'>): StepNumber {
+  return fullTrack.commands.length - track.commands.length;
+}
+
+/** The last step of the run after an undo; -1 if there is no command to undo. Live play goes with the command before it. */
+export function undoTarget({ track }: OpenRun): StepNumber {
+  return track.commands.findLastIndex((command) => !isLive(command));
+}
+
+/** The last step of the run after a redo. */
+export function redoTarget({ track, fullTrack }: OpenRun): StepNumber {
+  const step = track.commands.length + 1;
+  return isLive(fullTrack.commands[step]) ? step + 1 : step;
+}
+
+/** Shows the run up to and including a step. Later commands count as undone, and the playhead is clamped. */
+export function showUpTo(open: OpenRun, step: StepNumber): void {
+  const { fullTrack } = open;
+  if (step !== open.track.commands.length) {
+    open.track = step >= fullTrack.commands.length ? fullTrack : fullTrack.upTo(step);
+  }
+  open.playhead = Math.min(open.playhead, open.track.frameCount - 1);
+}
+
+/** Lets a run that fell back to memory after a failed write be written again. */
+export function retryWriting(open: OpenRun): void {
+  if (open.retry === null) return;
+  open.writer = open.retry;
+  open.retry = null;
+}
+
+/** A run that at least one session shows, with this tab's lock on it. */
+export interface ActiveRun {
+  open: OpenRun;
+  readonly lock: RunLock;
+  role: Role;
+  /** How many `opened` responses the page has not yet released with `closeRun`. */
+  references: number;
+}

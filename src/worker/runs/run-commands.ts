@@ -1,0 +1,68 @@
+import type { Command } from '../../core/command';
+import type { Ms } from '../../core/ids';
+import type { TrackHandle } from '../../engine/track-handle';
+import { checkGrowth, checkSize } from './growth-limits';
+import { isPauseDue, pause } from '../tasks/long-task';
+import { worker as t } from '../messages/worker';
+import { RUN_FRAMES_MAX } from '../../core/limits';
+
+/** For the estimate of progress, a command costs as much as this much cluster time. */
+const COMMAND_COST_MS = 100;
+
+/** The frames of one command from which their rate is trusted. */
+const FRAMES_FOR_ESTIMATE = 10_000;
+
+interface Options {
+  /** What the progress message says. */
+  readonly activity: string;
+  /** Names a command in an error. */
+  readonly pathOf: (index: number) => string;
+  /** For a stored run that is larger than a run may now become. */
+  readonly ignoresSize?: boolean;
+}
+
+/**
+ * Runs commands at the end of a track, with progress and within the limits. Rejects with an InputError or with
+ * Cancelled, and then the track ends before the command that was running.
+ */
+export async function runCommands(
+  track: TrackHandle,
+  commands: readonly Command[],
+  { activity, pathOf, ignoresSize = false }: Options,
+): Promise<void> {
+  const total = commands.reduce((sum, command) => sum + COMMAND_COST_MS + spanOf(command), 0);
+  let done = 0;
+  for (const [index, command] of commands.entries()) {
+    const path = pathOf(index);
+    const spanMs = spanOf(command);
+    checkGrowth(track, command, path);
+    const firstFrame = track.frameCount;
+    let mayLookAhead = !ignoresSize;
+    for (const passedMs of track.performing(command)) {
+      const share = (done + Math.min(passedMs, spanMs)) / total;
+      if (!ignoresSize) checkSize(track, path);
+      if (isPauseDue()) await pause({ activity, share });
+      const made = track.frameCount - firstFrame;
+      if (!mayLookAhead || made < FRAMES_FOR_ESTIMATE) continue;
+      if (firstFrame + (made * spanMs) / Math.max(1, passedMs) <= RUN_FRAMES_MAX) continue;
+      // At this rate the command will exceed the limit. Counting its frames settles that sooner than recording them.
+      mayLookAhead = false;
+      for (const frameCount of track.frameCountsAhead(command)) {
+        checkSize({ frameCount, work: track.work }, path);
+        if (isPauseDue()) await pause({ activity, share: null });
+      }
+    }
+    done += COMMAND_COST_MS + spanMs;
+  }
+}
+
+/** Runs one command of the user. Rejects like {@link runCommands}, and then the track is unchanged. */
+export function runCommand(track: TrackHandle, command: Command): Promise<void> {
+  return runCommands(track, [command], { activity: t().runningCommand, pathOf: () => 'command' });
+}
+
+/** The most cluster time that a command lets pass. */
+function spanOf(command: Command): Ms {
+  if (command.type === 'advanceClock') return Math.max(0, command.ms);
+  return command.type === 'runUntil' ? Math.max(0, command.limitMs) : 0;
+}

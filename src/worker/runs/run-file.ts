@@ -1,0 +1,27 @@
+import { validate } from '../../input/validate';
+import { commandList } from '../../models/command-schema';
+import { configSchemaFor } from './check-input';
+import type { RunSource } from './run';
+
+/** Names the kind and the version of a run file. */
+const FORMAT = 'isrscope-run/1';
+
+/**
+ * A run as the text of a file: JSON, one command a line and fields in one order, so that two files can be
+ * compared by line.
+ */
+export function writeRunFile(source: RunSource): string {
+  const { title, modelId, scenarioId } = source.run;
+  const config = validate(configSchemaFor(source.run), source.run.config, 'config');
+  const commands = validate(commandList, source.commands, 'commands');
+  const fields = [
+    ['format', FORMAT],
+    ['title', title],
+    ['modelId', modelId],
+    ['scenarioId', scenarioId],
+    ['config', config],
+  ].map(([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},\n`);
+  const lines = commands.map((command) => `\n    ${JSON.stringify(command)}`).join(',');
+  const end = lines === '' ? '' : '\n  ';
+  return `{\n${fields.join('')}  "commands": [${lines}${end}]\n}\n`;
+}

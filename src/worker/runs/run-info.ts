@@ -1,0 +1,101 @@
+import type { Grader } from '../../lessons/grading';
+import type { StepNumber } from '../../core/ids';
+import { last as newest } from '../../core/vector';
+import { commandName, offeredTypes } from '../../models';
+import type { Scenario } from '../../lessons/scenario';
+import { endsFrom } from '../../engine/runs-clock';
+import { conclusionOf } from '../lessons/conclusion';
+import { scenarioCommandCount, lessonOf } from '../lessons/lesson';
+import type { RunRepository } from '../storage/run-repository';
+import { liveInfo } from './live-play';
+import { undoTarget, type ActiveRun } from './open-run';
+import type { RunInfo } from '../protocol';
+import { scenarioIdOf, type Run } from './run';
+
+/** Everything about an open run that does not depend on the frame. */
+export function runInfo(
+  active: ActiveRun,
+  around: {
+    repository: RunRepository;
+    /** What the run is taken from; null for one that began empty. */
+    scenario: Scenario | null;
+    grade: Grader;
+  },
+): RunInfo {
+  const { run, track, writer, trouble, solved } = active.open;
+  const { scenario } = around;
+  const lesson = lessonOf(scenario, track, around.grade);
+  const isStored = writer !== null || (active.role === 'reader' && trouble === null);
+  return {
+    runId: run.runId,
+    title: around.repository.titleOf(run),
+    isOwn: run.kind === 'own',
+    modelId: track.modelId,
+    modelTitle: track.modelTitle,
+    newestAcks: newest(track.end.history.produceRequests.promises)?.acks ?? null,
+    capabilities: track.end.view.capabilities,
+    scenarioId: run.scenarioId,
+    scenarioNumber: scenario === null || scenario.number === '' ? null : scenario.number,
+    language: lesson.language,
+    config: run.config,
+    commandTypes: offeredTypes(track.modelId),
+    steps: track.commands.length,
+    frames: track.frameCount,
+    endsFrom: endsFrom(track),
+    live: liveInfo(track),
+    isEphemeral: active.open.isEphemeral,
+    beats: lesson.beats,
+    questions: lesson.questions,
+    conclusion: conclusionOf(scenario, track),
+    sources: lesson.sources,
+    internals: scenario?.internals ?? [],
+    invariants: track.invariants.map((invariant) => {
+      const broken = track.breaks.find((found) => found.invariant === invariant.id);
+      if (broken === undefined) return { ...invariant, broken: null };
+      const { frame, finding } = broken;
+      const expected = lesson.isExpected(invariant.id, frame);
+      return { ...invariant, broken: { frame, finding, expected } };
+    }),
+    forkedFrom: run.forkedFrom,
+    origin: originOf(run, around.repository),
+    family: around.repository.family(run),
+    exercises: [...solved]
+      .filter(([, frame]) => frame < track.frameCount)
+      .map(([exerciseId, frame]) => ({ exerciseId, frame })),
+    role: active.role,
+    ...ends(active, scenarioCommandCount(scenario, track)),
+    storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
+  };
+}
+
+/** Follows a run's parents until one is a scenario, has no parent, or was deleted. */
+function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
+  let origin: RunInfo['origin'] = null;
+  // Damaged storage could hold a cycle of parents.
+  const seen = new Set([run.runId]);
+  for (let fork = run.forkedFrom; fork !== null && !seen.has(fork.runId);) {
+    const { runId } = fork;
+    const parent = repository.head(runId);
+    const isLesson = scenarioIdOf(runId) !== null;
+    if (parent === null && !isLesson) break;
+    const frame: number = Math.min(fork.frame, origin?.frame ?? Infinity);
+    origin = { runId, frame, isLesson };
+    seen.add(runId);
+    fork = parent?.forkedFrom ?? null;
+  }
+  return origin;
+}
+
+/** What undo and redo would do. Only the writer of a user's run has them, and the scenario's steps stay. */
+function ends({ open, role }: ActiveRun, given: StepNumber): Pick<RunInfo, 'undo' | 'redo'> {
+  const { run, track, fullTrack } = open;
+  if (run.kind !== 'own' || role !== 'writer') return { undo: null, redo: null };
+  const { length } = track.commands;
+  const target = undoTarget(open);
+  const last = target >= given ? track.commands[target] : undefined;
+  const next = fullTrack.commands[length];
+  return {
+    undo: last === undefined ? null : commandName(last.type),
+    redo: next === undefined ? null : commandName(next.type),
+  };
+}

@@ -1,0 +1,249 @@
+import type { Scenario } from '../../lessons/scenario';
+import { isLive, type Command } from '../../core/command';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import { forkAt } from '../../engine/fork';
+import { endsFrom } from '../../engine/runs-clock';
+import type { TrackHandle } from '../../engine/track-handle';
+import { scenarioCommandCount } from '../lessons/lesson';
+import type { RunRepository } from '../storage/run-repository';
+import type { Source } from '../../files/read-file';
+import { checkCommand } from './check-input';
+import { createdRun, type CreatedRun, type NewRun, type NewRunOptions } from './create-run';
+import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
+import type { StorageTrouble } from '../protocol';
+import { runCommand } from './run-commands';
+import { rejections } from '../messages/rejections';
+import { checkFrame } from '../frames/queries';
+import {
+  changedByAnotherTab,
+  notFound,
+  nothingTo,
+  lockedByAnotherTab,
+  Rejection,
+  wrongInput,
+} from '../rejection';
+import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
+import type { Scenarios } from '../library/scenarios';
+import { UnusableRun } from '../storage/store-problem';
+import type { ActiveRuns } from './active-runs';
+import { offeredTypes } from '../../models';
+
+interface Dependencies {
+  readonly scenarios: Scenarios;
+  readonly repository: RunRepository;
+  readonly runs: ActiveRuns;
+  readonly newId: () => string;
+}
+
+/** Decides which run a request results in: opening, creating, importing, branching, commands, undo and redo. */
+export class RunLoader {
+  private readonly scenarios: Scenarios;
+  private readonly repository: RunRepository;
+  private readonly runs: ActiveRuns;
+  private readonly newId: () => string;
+
+  constructor({ scenarios, repository, runs, newId }: Dependencies) {
+    this.scenarios = scenarios;
+    this.repository = repository;
+    this.runs = runs;
+    this.newId = newId;
+  }
+
+  /** The run that was open last; the first scenario if there is none or it is damaged. Rejects if it is too large or the user cancels. */
+  async openLast(): Promise<ActiveRun> {
+    const last = await this.repository.store?.lastOpened().catch(() => null);
+    const open = this.runs.lastOpened?.open.run.runId ?? last ?? null;
+    if (open === null) return await this.openFirst();
+    try {
+      return await this.openRun(open, null);
+    } catch (error) {
+      if (error instanceof Rejection && ['limit', 'cancelled'].includes(error.of.kind)) throw error;
+      // Whatever else is wrong with that run, the page must open.
+      const active = await this.openFirst();
+      if (error instanceof Rejection) return active;
+      return withTrouble(active, unplayable(error, open));
+    }
+  }
+
+  /** A scenario's own run at a frame, at a step label, or at its opening step. */
+  async openScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
+    const scenario = await this.scenarios.find(scenarioId);
+    if (scenario === null) throw notFound('scenario', scenarioId);
+    return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
+  }
+
+  /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
+  async openRun(runId: string, frame: FrameIndex | null, ignoresSize = false): Promise<ActiveRun> {
+    await this.repository.refresh();
+    const frameOf = (track: TrackHandle): FrameIndex | null =>
+      frame === null ? null : checkFrame(track, frame, 'frame');
+    const scenario = await this.scenarios.find(scenarioIdOf(runId));
+    if (scenario !== null && scenarioRunId(scenario) === runId) {
+      const isKnown = this.repository.has(runId);
+      return await this.openOwnRunOf(scenario, (track) =>
+        frame === null && !isKnown ? frameIn(scenario, track, null) : frameOf(track),
+      );
+    }
+    try {
+      return await this.runs.open(runId, null, frameOf, ignoresSize);
+    } catch (error) {
+      if (error instanceof UnusableRun) return await this.openInstead(error);
+      throw error;
+    }
+  }
+
+  /** Creates a user's run: an empty one, or existing commands with another configuration. */
+  async createRun(options: NewRunOptions): Promise<ActiveRun> {
+    const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
+    const { run, track, from, playhead } = await createdRun(
+      { scenarios: this.scenarios, open },
+      options,
+      (run) => this.named(run),
+    );
+    return await this.runs.add(run, track, {
+      playhead,
+      from,
+      isEphemeral: options.ephemeral === true,
+    });
+  }
+
+  /** Imports a run file as a user's run. */
+  async importRun(source: Source): Promise<ActiveRun> {
+    // The reader is a chunk of its own, since a lesson does not need it.
+    const { importedRun } = await import('./import-run').catch(() => {
+      throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
+        reason: t.fileReaderNotLoaded,
+        advice: t.checkConnection,
+      }));
+    });
+    return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
+  }
+
+  /** Starts a branch at the first possible point after frame `after`, optionally with a command. */
+  async branch(parent: ActiveRun, after: FrameIndex, command?: Command): Promise<ActiveRun> {
+    const { track } = parent.open;
+    const fork = forkAt(track, checkFrame(track, after, 'after'));
+    const branch = fork.track.upTo(fork.step);
+    const from = branch.frameCount;
+    if (command !== undefined) await runCommand(branch, command);
+    await this.runs.keep(parent);
+    return await this.runs.add(this.branchOf(parent.open.run, fork.step, fork.frame), branch, {
+      playhead: branch.frameCount - 1,
+      from,
+    });
+  }
+
+  /** Runs a command: at the end of a user's run that this tab writes, otherwise on a new branch. */
+  async perform(active: ActiveRun, input: Command, after: FrameIndex): Promise<ActiveRun> {
+    const { open, role } = active;
+    const { run, track } = open;
+    const command = checkCommand(input, 'command');
+    if (!offeredTypes(track.modelId).includes(command.type)) {
+      throw wrongInput('command.type', (t) => t.notOffered(track.modelTitle, command.type));
+    }
+    if (isLive(command)) throw wrongInput('command.live', (t) => t.liveIsNoCommand);
+    const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && undoneCount(open) === 0;
+    if (isEnd && run.kind === 'own' && role === 'writer') {
+      if (!(await open.writer?.isOutdated())) return await this.runs.extend(active, command);
+      // The branch's title must not repeat one that the other tab has used.
+      await this.repository.refresh();
+    }
+    return await this.branch(active, after, command);
+  }
+
+  /** Undoes the newest command of a user's run. Commands that came from the scenario cannot be undone. */
+  async undo(active: ActiveRun): Promise<ActiveRun> {
+    const { run, track } = await this.editable(active);
+    const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
+    const step = undoTarget(active.open);
+    if (step < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
+    return await this.runs.showStep(active, step);
+  }
+
+  /** Redoes the command that was undone last. */
+  async redo(active: ActiveRun): Promise<ActiveRun> {
+    const { track, fullTrack } = await this.editable(active);
+    const { length } = track.commands;
+    if (length === fullTrack.commands.length) {
+      throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
+    }
+    return await this.runs.showStep(active, redoTarget(active.open));
+  }
+
+  /** Throws a Rejection unless this is a user's run and this tab writes it. */
+  private async editable({ open, role }: ActiveRun): Promise<OpenRun> {
+    if (role === 'reader') throw lockedByAnotherTab(this.repository.titleOf(open.run));
+    if (open.run.kind !== 'own') throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
+    if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
+    return open;
+  }
+
+  async openFirst(): Promise<ActiveRun> {
+    return await this.openScenario(this.scenarios.firstId, null);
+  }
+
+  private async openOwnRunOf(
+    scenario: Scenario,
+    frameOf: (track: TrackHandle) => FrameIndex | null,
+  ): Promise<ActiveRun> {
+    return await this.runs.open(scenarioRunId(scenario), scenarioRun(scenario), frameOf);
+  }
+
+  /** The scenario of a run that cannot be used, with the reason to show. */
+  private async openInstead({ scenarioId, trouble }: UnusableRun): Promise<ActiveRun> {
+    const scenario = await this.scenarios.find(scenarioId);
+    const active =
+      scenario === null ? await this.openFirst() : await this.openScenario(scenario.id, null);
+    return withTrouble(active, trouble);
+  }
+
+  private async add({ run, track, from, playhead }: CreatedRun): Promise<ActiveRun> {
+    return await this.runs.add(run, track, { playhead, from });
+  }
+
+  private branchOf(parent: Run, step: StepNumber, frame: FrameIndex): Run {
+    const { runId, scenarioId, modelId, config } = parent;
+    const title = this.repository.branchTitle(parent);
+    return this.named({ title, scenarioId, modelId, config, forkedFrom: { runId, step, frame } });
+  }
+
+  private named(run: NewRun): Run {
+    let runId = `run-${this.newId()}`;
+    while (this.repository.has(runId)) runId = `run-${this.newId()}`;
+    const title = this.repository.freeTitle(run.title);
+    return { ...run, runId, kind: 'own', createdSeq: this.repository.nextSeq(), title };
+  }
+}
+
+function unplayable(error: unknown, runId: string): StorageTrouble {
+  const reason = error instanceof Error ? error.message : String(error);
+  return {
+    kind: 'damaged',
+    sentence: rejections().lastNotReplayed(reason),
+    field: runId,
+    stored: null,
+    replayed: null,
+    runId,
+  };
+}
+
+function withTrouble(active: ActiveRun, trouble: StorageTrouble): ActiveRun {
+  active.open.trouble = trouble;
+  return active;
+}
+
+/** Resolves a frame number, a step label (to the step's last frame) or null (to the scenario's opening step). */
+function frameIn(
+  scenario: Scenario,
+  track: TrackHandle,
+  at: FrameIndex | string | null,
+): FrameIndex {
+  if (typeof at === 'number') return checkFrame(track, at, 'at');
+  const label = at ?? scenario.opensAt;
+  if (label === scenario.start.label) return track.lastFrameOf(0);
+  const index = scenario.steps.findIndex(({ beat }) => beat?.label === label);
+  // The author may have removed the opening step.
+  if (index === -1 && at === null) return track.lastFrameOf(0);
+  if (index === -1) throw wrongInput('at', (t) => t.unknownStep(label));
+  return track.lastFrameOf(index + 1);
+}

@@ -1,0 +1,76 @@
+import type { Command } from '../../core/command';
+import type { FrameIndex, StepNumber } from '../../core/ids';
+import type { ClusterConfig } from '../../core/model';
+import { shortHash } from '../../core/short-hash';
+import type { Scenario } from '../../lessons/scenario';
+
+/** What names a run; with its commands it is the whole run, since everything else is replayed. */
+export interface Run {
+  readonly runId: string;
+  /** A scenario's own run never changes: commands given on it start a branch. */
+  readonly kind: 'scenario' | 'own';
+  readonly title: string;
+  /** The scenario that it is, was branched off or was copied from. */
+  readonly scenarioId: string | null;
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  /** Last step and frame that it shares with the run it was branched off. */
+  readonly forkedFrom: {
+    readonly runId: string;
+    readonly step: StepNumber;
+    readonly frame: FrameIndex;
+  } | null;
+  /** Order of creation in this browser. */
+  readonly createdSeq: number;
+}
+
+/** A run with its commands: what a file holds and what a track is made from. */
+export interface RunSource {
+  readonly run: Run;
+  readonly commands: readonly Command[];
+}
+
+/**
+ * Id of a scenario's own run. It names the configuration and the commands, so that a scenario that was changed
+ * never meets the stored run of its older text.
+ */
+export function scenarioRunId(scenario: Scenario): string {
+  const { config, steps } = scenario;
+  const commands = steps.map((step) => step.command);
+  return `${scenario.id}@${shortHash(JSON.stringify([scenario.modelId, config, commands]))}`;
+}
+
+/** The scenario that an id from {@link scenarioRunId} names; null for the id of a user's run. */
+export function scenarioIdOf(runId: string): string | null {
+  const end = runId.indexOf('@');
+  return end === -1 ? null : runId.slice(0, end);
+}
+
+/** The run that shows a scenario as it is written. */
+export function scenarioRun(scenario: Scenario): RunSource {
+  return {
+    run: {
+      runId: scenarioRunId(scenario),
+      kind: 'scenario',
+      title: scenario.title,
+      scenarioId: scenario.id,
+      modelId: scenario.modelId,
+      config: scenario.config,
+      forkedFrom: null,
+      createdSeq: 0,
+    },
+    commands: scenario.steps.map((step) => step.command),
+  };
+}
+
+/** The id of the oldest known ancestor. `parentOf` returns null for an unknown run or one without a parent. */
+export function rootOf(runId: string, parentOf: (runId: string) => string | null): string {
+  const seen = new Set<string>();
+  let root = runId;
+  for (let parent = parentOf(root); parent !== null && !seen.has(parent);) {
+    seen.add(root);
+    root = parent;
+    parent = parentOf(root);
+  }
+  return root;
+}
