@@ -3,6 +3,7 @@ import { writeLesson } from '../files/lesson-format';
 import { linkCode, LONG_LINK } from '../files/link-code';
 import { readAs, type Source } from '../files/read-file';
 import { writePlaylist } from '../files/write-playlist';
+import { linkNameOf } from '../input/scenario-aliases';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { shareCodeOf, type LinkContent } from '../worker/links/write-link';
 import { DEFAULT_PORT } from './serve';
@@ -59,7 +60,8 @@ async function runHash(playable: Playable, wanted: string | undefined): Promise<
       `--frame is “${wanted ?? ''}”, but must be "end" or a number from 0 to ${last}.`,
     );
   }
-  if ('scenario' in playable) return `/${track.modelId}/${playable.scenario.id}/${frame}`;
+  if ('scenario' in playable)
+    return `/${track.modelId}/${linkNameOf(playable.scenario.id)}/${frame}`;
   const code = await shareCodeOf(contentOf(playable), track, frame);
   if (code === null) throw tooLarge();
   return `/${track.modelId}/${code}`;

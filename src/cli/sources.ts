@@ -17,6 +17,7 @@ import {
 } from '../files/read-file';
 import type { RunFile } from '../files/run-format';
 import { readShareCode, type Shared } from '../files/share-code';
+import { SCENARIO_ALIASES, scenarioIdOf } from '../input/scenario-aliases';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
@@ -25,6 +26,8 @@ import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
 import { scenarioRun } from '../worker/runs/run';
 import { CliError, codeOf, type Context } from './subcommand';
+
+const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...SCENARIO_ALIASES.values()];
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
@@ -144,11 +147,11 @@ function fileError(error: unknown, { text, label }: { text: string; label: strin
   return error instanceof InputError ? new CliError(locate(error, text).sentence(label)) : error;
 }
 
-/** Accepts `slow-follower`, and `kafka/slow-follower` as in a URL. */
+/** Accepts an id or an alias such as `slow-follower`, and `kafka/slow-follower` as in a URL. */
 async function scenarioNamed(arg: string): Promise<Scenario | undefined> {
   const model = MODELS.find(({ id }) => arg.startsWith(`${id}/`));
   const name = model === undefined ? arg : arg.slice(model.id.length + 1);
-  return await scenarioLoaders.get(matchingName(name, [...scenarioLoaders.keys()]) ?? '')?.();
+  return await scenarioLoaders.get(scenarioIdOf(matchingName(name, SCENARIO_NAMES) ?? ''))?.();
 }
 
 function notFound(arg: string): CliError {
@@ -158,7 +161,7 @@ function notFound(arg: string): CliError {
     );
   }
   if (existsSync(arg)) return new CliError(`“${arg}” is a folder. Name a file or a scenario.`);
-  const likely = likelyName(arg, [...scenarioLoaders.keys()]);
+  const likely = likelyName(arg, SCENARIO_NAMES);
   const advice =
     likely === undefined
       ? 'isrscope run --list prints the scenarios.'

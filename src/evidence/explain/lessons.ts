@@ -1,3 +1,5 @@
+import { linkNameOf } from '../../input/scenario-aliases';
+
 /** A step of a Kafka scenario. */
 export interface Lesson {
   readonly id: string;
@@ -29,5 +31,5 @@ export const LESSONS = {
 
 /** The URL hash that opens a lesson at its step. */
 export function lessonHash({ id, step }: Lesson): string {
-  return `#/kafka/${id}/${encodeURIComponent(step)}`;
+  return `#/kafka/${linkNameOf(id)}/${encodeURIComponent(step)}`;
 }

@@ -1,7 +1,7 @@
 import type { Problem } from './host-message';
 import { embed as t } from './messages/embed';
 import type { Language } from '../../../i18n/messages';
-import { parseRoute, splitView, type View } from '../../ui/routes/route';
+import { parseRoute, scenarioHash, splitView, type View } from '../../ui/routes/route';
 import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
@@ -91,8 +91,7 @@ export function formatEmbedUrl(choice: EmbedChoice): string {
   const query = new URLSearchParams(fields)
     .toString()
     .replace(/%(2C|3A|2F)/g, (code) => decodeURIComponent(code));
-  const path = [place.modelId, place.scenarioId].map(encodeURIComponent).join('/');
-  return `?${query}#/${path}`;
+  return `?${query}${scenarioHash({ ...place, at: null })}`;
 }
 
 /** An origin as a browser writes it, for http and https alone; null for any other text. */

@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import type { LibraryEntry } from '../../../worker/protocol/library';
 import type { Session } from '../../run/session.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
+import { scenarioHash } from '../../ui/routes/route';
 
 interface Localized<Value> {
   /** Null until the first response. */
@@ -48,5 +49,5 @@ export function libraryEntries(
 
 /** The URL of a scenario's first frame. */
 export function startHash({ modelId, id }: Pick<LibraryEntry, 'modelId' | 'id'>): string {
-  return `#/${modelId}/${id}/0`;
+  return scenarioHash({ modelId, scenarioId: id, at: 0 });
 }

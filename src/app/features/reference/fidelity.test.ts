@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import blocks from 'virtual:fidelity';
 import { nonStandardWording } from '../../../i18n/testing/dialect';
+import { scenarioIdOf } from '../../../input/scenario-aliases';
 import { lessonStepsOf } from '../../../lessons/check';
 import { comparisons } from '../../../content/comparisons';
 import { scenarios } from '../../../content/catalogue';
@@ -83,7 +84,7 @@ describe('docs/fidelity.md as the page shows it', () => {
       if (second !== '') expect(comparisons.map(({ id }) => id)).toContain(second);
       return;
     }
-    const scenario = scenarios.find(({ id }) => id === second);
+    const scenario = scenarios.find(({ id }) => id === scenarioIdOf(second));
     expect(scenario?.modelId).toBe(first);
     if (scenario === undefined || label === undefined) return;
     expect(lessonStepsOf(scenario).map(({ beat }) => beat.label)).toContain(label);

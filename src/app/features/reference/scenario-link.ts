@@ -1,7 +1,9 @@
 import type { Shown } from '../../../content/questions/entry';
+import { scenarioIdOf } from '../../../input/scenario-aliases';
 import type { Catalogue, ComparisonSummary, ScenarioSummary } from '../../../worker/protocol';
 import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
+import { scenarioHash } from '../../ui/routes/route';
 import { scenarioOf } from '../../run/scenario-of';
 import { reference as t } from './messages/reference';
 
@@ -18,10 +20,9 @@ export function scenarioLink(
 ): PlaceLink | null {
   const scenario = scenarioOf(catalogue, scenarioId);
   if (scenario === null) return null;
-  const parts = [scenario.modelId, scenario.id, ...(beat === null ? [] : [beat])];
   const text = `${scenario.number} ${scenario.title}`;
   return {
-    href: `#/${parts.map(encodeURIComponent).join('/')}`,
+    href: scenarioHash({ modelId: scenario.modelId, scenarioId, at: beat }),
     text: beat === null ? text : t().stepLink(text, nameOf(scenario, beat)),
   };
 }
@@ -41,7 +42,7 @@ export function placeLink(known: Known, address: string): PlaceLink {
   const [, first = '', second = '', beat = null] = address.split('/');
   const unnamed = { href: address, text: address };
   if (!isContentPage(first)) {
-    return scenarioLink(known.catalogue, { scenarioId: second, beat }) ?? unnamed;
+    return scenarioLink(known.catalogue, { scenarioId: scenarioIdOf(second), beat }) ?? unnamed;
   }
   if (second === '') return { href: address, text: contentTitle(first) };
   return shownLink({ of: 'comparison', id: second }, known) ?? unnamed;

@@ -1,5 +1,6 @@
 import { LONG_LINK } from '../../../files/link-code';
 import { paragraph } from '../../../i18n/words';
+import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
 import type { RunContext } from '../../run/context';
 import { copyToClipboard } from '../../ui/clipboard';
@@ -53,7 +54,12 @@ export async function shareComparison(
     const parts = await Promise.all(
       (route.id ?? '').split('~').map(async (id) => {
         if (route.page !== 'compare' || id.includes('=')) return id;
-        return (await session.request({ type: 'portableId', id, frame: null })).id;
+        const portable = await session.request({
+          type: 'portableId',
+          id: scenarioIdOf(id),
+          frame: null,
+        });
+        return portable.id === null ? null : linkNameOf(portable.id);
       }),
     );
     if (parts.includes(null)) notify(t().comparisonTooLarge);

@@ -1,3 +1,4 @@
+import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import type { ComparisonSource, RunInfo, SettingChanges } from '../../../worker/protocol';
 import { formatContentRoute, type ContentRoute } from './content-route';
 
@@ -5,7 +6,7 @@ import { formatContentRoute, type ContentRoute } from './content-route';
 export function sourceOf({ page, id }: Pick<ContentRoute, 'page' | 'id'>): ComparisonSource | null {
   if (page === 'kips' || page === 'versus') return id === null ? null : { kind: page, id };
   if (page !== 'compare') return null;
-  const [run = '', ...parts] = (id ?? '').split('~');
+  const [run = '', ...parts] = (id ?? '').split('~').map(scenarioIdOf);
   if (!parts.some((part) => part.includes('=')))
     return { kind: 'runs', run, other: parts.join('~') };
   const changes = parts.map((part) => {
@@ -25,7 +26,7 @@ export function comparisonHash(run: ComparableRun, other: string | SettingChange
       : Object.entries(other).map(([name, value]) => `${name}=${value.replaceAll(/\s/g, '')}`);
   // A scenario's id works in every browser.
   const base = run.isOwn ? run.runId : (run.scenarioId ?? run.runId);
-  const id = [base, ...parts].join('~');
+  const id = [base, ...parts].map(linkNameOf).join('~');
   return formatContentRoute({ page: 'compare', id, at: null });
 }
 

@@ -1,3 +1,4 @@
+import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
 import { isShareCode } from '../../../input/share-code';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
 import { isContentPage, type ContentRoute } from './content-route';
@@ -9,7 +10,7 @@ export type View = 'stage' | 'space-time';
 /**
  * What a URL hash names. `#/minikafka/shrink-recover-fence/5` is frame 5 of a scenario, and `#/run/ID/5` is a
  * run stored in this browser. The last part is optional, and for a scenario it may be a step's label. `#/kips`
- * and the like are content pages. A share code can take the place of a scenario's id.
+ * and the like are content pages. An alias or a share code can take the place of a scenario's id.
  */
 export type Route =
   | { readonly kind: 'none' }
@@ -70,7 +71,8 @@ export function parseRoute(hash: string): Route {
   if (!NAME.test(name) && !isShareCode(name))
     return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
   const at = place === undefined || place === '' ? null : placeOf(place);
-  if (model !== 'run') return { kind: 'scenario', modelId: model, scenarioId: name, at };
+  if (model !== 'run')
+    return { kind: 'scenario', modelId: model, scenarioId: scenarioIdOf(name), at };
   if (typeof at === 'string')
     return { kind: 'wrong', field: 'frame', reason: t().invalidFrame(at) };
   return { kind: 'run', runId: name, frame: at };
@@ -86,8 +88,21 @@ export function formatRoute(place: {
   frame: number | null;
 }): string {
   const { modelId, scenarioId, runId, ownRun, frame } = place;
-  const parts = scenarioId !== null && !ownRun ? [modelId, scenarioId] : ['run', runId];
-  return `#/${[...parts, ...(frame === null ? [] : [String(frame)])].map(encodeURIComponent).join('/')}`;
+  if (scenarioId !== null && !ownRun) return scenarioHash({ modelId, scenarioId, at: frame });
+  return hashOf(['run', runId, frame]);
+}
+
+/** The hash of a scenario, at a frame, at a step's label, or (null) where it opens by itself. */
+export function scenarioHash(place: {
+  modelId: string;
+  scenarioId: string;
+  at: number | string | null;
+}): string {
+  return hashOf([place.modelId, linkNameOf(place.scenarioId), place.at]);
+}
+
+function hashOf(parts: readonly (number | string | null)[]): string {
+  return ['#', ...parts.filter((part) => part !== null).map(encodeURIComponent)].join('/');
 }
 
 const SPACE_TIME = '?view=space-time';
