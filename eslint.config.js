@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
@@ -12,6 +13,18 @@ const { default: svelte } = await import('eslint-plugin-svelte');
 // What the same input must give the same output in: no clock, no chance, no browser.
 const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'evidence', 'check'].map(
   (folder) => `src/${folder}/**/*.ts`,
+);
+
+// Oxlint applies the rules that need types to .ts files, in a tenth of the time. It cannot read the types of a
+// component, so ESLint keeps those. A rule that needs types and is missing from Oxlint's list stops ESLint.
+const { rules: oxlintRules } = JSON.parse(
+  readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'),
+);
+const leftToOxlint = Object.fromEntries(
+  Object.keys(oxlintRules).map((rule) => [
+    rule.replace('typescript/', '@typescript-eslint/'),
+    'off',
+  ]),
 );
 
 const ENUM = {
@@ -56,6 +69,11 @@ export default defineConfig(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
       'no-restricted-syntax': ['error', ENUM],
     },
+  },
+  {
+    files: ['**/*.ts', '**/*.mts'],
+    languageOptions: { parserOptions: { projectService: false } },
+    rules: leftToOxlint,
   },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],

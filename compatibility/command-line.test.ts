@@ -54,8 +54,8 @@ test('run --json gives the reason why a command does not apply, in English', asy
     event: {
       type: 'CommandNotApplicable',
       command: 'start',
-      reason: expect.stringMatching(/^broker 1 is /),
-      why: { rule: expect.any(String), compared: [] },
+      reason: expect.stringMatching(/^broker 1 is /) as string,
+      why: { rule: expect.any(String) as string, compared: [] },
     },
   });
 });

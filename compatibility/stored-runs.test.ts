@@ -125,7 +125,7 @@ describe('the database of c38ea4c4', () => {
     const { run } = await tab.ask({ type: 'openLast' });
     expect(run).toMatchObject({
       family: [{ runId: 'deposed-leader-is-fenced@a3a103b3' }, { runId: 'run-f267f52e' }],
-      conclusion: { solvedAt: expect.any(Number) },
+      conclusion: { solvedAt: expect.any(Number) as number },
     });
   });
 });

@@ -18,7 +18,7 @@ function copyByCommand(text: string): boolean {
     isCopied = true;
   };
   document.addEventListener('copy', fill);
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else works on plain HTTP
+  // oxlint-disable-next-line typescript/no-deprecated -- nothing else works on plain HTTP
   document.execCommand('copy');
   document.removeEventListener('copy', fill);
   return isCopied;
