@@ -52,11 +52,29 @@ const FEATURE_EDGES = {
   why: ['lesson'],
 };
 
+/** The worker's folders. Each may import only those before it, and none the files above them, so they form no circle. */
+const WORKER_FOLDERS = [
+  'protocol',
+  'messages',
+  'validation',
+  'tasks',
+  'tabs',
+  'storage',
+  'scenarios',
+  'frames',
+  'runs',
+  'library',
+  'lessons',
+  'links',
+  'compare',
+];
+
 // path: who; except: part of it that has another row; self: what counts as its own, if not `path`;
 // may: what it may import; types: what it may import with `import type` only; node: Node's modules too.
 const TABLE = [
   { name: 'core', path: src('core'), may: [] },
   { name: 'i18n', path: src('i18n'), may: [], types: [src('core')] },
+  { name: 'rpc', path: src('rpc'), may: [] },
   { name: 'input', path: src('input'), may: BASE },
   { name: 'engine', path: src('engine'), may: [src('core', 'i18n')] },
   {
@@ -90,7 +108,8 @@ const TABLE = [
     path: src('worker'),
     may: [
       ...BASE,
-      src('engine', 'lessons', 'content', 'files', 'check', 'evidence/reproduce', 'models/common'),
+      src('rpc', 'engine', 'lessons', 'content', 'files', 'check'),
+      src('evidence/reproduce', 'models/common'),
       '^src/models/(index|load|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
@@ -164,6 +183,29 @@ const folderRules = TABLE.flatMap(({ name, path, except, self, may, types = [], 
   ];
 });
 
+const inWorker = (folders) => src(`worker/(${any(folders)})`);
+const workerRules = [
+  ...WORKER_FOLDERS.map((folder, index) => ({
+    name: `worker-${folder}-imports-earlier-folders`,
+    severity: 'error',
+    from: { path: inWorker([folder]), pathNot: TEST },
+    to: { path: src('worker'), pathNot: inWorker(WORKER_FOLDERS.slice(0, index + 1)) },
+  })),
+  {
+    name: 'known-worker-folders-only',
+    comment: 'A new folder of the worker needs a place in WORKER_FOLDERS.',
+    severity: 'error',
+    from: { path: '^src/worker/[^/]+/', pathNot: any([TEST, inWorker(WORKER_FOLDERS)]) },
+    to: {},
+  },
+  {
+    name: 'protocol-imports-types-only',
+    severity: 'error',
+    from: { path: PROTOCOL },
+    to: { dependencyTypesNot: ['type-only'] },
+  },
+];
+
 const featureRules = [
   {
     name: 'features-stay-apart',
@@ -197,11 +239,10 @@ module.exports = {
   forbidden: [
     {
       name: 'no-cycles',
-      comment:
-        'A cycle through `import type` is gone after compiling. Types derived from tables need some.',
+      comment: 'Type imports count too: move a type that both sides need to a file of its own.',
       severity: 'error',
       from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+      to: { circular: true },
     },
     {
       name: 'resolvable',
@@ -263,6 +304,7 @@ module.exports = {
       to: { path: src('app/features', 'app/shell') },
     },
     ...folderRules,
+    ...workerRules,
     ...featureRules,
   ],
   options: {

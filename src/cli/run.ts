@@ -1,7 +1,7 @@
 import type { RecordValue } from '../core/log';
 import { at } from '../core/vector';
 import type { ClusterView } from '../core/view';
-import type { Frame } from '../engine/track';
+import type { Frame } from '../engine/frame';
 import type { TrackHandle } from '../engine/track-handle';
 import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';

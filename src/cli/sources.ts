@@ -24,7 +24,7 @@ import { MODELS } from '../models';
 import { replayInput } from '../worker/runs/create-run';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
-import { scenarioRun } from '../worker/runs/run';
+import { scenarioRun } from '../worker/storage/run';
 import { CliError, codeOf, type Context } from './subcommand';
 
 const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...SCENARIO_ALIASES.values()];

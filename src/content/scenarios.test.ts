@@ -10,14 +10,8 @@ import {
   type TraceHead,
   type TraceLine,
 } from '../models/minikafka/oracle/trace';
-import {
-  appendStep,
-  createTrack,
-  frameCount,
-  framesBetween,
-  type Frame,
-  type Track,
-} from '../engine/track';
+import { appendStep, createTrack, frameCount, framesBetween, type Track } from '../engine/track';
+import type { Frame } from '../engine/frame';
 import { lessonStepsOf, failedChecks, stepOfLabel } from '../lessons/check';
 import { scenarios } from './catalogue';
 import { SITUATIONS } from '../lessons/situations';

@@ -1,6 +1,7 @@
 import { firstIndex } from '../core/first-index';
 import type { FrameIndex } from '../core/ids';
-import { journeysIn, type Journey } from './journeys';
+import { journeysIn } from './journeys';
+import type { Journey } from './journey';
 import type { TrackHandle } from './track-handle';
 
 /**

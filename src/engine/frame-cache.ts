@@ -1,5 +1,6 @@
 import type { FrameIndex } from '../core/ids';
-import { blockOf, frameCount, framesBetween, framesOfBlock, type Frame, type Track } from './track';
+import { blockOf, frameCount, framesBetween, framesOfBlock, type Track } from './track';
+import type { Frame } from './frame';
 import { trafficOfBlock, type Traffic } from './traffic';
 import type { TimelineModel } from './timeline-model';
 

@@ -10,7 +10,7 @@ import { anyWalk, walk } from '../models/kafka/testing/walk';
 import { miniKafka } from '../models/minikafka/model';
 import { anyRun } from '../models/minikafka/testing/arbitrary';
 import { openTrackOf, type TrackHandle } from './track-handle';
-import type { Frame } from './track';
+import type { Frame } from './frame';
 import type { TimelineModel } from './timeline-model';
 
 // Random runs take their time on a busy machine.

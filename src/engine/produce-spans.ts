@@ -3,7 +3,7 @@ import type { ProduceRequests } from '../core/produce-requests';
 import type { RecordValue } from '../core/log';
 import { at, search } from '../core/vector';
 import type { TrackedProduce, ProduceStatus } from '../core/view';
-import type { Frame } from './track';
+import type { Frame } from './frame';
 
 /** A produce request from its sending to its outcome. */
 export interface ProduceSpan {

@@ -1,10 +1,11 @@
 import type { EventType } from '../core/event';
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, StepNumber } from '../core/ids';
 import type { BrokerView } from '../core/view';
-import { journeysIn, type Journey } from './journeys';
+import { journeysIn } from './journeys';
+import type { Journey } from './journey';
 import { produceSpans, type ProduceSpan } from './produce-spans';
 import { factsOf, type SpaceTimeFact } from './space-time-facts';
-import type { Frame } from './track';
+import type { Frame } from './frame';
 import type { TrackHandle } from './track-handle';
 
 /**

@@ -4,10 +4,10 @@ import type { ImpliedMessage } from '../core/flight';
 import type { History } from '../core/history';
 import type { FrameIndex, Ms } from '../core/ids';
 import type { Explanation, Model, Selection } from '../core/model';
-import type { Journey } from './journeys';
+import type { Journey } from './journey';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
-import type { Frame } from './track';
+import type { Frame } from './frame';
 
 /** A model, with what the timeline needs to know about its events. */
 export interface TimelineModel<
@@ -19,8 +19,7 @@ export interface TimelineModel<
   readonly markOf: (rows: Rows, frame: FrameIndex) => Mark;
   /** The frame that made this one happen, or null when its own command did. Reads rows only, so nothing is replayed. */
   readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
-  /** Loads what Why needs, which a lesson's first frame does not. */
-  loadExplainer(): Promise<Explainer<State>>;
+  readonly explainer: Explainer<State>;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
   readonly impliedMessages?: (step: readonly Frame[]) => readonly ImpliedMessage[];
 }

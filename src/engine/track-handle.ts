@@ -23,9 +23,9 @@ import {
   stepOf,
   trackUpTo,
   type Violation,
-  type Frame,
   type Track,
 } from './track';
+import type { Frame } from './frame';
 import type { Traffic } from './traffic';
 import type { MessageExplainer, TimelineModel } from './timeline-model';
 import { previewSteps, type PreviewedEvent } from './preview';
@@ -71,8 +71,10 @@ export interface TrackHandle {
   isSplit(step: StepNumber): boolean;
   /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
   replaceClock(command: Command): void;
-  /** The same track with the model's answers to Why, which are loaded on first use. */
-  explained(): Promise<ExplainedTrack>;
+  /** Null for a model without a network. */
+  readonly messages: MessageExplainer | null;
+  /** Why the selected thing is as it is after a frame. */
+  explain(frame: FrameIndex, selection: Selection): Explanation | null;
   /** The frame that made this one happen, or null when its own command did. */
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
@@ -83,13 +85,6 @@ export interface TrackHandle {
   preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `step`, as a track of its own. */
   upTo(step: StepNumber): TrackHandle;
-}
-
-export interface ExplainedTrack extends TrackHandle {
-  /** Null for a model without a network. */
-  readonly messages: MessageExplainer | null;
-  /** Why the selected thing is as it is after a frame. */
-  explain(frame: FrameIndex, selection: Selection): Explanation | null;
 }
 
 /** A new track of a model. Throws InputError for a configuration that the model rejects. */
@@ -164,15 +159,8 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
         implied = { from: -1, messages: [] };
       }
     },
-    async explained() {
-      const explainer = await model.loadExplainer();
-      // Inherits instead of copying, so that `frameCount` and `end` keep following the track.
-      return Object.assign(Object.create(this) as TrackHandle, {
-        messages: explainer.messages ?? null,
-        explain: (frame: FrameIndex, selection: Selection) =>
-          explainer.explain(stateAfter(frame), selection),
-      });
-    },
+    messages: model.explainer.messages ?? null,
+    explain: (frame, selection) => model.explainer.explain(stateAfter(frame), selection),
     causeOf({ index, step, event }) {
       const { rows, stepStarts } = track;
       return model.causeOf(rows, { index, event, stepStart: stepStarts[step] ?? 0, stepStarts });

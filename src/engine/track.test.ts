@@ -19,9 +19,9 @@ import {
   stateAt,
   stepOf,
   trackUpTo,
-  type Frame,
   type Track,
 } from './track';
+import type { Frame } from './frame';
 
 // Random runs take their time on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });

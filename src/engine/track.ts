@@ -1,10 +1,10 @@
 import { isLive, type Command } from '../core/command';
-import type { SimulationEvent } from '../core/event';
 import type { History } from '../core/history';
 import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import type { ClusterConfig } from '../core/model';
 import type { ClusterView } from '../core/view';
+import type { Frame } from './frame';
 import { lastUpTo } from './last-up-to';
 import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from './metric-changes';
 import { addRow, emptyRows, rowsUpTo, truncateRows, type Rows } from './rows';
@@ -59,15 +59,6 @@ export interface Violation {
   readonly invariant: string;
   readonly frame: FrameIndex;
   readonly finding: string;
-}
-
-/** One event and the situation around it. */
-export interface Frame {
-  readonly index: FrameIndex;
-  readonly step: StepNumber;
-  readonly event: SimulationEvent;
-  readonly before: Situation;
-  readonly after: Situation;
 }
 
 /**

@@ -3,7 +3,7 @@ import { scenarios } from '../content/catalogue';
 import { MODELS } from '../models';
 import { kafkaDefinition } from '../models/kafka/definition';
 import { GENERATIONS } from '../models/kafka/versions';
-import { scenarioRun } from '../worker/runs/run';
+import { scenarioRun } from '../worker/storage/run';
 import { writeRunFile } from '../worker/runs/run-file';
 import { FileError } from './file-error';
 import { linkCode } from './link-code';

@@ -8,8 +8,8 @@ import { upcomingSentence } from '../models/kafka/narration/timers';
 import { openTrack } from '../models/load';
 import { loadLanguage } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
-import type { Frame } from '../engine/track';
-import type { ExplainedTrack } from '../engine/track-handle';
+import type { Frame } from '../engine/frame';
+import type { TrackHandle } from '../engine/track-handle';
 import { explainSelection } from './frames/explain-selection';
 import type { Answer } from './protocol';
 
@@ -74,7 +74,7 @@ function textsOf({ sentence, why, notes, facts = [] }: Answer): readonly string[
 /** Frames between two of which everything is explained. */
 const EVERY = 17;
 
-function* textsOfRun(track: ExplainedTrack): Generator<string> {
+function* textsOfRun(track: TrackHandle): Generator<string> {
   yield* track.invariants.map(({ statement }) => statement);
   yield* track.breaks.map(({ finding }) => finding);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
@@ -98,8 +98,7 @@ async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for (const text of textsOfRun(await track.explained()))
-    if (englishIn(text).length > 0) found.add(text);
+  for (const text of textsOfRun(track)) if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

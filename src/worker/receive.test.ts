@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { SimulatorClient, type WorkerPort } from '../app/run/worker-client';
 import { PROTOCOL_VERSION, type Envelope, type FromWorker, type Notice } from './protocol';
 import { receive } from './receive';
-import { scenarioRunId } from './runs/run';
+import { scenarioRunId } from './storage/run';
 import { lesson } from './testing/lesson';
 import { testSimulation } from './testing/worlds';
 

@@ -3,20 +3,19 @@ import type { Exercise } from '../lessons/exercise';
 import type { Grader } from '../lessons/grading';
 import { ActiveRuns } from './runs/active-runs';
 import type { ComparisonRunner } from './compare/comparison-runner';
-import { handlers } from './handlers';
+import { handlers, type WorkerContext } from './handlers';
 import type { ActiveRun } from './runs/open-run';
 import type { Failed, Notice, Request, RunSnapshot, WorkerResponse } from './protocol';
-import { failureOf } from './rejection';
+import { failureOf } from './validation/rejection';
 import { RequestQueue } from './tasks/request-queue';
 import { writeRunFile } from './runs/run-file';
 import { runInfo } from './runs/run-info';
 import { RunLoader } from './runs/run-loader';
 import { RunManagement } from './runs/run-management';
-import { Scenarios, type ScenarioLoaders } from './library/scenarios';
+import { Scenarios, type ScenarioLoaders } from './scenarios/scenarios';
 import type { KeyValue } from './storage/key-value';
-import { RunRepository } from './storage/run-repository';
+import { RunRepository } from './runs/run-repository';
 import type { TabCoordinator } from './tabs/tabs';
-import type { WorkerContext } from './worker-context';
 import type { ProgressOptions } from './tasks/long-task';
 
 /** The simulation's dependencies; tests pass their own. */
@@ -89,7 +88,7 @@ export class Simulation {
     }
   }
 
-  /** Comparisons have their own routes and import a dozen scenarios, which would break the first frame's size budget. */
+  /** Comparisons are a chunk of their own, like their routes and the dozen scenarios that they import. */
   private async loadComparisons(): Promise<ComparisonRunner> {
     this.comparisons ??= new (await import('./compare/comparison-runner')).ComparisonRunner(
       this.context,

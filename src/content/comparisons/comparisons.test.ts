@@ -6,7 +6,7 @@ import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models
 import { kafka } from '../../models/kafka/model';
 import { alignByTime } from '../../engine/comparison/axis';
 import { findingDifferences } from '../../engine/comparison/differences';
-import type { Frame } from '../../engine/track';
+import type { Frame } from '../../engine/frame';
 import { openTrackOf } from '../../engine/track-handle';
 import { configOfSide, timed, type Comparison, type Side } from '../../lessons/comparison';
 import { comparisons, recordedComparisons, ruleComparisons } from './index';

@@ -6,7 +6,7 @@ import { choose, ENGLISH } from '../../i18n/messages';
 import { nonStandardWording } from '../../i18n/testing/dialect';
 import { KAFKA_METRICS } from '../../models/kafka/metrics/metrics';
 import { openTrack } from '../../models/load';
-import { conclusionOf } from '../../worker/lessons/conclusion';
+import { conclusionOf } from '../../worker/scenarios/conclusion';
 import { scenarios } from '../catalogue';
 import { lessonStepsOf, stepOfLabel } from '../../lessons/check';
 import { COURSE } from './order';

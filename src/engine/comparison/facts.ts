@@ -5,7 +5,7 @@ import type { ProduceRequests } from '../../core/produce-requests';
 import type { ScoreCount } from '../../core/scoreboard';
 import { at } from '../../core/vector';
 import type { TrackedProduce } from '../../core/view';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 
 export type ProduceOutcome = Pick<TrackedProduce, 'status' | 'error'>;

@@ -4,7 +4,7 @@ import type { FrameIndex } from '../../core/ids';
 import type { FramedTransition } from '../../core/message-transition';
 import type { ClusterView, MessageView } from '../../core/view';
 import { isDelayed } from '../is-delayed';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { faultyLinkOf, stateOf } from './route';
 

@@ -1,5 +1,5 @@
 import { isResponse, rejectionOf, type ImpliedMessage } from '../../core/flight';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import type { WaitDuration } from './durations';
 import { changePhase, instantPhase, standing, transitionWith } from './phases';
 import { flightOf } from './route';

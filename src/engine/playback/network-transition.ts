@@ -3,7 +3,7 @@ import { rejectionOf, type Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
 import type { FramedTransition } from '../../core/message-transition';
 import type { MessageView } from '../../core/view';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import type { WaitDuration } from './durations';
 import { foregroundOf, type Prominence } from './foreground';

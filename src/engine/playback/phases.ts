@@ -1,6 +1,6 @@
 import type { Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import { changeMs, flightMs, UNSEEN_CHANGE_MS } from './durations';
 import type { FlightLeg, Phase, Transition } from './transition';
 

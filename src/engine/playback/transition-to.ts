@@ -1,5 +1,5 @@
 import { isLive } from '../../core/command';
-import type { Frame } from '../track';
+import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { liveWaitMs, waitMs } from './durations';
 import { impliedTransition } from './implied-transition';

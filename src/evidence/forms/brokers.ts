@@ -1,5 +1,5 @@
 import type { BrokerEvent } from '../evidence';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { LIST, matchAt, sticky, writerBefore } from './patterns';
 
 type Kind = BrokerEvent['kind'];

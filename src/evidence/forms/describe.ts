@@ -2,7 +2,7 @@ import { NO_LEADER } from '../evidence';
 import { Report } from '../store/observation';
 import { detach } from '../text/detach';
 import { settingsIn } from './known-settings';
-import type { Family } from './line';
+import type { Family } from './family';
 import { isCutOff, LIST, matchAt, sticky, TOPIC } from './patterns';
 
 const ROW = sticky`(?<=Topic:\s*(${TOPIC})\s+Partition:\s*(\d{1,9})\s+Leader:\s*(-?\d+|none)\s+)Replicas:\s*(?:(${LIST})\s+)?Isr:\s*(${LIST})?`;

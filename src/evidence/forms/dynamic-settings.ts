@@ -1,6 +1,6 @@
 import type { LineForm } from '../evidence';
 import { settingsIn } from './known-settings';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { matchAt, sticky, TOPIC } from './patterns';
 
 const UPDATED = sticky`(?<=Updating (?:topic (${TOPIC})|broker \d+) )with new configuration`;

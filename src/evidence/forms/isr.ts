@@ -1,6 +1,6 @@
 import type { LaggingReplica } from '../evidence';
 import { Report } from '../store/observation';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import {
   isCutOff,
   LIST,

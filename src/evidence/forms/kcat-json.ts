@@ -1,5 +1,5 @@
 import { Report } from '../store/observation';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { TOPIC } from './patterns';
 
 // A bracket in a prefix, as in `[pod/kafka-0/kafka] ` or `sh[812]: `, does not end a list.

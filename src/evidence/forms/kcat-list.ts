@@ -1,5 +1,5 @@
 import { Report } from '../store/observation';
-import type { Family } from './line';
+import type { Family } from './family';
 import { isCutOff, LIST, matchAt, sticky, TOPIC } from './patterns';
 
 const TOPIC_LINE = sticky`(?<=topic ["“](${TOPIC})["”] with \d+) partitions:`;

@@ -1,5 +1,5 @@
 import { Report } from '../store/observation';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import {
   LIST,
   matchAt,

@@ -1,5 +1,3 @@
-import type { Findings } from '../store/findings';
-
 /** The line that is being read. There is one such object for a file, and it changes with every line. */
 export interface Line {
   readonly file: number;
@@ -14,16 +12,3 @@ export interface Line {
   /** A reader sets this to see the next line even if it has no keyword. It returns whether it recognised that line. */
   readNextLine: (() => boolean) | null;
 }
-
-/** Reads the message whose keyword begins at `at`, and returns whether it recognised a complete one. */
-export type LineReader = (text: string, at: number) => boolean;
-
-/**
- * Makes one file's readers for a family of lines, by keyword. A keyword has at least eight characters. It is searched
- * for before JSON is unwrapped, so it avoids what encoders escape: tabs, quotes, slashes, `=`, `<` and `>`.
- */
-export type Family = (
-  findings: Findings,
-  line: Line,
-  fileName: string,
-) => Readonly<Record<string, LineReader>>;

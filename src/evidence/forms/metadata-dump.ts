@@ -2,7 +2,7 @@ import type { BrokerEvent } from '../evidence';
 import { Report } from '../store/observation';
 import { parseObject } from '../wrappers/json-line';
 import { keyOfSetting } from './known-settings';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { matchAt, numberOrNull, sticky, TOPIC } from './patterns';
 
 type Data = Readonly<Record<string, unknown>>;

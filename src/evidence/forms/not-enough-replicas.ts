@@ -1,5 +1,5 @@
 import { Report } from '../store/observation';
-import type { Family } from './line';
+import type { Family } from './family';
 import { LIST, matchAt, PARTITION, partitionName, sticky } from './patterns';
 
 const SET = String.raw`(?:\w{0,12}Set\(|\[)((?:${LIST})?)[\])]`;

@@ -1,4 +1,4 @@
-import type { Family } from './line';
+import type { Family } from './family';
 
 const CHECKPOINT_NAME = /(?:leader-epoch|replication-offset)-checkpoint/;
 const CHECKPOINT_LINE = /^(?:[\w.-]{1,249} )?\d+(?: \d+)?$/;

@@ -1,7 +1,7 @@
 import type { SettingSource } from '../evidence';
 import type { SettingKey } from '../store/settings';
 import { keyOfSetting, KNOWN_NAMES } from './known-settings';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { matchAt, sticky, TOPIC } from './patterns';
 
 /** What may stand before a key: a wrapper's prefix or a bit of YAML or shell, but neither prose nor a comment. */

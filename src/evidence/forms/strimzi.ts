@@ -1,5 +1,5 @@
 import { Report } from '../store/observation';
-import type { Family } from './line';
+import type { Family } from './family';
 import { LIST, matchAt, numberOrNull, sticky, TOPIC } from './patterns';
 
 const BLOCKED = sticky`(?<=(${TOPIC})/(\d{1,9}) )will be under-replicated \(ISR=\{(${LIST})?\}, replicas=\[(${LIST})?\](?:, min\.insync\.replicas=(\d+)\)(?: if broker (\d+) )?)?`;

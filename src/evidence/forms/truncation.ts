@@ -1,5 +1,5 @@
 import { Report, type TruncationOutcome } from '../store/observation';
-import type { Family } from './line';
+import type { Family } from './family';
 import { matchAt, numberOrNull, PARTITION, partitionName, sticky, TOPIC } from './patterns';
 
 const LOG = String.raw`(?<=Log partition=(${TOPIC}-\d{1,9}), dir=[^\]]{0,500}\] )`;

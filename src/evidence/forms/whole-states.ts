@@ -1,5 +1,5 @@
 import type { LineForm } from '../evidence';
-import type { Family, LineReader } from './line';
+import type { Family, LineReader } from './family';
 import { matchAt, numberOrNull, PARTITION, partitionName, sticky, writerBefore } from './patterns';
 import { printedState } from './printed-state';
 

@@ -1,5 +1,6 @@
 import { readersOf } from '../forms/index';
-import type { Line, LineReader } from '../forms/line';
+import type { Line } from '../forms/line';
+import type { LineReader } from '../forms/family';
 import type { Findings } from '../store/findings';
 import { KeywordFinder } from './keywords';
 

@@ -5,6 +5,8 @@ import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
 import { KAFKA_4_4, olderRules } from './defaults';
+import { explain } from './explain';
+import { messageExplainer } from './explain/message-journey';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
@@ -42,7 +44,7 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   view,
   assertWellFormed,
   sentenceOf: sentenceOf,
-  loadExplainer: () => import('./explain/explainer'),
+  explainer: { explain, messages: messageExplainer },
   markOf,
   causeOf,
 };

@@ -8,7 +8,7 @@ import type { MetadataImage } from './metadata-image';
 import type { FetchRequest } from './protocol';
 import type { InFlight } from './in-flight';
 import type { WaitingRequests } from './waiting-requests';
-import type { Topology } from './zones/topology';
+import type { Topology } from './zones/state';
 
 /**
  * One partition of Apache Kafka and its cluster. Plain data; every change makes new

@@ -5,7 +5,7 @@ import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
 import type { RecordValue } from '../../core/log';
 import type { MessageSummary } from '../../core/message-summary';
 import type { CarriedRecord, MessageView } from '../../core/view';
-import type { Frame } from '../../engine/track';
+import type { Frame } from '../../engine/frame';
 
 type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'summary' | 'requestLeaderEpoch'> & {
   readonly records?: readonly CarriedRecord[];

@@ -9,6 +9,7 @@ import { create } from './create';
 import { decide } from './decide';
 import { evolve } from './evolve';
 import { history, type MiniKafkaHistory } from './history';
+import { explain } from './explain';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
 import { markOf } from './marks';
@@ -58,7 +59,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   view,
   assertWellFormed,
   sentenceOf,
-  loadExplainer: () => import('./explain'),
+  explainer: { explain },
   markOf,
   causeOf,
   impliedMessages,

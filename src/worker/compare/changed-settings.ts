@@ -7,7 +7,7 @@ import { series } from '../../i18n/words';
 import { configFormOf } from '../../models/config-forms';
 import { comparisons as t } from '../messages/comparisons';
 import type { SettingChanges } from '../protocol';
-import { Rejection } from '../rejection';
+import { Rejection } from '../validation/rejection';
 
 interface Replayable {
   readonly modelId: string;

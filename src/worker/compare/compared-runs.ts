@@ -19,17 +19,17 @@ import { modelDifferences } from '../../content/comparisons/messages/model-diffe
 import { topicId, topicTexts } from '../../content/comparisons/model-differences';
 import { openTrack } from '../../models/load';
 import { cannotCompare, changeNames, invalidSetting, withChanges } from './changed-settings';
-import { checkConfig } from '../runs/check-input';
+import { checkConfig } from '../validation/check-input';
 import { timedCommands } from '../runs/create-run';
 import { findRun } from '../runs/find-run';
 import { replayLink } from '../links/read-link';
 import { comparisons as t } from '../messages/comparisons';
 import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protocol';
-import { replay } from '../storage/load-run';
+import { replay } from '../runs/load-run';
 import { UnusableRun } from '../storage/store-problem';
-import type { WorkerContext } from '../worker-context';
+import type { RunContext } from '../runs/run-context';
 
-type Context = Pick<WorkerContext, 'scenarios' | 'repository' | 'runs'>;
+type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs'>;
 
 /** Two runs, replayed and aligned. */
 export interface ComparedRuns {

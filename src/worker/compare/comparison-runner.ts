@@ -15,7 +15,7 @@ import type {
   ComparisonSource,
 } from '../protocol';
 import { columnsOf } from '../frames/queries';
-import type { WorkerContext } from '../worker-context';
+import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
 
@@ -26,7 +26,7 @@ const INSTANTS_MAX = 200;
 export class ComparisonRunner {
   private current: { readonly key: string; readonly runs: ComparedRuns } | null = null;
 
-  constructor(private readonly context: WorkerContext) {}
+  constructor(private readonly context: RunContext) {}
 
   /** The comparisons of the KIP page. */
   list() {

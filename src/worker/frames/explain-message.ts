@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../core/ids';
 import { findJourney, sentAt } from '../../engine/find-journey';
-import type { ExplainedTrack } from '../../engine/track-handle';
+import type { TrackHandle } from '../../engine/track-handle';
 import { localizeWhy } from '../../models/common/operand-name';
 import { causeAt, frameAnswer, startMsOf } from './frame-data';
 import type { Answer } from '../protocol';
@@ -10,7 +10,7 @@ import type { Answer } from '../protocol';
  * any other message, and for one that no frame shows in flight.
  */
 export function explainEndedMessage(
-  track: ExplainedTrack,
+  track: TrackHandle,
   index: FrameIndex,
   message: number,
 ): Answer | null {
@@ -36,7 +36,7 @@ export function explainEndedMessage(
 
 /** The frame that caused a message which is in flight at frame `index`; null if no frame shows that. */
 export function causeUnderWay(
-  track: ExplainedTrack,
+  track: TrackHandle,
   index: FrameIndex,
   id: number,
 ): FrameIndex | null {

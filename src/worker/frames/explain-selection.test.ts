@@ -10,7 +10,7 @@ import { explainSelection } from './explain-selection';
 async function played(id: string) {
   const scenario = scenarios.find((one) => one.id === id && one.modelId === 'kafka');
   if (scenario === undefined) throw new Error(`no scenario ${id}`);
-  const track = await (await openTrack('kafka', scenario.config)).explained();
+  const track = await openTrack('kafka', scenario.config);
   for (const { command } of scenario.steps) track.perform(command);
   return { track, frames: track.frames({ from: 0, to: track.frameCount }) };
 }

@@ -10,7 +10,7 @@ import { because } from '../../core/why';
 import { explainClient } from '../messages/explain-client';
 import { requestFacts as t } from '../messages/request-facts';
 import { causeOfSelection } from '../../engine/selection-cause';
-import type { ExplainedTrack } from '../../engine/track-handle';
+import type { TrackHandle } from '../../engine/track-handle';
 import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer, startMsOf } from './frame-data';
 import type { Answer } from '../protocol';
@@ -18,7 +18,7 @@ import { causeUnderWay, explainEndedMessage } from './explain-message';
 
 /** Why the selected thing is as it is after `frame`; null when there is no such thing. */
 export function explainSelection(
-  track: ExplainedTrack,
+  track: TrackHandle,
   index: FrameIndex,
   selection: Selection,
 ): Answer | null {
@@ -53,7 +53,7 @@ export function explainSelection(
 }
 
 /** The producer is explained by its latest request. */
-function producerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null {
+function producerAnswer(track: TrackHandle, index: FrameIndex): Answer | null {
   const { promises } = track.frame(index).after.history.produceRequests;
   const latest = last(promises);
   if (latest !== undefined) {
@@ -73,7 +73,7 @@ function producerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null
 }
 
 /** The consumer is explained by the high watermark, which decides what it can see. */
-function consumerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null {
+function consumerAnswer(track: TrackHandle, index: FrameIndex): Answer | null {
   const answer = explainSelection(track, index, { kind: 'highWatermark' });
   if (answer === null) return null;
   const { leader, highWatermark } = track.frame(index).after.view.partition;
@@ -87,11 +87,7 @@ function consumerAnswer(track: ExplainedTrack, index: FrameIndex): Answer | null
 }
 
 /** A request that waits no more: the frame that gave it its outcome, caused by its append. */
-function requestAnswer(
-  track: ExplainedTrack,
-  index: FrameIndex,
-  request: StepNumber,
-): Answer | null {
+function requestAnswer(track: TrackHandle, index: FrameIndex, request: StepNumber): Answer | null {
   const first = track.stepStarts[request];
   const promise = promiseAt(track, index, request);
   if (first === undefined || promise === null) return null;
@@ -107,7 +103,7 @@ function requestAnswer(
 
 /** A promise that is lost, or was: what the newest leader has in its place. Null for any other. */
 function turnAnswer(
-  track: ExplainedTrack,
+  track: TrackHandle,
   index: FrameIndex,
   { status, turns, batch, values, acks }: TrackedProduce,
 ): Explanation | null {
@@ -129,7 +125,7 @@ function turnAnswer(
 }
 
 function promiseAt(
-  track: ExplainedTrack,
+  track: TrackHandle,
   index: FrameIndex,
   request: StepNumber,
 ): TrackedProduce | null {
@@ -142,11 +138,7 @@ function promiseAt(
 }
 
 /** A request that is over, field by field. */
-function requestFacts(
-  track: ExplainedTrack,
-  index: FrameIndex,
-  request: StepNumber,
-): readonly Fact[] {
+function requestFacts(track: TrackHandle, index: FrameIndex, request: StepNumber): readonly Fact[] {
   const promise = promiseAt(track, index, request);
   const first = track.stepStarts[request];
   if (promise === null || first === undefined) return [];

@@ -4,7 +4,7 @@ import { readableEnd } from '../../core/history';
 import type { FrameIndex, Offset } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import { transitionTo } from '../../engine/playback/transition-to';
-import type { Frame } from '../../engine/track';
+import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
 import type { Answer, FrameData, FrameSentence } from '../protocol';

@@ -8,11 +8,11 @@ import { commandSentence } from '../../models';
 import { forkAt } from '../../engine/fork';
 import { runsClock } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
-import { checkCommand } from '../runs/check-input';
+import { checkCommand } from '../validation/check-input';
 import { errorOf } from './frame-data';
-import { checkGrowth } from '../runs/growth-limits';
+import { checkGrowth } from '../validation/growth-limits';
 import type { Outcome, Preview } from '../protocol';
-import { checkFrame } from './queries';
+import { checkFrame } from '../validation/check-frame';
 import type { PreviewedEvent } from '../../engine/preview';
 import { PREVIEW_EVENTS_MAX } from '../../core/limits';
 

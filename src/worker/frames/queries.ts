@@ -1,4 +1,4 @@
-import type { FrameIndex, Offset } from '../../core/ids';
+import type { FrameIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import type { Selection } from '../../core/model';
 import { notableFrames } from '../../engine/notable-frames';
@@ -6,8 +6,11 @@ import { overviewOf } from '../../engine/overview';
 import { transitionTo } from '../../engine/playback/transition-to';
 import { spaceTimeOf } from '../../engine/space-time';
 import type { TrackHandle } from '../../engine/track-handle';
+import type { FrameRange, FramesParams } from '../protocol';
+import { explainSelection } from './explain-selection';
 import { frameData, frameSentence } from './frame-data';
-import { Rejection, wrongInput } from '../rejection';
+import { checkFrame } from '../validation/check-frame';
+import { wrongInput } from '../validation/rejection';
 
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
@@ -17,19 +20,6 @@ const FRAMES_MAX = 400;
 const SENTENCES_MAX = 1_000;
 /** Columns of the widest timeline. */
 const COLUMNS_MAX = 8_000;
-
-/** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
-interface FrameRange {
-  readonly from: FrameIndex;
-  readonly to: FrameIndex;
-}
-
-interface FramesParams extends FrameRange {
-  /** How many offsets of each log to include. */
-  readonly columns: number;
-  /** The first offset to include; by default the window shows the end of the logs. */
-  readonly heldAt?: Offset | undefined;
-}
 
 /** At most {@link FRAMES_MAX} frames. */
 export function framesResponse(track: TrackHandle, params: FramesParams) {
@@ -89,29 +79,12 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
 }
 
 /** Why the selected thing is in its state at a frame. */
-export async function explainResponse(
+export function explainResponse(
   track: TrackHandle,
   { frame, selection }: { frame: FrameIndex; selection: Selection },
 ) {
-  const index = checkFrame(track, frame, 'frame');
-  const [{ explainSelection }, explained] = await Promise.all([
-    import('./explain-selection'),
-    track.explained(),
-  ]).catch(() => {
-    throw new Rejection({ kind: 'not-found', field: 'selection' }, (t) => ({
-      reason: t.explanationsNotLoaded,
-      advice: t.checkConnection,
-    }));
-  });
-  const answer = explainSelection(explained, index, selection);
+  const answer = explainSelection(track, checkFrame(track, frame, 'frame'), selection);
   return { type: 'explained', answer } as const;
-}
-
-/** Returns `value` if it is a frame of the run; otherwise throws a Rejection that names `field`. */
-export function checkFrame(track: TrackHandle, value: FrameIndex, field: string): FrameIndex {
-  if (Number.isInteger(value) && value >= 0 && value < track.frameCount) return value;
-  const last = track.frameCount - 1;
-  throw wrongInput(field, (t) => t.notAFrame(String(value), last));
 }
 
 function rangeOf(range: FrameRange, maxLength: number): FrameRange {

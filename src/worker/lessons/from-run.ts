@@ -2,7 +2,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { lessonStepsOf } from '../../lessons/check';
 import { localizeConclusion, localizeScenario } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
-import { sharedSteps } from './lesson';
+import { sharedSteps } from '../scenarios/lesson';
 import { ownLessons as t } from '../messages/own-lessons';
 
 /** A scenario with its texts in the current language, which is what the author wants to edit. */

@@ -1,7 +1,7 @@
 import { GUEST_PREFIX } from '../../lessons/user-lesson';
-import { scenarioIdOf } from '../runs/run';
+import { scenarioIdOf } from '../storage/run';
 import { GUEST_VISITS_KEY } from '../storage/stored-format';
-import type { WorkerContext } from '../worker-context';
+import type { RunContext } from '../runs/run-context';
 import { deleteOutdatedRuns } from './outdated-runs';
 
 /** A guest is a lesson that came with a link. The link brings it back, so it is stored only for a while. */
@@ -14,11 +14,11 @@ const DAY_MS = 86_400_000;
  * Notes that a guest has just arrived (null if none has), and deletes the guests that arrived too long ago. One stays
  * while it is open, was open last, or gives its captions to a user's run.
  */
-export async function tidyGuests(context: WorkerContext, arrived: string | null): Promise<void> {
+export async function tidyGuests(context: RunContext, arrived: string | null): Promise<void> {
   const { scenarios, repository, runs } = context;
   const { store } = repository;
   if (store === null) return;
-  const lessons = await scenarios.lessonStore();
+  const lessons = scenarios.lessonStore;
   const guests = (await lessons.list()).filter(({ id }) => id.startsWith(GUEST_PREFIX));
   if (guests.length === 0) return;
   const now = Date.now();

@@ -1,9 +1,9 @@
-import { scenarioIdOf } from '../runs/run';
-import type { WorkerContext } from '../worker-context';
+import { scenarioIdOf } from '../storage/run';
+import type { RunContext } from '../runs/run-context';
 
 /** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */
 export async function deleteOutdatedRuns(
-  { repository, runs }: WorkerContext,
+  { repository, runs }: RunContext,
   id: string,
   current: string | null,
 ): Promise<void> {

@@ -2,7 +2,7 @@ import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Scenario } from '../../lessons/scenario';
 import { replayInput } from '../runs/create-run';
-import { scenarioRun } from '../runs/run';
+import { scenarioRun } from '../storage/run';
 
 /** Replays a lesson's commands. Rejects with an InputError that names the field as it is in a lesson file. */
 export async function replayLesson(lesson: Scenario): Promise<TrackHandle> {

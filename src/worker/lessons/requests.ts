@@ -14,41 +14,28 @@ import { LESSON_COMMANDS_MAX } from '../../lessons/lesson-limits';
 import { breaksOf, problemsOf } from '../../lessons/problems';
 import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
 import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '../../lessons/user-lesson';
-import { checkTitle } from '../runs/check-input';
+import { checkTitle } from '../validation/check-input';
 import { libraryEntryOf } from '../library/library';
 import { ownLessons as t } from '../messages/own-lessons';
-import type { EditedLesson, OwnLessons } from '../protocol/lessons';
-import { checkFrame } from '../frames/queries';
-import { notFound, Rejection, storageFailed } from '../rejection';
-import { scenarioRunId } from '../runs/run';
-import type { WorkerContext } from '../worker-context';
+import type { TextFile } from '../protocol';
+import type { EditedLesson, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
+import { checkFrame } from '../validation/check-frame';
+import { notFound, Rejection, storageFailed } from '../validation/rejection';
+import { scenarioRunId } from '../storage/run';
+import type { RunContext } from '../runs/run-context';
 import { lessonFromRun, localizedCopy } from './from-run';
 import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
 
-/** The requests about the user's lessons. handlers.ts loads this module with the first of them. */
-
-interface OfLesson {
-  readonly id: string;
-}
-
-interface LessonId extends OfLesson {
-  readonly type: 'lessonId';
-}
-
-interface LessonText {
-  readonly type: 'file';
-  readonly name: string;
-  readonly text: string;
-}
+/** The requests about the user's lessons. */
 
 /** The lessons in the user's library. */
-export async function ownLessons(context: WorkerContext): Promise<OwnLessons> {
+export async function ownLessons(context: RunContext): Promise<OwnLessons> {
   const { scenarios } = context;
   await tidyGuests(context, null);
-  const own = (await (await scenarios.lessonStore()).list()).filter(({ id }) => isOwnLessonId(id));
+  const own = (await scenarios.lessonStore.list()).filter(({ id }) => isOwnLessonId(id));
   return {
     type: 'ownLessons',
     entries: own.flatMap(({ lesson }) => (lesson === null ? [] : libraryEntryOf(lesson))),
@@ -58,7 +45,7 @@ export async function ownLessons(context: WorkerContext): Promise<OwnLessons> {
 
 /** Adds a lesson with the commands of an open run to the library. */
 export async function lessonFromOpenRun(
-  context: WorkerContext,
+  context: RunContext,
   { runId }: { runId: string },
 ): Promise<LessonId> {
   const { run, track } = context.runs.get(runId).open;
@@ -73,7 +60,7 @@ export async function lessonFromOpenRun(
 }
 
 /** Adds a copy of any scenario to the library. */
-export async function copyLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonId> {
+export async function copyLesson(context: RunContext, { id }: OfLesson): Promise<LessonId> {
   const copy = localizedCopy(await find(context, id));
   return await addToLibrary(context, { ...copy, title: t().copyTitle(copy.title) });
 }
@@ -83,14 +70,14 @@ export async function copyLesson(context: WorkerContext, { id }: OfLesson): Prom
  * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not in the library.
  */
 export async function addLesson(
-  context: WorkerContext,
+  context: RunContext,
   { text, name, keep }: Source & { keep: boolean },
 ): Promise<LessonId & { readonly problems: number }> {
   try {
     const lesson = asUserLesson(readAs('lesson', { text, name }), 'lesson');
     const { length } = problemsOf(lesson, replayOf(await replayLesson(lesson)));
     const content = writeLesson(lesson);
-    const store = await context.scenarios.lessonStore();
+    const store = context.scenarios.lessonStore;
     const same = (await store.list()).find(
       (each) =>
         isOwnLessonId(each.id) === keep &&
@@ -112,7 +99,7 @@ export async function addLesson(
   }
 }
 
-export async function loadLesson(context: WorkerContext, { id }: OfLesson): Promise<EditedLesson> {
+export async function loadLesson(context: RunContext, { id }: OfLesson): Promise<EditedLesson> {
   const lesson = await find(context, id);
   return await edited(context, lesson, await trackOf(context, lesson));
 }
@@ -122,10 +109,10 @@ export async function loadLesson(context: WorkerContext, { id }: OfLesson): Prom
  * `checksum`, the edit is stored as a copy, so that neither is lost.
  */
 export async function saveLesson(
-  context: WorkerContext,
+  context: RunContext,
   params: { lesson: Scenario; checksum: string },
 ): Promise<EditedLesson> {
-  const store = await context.scenarios.lessonStore();
+  const store = context.scenarios.lessonStore;
   const valid = readAs('lesson', { text: writeLesson(params.lesson), name: null });
   const stored = await store.read(valid.id);
   const isOutdated = stored !== null && shortHash(stored.text) !== params.checksum;
@@ -139,29 +126,29 @@ export async function saveLesson(
 }
 
 export async function renameLesson(
-  context: WorkerContext,
+  context: RunContext,
   { id, title }: OfLesson & { title: string },
 ): Promise<LessonId> {
   if (!isOwnLessonId(id)) throw notFound('scenario', id);
   const lesson = { ...(await find(context, id)), title: checkTitle(title) };
-  await (await context.scenarios.lessonStore()).write(id, writeLesson(lesson));
+  await context.scenarios.lessonStore.write(id, writeLesson(lesson));
   await announce(context, lesson);
   return { type: 'lessonId', id };
 }
 
 /** Any scenario as a file. A stored lesson that cannot be read is exported as it is. */
-export async function exportLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonText> {
-  const stored = await (await context.scenarios.lessonStore()).read(id);
+export async function exportLesson(context: RunContext, { id }: OfLesson): Promise<TextFile> {
+  const stored = await context.scenarios.lessonStore.read(id);
   const title = stored === null ? (await find(context, id)).title : (stored.lesson?.title ?? id);
   const text = stored?.text ?? writeLesson(await find(context, id));
   return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
 }
 
 /** Deletes a lesson, and returns the file that {@link restoreLesson} needs. Its branches stay. */
-export async function deleteLesson(context: WorkerContext, { id }: OfLesson): Promise<LessonText> {
+export async function deleteLesson(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   if (!isOwnLessonId(id)) throw notFound('scenario', id);
   const file = await exportLesson(context, { id });
-  await (await context.scenarios.lessonStore()).delete(id).catch((error: unknown) => {
+  await context.scenarios.lessonStore.delete(id).catch((error: unknown) => {
     throw storageFailed(error);
   });
   await deleteOutdatedRuns(context, id, null);
@@ -170,17 +157,17 @@ export async function deleteLesson(context: WorkerContext, { id }: OfLesson): Pr
 
 /** Puts a deleted lesson back under its id, so that playlists and URLs find it again. */
 export async function restoreLesson(
-  { scenarios }: WorkerContext,
+  { scenarios }: RunContext,
   { id, text }: OfLesson & { text: string },
 ): Promise<LessonId> {
-  const store = await scenarios.lessonStore();
+  const store = scenarios.lessonStore;
   if ((await store.read(id)) === null) await store.write(id, text);
   return { type: 'lessonId', id };
 }
 
 /** Where a step that is marked at a frame would end, and the frame's sentence as a first caption. */
 export function lessonCut(
-  { runs }: WorkerContext,
+  { runs }: RunContext,
   { runId, frame }: { runId: string; frame: FrameIndex },
 ): { readonly type: 'cut'; readonly cut: Cut; readonly sentence: string } {
   const { track } = runs.get(runId).open;
@@ -191,7 +178,7 @@ export function lessonCut(
 
 /** The right answer to a question before a step, then plausible wrong ones. */
 export async function lessonAnswers(
-  context: WorkerContext,
+  context: RunContext,
   params: OfLesson & { step: StepNumber; about: Probe },
 ): Promise<{ readonly type: 'answers'; readonly answers: readonly ProbeValue[] }> {
   const lesson = await find(context, params.id);
@@ -200,21 +187,21 @@ export async function lessonAnswers(
 
 /** The write whose response a question before a step can ask about. */
 export async function lessonAwaited(
-  context: WorkerContext,
+  context: RunContext,
   { id, step }: OfLesson & { step: StepNumber },
 ): Promise<{ readonly type: 'awaited'; readonly record: AwaitedRecord | null }> {
   const track = await trackOf(context, await find(context, id));
   return { type: 'awaited', record: awaitedAt(track, step) };
 }
 
-async function find({ scenarios }: WorkerContext, id: string): Promise<Scenario> {
+async function find({ scenarios }: RunContext, id: string): Promise<Scenario> {
   const lesson = await scenarios.find(id);
   if (lesson === null) throw notFound('scenario', id);
   return lesson;
 }
 
-async function addToLibrary(context: WorkerContext, lesson: Scenario): Promise<LessonId> {
-  const store = await context.scenarios.lessonStore();
+async function addToLibrary(context: RunContext, lesson: Scenario): Promise<LessonId> {
+  const store = context.scenarios.lessonStore;
   const taken = new Set((await ownLessons(context)).entries.map(({ title }) => title));
   let title = lesson.title.slice(0, TITLE_LENGTH_MAX);
   for (let count = 2; taken.has(title); count += 1) {
@@ -227,9 +214,9 @@ async function addToLibrary(context: WorkerContext, lesson: Scenario): Promise<L
   return { type: 'lessonId', id };
 }
 
-async function freeId(context: WorkerContext): Promise<string> {
+async function freeId(context: RunContext): Promise<string> {
   const id = OWN_PREFIX + context.newId();
-  const store = await context.scenarios.lessonStore();
+  const store = context.scenarios.lessonStore;
   return (await store.read(id)) === null ? id : await freeId(context);
 }
 
@@ -238,16 +225,16 @@ function contentHash(text: string): string {
   return shortHash(text) + shortHash(`${text.length}${text}`);
 }
 
-async function trackOf({ runs }: WorkerContext, lesson: Scenario): Promise<TrackHandle> {
+async function trackOf({ runs }: RunContext, lesson: Scenario): Promise<TrackHandle> {
   return runs.find(scenarioRunId(lesson))?.open.track ?? (await replayLesson(lesson));
 }
 
 async function edited(
-  { scenarios }: WorkerContext,
+  { scenarios }: RunContext,
   lesson: Scenario,
   track: TrackHandle,
 ): Promise<EditedLesson> {
-  const store = await scenarios.lessonStore();
+  const store = scenarios.lessonStore;
   return {
     type: 'lesson',
     lesson,
@@ -259,7 +246,7 @@ async function edited(
 }
 
 /** Shows a lesson's new texts in the sessions that have its run open. */
-async function announce(context: WorkerContext, lesson: Scenario): Promise<void> {
+async function announce(context: RunContext, lesson: Scenario): Promise<void> {
   const active = context.runs.find(scenarioRunId(lesson));
   if (active !== null) await context.announce(active);
 }

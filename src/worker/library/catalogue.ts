@@ -5,7 +5,7 @@ import { GUEST_PREFIX } from '../../lessons/user-lesson';
 import { MODELS } from '../../models';
 import { charactersOf } from '../../i18n/characters';
 import { worker as t } from '../messages/worker';
-import type { RunRepository } from '../storage/run-repository';
+import type { RunRepository } from '../runs/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
 
 /** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */

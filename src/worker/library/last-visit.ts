@@ -2,17 +2,14 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { localizeScenario } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
 import type { LastVisit } from '../protocol/library';
-import { replay, runOf } from '../storage/load-run';
-import type { WorkerContext } from '../worker-context';
+import { replay, runOf } from '../runs/load-run';
+import type { RunContext } from '../runs/run-context';
 
 /**
  * Where the user left off, read without opening the run, so it takes no lock and stores nothing. Null on a first
  * visit, and if the run cannot be read: the library lists such a run with the reason.
  */
-export async function lastVisit({
-  repository,
-  scenarios,
-}: WorkerContext): Promise<LastVisit | null> {
+export async function lastVisit({ repository, scenarios }: RunContext): Promise<LastVisit | null> {
   try {
     const runId = (await repository.store?.lastOpened()) ?? null;
     const stored = runId === null ? null : ((await repository.store?.read(runId)) ?? null);

@@ -5,8 +5,8 @@ import { links as t } from '../../files/messages/links';
 import { kindOf, readAs } from '../../files/read-file';
 import { LinkError, readShareCode, type Shared } from '../../files/share-code';
 import { replayInput } from '../runs/create-run';
-import { failureOf, Rejection } from '../rejection';
-import { scenarioRun, type Run } from '../runs/run';
+import { failureOf, Rejection } from '../validation/rejection';
+import { scenarioRun, type Run } from '../storage/run';
 import { differs } from './checksum';
 import { unstoredRun, type LinkContent } from './write-link';
 

@@ -7,23 +7,23 @@ import { findRun } from '../runs/find-run';
 import { addLesson } from '../lessons/requests';
 import type { ActiveRun } from '../runs/open-run';
 import type { Failure } from '../protocol';
-import { checkFrame } from '../frames/queries';
-import { notFound, wrongInput } from '../rejection';
+import { checkFrame } from '../validation/check-frame';
+import { notFound, wrongInput } from '../validation/rejection';
 import { writeRunFile } from '../runs/run-file';
 import { sameData } from '../storage/same-data';
-import type { WorkerContext } from '../worker-context';
+import type { RunContext } from '../runs/run-context';
 import { differs } from './checksum';
 import { withLink, type Link } from './read-link';
 import { shareCodeOf, unstoredRun } from './write-link';
 
-/** The requests about links that carry a run or a lesson. handlers.ts loads this module with the first of them. */
+/** The requests about links that carry a run or a lesson. */
 
 /**
  * What names a scenario or a run in a URL that works in any browser: the id of a built-in scenario, or else a share
  * code, which opens at `frame`. Null if the code would be too large.
  */
 export async function portableId(
-  context: WorkerContext,
+  context: RunContext,
   { id, frame }: { id: string; frame: FrameIndex | null },
 ): Promise<{ readonly type: 'portableId'; readonly id: string | null }> {
   if (isShareCode(id)) return { type: 'portableId', id };
@@ -48,7 +48,7 @@ export async function portableId(
  * has it, and a lesson is stored as a guest.
  */
 export function openLink(
-  context: WorkerContext,
+  context: RunContext,
   code: string,
   at: FrameIndex | string | null,
 ): Promise<{ active: ActiveRun; warning: Failure | null }> {
@@ -71,7 +71,7 @@ export function openLink(
 }
 
 async function openContent(
-  context: WorkerContext,
+  context: RunContext,
   link: Link,
   at: FrameIndex | string | null,
 ): Promise<ActiveRun> {
@@ -93,7 +93,7 @@ async function openContent(
 
 /** The user's run that equals a file. One that the user has continued or partly undone is no longer the same. */
 async function idOfSameRun(
-  { repository, runs }: WorkerContext,
+  { repository, runs }: RunContext,
   file: RunFile,
 ): Promise<string | null> {
   await repository.refresh();

@@ -5,7 +5,7 @@ import type { RunFile } from '../../files/run-format';
 import { writeShareCode } from '../../files/share-code';
 import type { Scenario } from '../../lessons/scenario';
 import { asUserLesson } from '../../lessons/user-lesson';
-import type { RunSource } from '../runs/run';
+import type { RunSource } from '../storage/run';
 import { writeRunFile } from '../runs/run-file';
 import { checksumOf } from './checksum';
 

@@ -7,8 +7,6 @@ export const rejections = messages('rejections', {
   noOpenRun: 'no run is open yet',
   openOneFirst: 'Open a scenario or a run first.',
   scenarioNotLoaded: 'the scenario could not be loaded',
-  explanationsNotLoaded: 'the explanations could not be loaded',
-  fileReaderNotLoaded: 'the part of isrscope that reads files could not be loaded',
   checkConnection: 'Check your connection and try again.',
   noSuch: (what: Value, id: Value) =>
     what === 'scenario'

@@ -8,8 +8,6 @@ export const rejections: Translation<typeof english> = {
   noOpenRun: '还没有打开任何运行',
   openOneFirst: '请先打开一个场景或一次运行。',
   scenarioNotLoaded: '无法加载该场景',
-  explanationsNotLoaded: '无法加载解释',
-  fileReaderNotLoaded: '无法加载 isrscope 中读取文件的部分',
   checkConnection: '请检查网络，然后再打开一次。',
   noSuch: (what, id) =>
     what === 'scenario' ? `这个浏览器里没有场景“${id}”` : `这个浏览器里没有运行“${id}”`,

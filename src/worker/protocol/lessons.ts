@@ -36,3 +36,12 @@ export interface OwnLessons {
   readonly entries: readonly LibraryEntry[];
   readonly damaged: readonly { readonly id: string; readonly problem: string }[];
 }
+
+/** The parameter of every request about one lesson. */
+export interface OfLesson {
+  readonly id: string;
+}
+
+export interface LessonId extends OfLesson {
+  readonly type: 'lessonId';
+}

@@ -12,6 +12,7 @@ import type { ConclusionTexts } from '../../i18n/lesson-texts';
 import type { Language } from '../../i18n/messages';
 import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
+import type { Failure } from './failure';
 
 export type { ComparisonSummary } from '../../lessons/comparison';
 export type { Source } from '../../lessons/scenario';
@@ -21,6 +22,50 @@ export type { Gap, Overview } from '../../engine/overview';
 export type { SpaceTime } from '../../engine/space-time';
 
 /** The data that responses carry. This file holds only types. */
+
+/** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
+export interface FrameRange {
+  readonly from: FrameIndex;
+  readonly to: FrameIndex;
+}
+
+export interface FramesParams extends FrameRange {
+  /** How many offsets of each log to include. */
+  readonly columns: number;
+  /** The first offset to include; by default the window shows the end of the logs. */
+  readonly heldAt?: Offset | undefined;
+}
+
+/** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
+export interface NewRunOptions {
+  readonly title: string;
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  readonly scenarioId: string | null;
+  /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
+  readonly copyAt?: FrameIndex;
+  readonly runId?: string;
+  /** Stores nothing until the user gives a command or starts a branch. */
+  readonly ephemeral?: boolean;
+}
+
+/** The state of an open run at one moment. */
+export interface RunSnapshot {
+  readonly run: RunInfo;
+  /** Increases with every snapshot that a worker takes, so that the page can discard an outdated one. */
+  readonly revision: number;
+}
+
+/**
+ * The response to every request that opens or changes a run. Each such response adds one reference to the run, and
+ * `closeRun` releases one. The run stays in memory, and keeps its Web Lock, until its last reference is released.
+ */
+export interface Opened extends RunSnapshot {
+  readonly type: 'opened';
+  readonly frame: FrameIndex;
+  /** Something to show although the run has opened. */
+  readonly warning?: Failure;
+}
 
 /** What a command would do, computed on a copy of the run at the current frame. */
 export interface Preview {

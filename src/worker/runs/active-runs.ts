@@ -5,10 +5,10 @@ import type { Exercise } from '../../lessons/exercise';
 import { Cancelled } from '../tasks/long-task';
 import { runCommand } from './run-commands';
 import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
-import { Rejection } from '../rejection';
-import type { Run, RunSource } from './run';
-import { loadRun, newRun, replay } from '../storage/load-run';
-import type { RunRepository } from '../storage/run-repository';
+import { Rejection } from '../validation/rejection';
+import type { Run, RunSource } from '../storage/run';
+import { loadRun, newRun, replay } from './load-run';
+import type { RunRepository } from './run-repository';
 import {
   saveRun,
   sessionPut,
@@ -16,7 +16,7 @@ import {
   fallBackToMemory,
   undonePut,
   type Puts,
-} from '../storage/save-run';
+} from './save-run';
 import { anyTrouble, browserTrouble } from '../storage/store-problem';
 import { sameData } from '../storage/same-data';
 import type { TabMessage } from '../tabs/tab-message';

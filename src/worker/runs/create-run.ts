@@ -1,28 +1,16 @@
 import type { Command } from '../../core/command';
 import type { FrameIndex } from '../../core/ids';
-import { InputError, type ClusterConfig } from '../../core/model';
+import { InputError } from '../../core/model';
 import type { TrackHandle } from '../../engine/track-handle';
-import { checkConfig, checkTitle } from './check-input';
-import { sharedSteps } from '../lessons/lesson';
-import { replay } from '../storage/load-run';
+import { checkConfig, checkTitle } from '../validation/check-input';
+import { sharedSteps } from '../scenarios/lesson';
+import { replay } from './load-run';
+import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';
-import { checkFrame } from '../frames/queries';
-import { notFound } from '../rejection';
-import type { Run } from './run';
-import type { Scenarios } from '../library/scenarios';
-
-/** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
-export interface NewRunOptions {
-  readonly title: string;
-  readonly modelId: string;
-  readonly config: ClusterConfig;
-  readonly scenarioId: string | null;
-  /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
-  readonly copyAt?: FrameIndex;
-  readonly runId?: string;
-  /** Stores nothing until the user gives a command or starts a branch. */
-  readonly ephemeral?: boolean;
-}
+import { checkFrame } from '../validation/check-frame';
+import { notFound } from '../validation/rejection';
+import type { Run } from '../storage/run';
+import type { Scenarios } from '../scenarios/scenarios';
 
 /** A run that has no id yet. */
 export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;

@@ -1,14 +1,14 @@
 import type { TrackHandle } from '../../engine/track-handle';
-import { scenarioIdOf, scenarioRun, type Run } from './run';
-import { loadRun, replay } from '../storage/load-run';
-import type { WorkerContext } from '../worker-context';
+import { scenarioIdOf, scenarioRun, type Run } from '../storage/run';
+import { loadRun, replay } from './load-run';
+import type { RunContext } from './run-context';
 
 /**
  * A run by its id or its scenario's id; null if there is none. It is not opened, so neither its playhead nor its lock is
  * affected. Rejects with UnusableRun if it is damaged.
  */
 export async function findRun(
-  { scenarios, repository, runs }: Pick<WorkerContext, 'scenarios' | 'repository' | 'runs'>,
+  { scenarios, repository, runs }: Pick<RunContext, 'scenarios' | 'repository' | 'runs'>,
   id: string,
 ): Promise<{ run: Run; track: TrackHandle } | null> {
   const active = runs.find(id);

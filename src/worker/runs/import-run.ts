@@ -3,9 +3,9 @@ import { FormatVersionError } from '../../files/file-error';
 import { files as t } from '../../files/messages/files';
 import { locate, readAs, type Source } from '../../files/read-file';
 import { replayNew, type CreatedRun, type NewRun } from './create-run';
-import { Rejection } from '../rejection';
-import type { Run } from './run';
-import type { Scenarios } from '../library/scenarios';
+import { Rejection } from '../validation/rejection';
+import type { Run } from '../storage/run';
+import type { Scenarios } from '../scenarios/scenarios';
 import { pause } from '../tasks/long-task';
 import { worker } from '../messages/worker';
 

@@ -12,9 +12,14 @@ import {
 import type { TrackHandle } from '../../engine/track-handle';
 import { undoneCount, type ActiveRun } from './open-run';
 import type { LiveInfo, RunSnapshot } from '../protocol';
-import { checkFrame } from '../frames/queries';
-import { changedByAnotherTab, lockedByAnotherTab, nothingTo, wrongInput } from '../rejection';
-import type { WorkerContext } from '../worker-context';
+import { checkFrame } from '../validation/check-frame';
+import {
+  changedByAnotherTab,
+  lockedByAnotherTab,
+  nothingTo,
+  wrongInput,
+} from '../validation/rejection';
+import type { RunContext } from './run-context';
 
 /** The requests of live play. The page has the clock run a little ahead of the playhead, and trims the rest on a pause. */
 
@@ -34,7 +39,7 @@ export function liveInfo(track: TrackHandle): LiveInfo {
 
 /** Runs the clock towards cluster time `untilMs`. */
 export async function advanceLive(
-  context: WorkerContext,
+  context: RunContext,
   { runId, untilMs }: { runId: string; untilMs: Ms },
 ): Promise<LiveResponse> {
   checkTime(untilMs, 'untilMs');
@@ -49,7 +54,7 @@ export async function advanceLive(
 
 /** Drops what was computed after the moment shown. */
 export async function trimLive(
-  context: WorkerContext,
+  context: RunContext,
   { runId, at }: { runId: string; at: LiveMoment },
 ): Promise<LiveResponse> {
   const active = context.runs.get(runId);
@@ -70,7 +75,7 @@ export function skipAheadResponse(
 }
 
 async function change(
-  context: WorkerContext,
+  context: RunContext,
   active: ActiveRun,
   action: (track: TrackHandle) => void,
 ): Promise<LiveResponse> {

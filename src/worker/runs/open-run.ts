@@ -2,7 +2,7 @@ import { isLive } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { StorageTrouble } from '../protocol';
-import type { Run } from './run';
+import type { Run } from '../storage/run';
 import type { RunWriter } from '../storage/run-writer';
 import type { RunLock, Role } from '../tabs/tabs';
 

@@ -1,7 +1,7 @@
 import type { Command } from '../../core/command';
 import type { Ms } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
-import { checkGrowth, checkSize } from './growth-limits';
+import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
 import { RUN_FRAMES_MAX } from '../../core/limits';

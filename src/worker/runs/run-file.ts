@@ -1,7 +1,7 @@
 import { validate } from '../../input/validate';
 import { commandList } from '../../models/command-schema';
-import { configSchemaFor } from './check-input';
-import type { RunSource } from './run';
+import { configSchemaFor } from '../validation/check-input';
+import type { RunSource } from '../storage/run';
 
 /** Names the kind and the version of a run file. */
 const FORMAT = 'isrscope-run/1';

@@ -4,13 +4,13 @@ import { last as newest } from '../../core/vector';
 import { commandName, offeredTypes } from '../../models';
 import type { Scenario } from '../../lessons/scenario';
 import { endsFrom } from '../../engine/runs-clock';
-import { conclusionOf } from '../lessons/conclusion';
-import { scenarioCommandCount, lessonOf } from '../lessons/lesson';
-import type { RunRepository } from '../storage/run-repository';
+import { conclusionOf } from '../scenarios/conclusion';
+import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
+import type { RunRepository } from './run-repository';
 import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';
 import type { RunInfo } from '../protocol';
-import { scenarioIdOf, type Run } from './run';
+import { scenarioIdOf, type Run } from '../storage/run';
 
 /** Everything about an open run that does not depend on the frame. */
 export function runInfo(

@@ -4,16 +4,17 @@ import type { FrameIndex, StepNumber } from '../../core/ids';
 import { forkAt } from '../../engine/fork';
 import { endsFrom } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
-import { scenarioCommandCount } from '../lessons/lesson';
-import type { RunRepository } from '../storage/run-repository';
+import { scenarioCommandCount } from '../scenarios/lesson';
+import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
-import { checkCommand } from './check-input';
-import { createdRun, type CreatedRun, type NewRun, type NewRunOptions } from './create-run';
+import { checkCommand } from '../validation/check-input';
+import { createdRun, type CreatedRun, type NewRun } from './create-run';
+import { importedRun } from './import-run';
 import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
-import type { StorageTrouble } from '../protocol';
+import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
 import { rejections } from '../messages/rejections';
-import { checkFrame } from '../frames/queries';
+import { checkFrame } from '../validation/check-frame';
 import {
   changedByAnotherTab,
   notFound,
@@ -21,9 +22,9 @@ import {
   lockedByAnotherTab,
   Rejection,
   wrongInput,
-} from '../rejection';
-import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from './run';
-import type { Scenarios } from '../library/scenarios';
+} from '../validation/rejection';
+import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from '../storage/run';
+import type { Scenarios } from '../scenarios/scenarios';
 import { UnusableRun } from '../storage/store-problem';
 import type { ActiveRuns } from './active-runs';
 import { offeredTypes } from '../../models';
@@ -109,13 +110,6 @@ export class RunLoader {
 
   /** Imports a run file as a user's run. */
   async importRun(source: Source): Promise<ActiveRun> {
-    // The reader is a chunk of its own, since a lesson does not need it.
-    const { importedRun } = await import('./import-run').catch(() => {
-      throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
-        reason: t.fileReaderNotLoaded,
-        advice: t.checkConnection,
-      }));
-    });
     return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
   }
 

@@ -1,9 +1,15 @@
-import type { RunRepository } from '../storage/run-repository';
-import { runOf } from '../storage/load-run';
-import { notFound, lockedByAnotherTab, Rejection, storageFailed, wrongInput } from '../rejection';
+import type { RunRepository } from './run-repository';
+import { runOf } from './load-run';
+import {
+  notFound,
+  lockedByAnotherTab,
+  Rejection,
+  storageFailed,
+  wrongInput,
+} from '../validation/rejection';
 import { fileNameOf } from '../../i18n/file-name';
 import { writeRunFile } from './run-file';
-import type { RunSource } from './run';
+import type { RunSource } from '../storage/run';
 import { StoreProblem } from '../storage/store-problem';
 import type { TabCoordinator } from '../tabs/tabs';
 import type { ActiveRuns } from './active-runs';

@@ -7,19 +7,19 @@ import { framesBehind } from '../../engine/score-frames';
 import type { TrackHandle } from '../../engine/track-handle';
 import { frameSentence } from '../frames/frame-data';
 import type { ActiveRun } from './open-run';
-import { checkFrame } from '../frames/queries';
-import { Rejection } from '../rejection';
-import type { WorkerContext } from '../worker-context';
+import { checkFrame } from '../validation/check-frame';
+import { Rejection } from '../validation/rejection';
+import type { RunContext } from './run-context';
 import { Cancelled } from '../tasks/long-task';
 import { LimitError } from '../../core/model';
 
-/** The requests of the sandbox's experiments and scoreboard. They are loaded with the first one. */
+/** The requests of the sandbox's experiments and scoreboard. */
 
 const MOMENTS_MAX = 30;
 
 /** Gives the commands of an experiment after frame `after`, and leaves the playhead there. */
 export async function runExperiment(
-  { loader, runs }: WorkerContext,
+  { loader, runs }: RunContext,
   { runId, after, experiment }: { runId: string; after: FrameIndex; experiment: Experiment },
 ): Promise<ActiveRun> {
   const source = runs.get(runId);

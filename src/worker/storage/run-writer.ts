@@ -4,7 +4,7 @@ import { batchIndexAbove, type Batch, type Log } from '../../core/log';
 import { at as batchAt, slice, type Vector } from '../../core/vector';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Change, KeyValue } from './key-value';
-import type { Run } from '../runs/run';
+import type { Run } from './run';
 import {
   brokerKey,
   commandsKey,

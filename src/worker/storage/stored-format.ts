@@ -1,7 +1,7 @@
 import type { BrokerId, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { brokerOf } from '../../core/view';
-import type { Run } from '../runs/run';
+import type { Run } from './run';
 
 /**
  * How runs are stored: JSON texts by key.

@@ -1,5 +1,5 @@
 import type { Progress } from '../protocol';
-import { Rejection } from '../rejection';
+import { Rejection } from '../validation/rejection';
 
 /**
  * Progress and Cancel for the task that the worker's queue is running. A worker receives no message while it computes,

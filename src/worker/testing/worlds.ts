@@ -11,7 +11,7 @@ import type {
   SessionRequest,
   WorkerResponse,
 } from '../protocol';
-import type { ScenarioLoaders } from '../library/scenarios';
+import type { ScenarioLoaders } from '../scenarios/scenarios';
 import { Simulation, type SimulationOptions } from '../simulation';
 import type { TabMessage } from '../tabs/tab-message';
 import { OnlyTab, type RunLock, type TabCoordinator } from '../tabs/tabs';

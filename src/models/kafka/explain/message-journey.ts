@@ -1,6 +1,6 @@
 import type { EventType } from '../../../core/event';
 import type { FrameIndex } from '../../../core/ids';
-import type { Journey } from '../../../engine/journeys';
+import type { Journey } from '../../../engine/journey';
 import type { Rows } from '../../../engine/rows';
 import type { Explanation } from '../../../core/model';
 import type { EndedJourney, MessageExplainer, SentMessage } from '../../../engine/timeline-model';

@@ -5,7 +5,8 @@ import type { EndPoint, NodeId } from '../../../core/ids';
 import type { LinkView } from '../../../core/view';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
-import { controllerSide, sideOf, zoneOf, type Topology } from './topology';
+import { controllerSide, sideOf, zoneOf } from './topology';
+import type { Topology } from './state';
 
 interface Ends {
   readonly from: EndPoint;

@@ -3,7 +3,7 @@ import { stepOfLabel } from '../../lessons/check';
 import { trackGoal } from '../../lessons/goal';
 import { localizeConclusion } from '../../lessons/localize';
 import type { Scenario } from '../../lessons/scenario';
-import { solvedFrames } from '../runs/exercises';
+import { solvedFrames } from './exercises';
 import { sharedSteps } from './lesson';
 import type { ConclusionInfo } from '../protocol/runs';
 

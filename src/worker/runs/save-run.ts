@@ -1,11 +1,11 @@
 import type { Exercise } from '../../lessons/exercise';
 import type { FrameIndex, StepNumber } from '../../core/ids';
-import { solvedFrames } from '../runs/exercises';
+import { solvedFrames } from '../scenarios/exercises';
 import type { RunRepository } from './run-repository';
-import type { OpenRun, ActiveRun } from '../runs/open-run';
+import type { OpenRun, ActiveRun } from './open-run';
 import type { StorageTrouble } from '../protocol';
-import { anyTrouble } from './store-problem';
-import { exerciseKey, SESSION_KEY, undoneKey } from './stored-format';
+import { anyTrouble } from '../storage/store-problem';
+import { exerciseKey, SESSION_KEY, undoneKey } from '../storage/stored-format';
 
 /** What is stored beside a run, in the same transaction. */
 export type Puts = readonly (readonly [key: string, text: string])[];

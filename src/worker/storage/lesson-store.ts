@@ -1,8 +1,8 @@
 import { InputError } from '../../core/model';
 import { readAs } from '../../files/read-file';
 import type { Scenario } from '../../lessons/scenario';
-import type { KeyValue } from '../storage/key-value';
-import { LESSON_KEY_PREFIX as PREFIX } from '../storage/stored-format';
+import type { KeyValue } from './key-value';
+import { LESSON_KEY_PREFIX as PREFIX } from './stored-format';
 
 /** A stored lesson. One that cannot be read stays as it is, and `problem` says why. */
 export interface StoredLesson {

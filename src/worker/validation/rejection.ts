@@ -1,6 +1,6 @@
-import { InputError, LimitError } from '../core/model';
-import { rejections } from './messages/rejections';
-import type { Failure } from './protocol';
+import { InputError, LimitError } from '../../core/model';
+import { rejections } from '../messages/rejections';
+import type { Failure } from '../protocol';
 
 type Messages = ReturnType<typeof rejections>;
 

@@ -1,15 +1,15 @@
 import { localizeScenario } from '../../lessons/localize';
 import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
-import type { KeyValue } from './key-value';
-import type { OpenRun } from '../runs/open-run';
+import type { KeyValue } from '../storage/key-value';
+import type { OpenRun } from './open-run';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
 import { worker as t } from '../messages/worker';
-import { rootOf, type Run } from '../runs/run';
-import { RunStore } from './run-store';
-import type { ListedRun, Solution } from './stored-run';
-import type { Scenarios } from '../library/scenarios';
-import { browserTrouble } from './store-problem';
-import { headOf, type Head } from './stored-format';
+import { rootOf, type Run } from '../storage/run';
+import { RunStore } from '../storage/run-store';
+import type { ListedRun, Solution } from '../storage/stored-run';
+import type { Scenarios } from '../scenarios/scenarios';
+import { browserTrouble } from '../storage/store-problem';
+import { headOf, type Head } from '../storage/stored-format';
 import { number } from '../../i18n/format';
 
 /** The runs there are: those stored in this browser, and those of this tab that go on in memory. */

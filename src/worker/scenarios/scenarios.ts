@@ -1,9 +1,8 @@
 import type { Scenario } from '../../lessons/scenario';
 import { isUserLessonId } from '../../lessons/user-lesson';
-import type { LessonStore } from '../lessons/lesson-store';
-import { Rejection } from '../rejection';
+import { LessonStore } from '../storage/lesson-store';
+import { Rejection } from '../validation/rejection';
 import type { KeyValue } from '../storage/key-value';
-import { LESSON_KEY_PREFIX } from '../storage/stored-format';
 
 /** A loader for each scenario, by id, in the order of the list. */
 export type ScenarioLoaders = ReadonlyMap<string, () => Promise<Scenario>>;
@@ -11,30 +10,20 @@ export type ScenarioLoaders = ReadonlyMap<string, () => Promise<Scenario>>;
 /** Loads built-in scenarios and the user's lessons on demand, and caches them. A load that failed is tried again on the next use. */
 export class Scenarios {
   private readonly cache = new Map<string, Scenario>();
-  private store: LessonStore | null = null;
+  /** The user's lessons and those from links. */
+  readonly lessonStore: LessonStore;
 
   /** `keyValue` returns null if the browser denies storage. */
   constructor(
     private readonly loaders: ScenarioLoaders,
-    private readonly keyValue: () => KeyValue | null = () => null,
-  ) {}
-
-  /** The user's lessons. Reading them needs the file reader, which a built-in lesson must not wait for. */
-  async lessonStore(): Promise<LessonStore> {
-    const { LessonStore } = await import('../lessons/lesson-store').catch(() => {
-      throw scenarioNotLoaded();
-    });
-    return (this.store ??= new LessonStore(this.keyValue));
+    keyValue: () => KeyValue | null = () => null,
+  ) {
+    this.lessonStore = new LessonStore(keyValue);
   }
 
   /** The user's lessons and those from links, without the ones that cannot be read. */
   async userLessons(): Promise<readonly Scenario[]> {
-    const keys = await this.keyValue()
-      ?.keys()
-      .catch(() => undefined);
-    if (this.store === null && !keys?.some((key) => key.startsWith(LESSON_KEY_PREFIX))) return [];
-    const store = await this.lessonStore().catch(() => null);
-    return ((await store?.list()) ?? []).flatMap(({ lesson }) => lesson ?? []);
+    return (await this.lessonStore.list()).flatMap(({ lesson }) => lesson ?? []);
   }
 
   /** The scenario that opens when a run is needed and there is no other. */
@@ -45,13 +34,13 @@ export class Scenarios {
 
   /** A scenario that has been loaded; null for any other. */
   cached(id: string | null): Scenario | null {
-    return id === null ? null : (this.cache.get(id) ?? this.store?.cached(id) ?? null);
+    return id === null ? null : (this.cache.get(id) ?? this.lessonStore.cached(id));
   }
 
   /** A scenario by id; null if there is none. Throws a Rejection if it cannot be loaded. */
   async find(id: string | null): Promise<Scenario | null> {
     if (id !== null && isUserLessonId(id)) {
-      return (await (await this.lessonStore()).read(id))?.lesson ?? null;
+      return (await this.lessonStore.read(id))?.lesson ?? null;
     }
     const load = id === null ? undefined : this.loaders.get(id);
     if (load === undefined) return null;
@@ -71,7 +60,7 @@ export class Scenarios {
   }
 }
 
-export function scenarioNotLoaded(): Rejection {
+function scenarioNotLoaded(): Rejection {
   return new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
     reason: t.scenarioNotLoaded,
     advice: t.checkConnection,

@@ -1,0 +1,207 @@
+import type { Command } from '../../core/command';
+import type { Experiment } from '../../core/experiment';
+import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
+import type { Selection } from '../../core/model';
+import type { ScoreCount } from '../../core/scoreboard';
+import type { Pair } from '../../engine/comparison/axis';
+import type { Language } from '../../i18n/messages';
+import type { AwaitedRecord } from '../../lessons/awaited-record';
+import type { Cut } from '../../lessons/edit';
+import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
+import type { Call } from '../../rpc/call';
+import type {
+  ComparedFramesParams,
+  ComparedInstant,
+  ComparisonInfo,
+  ComparisonSource,
+} from './comparison';
+import type { EditedLesson, LessonId, OfLesson, OwnLessons } from './lessons';
+import type { LastVisit, LibraryEntry } from './library';
+import type {
+  Answer,
+  Catalogue,
+  ComparisonSummary,
+  FrameData,
+  FrameRange,
+  FrameSentence,
+  FramesParams,
+  LiveMoment,
+  NewRunOptions,
+  Opened,
+  Outcome,
+  Overview,
+  Preview,
+  RunSnapshot,
+  SpaceTime,
+} from './runs';
+
+/** The parameter of every request about one run. */
+export interface OfRun {
+  readonly runId: string;
+}
+
+/** A command that is given after frame `after`. */
+interface CommandAt {
+  readonly command: Command;
+  readonly after: FrameIndex;
+}
+
+type Tagged<Type extends string, Fields> = Readonly<{ type: Type } & Fields>;
+
+type Done = Tagged<'done', unknown>;
+
+export type TextFile = Tagged<'file', { name: string; text: string }>;
+
+/**
+ * Every request that the simulator understands, by its `type`, with its other fields and its response. To add one, add
+ * an entry here and its handler in handlers.ts.
+ */
+export interface Requests {
+  /** Sets the language of all later responses. Open runs are replayed, since their findings hold translated text. */
+  language: Call<{ language: Language }, Done>;
+
+  /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
+  catalogue: Call<unknown, Tagged<'catalogue', { catalogue: Catalogue }>>;
+
+  /** Describes some scenarios for the library, or (null) all of them. No other scenario is loaded. */
+  library: Call<
+    { ids: readonly string[] | null },
+    Tagged<'library', { entries: readonly LibraryEntry[] }>
+  >;
+
+  /** Describes the run that was open last, without opening it. */
+  lastVisit: Call<unknown, Tagged<'lastVisit', { visit: LastVisit | null }>>;
+
+  /** Opens the run that was open last, or else the first scenario. */
+  openLast: Call<unknown, Opened>;
+  openFirst: Call<unknown, Opened>;
+
+  /** Cancels a task that has reported progress. It is not queued, since the queue is running that task. */
+  cancel: Call<{ task: number }, Done>;
+
+  /**
+   * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can
+   * also be a share code, which carries a lesson or a run.
+   */
+  openScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
+
+  /** Names a scenario or a run in a way that works in any browser. */
+  portableId: Call<
+    { id: string; frame: FrameIndex | null },
+    Tagged<'portableId', { id: string | null }>
+  >;
+
+  /** Opens a run at a frame, or (null) at its saved playhead. One that exceeds a limit opens only with `ignoresSize`. */
+  openRun: Call<OfRun & { frame: FrameIndex | null; ignoresSize?: boolean }, Opened>;
+  createRun: Call<NewRunOptions, Opened>;
+
+  /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
+  importRun: Call<{ text: string; name?: string | null }, Opened>;
+
+  /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch. */
+  perform: Call<OfRun & CommandAt, Opened>;
+
+  /** Starts a branch after frame `after`, without a command. */
+  branch: Call<OfRun & { after: FrameIndex }, Opened>;
+
+  /** Live play: runs the clock ahead of the playhead, trims it back, and finds the frame to skip to. */
+  advanceLive: Call<OfRun & { untilMs: Ms }, Tagged<'live', RunSnapshot>>;
+  trimLive: Call<OfRun & { at: LiveMoment }, Tagged<'live', RunSnapshot>>;
+  skipAhead: Call<
+    OfRun & { from: FrameIndex; toMs: Ms },
+    Tagged<'skipAhead', { frame: FrameIndex }>
+  >;
+
+  /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
+  experiment: Call<OfRun & { experiment: Experiment; after: FrameIndex }, Opened>;
+
+  /** The moments behind a count of the scoreboard. */
+  scoreMoments: Call<
+    OfRun & { count: ScoreCount; upTo: FrameIndex },
+    Tagged<'scoreMoments', { moments: readonly FrameSentence[]; hasEarlier: boolean }>
+  >;
+
+  /** Stores an ephemeral run, so that another window can open it. */
+  keepRun: Call<OfRun & { frame: FrameIndex }, Opened>;
+  undo: Call<OfRun, Opened>;
+  redo: Call<OfRun, Opened>;
+
+  /** Releases the reference that one {@link Opened} response added. */
+  closeRun: Call<OfRun, Done>;
+
+  /** Responds once the playhead is stored. Later requests do not wait for the write. */
+  savePlayhead: Call<OfRun & { frame: FrameIndex }, Done>;
+
+  /** Returns a run, open or not, as a file. */
+  exportRun: Call<OfRun, TextFile>;
+
+  /** Deletes a run that is not open. */
+  deleteRun: Call<OfRun, Done>;
+
+  // The user's lessons. lessons/requests.ts describes each request.
+  ownLessons: Call<unknown, OwnLessons>;
+  addLesson: Call<
+    { text: string; name: string | null; keep: boolean },
+    LessonId & { readonly problems: number }
+  >;
+  lessonFromOpenRun: Call<OfRun, LessonId>;
+  copyLesson: Call<OfLesson, LessonId>;
+  loadLesson: Call<OfLesson, EditedLesson>;
+  saveLesson: Call<{ lesson: Scenario; checksum: string }, EditedLesson>;
+  renameLesson: Call<OfLesson & { title: string }, LessonId>;
+  exportLesson: Call<OfLesson, TextFile>;
+  deleteLesson: Call<OfLesson, TextFile>;
+  restoreLesson: Call<OfLesson & { text: string }, LessonId>;
+  lessonCut: Call<OfRun & { frame: FrameIndex }, Tagged<'cut', { cut: Cut; sentence: string }>>;
+  lessonAwaited: Call<
+    OfLesson & { step: StepNumber },
+    Tagged<'awaited', { record: AwaitedRecord | null }>
+  >;
+  lessonAnswers: Call<
+    OfLesson & { step: StepNumber; about: Probe },
+    Tagged<'answers', { answers: readonly ProbeValue[] }>
+  >;
+
+  // Queries about an open run. frames/queries.ts describes each.
+  frames: Call<OfRun & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
+  notableFrames: Call<OfRun, Tagged<'notableFrames', { frames: readonly FrameIndex[] }>>;
+  overview: Call<OfRun & { columns: number }, Tagged<'overview', { overview: Overview }>>;
+  spaceTime: Call<OfRun & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
+  sentences: Call<OfRun & FrameRange, Tagged<'sentences', { sentences: readonly FrameSentence[] }>>;
+  durations: Call<OfRun & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
+  explain: Call<
+    OfRun & { frame: FrameIndex; selection: Selection },
+    Tagged<'explained', { answer: Answer | null }>
+  >;
+  metricChanges: Call<
+    OfRun & { frame: FrameIndex },
+    Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
+  >;
+
+  /** What a command would do, computed on a copy of the run. */
+  preview: Call<OfRun & CommandAt, Tagged<'previewed', Preview>>;
+
+  /** A summary of what the step of frame `at` did. */
+  outcome: Call<OfRun & { at: FrameIndex }, Tagged<'outcome', Outcome>>;
+
+  /** How long the clock must run after frame `after` until the next event that has a frame. */
+  nextEvent: Call<OfRun & { after: FrameIndex }, Tagged<'nextEvent', { ms: Ms | null }>>;
+
+  /** Lists the comparisons: the same commands before and after a change to Kafka. */
+  comparisons: Call<unknown, Tagged<'comparisons', { comparisons: readonly ComparisonSummary[] }>>;
+
+  /** Runs both sides of a comparison, and describes them and their differences. Nothing is stored. */
+  openComparison: Call<
+    { source: ComparisonSource },
+    Tagged<'comparison', { comparison: ComparisonInfo }>
+  >;
+
+  /** Instants of a comparison, with the frames of both runs. */
+  comparedFrames: Call<
+    ComparedFramesParams,
+    Tagged<
+      'comparedFrames',
+      { instants: readonly ComparedInstant[]; frames: Pair<readonly FrameData[]> }
+    >
+  >;
+}

@@ -1,0 +1,19 @@
+import type { RunSnapshot } from '../protocol';
+import type { Scenarios } from '../scenarios/scenarios';
+import type { ActiveRuns } from './active-runs';
+import type { ActiveRun } from './open-run';
+import type { RunLoader } from './run-loader';
+import type { RunRepository } from './run-repository';
+
+/** The parts of the worker with which a request finds, opens and changes runs. */
+export interface RunContext {
+  readonly scenarios: Scenarios;
+  readonly repository: RunRepository;
+  readonly runs: ActiveRuns;
+  readonly loader: RunLoader;
+  snapshot(active: ActiveRun): Promise<RunSnapshot>;
+  /** Tells the sessions that show a run that its lesson has changed. */
+  announce(active: ActiveRun): Promise<void>;
+  /** Random hexadecimal digits. */
+  newId(): string;
+}
