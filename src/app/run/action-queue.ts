@@ -1,4 +1,4 @@
-import type { Player } from './player.svelte';
+import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
 /**
@@ -9,7 +9,7 @@ import type { Session } from './session.svelte';
  */
 export function actionQueue(
   session: Session,
-  player: Player,
+  player: RunPlayer,
 ): (action: (wasLive: boolean) => Promise<void> | void) => void {
   let last = Promise.resolve();
   return (action) => {

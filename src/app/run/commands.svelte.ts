@@ -4,7 +4,7 @@ import type { RunCondition } from '../../models/kafka/commands/time';
 import type { ClusterConfig } from '../../core/model';
 import { run as t } from './messages/run';
 import type { Outcome, Preview } from '../../worker/protocol';
-import type { Player } from './player.svelte';
+import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue } from './action-queue';
 import type { UiContext } from '../ui/context';
@@ -40,7 +40,7 @@ export class Commands {
 
   constructor(
     private readonly session: Session,
-    private readonly player: Player,
+    private readonly player: RunPlayer,
     private readonly ui: UiContext,
     private readonly say: (message: string) => void,
   ) {

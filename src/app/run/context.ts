@@ -4,7 +4,7 @@ import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
 import { Detail } from './detail.svelte';
 import { Narrative } from './narrative.svelte';
-import { Player } from './player.svelte';
+import { RunPlayer } from './run-player.svelte';
 import { Predictions } from './predictions.svelte';
 import { RunActions } from './run-actions';
 import { Selector } from './selector.svelte';
@@ -17,7 +17,7 @@ export interface RunContext {
   /** The worker, for a second session beside this one. */
   readonly simulator: Simulator;
   readonly session: Session;
-  readonly player: Player;
+  readonly player: RunPlayer;
   readonly commands: Commands;
   readonly selector: Selector;
   readonly narrative: Narrative;
@@ -47,7 +47,7 @@ export interface RunOptions {
 export function createRunContext(options: RunOptions): RunContext {
   const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
   const session = new Session(simulator);
-  const player = new Player(session, { reducedMotion, asks: asksQuestions });
+  const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions });
   const narrative = new Narrative(session);
   const clearInputFailure = (): void => {
     const kind = session.failure?.kind;

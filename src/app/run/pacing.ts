@@ -9,3 +9,7 @@ export const JUST_STARTED = 1e-6;
 export function nextPaint(): Promise<number> {
   return new Promise((resolve) => requestAnimationFrame(resolve));
 }
+
+export function wait(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}

@@ -1,6 +1,6 @@
 import type { Source } from '../../files/read-file';
 import type { UiContext } from '../ui/context';
-import type { Player } from './player.svelte';
+import type { RunPlayer } from './run-player.svelte';
 import { deleteRun, exportRun } from './run-files';
 import type { Session } from './session.svelte';
 
@@ -8,7 +8,7 @@ import type { Session } from './session.svelte';
 export class RunActions {
   constructor(
     private readonly session: Session,
-    private readonly player: Player,
+    private readonly player: RunPlayer,
     private readonly ui: UiContext,
     private readonly onopen?: () => void,
   ) {}

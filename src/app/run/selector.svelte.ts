@@ -1,5 +1,5 @@
 import type { Selection } from '../../core/model';
-import type { Player } from './player.svelte';
+import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
 /** A point in the viewport, in px. */
@@ -23,7 +23,7 @@ export class Selector {
 
   constructor(
     private readonly session: Session,
-    private readonly player: Player,
+    private readonly player: RunPlayer,
     private readonly onselect?: () => void,
   ) {}
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OpeningRequest, Request, Progress } from '../../worker/protocol';
 import { lesson } from '../../worker/testing/lesson';
-import { Player } from './player.svelte';
+import { RunPlayer } from './run-player.svelte';
 import { deleteRun } from './run-files';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';
@@ -99,7 +99,7 @@ test('a wrong address keeps its explanation and opens the start', async () => {
 test('a move ends when another run comes on the page', async () => {
   const { session, tell } = world();
   await session.start(START);
-  const player = new Player(session, { reducedMotion: () => true, asks: () => true });
+  const player = new RunPlayer(session, { reducedMotion: () => true, asks: () => true });
   player.toggle();
   await new Promise((done) => setTimeout(done, 20));
   const { run } = session;
@@ -157,7 +157,7 @@ test('steps count though their frames are still on their way', async () => {
   await session.start(START);
   for (let i = 0; i < 20; i += 1) await session.perform({ type: 'refreshIsr' });
   await session.open({ type: 'openRun', runId: session.run?.runId ?? '', frame: 0 });
-  const player = new Player(session, { reducedMotion: () => true, asks: () => false });
+  const player = new RunPlayer(session, { reducedMotion: () => true, asks: () => false });
   holding.add('frames');
   for (let i = 0; i < 16; i += 1) player.step(1);
   player.step(-1);

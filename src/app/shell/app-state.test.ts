@@ -58,7 +58,7 @@ test.each([
     presentation,
   } = await appAt(`#/minikafka/${lesson.id}/${given.from}`);
   presentation.active = !given.asks;
-  player.lessonStep(given.direction);
+  player.jump(given.direction);
   await expect.poll(() => session.index).toBe(given.to);
 });
 

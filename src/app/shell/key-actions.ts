@@ -1,3 +1,4 @@
+import { performPlayerKey } from '../run/player-keys';
 import type { KeyAction } from '../ui/keys';
 import { openPicture, openVideoExport } from './actions';
 import type { AppState } from './app-state';
@@ -8,19 +9,11 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
   const { player, commands, view } = run;
   switch (action.do) {
     case 'step':
-      player.step(action.direction);
-      return;
     case 'beat':
-      player.lessonStep(action.direction);
-      return;
     case 'end':
-      player.end(action.which);
-      return;
     case 'play':
-      player.toggle();
-      return;
     case 'speed':
-      player.setSpeed(action.speed);
+      performPlayerKey(player, action);
       return;
     case 'run':
       commands.runClock(1_000);

@@ -103,7 +103,7 @@
         aria-disabled={atStart}
         onclick={() => {
           onstep();
-          if (back === undefined) player.lessonStep(-1);
+          if (back === undefined) player.jump(-1);
           else back.perform();
         }}><span aria-hidden="true">‹</span> {back?.label ?? t().backButton}</button
       >
@@ -115,7 +115,7 @@
         onclick={() => {
           onstep();
           if (next !== undefined) next.perform();
-          else if (!atEnd) player.playToNextStep();
+          else if (!atEnd) player.playToNextStop();
         }}>{next?.label ?? t().nextButton} <span aria-hidden="true">›</span></button
       >
     </div>

@@ -1,17 +1,18 @@
 <script lang="ts">
   import type { Player } from '../../run/player.svelte';
+  import type { RunPlayer } from '../../run/run-player.svelte';
   import { timeline as t } from './messages/timeline';
 
   /** The play button, the clock and the speed. */
   interface Props {
-    readonly player: Pick<Player, 'playing' | 'speed' | 'toggle' | 'step' | 'setSpeed'>;
+    readonly player: Player;
     readonly clock: string;
     /** The line under the clock. */
     readonly note: string;
     readonly clockTooltip: string;
     readonly stacked: boolean;
     /** Adds the Live button. */
-    readonly live?: Pick<Player, 'isLive' | 'goLive'> | null;
+    readonly live?: Pick<RunPlayer, 'isLive' | 'goLive'> | null;
     /** Adds the single-frame buttons. */
     readonly frames?: { readonly index: number; readonly lastFrame: number } | null;
   }

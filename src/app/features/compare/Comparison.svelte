@@ -5,6 +5,7 @@
   import { foreign } from '../../../i18n/format';
   import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { performPlayerKey } from '../../run/player-keys';
   import { getUiContext } from '../../ui/context';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
@@ -14,9 +15,8 @@
   import ComparisonNotes from './ComparisonNotes.svelte';
   import ComparisonPresentation from './ComparisonPresentation.svelte';
   import ComparisonView from './ComparisonView.svelte';
-  import { stopsOf } from './layout/caption';
   import { compare as t } from './messages/compare';
-  import { ComparisonPlayhead } from './playhead.svelte';
+  import { PlayableComparison } from './playable-comparison.svelte';
 
   /** The page of a comparison. The parent creates it anew for another source. */
   interface Props {
@@ -31,17 +31,18 @@
   const context = getRunContext();
   const { session } = context;
   const ui = getUiContext();
-  const playhead = new ComparisonPlayhead(
+  const comparison = new PlayableComparison(
     session,
     untrack(() => source),
     {
       reducedMotion: () => prefersReducedMotion.current,
-      onmove: (at) => {
+      onseek: (at) => {
         if (at !== route.at) onroute({ ...route, at });
       },
     },
   );
-  const { info, moment } = $derived(playhead);
+  const { player } = comparison;
+  const { info, moment } = $derived(comparison);
   const overview = $derived(
     {
       kips: { href: '#/kips', text: t().allChangesLink },
@@ -59,14 +60,14 @@
     untrack(() => {
       // The worker handles requests in order, so the comparison's texts are in this language.
       void session.setWorkerLanguage(language);
-      void playhead.open(route.at);
+      void comparison.open(route.at);
     });
   }
 
   function followRoute(): void {
     const { at } = route;
     untrack(() => {
-      playhead.follow(at);
+      comparison.follow(at);
     });
   }
 
@@ -75,7 +76,7 @@
   }
 
   onMount(() => () => {
-    playhead.stop();
+    player.pause();
     presenting = false;
   });
 
@@ -86,21 +87,16 @@
   }
 
   function exportVideo(): void {
-    playhead.stop();
+    player.pause();
     isExporting = !presenting;
   }
 
   function keydown(event: KeyboardEvent): void {
     const action = actionOf(pressOf(event));
     if (info === null || action === null) return;
-    if (action.do === 'step') playhead.step(action.direction);
-    else if (action.do === 'beat') playhead.jump(stopsOf(info), action.direction);
-    else if (action.do === 'end') playhead.seek(action.which === 'start' ? 0 : info.instants - 1);
-    else if (action.do === 'play') playhead.toggle();
-    else if (action.do === 'speed') playhead.speed = 2 ** (action.speed - 2);
-    else if (action.do === 'present') void setPresenting(!presenting);
+    if (action.do === 'present') void setPresenting(!presenting);
     else if (action.do === 'export') exportVideo();
-    else return;
+    else if (!performPlayerKey(player, action)) return;
     event.preventDefault();
   }
 </script>
@@ -108,16 +104,16 @@
 <svelte:window onkeydown={keydown} />
 <svelte:document {@attach openInLanguage} {@attach followRoute} {@attach nameDocument} />
 
-{#if playhead.problem !== null}
+{#if comparison.problem !== null}
   <div class="message">
     <h1 tabindex="-1">{t().notFoundTitle}</h1>
-    <p role="alert">{playhead.problem}</p>
+    <p role="alert">{comparison.problem}</p>
     <p><a href={overview?.href ?? '#/library'}>{overview?.text ?? t().libraryLink}</a></p>
   </div>
 {:else if info === null || moment === null}
   <p class="message" role="status">{t().loading}</p>
 {:else if presenting}
-  <ComparisonPresentation {playhead} {info} {moment} onexit={() => void setPresenting(false)} />
+  <ComparisonPresentation {comparison} {info} {moment} onexit={() => void setPresenting(false)} />
 {:else}
   {@const lang = info.kip === null ? undefined : foreign('en')}
   <div class="screen" bind:this={screen}>
@@ -142,13 +138,13 @@
       {/if}
       {#if info.differsFromLink}<p class="warning" role="alert">{links().differentResult}</p>{/if}
     </header>
-    <ComparisonView {playhead} {info} {moment} />
+    <ComparisonView {comparison} {info} {moment} />
   </div>
 
   <ComparisonNotes
     {info}
     onseek={(at: number) => {
-      playhead.seek(at);
+      player.seek(at);
       screen?.scrollIntoView();
     }}
   />

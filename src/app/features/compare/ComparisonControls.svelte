@@ -4,22 +4,23 @@
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
   import { compare as t } from './messages/compare';
-  import type { ComparisonPlayhead } from './playhead.svelte';
+  import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
 
   /** The caption of a comparison, and the controls of its playhead. */
   interface Props {
-    readonly playhead: ComparisonPlayhead;
+    readonly comparison: PlayableComparison;
     readonly info: ComparisonInfo;
     readonly moment: ComparedMoment;
     readonly caption: ComparisonCaption;
   }
-  const { playhead, info, moment, caption }: Props = $props();
+  const { comparison, info, moment, caption }: Props = $props();
   const index = $derived(moment.index);
   const last = $derived(info.instants - 1);
   const differences = $derived(info.differences.map(({ at }) => at));
   const time = $derived(timeText(info, index, moment.elapsedMs));
-  const isPlaying = $derived(playhead.destination !== null);
+  const { player } = $derived(comparison);
+  const isPlaying = $derived(player.playing);
   const playLabel = $derived(isPlaying ? timeline().pauseButton : timeline().playButton);
 
   let isDragging = false;
@@ -34,7 +35,7 @@
     const near = isDragging
       ? undefined
       : differences.find((at) => (Math.abs(at - instant) / last) * width < 8);
-    playhead.seek(near ?? Math.round(instant));
+    player.seek(near ?? Math.round(instant));
   }
 </script>
 
@@ -46,7 +47,7 @@
     title={name}
     aria-disabled={index === (direction === 1 ? last : 0)}
     onclick={() => {
-      playhead.step(direction);
+      player.step(direction);
     }}
   >
     <svg viewBox="-10 -10 20 20" aria-hidden="true">
@@ -60,7 +61,7 @@
     class="caption"
     class:differs={caption.difference !== null}
     data-testid="difference"
-    aria-live={isPlaying ? 'off' : 'polite'}
+    aria-live={isPlaying || player.moving ? 'off' : 'polite'}
   >
     <small>{caption.lead}</small>
     {caption.text}
@@ -71,7 +72,7 @@
         type="button"
         aria-disabled={!differences.some((at) => at < index)}
         onclick={() => {
-          playhead.jump(differences, -1);
+          comparison.jumpToDifference(-1);
         }}><span aria-hidden="true">‹</span> {t().previousDifferenceButton}</button
       >
       <button
@@ -79,7 +80,7 @@
         class="primary"
         aria-disabled={!differences.some((at) => at > index || (at === index && !moment.isAtRest))}
         onclick={() => {
-          playhead.jump(differences, 1);
+          comparison.jumpToDifference(1);
         }}>{t().nextDifferenceButton} <span aria-hidden="true">›</span></button
       >
     {/if}
@@ -95,7 +96,7 @@
       class="icon"
       aria-label={playLabel}
       title={playLabel}
-      onclick={playhead.toggle}
+      onclick={player.toggle}
     >
       <svg viewBox="-10 -10 20 20" aria-hidden="true">
         <path d={isPlaying ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />

@@ -7,19 +7,18 @@
   import { enterFullscreen, keepAwake, toggleFullscreen } from '../present/screen';
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
-  import { stopsOf } from './layout/caption';
   import { columnsFor, slideLayout } from './layout/slide';
   import { compare as t } from './messages/compare';
-  import type { ComparisonPlayhead } from './playhead.svelte';
+  import type { PlayableComparison } from './playable-comparison.svelte';
 
   /** A comparison that fills the screen. The presentation's keys play from one step or difference to the next. */
   interface Props {
-    readonly playhead: ComparisonPlayhead;
+    readonly comparison: PlayableComparison;
     readonly info: ComparisonInfo;
     readonly moment: ComparedMoment;
     readonly onexit: () => void;
   }
-  const { playhead, info, moment, onexit }: Props = $props();
+  const { comparison, info, moment, onexit }: Props = $props();
   let size = $state.raw({ width: 0, height: 0 });
   let isBlack = $state(false);
 
@@ -28,13 +27,13 @@
 
   function resized(next: { width: number; height: number }): void {
     size = next;
-    playhead.fit(columnsFor(info, slideLayout(next).stage));
+    comparison.fit(columnsFor(info, slideLayout(next).stage));
   }
 
   function go(direction: -1 | 1): void {
     if (isBlack) isBlack = false;
-    else if (direction === 1) playhead.playToNext(stopsOf(info));
-    else playhead.jump(stopsOf(info), -1);
+    else if (direction === 1) comparison.player.playToNextStop();
+    else comparison.player.jump(-1);
   }
 
   function keydown(event: KeyboardEvent): void {

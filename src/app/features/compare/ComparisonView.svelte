@@ -8,17 +8,17 @@
   import ComparisonControls from './ComparisonControls.svelte';
   import { captionAt } from './layout/caption';
   import { columnsFor } from './layout/slide';
-  import type { ComparisonPlayhead } from './playhead.svelte';
+  import type { PlayableComparison } from './playable-comparison.svelte';
   import SideName from './SideName.svelte';
   import SideSummary from './SideSummary.svelte';
 
   /** Two runs side by side, or stacked in a narrow window, above their shared controls. */
   interface Props {
-    readonly playhead: ComparisonPlayhead;
+    readonly comparison: PlayableComparison;
     readonly info: ComparisonInfo;
     readonly moment: ComparedMoment;
   }
-  const { playhead, info, moment }: Props = $props();
+  const { comparison, info, moment }: Props = $props();
   const narrow = new MediaQuery('width < 760px');
   const index = $derived(moment.index);
   const isAtRest = $derived(moment.isAtRest);
@@ -29,7 +29,7 @@
 
   function resized({ width, height }: { width: number; height: number }): void {
     stage = { width, height, scale: Math.max(1, Math.min(1.5, width / 660, height / 480)) };
-    if (width > 0) playhead.fit(columnsFor(info, stage));
+    if (width > 0) comparison.fit(columnsFor(info, stage));
   }
 </script>
 
@@ -60,7 +60,7 @@
     </section>
   {/each}
 </div>
-<div class="bar"><ComparisonControls {playhead} {info} {moment} {caption} /></div>
+<div class="bar"><ComparisonControls {comparison} {info} {moment} {caption} /></div>
 
 <style>
   .pair {

@@ -15,7 +15,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { Selection } from '../../../core/model';
   import { getRunContext } from '../../run/context';
-  import { Player } from '../../run/player.svelte';
+  import { RunPlayer } from '../../run/run-player.svelte';
   import { common } from '../../ui/messages/common';
   import { observeSize } from '../../ui/observe-size';
   import { newSandbox } from '../sandbox/new-sandbox';
@@ -28,7 +28,7 @@
 
   const page = getRunContext();
   const session = new SessionWithoutCatalogue(page.simulator);
-  const player = new Player(session, { reducedMotion: () => false, asks: () => false });
+  const player = new RunPlayer(session, { reducedMotion: () => false, asks: () => false });
   const phone = new MediaQuery('width < 700px');
   let size = $state.raw({ width: 0, height: 0 });
   let paused = $state(false);

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ExplainedEvent } from '../../../evidence/explain/explanation';
   import { paragraph } from '../../../i18n/words';
+  import type { Player } from '../../run/player.svelte';
   import { incidentPage as t } from './messages/incident-page';
-  import type { EventPlayer } from './player.svelte';
 
-  const { event, player }: { event: ExplainedEvent; player: EventPlayer } = $props();
+  const { event, player }: { event: ExplainedEvent; player: Player } = $props();
 </script>
 
 <div class="caption" data-testid="caption">

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { ExplainedEvent } from '../../../evidence/explain/explanation';
   import { timeParts } from '../../../evidence/explain/time';
+  import type { Player } from '../../run/player.svelte';
   import { incidentPage as t } from './messages/incident-page';
-  import type { EventPlayer } from './player.svelte';
   import ToneMark from './ToneMark.svelte';
 
   /** The events in order. A long history is listed one page at a time, which follows the playhead. */
-  const { events, player }: { events: readonly ExplainedEvent[]; player: EventPlayer } = $props();
+  const { events, player }: { events: readonly ExplainedEvent[]; player: Player } = $props();
 
   const PAGE = 200;
   const from = $derived(player.index - (player.index % PAGE));

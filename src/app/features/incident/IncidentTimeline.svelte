@@ -4,14 +4,14 @@
   import { timeParts } from '../../../evidence/explain/time';
   import { Timeline, Tracks, Transport } from '../../drawing';
   import { timelineMessages as timeline } from '../../drawing/layout';
+  import type { Player } from '../../run/player.svelte';
   import { tracksOf } from './layout/tracks';
   import { incidentStage as t } from './messages/incident-stage';
-  import type { EventPlayer } from './player.svelte';
 
   interface Props {
     readonly events: readonly ExplainedEvent[];
     readonly brokers: Brokers;
-    readonly player: EventPlayer;
+    readonly player: Player;
     readonly phone: boolean;
   }
   const { events, brokers, player, phone }: Props = $props();

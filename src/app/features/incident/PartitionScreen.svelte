@@ -6,6 +6,8 @@
   import { brokersOf, partitionName } from '../../../evidence/explain/partition';
   import { adviseRestart } from '../../../evidence/explain/restart';
   import { number } from '../../../i18n/format';
+  import { performPlayerKey } from '../../run/player-keys';
+  import { Player } from '../../run/player.svelte';
   import { actionOf, pressOf } from '../../ui/keys';
   import { contentTitle } from '../../ui/routes/content-pages';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
@@ -19,8 +21,7 @@
   import IncidentTimeline from './IncidentTimeline.svelte';
   import { incidentPage as t } from './messages/incident-page';
   import PartitionSummary from './PartitionSummary.svelte';
-  import { EventPlayer } from './player.svelte';
-  import { performPlayerKey } from './player-keys';
+  import { PlayableEvents } from './playable-events.svelte';
   import Provenance from './Provenance.svelte';
   import ReadStatus from './ReadStatus.svelte';
   import ReproduceButton from './reproduce/ReproduceButton.svelte';
@@ -41,13 +42,15 @@
   const isAlone = $derived(incident.overviews.length === 1);
   // With several partitions, the overview gives this advice, because it depends on all of them.
   const advice = $derived(isAlone ? adviseRestart([partition]) : null);
+  /** Whether the user has moved the playhead since choosing a panel. */
+  let hasMoved = $state(untrack(() => incident.positions.has(position)));
   const player = untrack(() => {
-    const created = new EventPlayer(events.length - 1, () => reducedMotion.current);
-    created.seek(
-      incident.positions.get(position) ?? events.findIndex(({ stateIndex }) => stateIndex === 0),
-    );
-    created.hasMoved = incident.positions.has(position);
-    return created;
+    const startsAt =
+      incident.positions.get(position) ?? events.findIndex(({ stateIndex }) => stateIndex === 0);
+    return new Player(new PlayableEvents(events, startsAt), {
+      reducedMotion: () => reducedMotion.current,
+      onmove: () => (hasMoved = true),
+    });
   });
   const event = $derived(events[player.index]);
 
@@ -55,9 +58,7 @@
   /** Beside the stage, the summary comes first and gives way to the event once the playhead moves. */
   const hasSummaryTab = $derived(events.length > 1 && !stacked.current);
   let chosen = $state<Panel>('summary');
-  const panel = $derived(
-    chosen === 'summary' && (player.hasMoved || !hasSummaryTab) ? 'event' : chosen,
-  );
+  const panel = $derived(chosen === 'summary' && (hasMoved || !hasSummaryTab) ? 'event' : chosen);
   const tabs = $derived<{ value: Panel; name: string }[]>([
     { value: 'summary', name: t().summaryTitle },
     { value: 'event', name: t().thisEvent },
@@ -66,7 +67,7 @@
 
   function choose(value: Panel): void {
     chosen = value;
-    player.hasMoved = false;
+    hasMoved = false;
   }
 
   function visit(heading: HTMLElement): () => void {
@@ -82,7 +83,7 @@
 
   function keydown(press: KeyboardEvent): void {
     const action = actionOf(pressOf(press));
-    if (action !== null && events.length > 1 && performPlayerKey(player, events, action))
+    if (action !== null && events.length > 1 && performPlayerKey(player, action))
       press.preventDefault();
   }
 </script>

@@ -1,5 +1,6 @@
 import type { KeyAction } from '../../ui/keys';
 import type { RunContext } from '../../run/context';
+import { performPlayerKey } from '../../run/player-keys';
 
 /** Performs a keyboard shortcut if an embed supports it, and returns whether it does. */
 export function performEmbedKeyAction(
@@ -7,21 +8,6 @@ export function performEmbedKeyAction(
   action: KeyAction,
 ): boolean {
   switch (action.do) {
-    case 'step':
-      player.step(action.direction);
-      return true;
-    case 'beat':
-      player.lessonStep(action.direction);
-      return true;
-    case 'end':
-      player.end(action.which);
-      return true;
-    case 'play':
-      player.toggle();
-      return true;
-    case 'speed':
-      player.setSpeed(action.speed);
-      return true;
     case 'view':
       view.toggle();
       return true;
@@ -32,6 +18,6 @@ export function performEmbedKeyAction(
       if (session.selection.kind !== 'frame') void session.select({ kind: 'frame' });
       return true;
     default:
-      return false;
+      return performPlayerKey(player, action);
   }
 }

@@ -1,23 +1,11 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { scenarios } from '../../content/catalogue';
-import { Player } from './player.svelte';
+import { RunPlayer } from './run-player.svelte';
 import { Session } from './session.svelte';
+import { fakeClock, PAINT_MS, pass, stubPaints } from './testing/paints';
 import { realSimulator } from './testing/real-simulator';
 
-const PAINT_MS = 16;
-
-beforeEach(() => {
-  vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
-    setTimeout(() => {
-      paint(performance.now());
-    }, PAINT_MS),
-  );
-});
-
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-});
+stubPaints();
 
 /** A scenario at its start, on a fake clock. */
 async function open({ reducedMotion = false, asks = false } = {}) {
@@ -26,14 +14,12 @@ async function open({ reducedMotion = false, asks = false } = {}) {
   const { run } = session;
   if (run === null) throw new Error('the scenario did not open');
   const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  const player = new Player(session, { reducedMotion: () => reducedMotion, asks: () => asks });
+  fakeClock();
+  const player = new RunPlayer(session, { reducedMotion: () => reducedMotion, asks: () => asks });
   const step = run.beats.find(({ frame }) => frame > 0)?.frame ?? 0;
   const stepMs = durations.slice(0, step + 1).reduce((sum, ms) => sum + ms, 0);
   return { session, player, run, durations, step, stepMs };
 }
-
-const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
 test.each([
   { speed: 1, rate: 0.5 },
@@ -42,7 +28,7 @@ test.each([
 ] as const)('Next plays to the next step without a pause, at $rate x', async ({ speed, rate }) => {
   const { session, player, step, stepMs } = await open();
   player.setSpeed(speed);
-  player.playToNextStep();
+  player.playToNextStop();
   await pass(stepMs / rate - 2 * PAINT_MS);
   expect(session.position).toBeLessThan(step);
   await pass(3 * PAINT_MS);
@@ -51,9 +37,9 @@ test.each([
 
 test('Next on the way to a step jumps there', async () => {
   const { session, player, step } = await open();
-  player.playToNextStep();
+  player.playToNextStop();
   await pass(300);
-  player.playToNextStep();
+  player.playToNextStop();
   await pass(1_000);
   expect([session.position, player.playing]).toEqual([step, false]);
 });
@@ -109,7 +95,7 @@ test('each press of an arrow key counts, also during an animation', async () => 
 test('with reduced motion, playing shows every frame and nothing between them', async () => {
   const { session, player, step } = await open({ reducedMotion: true });
   const seek = vi.spyOn(session, 'seek');
-  player.playToNextStep();
+  player.playToNextStop();
   await vi.runAllTimersAsync();
   expect(seek.mock.calls.flat()).toEqual(Array.from({ length: step }, (_, index) => index + 1));
 });
@@ -122,4 +108,14 @@ test("a command's replay starts before its first frame", async () => {
   expect(session.position).toBeCloseTo(0);
   await vi.runAllTimersAsync();
   expect([session.position, player.replaying]).toEqual([session.lastFrame, false]);
+});
+
+test('at the end of a lesson, Play starts over', async () => {
+  const { session, player, step } = await open();
+  player.end('end');
+  await pass(0);
+  player.toggle();
+  await pass(2 * PAINT_MS);
+  expect(session.position).toBeLessThan(step);
+  expect(player.playing).toBe(true);
 });

@@ -1,0 +1,110 @@
+import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
+import { nearestFrame, type Playable } from '../../run/playable';
+import { Player } from '../../run/player.svelte';
+import type { Session } from '../../run/session.svelte';
+import { RejectedRequest } from '../../run/simulator';
+import { clamp } from '../../ui/layout/geometry';
+import { ComparedMoments, type ComparedMoment } from './compared-moments';
+import { stopsOf } from './layout/caption';
+
+/** Two runs on one playhead, whose frames are their shared instants. Play pauses at each difference. */
+export class PlayableComparison implements Playable {
+  info = $state.raw<ComparisonInfo | null>(null);
+  moment = $state.raw<ComparedMoment | null>(null);
+  /** Why the comparison cannot be shown. */
+  problem = $state<string | null>(null);
+  readonly player: Player;
+  position = $state(0);
+  wanted = 0;
+  private moments: ComparedMoments;
+
+  /** `onseek` is called with the instant that is shown or being animated to. */
+  constructor(
+    private readonly session: Session,
+    readonly source: ComparisonSource,
+    private readonly world: { reducedMotion: () => boolean; onseek: (instant: number) => void },
+  ) {
+    this.moments = new ComparedMoments(session, source, 8);
+    this.player = new Player(this, world);
+  }
+
+  get lastFrame(): number {
+    return (this.info?.instants ?? 1) - 1;
+  }
+
+  get stops(): readonly number[] {
+    return this.info === null ? [] : stopsOf(this.info);
+  }
+
+  get holds(): readonly number[] {
+    return this.info?.differences.map(({ at }) => at) ?? [];
+  }
+
+  /** Runs both sides and shows an instant, or (null) their first difference. */
+  async open(at: number | null): Promise<void> {
+    this.player.pause();
+    await this.attempt(async () => {
+      const { comparison } = await this.session.request({
+        type: 'openComparison',
+        source: this.source,
+      });
+      this.moments = new ComparedMoments(this.session, this.source, this.moments.columns);
+      this.info = comparison;
+      await this.show(Math.min(at ?? comparison.opensAt, this.lastFrame));
+    });
+  }
+
+  /** Sets how many offsets fit on one stage. */
+  readonly fit = (columns: number): void => {
+    if (columns === this.moments.columns) return;
+    this.moments = new ComparedMoments(this.session, this.source, columns);
+    void this.show(this.wanted);
+  };
+
+  /** Follows an instant that the URL names. */
+  follow(at: number | null): void {
+    if (this.info !== null && at !== null && at !== Math.ceil(this.wanted)) this.player.seek(at);
+  }
+
+  /** Jumps to the next or previous difference, if there is one. */
+  jumpToDifference(direction: -1 | 1): void {
+    const target = nearestFrame(this.holds, this.wanted, direction);
+    if (target !== undefined) this.player.seek(target);
+  }
+
+  async seek(position: number): Promise<void> {
+    const shown = this.show(clamp(position, { min: 0, max: this.lastFrame }));
+    this.world.onseek(Math.ceil(this.wanted));
+    await shown;
+  }
+
+  async transitionMs(index: number): Promise<number | null> {
+    const instant = await this.attempt(() => this.moments.instant(index));
+    return instant?.durationMs ?? null;
+  }
+
+  holdMs(index: number): number {
+    return index === 0 ? 0 : Infinity;
+  }
+
+  private async show(position: number): Promise<void> {
+    const { moments } = this;
+    this.wanted = position;
+    await this.attempt(async () => {
+      const moment = await moments.at(position);
+      if (this.wanted !== position || this.moments !== moments) return;
+      this.moment = moment;
+      this.position = position;
+    });
+  }
+
+  private async attempt<Result>(action: () => Promise<Result>): Promise<Result | null> {
+    try {
+      return await action();
+    } catch (error) {
+      if (!(error instanceof RejectedRequest)) throw error;
+      this.problem = error.failure.reason;
+      return null;
+    }
+  }
+}

@@ -1,0 +1,77 @@
+import { expect, test, vi } from 'vitest';
+import { scenarios } from '../../../content/catalogue';
+import { Session } from '../../run/session.svelte';
+import { fakeClock, PAINT_MS, pass, stubPaints } from '../../run/testing/paints';
+import { realSimulator } from '../../run/testing/real-simulator';
+import { PlayableComparison } from './playable-comparison.svelte';
+
+stubPaints();
+
+/** A scenario beside the same with a shorter lag limit, at its start, on a fake clock. */
+async function open({ reducedMotion = false } = {}) {
+  const session = new Session(realSimulator(undefined, { scenarios }).simulator);
+  const onseek = vi.fn<(instant: number) => void>();
+  const comparison = new PlayableComparison(
+    session,
+    { kind: 'changes', run: 'slow-follower', changes: { replicaLagTimeMaxMs: '5000' } },
+    { reducedMotion: () => reducedMotion, onseek },
+  );
+  await comparison.open(0);
+  const [first, second] = comparison.info?.differences.map(({ at }) => at) ?? [];
+  if (first === undefined || second === undefined) throw new Error('too few differences');
+  fakeClock();
+  return { comparison, player: comparison.player, onseek, first, second };
+}
+
+test('Play pauses at each difference, and reports the instant', async () => {
+  const { comparison, player, onseek, first, second } = await open();
+  for (const difference of [first, second]) {
+    player.toggle();
+    await vi.runAllTimersAsync();
+    expect(comparison.moment).toMatchObject({ index: difference, isAtRest: true });
+    expect(onseek).toHaveBeenLastCalledWith(difference);
+    expect(player.playing).toBe(false);
+  }
+});
+
+test('a pause stays between two instants, and the next difference is the one being played to', async () => {
+  const { comparison, player, first } = await open();
+  player.seek(first - 1);
+  player.toggle();
+  await pass(2 * PAINT_MS);
+  player.toggle();
+  await vi.runAllTimersAsync();
+  expect(comparison.moment).toMatchObject({ index: first, isAtRest: false });
+  comparison.jumpToDifference(1);
+  await pass(0);
+  expect(comparison.moment).toMatchObject({ index: first, isAtRest: true });
+});
+
+test('at the end, Play starts over', async () => {
+  const { player, first } = await open();
+  player.end('end');
+  await pass(0);
+  player.toggle();
+  await vi.runAllTimersAsync();
+  expect(player.position).toBe(first);
+});
+
+test('with reduced motion, each instant stays for half a second', async () => {
+  const { player } = await open({ reducedMotion: true });
+  player.toggle();
+  await pass(450);
+  expect(player.position).toBe(1);
+  await pass(100);
+  expect(player.position).toBe(2);
+});
+
+test('an instant in the URL ends playback, unless playback has put it there', async () => {
+  const { comparison, player, second } = await open();
+  player.toggle();
+  await pass(PAINT_MS);
+  comparison.follow(player.index);
+  expect(player.playing).toBe(true);
+  comparison.follow(second);
+  await vi.runAllTimersAsync();
+  expect([player.position, player.playing]).toEqual([second, false]);
+});

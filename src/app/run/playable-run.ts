@@ -1,0 +1,63 @@
+import type { Playable } from './playable';
+import type { Session } from './session.svelte';
+
+/** How long playback stays at a lesson's step, so that its narration can be read. */
+const READ_MS = 700;
+const READ_MS_PER_CHARACTER = 28;
+
+/** A session's run. Its stops are the steps and questions of its lesson. */
+export class PlayableRun implements Playable {
+  /** `asks` returns whether playing and stepping through a lesson stop at questions. */
+  constructor(
+    private readonly session: Session,
+    private readonly asks: () => boolean,
+  ) {}
+
+  get lastFrame(): number {
+    return this.session.lastFrame;
+  }
+
+  get position(): number {
+    return this.session.position;
+  }
+
+  get wanted(): number {
+    return this.session.wanted;
+  }
+
+  get generation(): number {
+    return this.session.generation;
+  }
+
+  get stops(): readonly number[] {
+    const steps = this.session.run?.beats.map(({ frame }) => frame) ?? [];
+    return [...steps, ...this.questions].sort((a, b) => a - b);
+  }
+
+  get holds(): readonly number[] {
+    return this.stops;
+  }
+
+  seek(position: number): Promise<void> {
+    return this.session.seek(position);
+  }
+
+  async transitionMs(frame: number): Promise<number | null> {
+    return (await this.session.frameAt(frame))?.transition.durationMs ?? null;
+  }
+
+  holdMs(frame: number): number {
+    if (this.questions.includes(frame)) return Infinity;
+    const narration = this.session.run?.beats.find((beat) => beat.frame === frame)?.text ?? null;
+    return narration === null ? 0 : READ_MS + READ_MS_PER_CHARACTER * narration.length;
+  }
+
+  stillMs(): number {
+    return this.session.moment?.frame.transition.durationMs ?? 0;
+  }
+
+  /** The frames at which a question is asked. */
+  private get questions(): readonly number[] {
+    return this.asks() ? (this.session.run?.questions.map(({ askedAt }) => askedAt) ?? []) : [];
+  }
+}

@@ -1,0 +1,13 @@
+import type { KeyAction } from '../ui/keys';
+import type { Player } from './player.svelte';
+
+/** Performs a keyboard shortcut if it is one of playback, and returns whether it is. */
+export function performPlayerKey(player: Player, action: KeyAction): boolean {
+  if (action.do === 'step') player.step(action.direction);
+  else if (action.do === 'beat') player.jump(action.direction);
+  else if (action.do === 'end') player.end(action.which);
+  else if (action.do === 'play') player.toggle();
+  else if (action.do === 'speed') player.setSpeed(action.speed);
+  else return false;
+  return true;
+}

@@ -1,0 +1,180 @@
+import { LivePlayback } from './live-playback';
+import { JUST_STARTED, STILL_MS, wait } from './pacing';
+import { PlayableRun } from './playable-run';
+import { Player } from './player.svelte';
+import type { Session } from './session.svelte';
+
+/** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
+const REPLAY_MS = 5_000;
+const REPLAY_FRAMES = 200;
+const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
+
+/** The player of a run, with the two moves that only a run has: live play at its end, and the replay of a command. */
+export class RunPlayer extends Player {
+  /** Whether a command is being replayed, in which case the user did not choose the frame on screen. */
+  replaying = $state(false);
+  readonly replayHasFramesLeft: boolean = $derived.by(
+    () => this.replaying && this.session.position < this.session.lastFrame,
+  );
+  /** Whether the clock is running live, so that a command applies at the moment shown and continues the run. */
+  isLive = $state(false);
+  /** False in an embed, which only shows a run. */
+  allowsLive = true;
+  /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
+  readonly canGoLive: boolean = $derived.by(() => {
+    const { run } = this.session;
+    return (
+      this.allowsLive && run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull
+    );
+  });
+  private livePlayback: LivePlayback | null = null;
+  private readonly session: Session;
+
+  /** `asks` returns whether playing and stepping through a lesson stop at questions. */
+  constructor(session: Session, world: { reducedMotion: () => boolean; asks: () => boolean }) {
+    super(new PlayableRun(session, world.asks), world);
+    this.session = session;
+  }
+
+  /** Jumps to the end of a user's run and runs the clock from there. */
+  readonly goLive = (): void => {
+    if (this.isLive || !this.canGoLive) return;
+    this.beginMove();
+    const { request, session } = this;
+    void this.whilePlaying(async () => {
+      await session.settled();
+      if (!this.isCancelled(request)) await session.seek(session.lastFrame);
+      if (!this.isCancelled(request)) await this.playLive();
+    });
+  };
+
+  /** Plays the command that was just given, whose first frame is on screen, and goes on live. */
+  continueLive(): void {
+    this.beginMove();
+    const { session } = this;
+    this.isLive = true;
+    if (!this.options.reducedMotion()) void session.seek(session.index - 1 + JUST_STARTED);
+    void this.whilePlaying(() => this.playLive());
+  }
+
+  /** Plays the command that was just given, whose first frame is on screen. The more it does, the faster. */
+  replay(): void {
+    this.stop();
+    const { index, lastFrame } = this.session;
+    const isReduced = this.options.reducedMotion();
+    if (isReduced && index === lastFrame) return;
+    this.replaying = true;
+    const stills = isReduced ? REPLAY_STILLS.reducedMotion : REPLAY_STILLS.usual;
+    const animates = !isReduced && lastFrame - index < REPLAY_FRAMES;
+    void this.whilePlaying(() => (animates ? this.animateReplay() : this.showReplay(stills)));
+  }
+
+  override step(direction: -1 | 1): void {
+    if (this.isLive && direction === 1) this.stop();
+    else super.step(direction);
+  }
+
+  override pause(): void {
+    this.endLivePlayback({ keepsPicture: true });
+    super.pause();
+  }
+
+  override stop(): void {
+    if (this.isLive) void this.stopAfterTrim();
+    else super.stop();
+  }
+
+  protected override cancel(): void {
+    this.endLivePlayback({ keepsPicture: false });
+    this.session.savesPlayhead = true;
+    this.isLive = false;
+    this.replaying = false;
+    super.cancel();
+  }
+
+  /** At the end, a user's run goes on live instead of starting over. */
+  protected override async play(): Promise<void> {
+    const { request, session } = this;
+    await session.settled();
+    if (this.isCancelled(request)) return;
+    if (session.wanted >= session.lastFrame && !this.canGoLive) await session.seek(0);
+    if (this.isCancelled(request)) return;
+    const isAtLiveEdge = await this.playThroughHolds(() => this.liveFrom);
+    if (isAtLiveEdge && !this.isCancelled(request)) await this.playLive();
+  }
+
+  private endLivePlayback({ keepsPicture }: { keepsPicture: boolean }): void {
+    this.livePlayback?.end(keepsPicture);
+    this.livePlayback = null;
+  }
+
+  /** The frame that is being animated to may lie in the future that is trimmed, so it is not shown before. */
+  private async stopAfterTrim(): Promise<void> {
+    this.beginMove();
+    const { request, session } = this;
+    await session.settled();
+    if (!this.isCancelled(request)) await session.seek(Math.ceil(session.wanted));
+  }
+
+  /** The position from which playback is that of live play; Infinity if it never is. */
+  private get liveFrom(): number {
+    const { run, lastFrame } = this.session;
+    const from = run?.live.from ?? null;
+    // A lesson that was made from a live run must pause at its steps and questions.
+    if (from !== null && run?.isOwn === true) return from - 1;
+    return this.canGoLive ? lastFrame : Infinity;
+  }
+
+  private async playLive(): Promise<void> {
+    const { request, session } = this;
+    // Undone commands stay with their run, so the clock goes on in a branch.
+    if (
+      this.canGoLive &&
+      session.run?.redo !== null &&
+      session.index >= (session.run?.endsFrom ?? 0)
+    ) {
+      const isBranched = await session.branch();
+      if (!isBranched || request !== this.request) return;
+      this.generation = session.generation;
+    }
+    const canGrow = (): boolean => this.canGoLive && session.run?.redo === null;
+    this.moving = true;
+    this.livePlayback = new LivePlayback(session, {
+      rate: () => this.rate,
+      reducedMotion: this.options.reducedMotion,
+      isCancelled: () => this.isCancelled(request),
+      canGrow,
+      onedge: () => {
+        this.isLive ||= canGrow();
+        session.savesPlayhead = !this.isLive;
+      },
+    });
+    await this.livePlayback.play();
+  }
+
+  private async animateReplay(): Promise<void> {
+    const { request, session } = this;
+    const { index, lastFrame } = session;
+    this.moving = true;
+    void session.seek(index - 1 + JUST_STARTED);
+    let totalMs = 0;
+    await session.attempt(async () => {
+      const range = { from: index, to: lastFrame + 1 };
+      const { durations } = await session.request({ type: 'durations', ...range });
+      totalMs = durations.reduce((sum, ms) => sum + ms, 0);
+    });
+    if (!this.isCancelled(request)) await this.animate(lastFrame, Math.max(1, totalMs / REPLAY_MS));
+  }
+
+  /** Shows at most `stills` evenly spaced frames, up to the last. */
+  private async showReplay(stills: number): Promise<void> {
+    const { request, session } = this;
+    const { index, lastFrame } = session;
+    const count = Math.min(stills, lastFrame - index);
+    for (let still = 1; still <= count; still += 1) {
+      await wait(Math.min(STILL_MS, REPLAY_MS / stills) / this.rate);
+      if (this.isCancelled(request)) return;
+      await session.seek(index + Math.round(((lastFrame - index) * still) / count));
+    }
+  }
+}
