@@ -11,13 +11,19 @@ const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
 const WEBKIT_TESTS = 'webkit/*.spec.ts';
+const V8_FLAGS = [
+  '--invocation-count-for-maglev=10000',
+  '--invocation-count-for-turbofan=100000',
+  '--min-semi-space-size=16',
+  '--single-threaded-gc',
+];
 const viewport = { width: 1280, height: 720 };
 
 export default defineConfig({
   testDir: 'e2e',
   fullyParallel: true,
-  // Tests spend a part of their time waiting, so three keep two cores busy.
-  workers: 3,
+  // Tests spend a part of their time waiting, so four keep two cores busy.
+  workers: 4,
   forbidOnly: Boolean(process.env['CI']),
   // Generous on purpose: on two busy cores a first visit can take more than 5 s.
   timeout: slowly ? 120_000 : 60_000,
@@ -46,6 +52,8 @@ export default defineConfig({
           args: [
             '--disable-gpu',
             '--disable-quic',
+            // A page lives for seconds, so optimizing its code or collecting its garbage early costs more than it saves.
+            `--js-flags=${V8_FLAGS.join(' ')}`,
             // With slight hinting, the headless shell measures text as the full browser does.
             '--font-render-hinting=slight',
             `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`,
@@ -77,7 +85,7 @@ export default defineConfig({
     { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1, timeout: 180_000 },
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
+    command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort`,
     url: `http://127.0.0.1:${port}/`,
     // A server that already runs may show another working tree.
     reuseExistingServer: false,

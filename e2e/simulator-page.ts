@@ -2,6 +2,7 @@ import { expect, test as base, type Locator, type Page } from '@playwright/test'
 import { goTo } from './history';
 import { INSECURE_HOST } from './insecure-host';
 import { reduceMotionInFirefox, setAnimation } from './motion';
+import { SharedPage } from './shared-page';
 import { SLOW_MS } from './slow';
 
 /** Details for a test that only `npm run test:full` runs: a repetition of another test, or a long video test. */
@@ -226,8 +227,33 @@ function expectNoProblems(): void {
 }
 
 /** Playwright's test with the page object; fails when the page logged an error or left its origin. */
-export const test = base.extend<{ simulator: SimulatorPage; noProblems: undefined }>({
-  context: async ({ context, browserName }, use) => {
+export const test = base.extend<
+  { simulator: SimulatorPage; noProblems: undefined; isPageShared: boolean },
+  { sharedPage: SharedPage }
+>({
+  sharedPage: [
+    async ({ browser }, use) => {
+      const shared = new SharedPage(browser);
+      await use(shared);
+      await shared.close();
+    },
+    { scope: 'worker' },
+  ],
+  // These options cannot be changed in an open context. A retry gets a new one, so that its trace is complete.
+  isPageShared: async ({ browserName, serviceWorkers, hasTouch }, use, { retry }) => {
+    const isPlain = serviceWorkers === 'block' && !hasTouch;
+    await use(browserName === 'chromium' && isPlain && retry === 0 && SLOW_MS === 0);
+  },
+  context: async (
+    { context, browserName, isPageShared, sharedPage, viewport, colorScheme, reducedMotion },
+    use,
+    info,
+  ) => {
+    if (isPageShared) {
+      await use(await sharedPage.lend({ viewport, colorScheme, reducedMotion }));
+      await (info.status === 'passed' ? sharedPage.reset() : sharedPage.close());
+      return;
+    }
     if (browserName === 'firefox') await reduceMotionInFirefox(context);
     if (SLOW_MS > 0)
       await context.route('**/assets/*.js', async (route) => {
@@ -235,6 +261,9 @@ export const test = base.extend<{ simulator: SimulatorPage; noProblems: undefine
         await route.continue().catch(() => undefined);
       });
     await use(context);
+  },
+  page: async ({ context }, use) => {
+    await use(context.pages()[0] ?? (await context.newPage()));
   },
   simulator: async ({ page }, use) => {
     await use(new SimulatorPage(page));

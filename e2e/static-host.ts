@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { preview } from 'vite';
 import { INSECURE_HOST } from './insecure-host';
+import { cheapResponses } from './preview.config';
 
 /** A static host below a path of its own, whose files can be replaced as a new release replaces them. */
 export interface StaticHost {
@@ -43,6 +44,7 @@ export async function staticHost(path: string, quirks: Quirks = {}): Promise<Sta
     build: { outDir: folder },
     preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] },
     plugins: [
+      cheapResponses,
       {
         name: 'quirks',
         configurePreviewServer({ middlewares }) {
