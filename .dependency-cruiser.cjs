@@ -25,7 +25,12 @@ const CHECK_FRONT = '^src/check/(settings[.]ts$|result[.]ts$|settings-text/)';
 const DRAWING = '^src/app/drawing/(index|layout|parts)[.]ts$';
 const PURE_DRAWING = '^src/app/drawing/(layout|parts)[.]ts$';
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
-const PAGE = [...BASE, src('engine', 'lessons', 'files', 'evidence'), ...MODEL_FRONT, ...SVELTE];
+const PAGE = [
+  ...BASE,
+  src('rpc', 'engine', 'lessons', 'files', 'evidence'),
+  ...MODEL_FRONT,
+  ...SVELTE,
+];
 /** Pure functions from data to what is drawn may import no Svelte and no state. */
 const PURE = [
   src('core', 'engine', 'i18n', 'evidence', 'app/ui/layout'),
@@ -120,6 +125,7 @@ const TABLE = [
     may: [
       ...BASE,
       src('engine', 'models', 'lessons', 'content', 'files', 'evidence', 'check', 'worker'),
+      src('rpc'),
     ],
     node: true,
   },
@@ -155,7 +161,7 @@ const TABLE = [
   {
     name: 'video-encoder',
     path: src('app/features/video/encoder'),
-    may: [npm('mediabunny'), npm('gifenc')],
+    may: [src('rpc'), npm('mediabunny'), npm('gifenc')],
   },
   {
     name: 'shell',

@@ -3,7 +3,10 @@ import { Worker } from 'node:worker_threads';
 import { ROW_IDS, type RowId, type RowResult, type SearchProgress } from '../check/result';
 import type { CheckSettings } from '../check/settings';
 import { grouped } from '../i18n/words';
-import { runJob, type Job, type JobMessage, type JobResult, type JobResults } from './check-job';
+import { WorkerClient } from '../rpc/client';
+import { nodePort, WorkerFailure } from '../rpc/ports';
+import { checkHandlers } from '../worker/check-handlers';
+import type { CheckCalls, CheckJob } from '../worker/protocol/check';
 import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
 /** Two rows take most of the time, so more threads would only take more memory. */
@@ -25,18 +28,20 @@ export async function searchTable(
     [...new Set([...SLOW_ROWS, ...ROW_IDS])],
     context,
   );
-  return rows.toSorted((one, other) => ROW_IDS.indexOf(one.id) - ROW_IDS.indexOf(other.id));
+  return rows
+    .map(({ result }) => result)
+    .toSorted((one, other) => ROW_IDS.indexOf(one.id) - ROW_IDS.indexOf(other.id));
 }
 
 /** Runs one search for each id, and shows their progress. The results are in the order of the ids. */
-export async function runSearches<Kind extends Job['kind']>(
+export async function runSearches<Kind extends keyof CheckCalls>(
   kind: Kind,
   settings: CheckSettings,
   ids: readonly RowId[],
   context: Context,
-): Promise<readonly JobResults[Kind][]> {
+): Promise<readonly CheckCalls[Kind]['result'][]> {
   const { checkWorker } = context.installation;
-  const results: JobResult[] = [];
+  const results: CheckCalls[Kind]['result'][] = [];
   const runsTried = ids.map(() => 0);
   const waiting = [...ids.entries()];
   let done = 0;
@@ -47,15 +52,14 @@ export async function runSearches<Kind extends Job['kind']>(
     context.showStatus?.(`${what}: ${done} of ${ids.length} rows done, ${runs} runs tried`);
   }
 
-  async function work(worker: Worker | null): Promise<void> {
+  async function work(worker: WorkerClient<CheckCalls> | null): Promise<void> {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [index, id] = next;
-      const job = { kind, settings, id };
       const report = (progress: SearchProgress): void => {
         runsTried[index] = progress.runsTried;
         showProgress();
       };
-      results[index] = worker === null ? runJob(job, report) : await ask(worker, job, report);
+      results[index] = await search(worker, kind, { id, settings }, report);
       done += 1;
       showProgress();
     }
@@ -65,33 +69,40 @@ export async function runSearches<Kind extends Job['kind']>(
   const workers =
     checkWorker === undefined
       ? []
-      : Array.from({ length }, () => new Worker(checkWorker, { resourceLimits: HEAP_LIMITS }));
+      : Array.from(
+          { length },
+          () =>
+            new WorkerClient<CheckCalls>(
+              nodePort(new Worker(checkWorker, { resourceLimits: HEAP_LIMITS })),
+            ),
+        );
   try {
     await (workers.length === 0 ? work(null) : Promise.all(workers.map(work)));
   } finally {
     context.showStatus?.('');
-    await Promise.all(workers.map((worker) => worker.terminate()));
+    await Promise.all(workers.map((worker) => worker.close()));
   }
-  // Each job's result is of the job's kind.
-  return results as JobResults[Kind][];
+  return results;
 }
 
-function ask(
-  worker: Worker,
-  job: Job,
-  report: (progress: SearchProgress) => void,
-): Promise<JobResult> {
-  return new Promise((resolve, reject) => {
-    worker.removeAllListeners('message').removeAllListeners('error');
-    worker.on('message', (message: JobMessage) => {
-      if (message.done === true) resolve(message.value);
-      else report(message.value);
+/** Without a worker, the search runs in this thread. */
+async function search<Kind extends keyof CheckCalls>(
+  worker: WorkerClient<CheckCalls> | null,
+  kind: Kind,
+  job: CheckJob,
+  onProgress: (progress: SearchProgress) => void,
+): Promise<CheckCalls[Kind]['result']> {
+  if (worker === null) {
+    return await checkHandlers[kind](job, {
+      progress: (progress) => Promise.resolve(progress).then(onProgress),
     });
-    worker.on('error', (error: Error) => {
-      const message = `The search of ${job.id} ran out of memory, so a loss is still possible. Try fewer replicas.`;
-      const isMemory = codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY';
-      reject(isMemory ? new CliError(message, EXIT.failed) : error);
-    });
-    worker.postMessage(job);
-  });
+  }
+  try {
+    return await worker.call(kind, job, { onProgress });
+  } catch (error) {
+    if (!(error instanceof WorkerFailure) || codeOf(error.cause) !== 'ERR_WORKER_OUT_OF_MEMORY')
+      throw error;
+    const message = `The search of ${job.id} ran out of memory, so a loss is still possible. Try fewer replicas.`;
+    throw new CliError(message, EXIT.failed);
+  }
 }

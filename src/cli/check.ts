@@ -47,7 +47,7 @@ ${ROW_IDS.slice(6).join(', ')}.`,
       const losing = rows.filter(({ verdict }) => verdict === 'loss').map(({ id }) => id);
       const fixes = await runSearches('fix', settings, losing, context);
       const lines = fixes.map(
-        (fix, index) => `  ${losing[index] ?? ''}: ${fixLine(settings, fix)}`,
+        ({ fix }, index) => `  ${losing[index] ?? ''}: ${fixLine(settings, fix)}`,
       );
       if (lines.length > 0) await context.print(['', 'Safer settings', ...lines].join('\n'));
     }

@@ -1,13 +1,6 @@
 import { parentPort } from 'node:worker_threads';
-import { runJob, type Job, type JobMessage } from './check-job';
+import { serve } from '../rpc/serve';
+import { checkHandlers } from '../worker/check-handlers';
+import type { CheckCalls } from '../worker/protocol/check';
 
-function post(message: JobMessage): void {
-  parentPort?.postMessage(message);
-}
-
-parentPort?.on('message', (job: Job) => {
-  const result = runJob(job, (value) => {
-    post({ done: false, value });
-  });
-  post({ done: true, value: result });
-});
+if (parentPort !== null) serve<CheckCalls>(parentPort, checkHandlers);

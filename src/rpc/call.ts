@@ -4,3 +4,23 @@ export interface Call<Params, Result, Progress = never> {
   readonly result: Result;
   readonly progress: Progress;
 }
+
+export type Calls<Table> = { readonly [Name in keyof Table]: Call<unknown, unknown, unknown> };
+
+/** What a worker sends without being called. */
+export interface Notice {
+  readonly type: string;
+}
+
+/** Only a call and its one response have an `id`. By that, scripts/record/live/watch.mjs knows what a worker owes. */
+export type ToWorker =
+  | { readonly id: number; readonly name: string; readonly params: unknown }
+  | { readonly abort: number }
+  /** The caller has handled the oldest report of that call's progress. */
+  | { readonly acknowledge: number };
+
+export type FromWorker =
+  | { readonly id: number; readonly result: unknown }
+  | { readonly id: number; readonly error: string }
+  | { readonly progressOf: number; readonly progress: unknown }
+  | Notice;

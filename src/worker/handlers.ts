@@ -26,7 +26,7 @@ import type { ActiveRun } from './runs/open-run';
 import type { RunContext } from './runs/run-context';
 import type { RunManagement } from './runs/run-management';
 import { runExperiment, scoreMoments } from './runs/sandbox-requests';
-import { cancelTask } from './tasks/long-task';
+import type { Caller } from './tasks/long-task';
 import type { RequestQueue } from './tasks/request-queue';
 import { checkFrame } from './validation/check-frame';
 
@@ -38,7 +38,11 @@ export interface WorkerContext extends RunContext {
   loadComparisons(): Promise<ComparisonRunner>;
 }
 
-type Handler<Params, Response> = (context: WorkerContext, params: Params) => Promise<Response>;
+type Handler<Params, Response> = (
+  context: WorkerContext,
+  params: Params,
+  caller?: Caller,
+) => Promise<Response>;
 
 type Handlers = {
   readonly [Type in RequestType]: Handler<Requests[Type]['params'], ResponseTo<Type>>;
@@ -74,10 +78,11 @@ export const handlers: Handlers = {
   ),
   openLast: opening(({ loader }) => loader.openLast()),
   openFirst: opening(({ loader }) => loader.openFirst()),
-  cancel: (_context, { task }) => {
-    cancelTask(task);
-    return Promise.resolve(DONE);
-  },
+  takeOver: queued(async (context, { runId }) => {
+    const active = context.runs.find(runId);
+    if (active !== null && (await context.runs.takeOver(active))) await context.announce(active);
+    return DONE;
+  }),
   openScenario: queued(async (context, { scenarioId, at }) => {
     if (!isShareCode(scenarioId)) {
       return await opened(context, await context.loader.openScenario(scenarioId, at));
@@ -166,7 +171,7 @@ export const handlers: Handlers = {
 function queued<Params, Response>(
   handle: (context: WorkerContext, params: Params) => Response | Promise<Response>,
 ): Handler<Params, Response> {
-  return (context, params) => context.queue.run(() => handle(context, params));
+  return (context, params, caller) => context.queue.run(() => handle(context, params), caller);
 }
 
 /** A handler that reads from an open run and changes nothing. */
@@ -196,8 +201,8 @@ async function opened(context: WorkerContext, active: ActiveRun): Promise<Opened
 
 /** Delays a slow handler until the queue is empty, so that frames do not wait for it. */
 function whenIdle<Params, Response>(handle: Handler<Params, Response>): Handler<Params, Response> {
-  return async (context, params) => {
+  return async (context, params, caller) => {
     await context.queue.idle();
-    return await handle(context, params);
+    return await handle(context, params, caller);
   };
 }

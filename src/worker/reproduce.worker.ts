@@ -1,21 +1,17 @@
 /// <reference lib="webworker" />
-import type { Goal } from '../evidence/reproduce/goal';
 import { reproduce } from '../evidence/reproduce/reproduce';
-import type { SearchMessage } from '../evidence/reproduce/reproduction';
+import { serve } from '../rpc/serve';
+import type { ReproduceCalls } from './protocol/reproduce';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-function send(message: SearchMessage): void {
-  self.postMessage(message);
-}
-
-// One search for each worker. The page cancels it by terminating the worker.
-self.onmessage = ({ data }: MessageEvent<Goal>) => {
-  let reported = 0;
-  const reproduction = reproduce(data, (share) => {
-    if (share - reported < 0.01) return;
-    reported = share;
-    send({ type: 'progress', share });
-  });
-  send({ type: 'done', reproduction });
-};
+serve<ReproduceCalls>(self, {
+  reproduce(goal, { progress }) {
+    let reported = 0;
+    return reproduce(goal, (share) => {
+      if (share - reported < 0.01) return;
+      reported = share;
+      void progress(share);
+    });
+  },
+});

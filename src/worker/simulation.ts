@@ -16,7 +16,7 @@ import { Scenarios, type ScenarioLoaders } from './scenarios/scenarios';
 import type { KeyValue } from './storage/key-value';
 import { RunRepository } from './runs/run-repository';
 import type { TabCoordinator } from './tabs/tabs';
-import type { ProgressOptions } from './tasks/long-task';
+import type { Caller } from './tasks/long-task';
 
 /** The simulation's dependencies; tests pass their own. */
 export interface SimulationOptions {
@@ -27,7 +27,8 @@ export interface SimulationOptions {
   openStore(): Promise<KeyValue>;
   readonly tabs: TabCoordinator;
   notify(notice: Notice): void;
-  readonly progress?: ProgressOptions;
+  /** How long a task computes before it reports its progress and can be cancelled. By default it never does. */
+  readonly pauseEveryMs?: number;
   /** Random hexadecimal digits for the id of a new run. */
   newId(): string;
 }
@@ -47,17 +48,15 @@ export class Simulation {
     const repository: RunRepository = new RunRepository(scenarios);
     const exerciseIds = exercises.map(({ id }) => id);
     const runs = new ActiveRuns(repository, tabs, exercises, {
-      promoted: (active) => {
-        this.runInBackground(active.open.run.runId, async () => {
-          if (await runs.takeOver(active)) await this.notifyChanged(active, null);
-        });
+      promoted: ({ open }) => {
+        options.notify({ type: 'promoted', runId: open.run.runId });
       },
       sharedRunChanged: (active) => this.notifyChanged(active, null),
     });
     this.context = {
       queue: new RequestQueue(
         repository.start(() => options.openStore(), exerciseIds),
-        options.progress,
+        options.pauseEveryMs,
       ),
       scenarios,
       exercises,
@@ -79,10 +78,10 @@ export class Simulation {
   }
 
   /** The response to one request. Never rejects. */
-  async handle(request: Request): Promise<WorkerResponse> {
+  async handle(request: Request, caller?: Caller): Promise<WorkerResponse> {
     try {
       // `Request` pairs each type with its handler's parameters, but TypeScript cannot follow that through a union.
-      return await handlers[request.type](this.context, request as never);
+      return await handlers[request.type](this.context, request as never, caller);
     } catch (error) {
       return this.fail(error, 'runId' in request ? request.runId : undefined);
     }

@@ -13,6 +13,8 @@ export function watchDocument() {
   window.Worker = class extends window.Worker {
     constructor(...args) {
       super(...args);
+      // A recording plays on while the check, the log reader and the like do their long work.
+      if (/(?<!simulator)\.worker/.test(String(args[0]))) return;
       asked.set(this, new Set());
       this.addEventListener('message', ({ data }) => asked.get(this)?.delete(data?.id));
     }

@@ -9,7 +9,6 @@ import type {
   Failure,
   FrameData,
   LiveMoment,
-  Notice,
   Opened,
   Overview,
   RequestType,
@@ -24,7 +23,7 @@ import type { Moment } from './moment';
 import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';
 import { SelectionState } from './selection-state.svelte';
-import type { Simulator } from './simulator';
+import type { Simulator, SimulatorNotice } from './simulator';
 
 /** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
 const PREFETCH_DELAY_MS = 80;
@@ -445,7 +444,7 @@ export class Session {
     void this.selected.explain(this.run.runId, this.index);
   }
 
-  private async onNotice(notice: Notice): Promise<void> {
+  private async onNotice(notice: SimulatorNotice): Promise<void> {
     if (notice.type === 'progress') return;
     if (notice.type === 'crashed') {
       if (notice.runId !== null && notice.runId !== this.run?.runId) return;

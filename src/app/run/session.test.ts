@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { OpeningRequest, Request, Progress } from '../../worker/protocol';
+import type { OpeningRequest, Request } from '../../worker/protocol';
 import { lesson } from '../../worker/testing/lesson';
 import { RunPlayer } from './run-player.svelte';
 import { deleteRun } from './run-files';
@@ -171,15 +171,12 @@ test('after a cancelled restore, the first scenario opens and the run is not tri
   const openStore = () => Promise.resolve(store);
   const text = busyRunFile([{ type: 'advanceClock', ms: 5_000 }]);
   const { runId } = (await openTab({ openStore }).ask({ type: 'importRun', text })).run;
-  const cancelled = new Set<number>();
-  const report = (progress: Progress | null): void => {
-    if (progress?.activity.includes('Busy') !== true) return;
-    cancelled.add(progress.task);
-    void simulator.ask({ type: 'cancel', task: progress.task });
-  };
-  const { simulator } = realSimulator(undefined, {
-    openStore,
-    progress: { report, intervalMs: 0 },
+  const cancelled = new Set<AbortController>();
+  const { simulator } = realSimulator(undefined, { openStore, pauseEveryMs: 0 });
+  simulator.onNotice((notice) => {
+    if (notice.type !== 'progress' || notice.progress?.activity.includes('Busy') !== true) return;
+    cancelled.add(notice.progress.controller);
+    notice.progress.controller.abort();
   });
   const session = new Session(simulator);
   await session.start({ type: 'openRun', runId, frame: null });

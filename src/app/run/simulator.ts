@@ -1,17 +1,29 @@
 import type {
   Failure,
-  Notice,
+  Crashed,
+  Progress,
+  RunChanged,
   WorkerResponse,
   Request,
   RequestType,
   ResponseTo,
 } from '../../worker/protocol';
 
+/** A request that takes long enough to report its progress. */
+export interface LongTask extends Progress {
+  /** The same for all reports of one request. */
+  readonly controller: AbortController;
+}
+
+/** A null `progress` means that the long task has ended. */
+export type SimulatorNotice =
+  RunChanged | Crashed | { readonly type: 'progress'; readonly progress: LongTask | null };
+
 /** The worker as the page sees it: one response to each request, and notices. */
 export interface Simulator {
   ask(request: Request): Promise<WorkerResponse>;
   /** Returns a function that unsubscribes. */
-  onNotice(listener: (notice: Notice) => void): () => void;
+  onNotice(listener: (notice: SimulatorNotice) => void): () => void;
 }
 
 /** A request that the worker rejected, with what to show. */

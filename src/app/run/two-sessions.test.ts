@@ -1,14 +1,13 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Command } from '../../core/command';
 import { scenarios } from '../../content/catalogue';
-import { SimulatorClient, type WorkerPort } from './worker-client';
-import { PROTOCOL_VERSION, type FromWorker, type Request } from '../../worker/protocol';
-import { receive } from '../../worker/receive';
+import type { Request } from '../../worker/protocol';
 import { MemoryKeyValue } from '../../worker/storage/memory-key-value';
 import { lesson } from '../../worker/testing/lesson';
-import { FakeBrowser, openTab, testSimulation } from '../../worker/testing/worlds';
+import { FakeBrowser, openTab } from '../../worker/testing/worlds';
 import { deleteRun } from './run-files';
 import { Session } from './session.svelte';
+import { realSimulator } from './testing/real-simulator';
 
 const MINIKAFKA = { type: 'openScenario', scenarioId: lesson.id, at: 0 } as const;
 const KAFKA = { type: 'openScenario', scenarioId: 'slow-follower', at: 0 } as const;
@@ -19,31 +18,12 @@ function setUp() {
   const browser = new FakeBrowser();
   const keyValue = new MemoryKeyValue();
   const options = { scenarios: [lesson, ...scenarios], openStore: () => Promise.resolve(keyValue) };
-  const delayed: FromWorker[] = [];
+  const delayed: (() => void)[] = [];
   let isDelayed: (request: Request) => boolean = () => false;
-  const deliver = (data: FromWorker): void => {
-    port.onmessage?.({ data } as MessageEvent<FromWorker>);
-  };
-  const simulation = testSimulation({
-    ...options,
-    tabs: browser.tab(),
-    notify: (notice) => {
-      deliver({ version: PROTOCOL_VERSION, id: null, notice });
-    },
-  });
-  const port: WorkerPort = {
-    postMessage(envelope) {
-      const delay = isDelayed(envelope.request);
-      void receive(simulation, envelope).then((message) => {
-        if (delay) delayed.push(message);
-        else deliver(message);
-      });
-    },
-    onmessage: null,
-    onmessageerror: null,
-    onerror: null,
-  };
-  const client = new SimulatorClient(port);
+  const { simulator: client } = realSimulator(
+    (request) => (isDelayed(request) ? new Promise((resolve) => delayed.push(resolve)) : undefined),
+    { ...options, tabs: browser.tab() },
+  );
   return {
     left: new Session(client),
     right: new Session(client),
@@ -57,7 +37,7 @@ function setUp() {
       await vi.waitUntil(() => delayed.length > 0);
       isDelayed = () => false;
       return async () => {
-        delayed.splice(0).forEach(deliver);
+        for (const deliver of delayed.splice(0)) deliver();
         await done;
       };
     },

@@ -1,90 +1,81 @@
+import { WorkerClient } from '../../rpc/client';
+import { browserPort, WorkerFailure, type WorkerPort } from '../../rpc/ports';
 import {
   NO_STORE,
   PROTOCOL_VERSION,
-  type Envelope,
   type Failure,
-  type FromWorker,
   type Notice,
-  type WorkerResponse,
   type Request,
+  type SimulatorCalls,
+  type WorkerResponse,
 } from '../../worker/protocol';
 import { run as t } from './messages/run';
-
-/** The part of a Worker that the client needs; tests bring their own. */
-export interface WorkerPort {
-  postMessage(message: Envelope): void;
-  onmessage: ((event: MessageEvent<FromWorker>) => unknown) | null;
-  onmessageerror: ((event: MessageEvent) => unknown) | null;
-  onerror: ((event: ErrorEvent) => unknown) | null;
-}
+import type { Simulator, SimulatorNotice } from './simulator';
 
 /**
  * The page's side of the protocol, which any number of sessions can share. `ask` never rejects: if the worker breaks,
  * every pending and later request gets `failed`, and a `crashed` notice is sent.
  */
-export class SimulatorClient {
-  private readonly port: WorkerPort;
-  private readonly waiting = new Map<number, (response: WorkerResponse) => void>();
-  private readonly listeners = new Set<(notice: Notice) => void>();
-  private lastId = 0;
-  private broken: Failure | null = null;
+export class SimulatorClient implements Simulator {
+  private readonly worker: WorkerClient<SimulatorCalls, Notice>;
+  private readonly listeners = new Set<(notice: SimulatorNotice) => void>();
+  /** The long task that was reported last. */
+  private reported: AbortController | null = null;
 
   constructor(port: WorkerPort) {
-    this.port = port;
-    port.onmessage = ({ data }) => {
-      this.receive(data);
-    };
-    port.onmessageerror = () => {
-      this.breakDown(t().workerMessageUnreadable);
-    };
-    port.onerror = (event) => {
-      event.preventDefault();
-      this.breakDown(event.message || t().workerStartFailed);
-    };
-  }
-
-  /** Sends a request and resolves with its response. */
-  ask(request: Request): Promise<WorkerResponse> {
-    if (this.broken !== null) return Promise.resolve({ type: 'failed', failure: this.broken });
-    this.lastId += 1;
-    const id = this.lastId;
-    return new Promise((resolve) => {
-      this.waiting.set(id, resolve);
-      this.port.postMessage({ version: PROTOCOL_VERSION, id, request });
+    this.worker = new WorkerClient(port, {
+      // The worker holds the open runs, and a cancelled request responds with what became of it.
+      cancel: 'signal',
+      onNotice: (notice) => {
+        if (notice.type === 'promoted') void this.ask({ type: 'takeOver', runId: notice.runId });
+        else this.notify(notice);
+      },
+      onFailure: (error) => {
+        this.notify({ type: 'crashed', runId: null, failure: failureOf(error), text: null });
+      },
     });
   }
 
+  /** Sends a request and resolves with its response. */
+  async ask(request: Request): Promise<WorkerResponse> {
+    const controller = new AbortController();
+    try {
+      return await this.worker.call(
+        'request',
+        { version: PROTOCOL_VERSION, request },
+        {
+          signal: controller.signal,
+          onProgress: (progress) => {
+            this.reported = controller;
+            this.notify({ type: 'progress', progress: { ...progress, controller } });
+          },
+        },
+      );
+    } catch (error) {
+      return { type: 'failed', failure: failureOf(error) };
+    } finally {
+      if (this.reported === controller) this.notify({ type: 'progress', progress: null });
+    }
+  }
+
   /** Subscribes to notices. Returns a function that unsubscribes. */
-  onNotice(listener: (notice: Notice) => void): () => void {
+  onNotice(listener: (notice: SimulatorNotice) => void): () => void {
     this.listeners.add(listener);
     return () => {
       this.listeners.delete(listener);
     };
   }
 
-  private receive(message: FromWorker): void {
-    if (message.id === null) {
-      for (const listener of this.listeners) listener(message.notice);
-      return;
-    }
-    const resolve = this.waiting.get(message.id);
-    this.waiting.delete(message.id);
-    resolve?.(message.response);
+  private notify(notice: SimulatorNotice): void {
+    for (const listener of this.listeners) listener(notice);
   }
+}
 
-  private breakDown(reason: string): void {
-    const failure: Failure = {
-      kind: 'bug',
-      field: null,
-      reason,
-      advice: t().reloadAdvice,
-    };
-    this.broken = failure;
-    for (const resolve of this.waiting.values()) resolve({ type: 'failed', failure });
-    this.waiting.clear();
-    for (const listener of this.listeners)
-      listener({ type: 'crashed', runId: null, failure, text: null });
-  }
+function failureOf(error: unknown): Failure {
+  const isUnreadable = error instanceof WorkerFailure && error.cause instanceof MessageEvent;
+  const message = error instanceof Error ? error.message : String(error);
+  const reason = isUnreadable ? t().workerMessageUnreadable : message || t().workerStartFailed;
+  return { kind: 'bug', field: null, reason, advice: t().reloadAdvice };
 }
 
 /** Starts the worker of this page. With `stores` false it keeps runs in memory only and ignores other tabs. */
@@ -95,5 +86,5 @@ export function startSimulator(stores = true): SimulatorClient {
     // Passed as the name, because the worker opens its store before the first request.
     name: stores ? 'simulator' : NO_STORE,
   });
-  return new SimulatorClient(worker);
+  return new SimulatorClient(browserPort(worker));
 }

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Progress } from '../../worker/protocol';
+  import type { LongTask } from '../run/simulator';
   import { getRunContext } from '../run/context';
   import { progressPanel } from './chunks';
 
   /** Shows the worker's long task, if it has one. */
   const { simulator } = getRunContext();
-  let progress = $state.raw<Progress | null>(null);
+  let progress = $state.raw<LongTask | null>(null);
   const Panel = $derived(progressPanel.module?.default);
 
   onMount(() =>
@@ -19,5 +19,5 @@
 </script>
 
 {#if progress !== null && Panel !== undefined}
-  {#key progress.task}<Panel {progress} />{/key}
+  {#key progress.controller}<Panel {progress} />{/key}
 {/if}

@@ -1,14 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Progress } from '../../worker/protocol';
-  import { getRunContext } from '../run/context';
+  import type { LongTask } from '../run/simulator';
   import { rememberFocus } from '../ui/keep-focus';
   import { common } from '../ui/messages/common';
   import { progressPanel as t } from './messages/progress-panel';
 
   /** The progress of one long task, and the button that cancels it. */
-  const { progress }: { progress: Progress } = $props();
-  const { simulator } = getRunContext();
+  const { progress }: { progress: LongTask } = $props();
 
   /** A task that ends sooner than this after its first report is never shown. */
   const DELAY_MS = 600;
@@ -24,7 +22,7 @@
 
   function cancel(): void {
     isCancelling = true;
-    void simulator.ask({ type: 'cancel', task: progress.task });
+    progress.controller.abort();
   }
 
   /** Leaves the focus and the page alone, except above a modal dialog, which would block Cancel. */

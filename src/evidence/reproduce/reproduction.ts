@@ -39,8 +39,3 @@ export type Obstacle =
 export type Reproduction =
   | { readonly obstacle: null; readonly run: ReproducedRun }
   | { readonly obstacle: Obstacle; readonly run: ReproducedRun | null };
-
-/** What the search's worker posts. */
-export type SearchMessage =
-  | { readonly type: 'progress'; readonly share: number }
-  | { readonly type: 'done'; readonly reproduction: Reproduction };

@@ -72,6 +72,5 @@ export const rejections = messages('rejections', {
     `the page uses protocol version ${page}, but the worker uses version ${worker}`,
   reloadBoth: 'Reload the page to finish updating isrscope.',
   unknownRequest: (type: Value) => `the worker does not support ${type} requests`,
-  noId: 'the request has no ID, so its response cannot be matched',
   reload: 'Reload the page.',
 });

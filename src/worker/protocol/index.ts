@@ -1,4 +1,5 @@
 import type { FrameIndex } from '../../core/ids';
+import type { Call } from '../../rpc/call';
 import type { Failure } from './failure';
 import type { Requests } from './requests';
 import type { Opened, RunSnapshot } from './runs';
@@ -10,12 +11,12 @@ export type * from './runs';
 
 /**
  * The messages between the page and the worker. The worker holds the models, the runs and the storage; the page
- * requests frames and never holds a whole run. Every request has an id and gets exactly one response with that id.
+ * requests frames and never holds a whole run. Every request gets exactly one response.
  * The requests are declared in requests.ts.
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 6;
+export const PROTOCOL_VERSION = 7;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';
@@ -57,14 +58,13 @@ export type WorkerResponse = ResponseTo<RequestType> | Failed;
 /** A request as it is posted to the worker. */
 export interface Envelope {
   readonly version: number;
-  readonly id: number;
   readonly request: Request;
 }
 
-/** A response as it is posted to the page, or a notice. */
-export type FromWorker =
-  | { readonly version: number; readonly id: number; readonly response: WorkerResponse }
-  | { readonly version: number; readonly id: null; readonly notice: Notice };
+/** All requests share one call, so that the worker can check their version. */
+export interface SimulatorCalls {
+  request: Call<Envelope, WorkerResponse, Progress>;
+}
 
 /** Another tab or session changed an open run, or this tab became its writer. */
 export interface RunChanged extends RunSnapshot {
@@ -85,14 +85,17 @@ export interface Crashed {
 
 /** How far a long task has come. */
 export interface Progress {
-  /** Names the task in a `cancel` request. */
-  readonly task: number;
   /** What it does, as a message for the user. */
   readonly activity: string;
   /** From 0 to 1; null if unknown. */
   readonly share: number | null;
 }
 
-/** A message that the worker sends without a request. A null `progress` means that the long task has ended. */
-export type Notice =
-  RunChanged | Crashed | { readonly type: 'progress'; readonly progress: Progress | null };
+/** This tab got the lock of a run that it was following. The page responds with a `takeOver` request. */
+export interface Promoted {
+  readonly type: 'promoted';
+  readonly runId: string;
+}
+
+/** A message that the worker sends without a request. */
+export type Notice = RunChanged | Crashed | Promoted;

@@ -76,8 +76,8 @@ export interface Requests {
   openLast: Call<unknown, Opened>;
   openFirst: Call<unknown, Opened>;
 
-  /** Cancels a task that has reported progress. It is not queued, since the queue is running that task. */
-  cancel: Call<{ task: number }, Done>;
+  /** Reloads a run as its writer after a `promoted` notice. As a request, the replay has progress and can be cancelled. */
+  takeOver: Call<OfRun, Done>;
 
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, or null for the scenario's opening step. `scenarioId` can

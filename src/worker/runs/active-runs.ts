@@ -230,10 +230,12 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Becomes the writer of a run that this tab followed, and reloads it. False if the run has been closed. */
+  /** Becomes the writer of a run that this tab followed, and reloads it. False if it does not have the lock. */
   async takeOver(active: ActiveRun): Promise<boolean> {
     const { run, fullTrack, playhead } = active.open;
-    if (this.find(run.runId) !== active) return false;
+    // The run may have been closed and opened again since the promotion.
+    if (!active.isPromoted) return false;
+    active.isPromoted = false;
     active.role = 'writer';
     try {
       const loaded = await this.load(run.runId, { run, commands: fullTrack.commands }, 'writer');
@@ -295,18 +297,23 @@ export class ActiveRuns {
     };
     const lock = await this.tabs.lock(runId, () => {
       if (loading.active === null) loading.wasPromoted = true;
-      else this.listeners.promoted(loading.active);
+      else this.promote(loading.active);
     });
     const open = await load(lock.role).catch((error: unknown) => {
       lock.release();
       throw error;
     });
-    const active: ActiveRun = { open, lock, role: lock.role, references: 0 };
+    const active: ActiveRun = { open, lock, role: lock.role, isPromoted: false, references: 0 };
     loading.active = active;
     this.runs.set(runId, active);
     await saveRun(this.repository, active, puts);
-    if (loading.wasPromoted) this.listeners.promoted(active);
+    if (loading.wasPromoted) this.promote(active);
     return active;
+  }
+
+  private promote(active: ActiveRun): void {
+    active.isPromoted = true;
+    this.listeners.promoted(active);
   }
 
   /** Reports a change to other tabs and to the other sessions that show the run. */

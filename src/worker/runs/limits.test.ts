@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../core/command';
 import { RUN_FRAMES_MAX } from '../../core/limits';
-import type { Progress } from '../protocol';
+import type { LongTask } from '../../app/run/simulator';
+import { defined } from '../../core/testing/defined';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { busyRunFile, enlarged, TEN_MINUTES } from '../testing/long-runs';
 import { openTab } from '../testing/worlds';
@@ -13,18 +14,17 @@ const TEN_SECONDS: Command = { type: 'advanceClock', ms: 10_000 };
 function profile() {
   const store = new MemoryKeyValue();
   const user = {
-    seen: [] as (Progress | null)[],
-    cancelsAt: (() => false) as (progress: Progress) => boolean,
+    seen: [] as (LongTask | null)[],
+    cancelsAt: (() => false) as (progress: LongTask) => boolean,
   };
   const visit = (intervalMs = 0) => {
-    const report = (progress: Progress | null): void => {
+    const report = (progress: LongTask | null): void => {
       user.seen.push(progress);
       if (progress === null || !user.cancelsAt(progress)) return;
-      void tab.ask({ type: 'cancel', task: progress.task });
+      progress.controller.abort();
     };
     const openStore = () => Promise.resolve(store);
-    const tab = openTab({ openStore, progress: { report, intervalMs } });
-    return tab;
+    return openTab({ openStore, onProgress: report, pauseEveryMs: intervalMs });
   };
   const contents = async () => {
     const keys = await store.keys();
@@ -33,7 +33,7 @@ function profile() {
   return { store, user, visit, contents };
 }
 
-const halfway = ({ share }: Progress): boolean => (share ?? 0) > 0.5;
+const halfway = ({ share }: LongTask): boolean => (share ?? 0) > 0.5;
 
 describe('a long task', () => {
   test('reports rising progress, and then its end', async () => {
@@ -113,9 +113,9 @@ describe('a long task', () => {
     const { user, visit } = profile();
     const tab = visit();
     await tab.ask({ type: 'importRun', text: busyRunFile([PRODUCE]) });
-    const task = user.seen[0]?.task ?? -1;
+    const earlier = defined(user.seen[0]).controller;
     user.cancelsAt = () => {
-      void tab.ask({ type: 'cancel', task });
+      earlier.abort();
       return false;
     };
     expect((await tab.ask({ type: 'perform', command: TEN_SECONDS, after: 1 })).run.steps).toBe(2);

@@ -12,7 +12,7 @@ export interface RunContext {
   readonly runs: ActiveRuns;
   readonly loader: RunLoader;
   snapshot(active: ActiveRun): Promise<RunSnapshot>;
-  /** Tells the sessions that show a run that its lesson has changed. */
+  /** Tells the sessions that show a run that it, or its lesson, has changed. */
   announce(active: ActiveRun): Promise<void>;
   /** Random hexadecimal digits. */
   newId(): string;

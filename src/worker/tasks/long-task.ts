@@ -1,18 +1,15 @@
+import type { CallContext } from '../../rpc/serve';
 import type { Progress } from '../protocol';
 import { Rejection } from '../validation/rejection';
 
 /**
  * Progress and Cancel for the task that the worker's queue is running. A worker receives no message while it computes,
- * and plain HTTP has no shared memory, so long work pauses now and then: it reports its progress, lets the `cancel`
- * request in, and throws if there was one. Other requests stay in the queue and never see unfinished work.
+ * and plain HTTP has no shared memory, so long work pauses now and then: it reports its progress, lets messages
+ * in, and throws if the caller has cancelled. Other requests stay in the queue and never see unfinished work.
  */
 
-export interface ProgressOptions {
-  /** Null: the task that was reported last has ended. */
-  report(progress: Progress | null): void;
-  /** How long a task computes between two pauses. */
-  readonly intervalMs: number;
-}
+/** Who gets a task's progress, and can cancel it. */
+export type Caller = Pick<CallContext<Progress>, 'signal' | 'progress'>;
 
 /** The user cancelled the task. */
 export class Cancelled extends Rejection {
@@ -26,37 +23,26 @@ export class Cancelled extends Rejection {
 }
 
 interface Task {
-  readonly id: number;
-  readonly options: ProgressOptions;
+  readonly caller: Caller;
+  /** How long it computes between two pauses. */
+  readonly intervalMs: number;
   pauseAtMs: number;
-  isReported: boolean;
-  isCancelled: boolean;
 }
 
 /** A worker runs one task at a time, so any code that it calls can pause it without being handed it. */
 let running: Task | null = null;
-let lastId = 0;
 
 /** Runs work that may pause. Outside of this, as on the command line, no pause is ever due. */
 export async function runAsTask<Result>(
-  options: ProgressOptions,
+  { caller, intervalMs }: Omit<Task, 'pauseAtMs'>,
   work: () => Result | Promise<Result>,
 ): Promise<Result> {
-  lastId += 1;
-  const pauseAtMs = performance.now() + options.intervalMs;
-  const task: Task = { id: lastId, options, pauseAtMs, isReported: false, isCancelled: false };
-  running = task;
+  running = { caller, intervalMs, pauseAtMs: performance.now() + intervalMs };
   try {
     return await work();
   } finally {
     running = null;
-    if (task.isReported) options.report(null);
   }
-}
-
-/** Cancels a task at its next pause, unless it has ended. */
-export function cancelTask(id: number): void {
-  if (running?.id === id) running.isCancelled = true;
 }
 
 /** Cheap enough to ask after every command. */
@@ -65,14 +51,14 @@ export function isPauseDue(): boolean {
 }
 
 /** Reports progress and lets messages in. Rejects with Cancelled, so call it only where stopping loses nothing. */
-export async function pause(progress: Omit<Progress, 'task'>): Promise<void> {
+export async function pause(progress: Progress): Promise<void> {
   const task = running;
   if (task === null) return;
-  task.isReported = true;
-  task.options.report({ ...progress, task: task.id });
+  // Not awaited, so that a busy page does not slow the work down.
+  void task.caller.progress(progress);
   await new Promise((resolve) => setTimeout(resolve));
-  if (task.isCancelled) throw new Cancelled();
-  task.pauseAtMs = performance.now() + task.options.intervalMs;
+  if (task.caller.signal.aborted) throw new Cancelled();
+  task.pauseAtMs = performance.now() + task.intervalMs;
 }
 
 /** Does work that yields its share done, and pauses it when that is due. */

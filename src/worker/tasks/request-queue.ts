@@ -1,4 +1,4 @@
-import { runAsTask, type ProgressOptions } from './long-task';
+import { runAsTask, type Caller } from './long-task';
 
 /**
  * Runs the worker's tasks one at a time, in order of arrival. Tasks wait for storage, so without the queue:
@@ -10,19 +10,21 @@ import { runAsTask, type ProgressOptions } from './long-task';
 export class RequestQueue {
   private last: Promise<unknown>;
 
-  /** No task runs before `ready` has resolved. Without `progress`, tasks cannot be cancelled. */
+  /** No task runs before `ready` has resolved. Without `pauseEveryMs`, tasks cannot be cancelled. */
   constructor(
     ready: Promise<void>,
-    private readonly progress?: ProgressOptions,
+    private readonly pauseEveryMs?: number,
   ) {
     this.last = ready;
   }
 
   /** Runs a task after all earlier ones. A task that rejects does not hold up later ones. */
-  run<Result>(task: () => Result | Promise<Result>): Promise<Result> {
-    const { progress } = this;
+  run<Result>(task: () => Result | Promise<Result>, caller?: Caller): Promise<Result> {
+    const intervalMs = this.pauseEveryMs;
     const result = this.last.then(() =>
-      progress === undefined ? task() : runAsTask(progress, task),
+      caller === undefined || intervalMs === undefined
+        ? task()
+        : runAsTask({ caller, intervalMs }, task),
     );
     this.last = result.catch(() => undefined);
     return result;

@@ -1,10 +1,15 @@
+import type { LongTask, SimulatorNotice } from '../../app/run/simulator';
+import { SimulatorClient } from '../../app/run/worker-client';
+import { serve } from '../../rpc/serve';
+import { LocalWorker } from '../../rpc/testing/local-worker';
+import { simulatorHandlers } from '../receive';
 import { gradeQuestions } from '../../lessons/grading';
 import type { FrameIndex } from '../../core/ids';
 import type { Scenario } from '../../lessons/scenario';
 import type { Change, KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import type {
-  Notice,
+  SimulatorCalls,
   Request,
   RequestType,
   ResponseTo,
@@ -19,7 +24,7 @@ import { breaking, exercise, lesson } from './lesson';
 
 /** A simulation with one session. Like a session, it adds the run id to requests and closes the run that it leaves. */
 export interface Tab {
-  readonly notices: Notice[];
+  readonly notices: SimulatorNotice[];
   /** The response, which must not be `failed`. */
   ask<Type extends RequestType>(
     request: SessionRequest & { type: Type },
@@ -54,16 +59,38 @@ export function testSimulation(options: TestOptions = {}): Simulation {
   });
 }
 
-export function openTab(options: TestOptions = {}): Tab {
-  const notices: Notice[] = [];
-  const simulation = testSimulation({ notify: (notice) => notices.push(notice), ...options });
+type ClientOptions = Omit<TestOptions, 'notify'>;
+
+/** The page's client of a {@link testSimulation}, without a Web Worker. */
+export function testClient(options: ClientOptions = {}): SimulatorClient {
+  const worker = new LocalWorker();
+  const simulation = testSimulation({
+    ...options,
+    notify: (notice) => {
+      worker.scope.postMessage(notice, []);
+    },
+  });
+  serve<SimulatorCalls>(worker.scope, simulatorHandlers(simulation));
+  return new SimulatorClient(worker);
+}
+
+export function openTab({
+  onProgress,
+  ...options
+}: ClientOptions & { onProgress?: (progress: LongTask | null) => void } = {}): Tab {
+  const notices: SimulatorNotice[] = [];
+  const client = testClient(options);
+  client.onNotice((notice) => {
+    if (notice.type === 'progress') onProgress?.(notice.progress);
+    else notices.push(notice);
+  });
   let runId = '';
   async function send(request: SessionRequest): Promise<WorkerResponse> {
-    const response = await simulation.handle({ runId, ...request } as Request);
+    const response = await client.ask({ runId, ...request } as Request);
     if (response.type !== 'opened') return response;
     const previous = runId;
     runId = response.run.runId;
-    if (previous !== '') await simulation.handle({ type: 'closeRun', runId: previous });
+    if (previous !== '') await client.ask({ type: 'closeRun', runId: previous });
     // The revision only orders responses. Without it, tests can compare whole responses.
     return { ...response, revision: 0 };
   }
@@ -84,7 +111,7 @@ export function openTab(options: TestOptions = {}): Tab {
     },
     async settled() {
       // Twice, because a broadcast from another tab may be queued behind the first request.
-      for (let turn = 0; turn < 2; turn += 1) await simulation.handle({ type: 'catalogue' });
+      for (let turn = 0; turn < 2; turn += 1) await client.ask({ type: 'catalogue' });
     },
   };
 }

@@ -6,19 +6,15 @@ import {
   type SearchProgress,
 } from '../../../check/result';
 import type { CheckSettings } from '../../../check/settings';
-import type {
-  CheckJob,
-  CheckRequest,
-  CheckResponse,
-  LostCopies,
-} from '../../../worker/protocol/check';
+import { WorkerClient } from '../../../rpc/client';
+import type { WorkerPort } from '../../../rpc/ports';
+import type { CheckCalls, LostCopies } from '../../../worker/protocol/check';
 
-/** The part of a Worker that a search needs; tests bring their own. */
-export interface SearchWorker {
-  postMessage(request: CheckRequest): void;
-  terminate(): void;
-  onmessage: ((event: MessageEvent<CheckResponse>) => unknown) | null;
-  onerror: ((event: ErrorEvent) => unknown) | null;
+type SearchWorker = WorkerClient<CheckCalls>;
+
+interface Job {
+  readonly kind: keyof CheckCalls;
+  readonly id: RowId;
 }
 
 export interface Row {
@@ -35,13 +31,13 @@ export interface Row {
 interface Slot {
   readonly worker: SearchWorker;
   readonly id: RowId;
-  /** Whether the worker is waiting for the request to continue. */
-  isWaiting: boolean;
+  /** Lets the worker continue, if it waits after a report. */
+  proceed: (() => void) | null;
 }
 
 const NO_PROGRESS: SearchProgress = { runsTried: 0, states: 0, fraction: 0 };
 
-function jobKindOf({ result, fix }: Row): CheckJob['kind'] | null {
+function jobKindOf({ result, fix }: Row): Job['kind'] | null {
   if (result === null) return 'row';
   return result.verdict === 'loss' && fix === null ? 'fix' : null;
 }
@@ -70,15 +66,15 @@ export class CheckSearch {
 
   constructor(
     readonly settings: CheckSettings,
-    private readonly pool: { readonly size: number; readonly start: () => SearchWorker },
+    private readonly pool: { readonly size: number; readonly start: () => WorkerPort },
   ) {}
 
   /** Starts the search, or continues it after {@link pause} or {@link release}. A cancelled search stays cancelled. */
   run(): void {
     this.isPaused = false;
     for (const slot of this.slots) {
-      if (slot.isWaiting) slot.worker.postMessage('continue');
-      slot.isWaiting = false;
+      slot.proceed?.();
+      slot.proceed = null;
     }
     this.fill();
   }
@@ -90,7 +86,7 @@ export class CheckSearch {
 
   /** Ends the workers, which frees their memory. Finished rows are kept, and the others will start again. */
   release(): void {
-    for (const slot of this.slots) this.vacate(slot, {}).terminate();
+    for (const slot of this.slots) void this.vacate(slot, {}).close();
   }
 
   cancel(): void {
@@ -111,53 +107,41 @@ export class CheckSearch {
     while (!this.isPaused && !this.isCancelled && this.slots.size < this.pool.size) {
       const job = this.nextJob('row') ?? this.nextJob('fix');
       if (job === null) break;
-      this.assign(spare ?? this.pool.start(), job);
+      void this.assign(spare ?? new WorkerClient(this.pool.start()), job);
       spare = undefined;
     }
-    spare?.terminate();
+    void spare?.close();
   }
 
-  private nextJob(kind: CheckJob['kind']): CheckJob | null {
+  private nextJob(kind: Job['kind']): Job | null {
     const row = this.rows.find(
       (each) => each.progress === null && !each.hasFailed && jobKindOf(each) === kind,
     );
-    return row === undefined ? null : { kind, id: row.id, settings: this.settings };
+    return row === undefined ? null : { kind, id: row.id };
   }
 
-  private assign(worker: SearchWorker, job: CheckJob): void {
-    const slot: Slot = { worker, id: job.id, isWaiting: false };
+  private async assign(worker: SearchWorker, { kind, id }: Job): Promise<void> {
+    const slot: Slot = { worker, id, proceed: null };
     this.slots.add(slot);
-    this.update(job.id, { progress: NO_PROGRESS });
-    worker.onmessage = ({ data }) => {
-      this.receive(slot, data);
+    this.update(id, { progress: NO_PROGRESS });
+    const onProgress = async (progress: SearchProgress): Promise<void> => {
+      this.update(id, { progress });
+      if (this.isPaused) await new Promise<void>((resolve) => (slot.proceed = resolve));
     };
-    worker.onerror = () => {
-      this.vacate(slot, { hasFailed: true }).terminate();
+    const found = await worker
+      .call(kind, { id, settings: this.settings }, { onProgress })
+      .catch(() => null);
+    // The slot was released, and its row may be with another worker by now.
+    if (!this.slots.has(slot)) return;
+    if (found === null) {
+      void this.vacate(slot, { hasFailed: true }).close();
       this.fill();
-    };
-    worker.postMessage(job);
-  }
-
-  private receive(slot: Slot, response: CheckResponse): void {
-    switch (response.type) {
-      case 'progress':
-        this.update(slot.id, { progress: response.progress });
-        if (this.isPaused) slot.isWaiting = true;
-        else slot.worker.postMessage('continue');
-        return;
-      case 'row':
-        this.fill(this.vacate(slot, { result: response.result, copies: response.copies }));
-        return;
-      case 'fix':
-        this.fill(this.vacate(slot, { fix: response.fix }));
-    }
+    } else this.fill(this.vacate(slot, found));
   }
 
   private vacate(slot: Slot, outcome: Partial<Row>): SearchWorker {
     this.slots.delete(slot);
     this.update(slot.id, { ...outcome, progress: null });
-    slot.worker.onmessage = null;
-    slot.worker.onerror = null;
     return slot.worker;
   }
 

@@ -1,31 +1,48 @@
 import { expect, test } from 'vitest';
-import { ROW_IDS, type RowResult } from '../../../check/result';
+import { ROW_IDS, type RowResult, type SearchProgress } from '../../../check/result';
 import { DEFAULT_SETTINGS } from '../../../check/settings';
 import { defined } from '../../../core/testing/defined';
-import type { CheckRequest, CheckResponse } from '../../../worker/protocol/check';
-import { CheckSearch, type SearchWorker } from './check-search.svelte';
+import { serve, type CallContext } from '../../../rpc/serve';
+import { LocalWorker } from '../../../rpc/testing/local-worker';
+import type { CheckCalls, CheckJob } from '../../../worker/protocol/check';
+import { CheckSearch } from './check-search.svelte';
 
-class FakeWorker implements SearchWorker {
+/** Lets all pending promises settle. */
+const settled = () => new Promise((resolve) => setImmediate(resolve));
+
+class FakeWorker extends LocalWorker {
   readonly requests: string[] = [];
-  isTerminated = false;
-  onmessage: SearchWorker['onmessage'] = null;
-  onerror: SearchWorker['onerror'] = null;
+  private current: { call: CallContext<SearchProgress>; resolve: (result: never) => void } | null =
+    null;
 
-  postMessage(request: CheckRequest): void {
-    this.requests.push(request === 'continue' ? request : `${request.kind} ${request.id}`);
+  constructor() {
+    super();
+    const handler =
+      (kind: string) =>
+      ({ id }: CheckJob, call: CallContext<SearchProgress>) =>
+        new Promise<never>((resolve) => {
+          this.requests.push(`${kind} ${id}`);
+          this.current = { call, resolve };
+        });
+    serve<CheckCalls>(this.scope, { row: handler('row'), fix: handler('fix') });
   }
 
-  terminate(): void {
-    this.isTerminated = true;
+  async report(): Promise<void> {
+    const progress = { runsTried: 5, states: 9, fraction: 0.5 };
+    void defined(this.current)
+      .call.progress(progress)
+      .then(() => this.requests.push('continue'));
+    await settled();
   }
 
-  respond(data: CheckResponse): void {
-    this.onmessage?.(new MessageEvent('message', { data }));
+  async respond(result: CheckCalls[keyof CheckCalls]['result']): Promise<void> {
+    defined(this.current).resolve(result as never);
+    await settled();
   }
 
   /** The pool reads only the verdict of a result. */
-  finishRow(verdict: RowResult['verdict'] = 'no-loss'): void {
-    this.respond({ type: 'row', result: { verdict } as RowResult, copies: null });
+  finishRow(verdict: RowResult['verdict'] = 'no-loss'): Promise<void> {
+    return this.respond({ result: { verdict } as RowResult, copies: null });
   }
 }
 
@@ -37,37 +54,33 @@ function started(size: number) {
   return { search, workers, first: defined(workers[0]) };
 }
 
-const PROGRESS = {
-  type: 'progress',
-  progress: { runsTried: 5, states: 9, fraction: 0.5 },
-} as const;
-
-test('a worker takes the next row, fixes come last, and a worker without a job ends', () => {
+test('a worker takes the next row, fixes come last, and a worker without a job ends', async () => {
   const { search, first } = started(1);
-  for (const id of ROW_IDS) first.finishRow(id === 'one-crash' ? 'loss' : 'no-loss');
+  for (const id of ROW_IDS) await first.finishRow(id === 'one-crash' ? 'loss' : 'no-loss');
   expect(first.requests).toEqual([...ROW_IDS.map((id) => `row ${id}`), 'fix one-crash']);
   expect([search.status, first.isTerminated]).toEqual(['searching', false]);
-  first.respond({ type: 'fix', fix: { kind: 'none', changesTried: 3 } });
+  await first.respond({ fix: { kind: 'none', changesTried: 3 } });
   expect([search.status, first.isTerminated]).toEqual(['finished', true]);
 });
 
-test('a paused search asks for nothing, and goes on where it was', () => {
+test('a paused search asks for nothing, and goes on where it was', async () => {
   const { search, first, workers } = started(2);
   search.pause();
-  first.respond(PROGRESS);
+  await first.report();
   expect(first.requests).toEqual(['row rolling-restart']);
   search.run();
+  await settled();
   expect(workers.map(({ requests }) => requests)).toEqual([
     ['row rolling-restart', 'continue'],
     ['row one-crash'],
   ]);
 });
 
-test('Cancel ends the workers and keeps finished rows, and Resume searches the others', () => {
+test('Cancel ends the workers and keeps finished rows, and Resume searches the others', async () => {
   const { search, first, workers } = started(2);
-  first.finishRow();
+  await first.finishRow();
   search.cancel();
-  first.finishRow();
+  await first.finishRow();
   search.run();
   expect(search.status).toBe('cancelled');
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true]);
@@ -79,10 +92,11 @@ test('Cancel ends the workers and keeps finished rows, and Resume searches the o
   ]);
 });
 
-test('a broken worker fails only its row, which can be tried again', () => {
+test('a broken worker fails only its row, which can be tried again', async () => {
   const { search, first, workers } = started(1);
-  first.onerror?.(new Event('error') as ErrorEvent);
-  for (let row = 1; row < ROW_IDS.length; row += 1) defined(workers[1]).finishRow();
+  first.breakDown('out of memory');
+  await settled();
+  for (let row = 1; row < ROW_IDS.length; row += 1) await defined(workers[1]).finishRow();
   expect(search.status).toBe('failed');
   search.resume();
   expect(workers[2]?.requests).toEqual(['row rolling-restart']);

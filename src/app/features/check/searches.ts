@@ -1,4 +1,5 @@
 import type { CheckSettings } from '../../../check/settings';
+import { browserPort, type WorkerPort } from '../../../rpc/ports';
 import { CheckSearch } from './check-search.svelte';
 import { queryOf } from './settings-query';
 
@@ -9,11 +10,13 @@ const SEARCHES_KEPT = 30;
 /** By their settings, least recently used first. They outlive the page, so that Back from a run finds its table. */
 const searches = new Map<string, CheckSearch>();
 
-function startWorker(): Worker {
+function startWorker(): WorkerPort {
   // Written literally, so that the bundler finds the worker.
-  return new Worker(new URL('../../../worker/check.worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  return browserPort(
+    new Worker(new URL('../../../worker/check.worker.ts', import.meta.url), {
+      type: 'module',
+    }),
+  );
 }
 
 /** The search of these settings, with whatever it has found so far. */

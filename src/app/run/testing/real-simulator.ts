@@ -1,6 +1,6 @@
-import type { Crashed, Notice, Request, RunChanged } from '../../../worker/protocol';
-import { testSimulation } from '../../../worker/testing/worlds';
-import type { Simulator } from '../simulator';
+import type { Crashed, Request, RunChanged } from '../../../worker/protocol';
+import { testClient } from '../../../worker/testing/worlds';
+import type { Simulator, SimulatorNotice } from '../simulator';
 
 /**
  * A real simulation without a Web Worker. Each response waits for `before`, and is replaced by whatever `before`
@@ -8,27 +8,27 @@ import type { Simulator } from '../simulator';
  */
 export function realSimulator(
   before: (request: Request) => Promise<void> | undefined = () => undefined,
-  options: Parameters<typeof testSimulation>[0] = {},
+  options: Parameters<typeof testClient>[0] = {},
 ): {
   readonly simulator: Simulator;
   readonly notify: (notice: Crashed | Omit<RunChanged, 'revision'>) => void;
 } {
   let ids = 0;
   let revision = 0;
-  const listeners = new Set<(notice: Notice) => void>();
-  const deliver = (notice: Notice): void => {
+  const listeners = new Set<(notice: SimulatorNotice) => void>();
+  const deliver = (notice: SimulatorNotice): void => {
     for (const listener of listeners) listener(notice);
   };
-  const simulation = testSimulation({
+  const client = testClient({
     exercises: [],
-    notify: deliver,
     newId: () => String((ids += 1)),
     ...options,
   });
+  client.onNotice(deliver);
   return {
     simulator: {
       async ask(request) {
-        const response = await simulation.handle(request);
+        const response = await client.ask(request);
         if (response.type === 'opened') revision = response.revision;
         await before(request);
         return response;

@@ -1,4 +1,5 @@
 import type { ClusterEvidence, PartitionEvidence } from '../../../../evidence/evidence';
+import type { Call } from '../../../../rpc/call';
 
 /** A file with its path in the chosen folder, or pasted text with the name under which its lines are quoted. */
 export type ReadInput =
@@ -12,9 +13,9 @@ export interface ReadProgress {
   readonly name: string;
 }
 
-/** The worker sends the partitions in batches, so that it never holds a second copy of them all. */
-export type ReadMessage =
-  | { readonly type: 'progress'; readonly progress: ReadProgress }
-  | { readonly type: 'partitions'; readonly partitions: readonly PartitionEvidence[] }
-  | { readonly type: 'done'; readonly cluster: ClusterEvidence }
-  | { readonly type: 'failed'; readonly message: string };
+/** The worker reports the partitions in batches, so that it never holds a second copy of them all. */
+export type ReadReport = ReadProgress | { readonly partitions: readonly PartitionEvidence[] };
+
+export interface ReadCalls {
+  read: Call<readonly ReadInput[], ClusterEvidence, ReadReport>;
+}

@@ -1,38 +1,36 @@
-import type { PartitionEvidence } from '../../../../evidence/evidence';
+import type { ClusterEvidence, PartitionEvidence } from '../../../../evidence/evidence';
 import { readStreams, type StreamInput } from '../../../../evidence/read-streams';
-import type { ReadInput, ReadMessage } from './protocol';
+import { serve, type CallContext } from '../../../../rpc/serve';
+import type { ReadCalls, ReadInput, ReadReport } from './protocol';
 
 const CHUNK_BYTES = 1 << 20;
 const PROGRESS_INTERVAL_MS = 100;
 const ENTRIES_PER_BATCH = 2000;
 
-function post(message: ReadMessage): void {
-  self.postMessage(message);
-}
+type Caller = CallContext<ReadReport>;
 
-self.onmessage = ({ data }: MessageEvent<readonly ReadInput[]>) => {
-  read(data).catch((error: unknown) => {
-    post({ type: 'failed', message: error instanceof Error ? error.message : String(error) });
-  });
-};
+serve<ReadCalls>(self, { read });
 
-async function read(inputs: readonly ReadInput[]): Promise<void> {
-  const reading = await readStreams(streamsOf(inputs));
+async function read(inputs: readonly ReadInput[], { progress }: Caller): Promise<ClusterEvidence> {
+  const reading = await readStreams(streamsOf(inputs, progress));
   let partitions: PartitionEvidence[] = [];
   let entries = 0;
   for (const partition of reading.partitions()) {
     partitions.push(partition);
     entries += partition.states.length + partition.facts.length;
     if (entries < ENTRIES_PER_BATCH) continue;
-    post({ type: 'partitions', partitions });
+    void progress({ partitions });
     partitions = [];
     entries = 0;
   }
-  post({ type: 'partitions', partitions });
-  post({ type: 'done', cluster: reading.cluster() });
+  void progress({ partitions });
+  return reading.cluster();
 }
 
-function* streamsOf(inputs: readonly ReadInput[]): Generator<StreamInput> {
+function* streamsOf(
+  inputs: readonly ReadInput[],
+  progress: Caller['progress'],
+): Generator<StreamInput> {
   const all = inputs.map((input) =>
     'file' in input ? input : { name: input.name, file: new Blob([input.text]) },
   );
@@ -46,10 +44,7 @@ function* streamsOf(inputs: readonly ReadInput[]): Generator<StreamInput> {
         for (let at = 0; at < file.size; at += CHUNK_BYTES) {
           if (performance.now() - reportedMs >= PROGRESS_INTERVAL_MS) {
             reportedMs = performance.now();
-            post({
-              type: 'progress',
-              progress: { name, bytesRead: finishedBytes + at, totalBytes },
-            });
+            void progress({ name, bytesRead: finishedBytes + at, totalBytes });
           }
           yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
         }

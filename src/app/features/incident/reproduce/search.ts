@@ -1,8 +1,11 @@
 import type { Goal } from '../../../../evidence/reproduce/goal';
-import type { Reproduction, SearchMessage } from '../../../../evidence/reproduce/reproduction';
+import type { Reproduction } from '../../../../evidence/reproduce/reproduction';
+import { WorkerClient } from '../../../../rpc/client';
+import { browserPort } from '../../../../rpc/ports';
+import type { ReproduceCalls } from '../../../../worker/protocol/reproduce';
 
 /** Searches in a worker of its own. Resolves with null once `signal` aborts, and rejects if the worker fails. */
-export function search(
+export async function search(
   goal: Goal,
   onProgress: (share: number) => void,
   signal: AbortSignal,
@@ -10,20 +13,13 @@ export function search(
   const worker = new Worker(new URL('../../../../worker/reproduce.worker.ts', import.meta.url), {
     type: 'module',
   });
-  return new Promise<Reproduction | null>((resolve, reject) => {
-    signal.addEventListener('abort', () => {
-      resolve(null);
-    });
-    worker.onerror = (event) => {
-      event.preventDefault();
-      reject(new Error(event.message));
-    };
-    worker.onmessage = ({ data }: MessageEvent<SearchMessage>) => {
-      if (data.type === 'progress') onProgress(data.share);
-      else resolve(data.reproduction);
-    };
-    worker.postMessage(goal);
-  }).finally(() => {
-    worker.terminate();
-  });
+  const client = new WorkerClient<ReproduceCalls>(browserPort(worker));
+  try {
+    return await client.call('reproduce', goal, { signal, onProgress });
+  } catch (error) {
+    if (signal.aborted) return null;
+    throw error;
+  } finally {
+    void client.close();
+  }
 }

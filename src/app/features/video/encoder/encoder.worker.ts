@@ -1,40 +1,35 @@
 /// <reference lib="webworker" />
-import type { FromEncoder, ToEncoder, VideoOptions, Writer } from './protocol';
+import { serve } from '../../../../rpc/serve';
+import type { Encoded, EncoderCalls, VideoOptions, Writer } from './protocol';
 
 declare const self: DedicatedWorkerGlobalScope;
 
 let writer: Writer | null = null;
-/** What was asked is done one after the other. */
-let turn: Promise<void> = Promise.resolve();
+/** A writer takes one picture at a time, but calls may overlap. */
+let lastTurn: Promise<unknown> = Promise.resolve();
 
-self.onmessage = ({ data }: MessageEvent<ToEncoder>) => {
-  turn = turn.then(async () => {
-    try {
-      await answer(data);
-    } catch (error) {
-      reply({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
-    }
-  });
-};
-
-async function answer(request: ToEncoder): Promise<void> {
-  switch (request.type) {
-    case 'begin':
-      writer = await begin(request.options);
-      reply({ type: 'begun' });
-      return;
-    case 'add':
-      await writer?.add(request.picture, request.count);
-      reply({ type: 'added' });
-      return;
-    case 'finish': {
+serve<EncoderCalls>(self, {
+  begin: (options) =>
+    inTurn(async () => {
+      writer = await begin(options);
+    }),
+  add: ({ picture, count }) =>
+    inTurn(async () => {
+      await writer?.add(picture, count);
+    }),
+  finish: (_params, { transfer }) =>
+    inTurn(async () => {
       const bytes = (await writer?.finish()) ?? new ArrayBuffer(0);
-      reply({ type: 'finished', bytes }, [bytes]);
-      return;
-    }
-    default:
-      request satisfies never;
-  }
+      transfer(bytes);
+      return bytes;
+    }),
+});
+
+/** After a failure, all later calls fail too, since the file would have a gap. */
+function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = lastTurn.then(work);
+  lastTurn = result;
+  return result;
 }
 
 async function begin(options: VideoOptions): Promise<Writer> {
@@ -42,7 +37,7 @@ async function begin(options: VideoOptions): Promise<Writer> {
     return await (
       await import('./movie')
     ).beginMovie(options, () => {
-      reply({ type: 'encoded', frames: 1 });
+      reportEncoded(1);
     });
   }
   const gif = (await import('./gif')).beginGif(options);
@@ -50,11 +45,11 @@ async function begin(options: VideoOptions): Promise<Writer> {
     ...gif,
     add: async (picture, frames) => {
       await gif.add(picture, frames);
-      reply({ type: 'encoded', frames });
+      reportEncoded(frames);
     },
   };
 }
 
-function reply(message: FromEncoder, transfer: Transferable[] = []): void {
-  self.postMessage(message, transfer);
+function reportEncoded(frames: number): void {
+  self.postMessage({ type: 'encoded', frames } satisfies Encoded);
 }

@@ -1,3 +1,5 @@
+import type { Call } from '../../../../rpc/call';
+
 /** What a file can be. */
 export type VideoFormat = 'webm' | 'mp4' | 'gif';
 
@@ -13,21 +15,19 @@ export interface VideoOptions {
   readonly bitrate: number;
 }
 
-/** What the page asks of the encoder. Each is answered once, in the order in which they were asked. */
-export type ToEncoder =
-  | { readonly type: 'begin'; readonly options: VideoOptions }
+/** The encoder handles its calls one at a time, in order. */
+export interface EncoderCalls {
+  begin: Call<VideoOptions, unknown>;
   /** A picture that stands for `count` frames; it belongs to the encoder then. */
-  | { readonly type: 'add'; readonly picture: ImageBitmap; readonly count: number }
-  | { readonly type: 'finish' };
+  add: Call<{ readonly picture: ImageBitmap; readonly count: number }, unknown>;
+  finish: Call<null, ArrayBuffer>;
+}
 
-/** What the encoder answers. After `failed` nothing more can be asked. */
-export type FromEncoder =
-  | { readonly type: 'begun' }
-  | { readonly type: 'added' }
-  /** Not a response: the encoder has finished `frames` more frames. */
-  | { readonly type: 'encoded'; readonly frames: number }
-  | { readonly type: 'finished'; readonly bytes: ArrayBuffer }
-  | { readonly type: 'failed'; readonly reason: string };
+/** The encoder has finished `frames` more frames. A codec does so on its own time, also between calls. */
+export interface Encoded {
+  readonly type: 'encoded';
+  readonly frames: number;
+}
 
 /** A file that grows picture by picture. */
 export interface Writer {
