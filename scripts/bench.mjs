@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { preview } from 'vite';
 import { requireChromium } from './browsers.mjs';
-import { buildAll } from './bench/build.mjs';
+import { buildModelWorker } from './bench/build.mjs';
 import { checkReport } from './bench/check.mjs';
 import { Figures } from './bench/figures.mjs';
 import { measureGrowth } from './bench/growth.mjs';
@@ -17,12 +17,16 @@ import { logsReport } from './bench/logs.mjs';
 import { askModelWorker } from './bench/models.mjs';
 import { comparisonReport, growthTable, liveReport, report, videoReport } from './bench/report.mjs';
 import { Sampler } from './bench/sampler.mjs';
+import { FULL_SIZE, TINY_SIZE } from './bench/sizes.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
+import { buildPage } from './package/build.mjs';
 
 const USAGE = `npm run bench -- [options]
 
   --frames N      length of the long runs, at least 1000 (100000); the short runs have a tenth of that
   --no-films      skip the video figures
+  --tiny          take every measurement once on the least input, to see that the benchmark works
+  --built DIR     measure the page that is built in DIR, and do not build it
   --live          measure only live play
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --logs          measure only the log reader; needs no browser
@@ -31,25 +35,28 @@ const USAGE = `npm run bench -- [options]
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const options = readOptions();
+const { size } = options;
 const lengths = [Math.round(options.frames / 10), options.frames];
 if (options.growth) {
   console.log(`${describeMachine()}\n\n${await growthReport()}`);
   process.exit(0);
 }
 if (options.logs) {
-  console.log(`${describeMachine()}\n\n${await logsReport(options.frames / 500)}`);
+  console.log(`${describeMachine()}\n\n${await logsReport(options.frames / 500, size)}`);
   process.exit(0);
 }
 if (options.check) {
-  console.log(`${describeMachine()}\n\n${await checkReport()}`);
+  console.log(`${describeMachine()}\n\n${await checkReport(size)}`);
   process.exit(0);
 }
 const workDir = mkdtempSync(join(tmpdir(), 'isrscope-bench-'));
+const pageDir = options.built === undefined ? join(workDir, 'page') : resolve(options.built);
 const servers = [];
 let context;
 try {
-  await buildAll(root, workDir);
-  const builds = [await serve('This build', join(workDir, 'page'))];
+  if (options.built === undefined) await buildPage(pageDir);
+  await buildModelWorker(root, join(workDir, 'model'));
+  const builds = [await serve('This build', pageDir)];
   for (const folder of options.against) builds.push(await serve(folder, resolve(folder)));
   context = await launch();
   console.log(`${describeMachine(context.browser())}\n`);
@@ -71,8 +78,9 @@ async function run(builds) {
   const liveRuns = isComparison ? null : await ask('live', liveLengths);
   const runFiles = options.live ? null : await ask('runFiles');
   const models = isComparison || options.live ? [] : await ask('measure');
-  const figures = new Figures(context, await Sampler.open(context), builds);
-  const reportLive = async () => liveReport(await measureLive(figures, liveRuns, liveLengths));
+  const figures = new Figures(context, await Sampler.open(context, size), builds);
+  const reportLive = async () =>
+    liveReport(await measureLive(figures, liveRuns, liveLengths, size));
   if (options.live) {
     await figures.installOffline();
     console.log(await reportLive());
@@ -86,26 +94,30 @@ async function run(builds) {
   console.log(report({ ...results, models, lengths }));
   console.log(`\n${await reportLive()}`);
   console.log(`\n${await growthReport()}`);
-  console.log(`\n${await logsReport(options.frames / 500)}`);
-  console.log(`\n${await checkReport()}`);
+  console.log(`\n${await logsReport(options.frames / 500, size)}`);
+  console.log(`\n${await checkReport(size)}`);
   if (options['no-films']) return;
   console.error('Measuring video');
-  const exported = await measureExport(context, url);
-  const recorded = await measureRecorder(root, join(workDir, 'page'), join(workDir, 'videos'));
-  console.log(`\n${videoReport({ exported, recorded })}`);
+  const exported = await measureExport(context, url, size.video);
+  const recorded = measureRecorder(root, pageDir, join(workDir, 'videos'), size.video);
+  console.log(`\n${videoReport({ exported, recorded }, size.video)}`);
 }
 
 async function growthReport() {
   // A command makes several frames.
   const counts = lengths.map((frames) => Math.ceil(frames / 5));
-  return growthTable(await measureGrowth(counts), counts, (count) => count.toLocaleString('en'));
+  return growthTable(await measureGrowth(counts, size), counts, (count) =>
+    count.toLocaleString('en'),
+  );
 }
 
 function readOptions() {
   try {
     const { values } = parseArgs({
       options: {
-        frames: { type: 'string', default: '100000' },
+        frames: { type: 'string' },
+        tiny: { type: 'boolean', default: false },
+        built: { type: 'string' },
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },
@@ -114,7 +126,8 @@ function readOptions() {
         against: { type: 'string', multiple: true, default: [] },
       },
     });
-    const frames = Number(values.frames);
+    const size = values.tiny ? TINY_SIZE : FULL_SIZE;
+    const frames = Number(values.frames ?? size.frames);
     if (!Number.isInteger(frames) || frames < 1000) {
       throw new Error(`--frames must be a whole number of at least 1000, not "${values.frames}".`);
     }
@@ -126,10 +139,12 @@ function readOptions() {
       throw new Error('--logs cannot be combined with --live, --growth or --against.');
     if (values.check && (values.live || values.growth || values.logs || values.against.length > 0))
       throw new Error('--check cannot be combined with --live, --growth, --logs or --against.');
-    const missing = values.against.find((folder) => !existsSync(join(folder, 'index.html')));
+    const missing = [values.built ?? [], values.against]
+      .flat()
+      .find((folder) => !existsSync(join(folder, 'index.html')));
     if (missing !== undefined)
       throw new Error(`There is no built page in ${missing}. Run npm run build there first.`);
-    return { ...values, frames };
+    return { ...values, frames, size };
   } catch (error) {
     console.error(`bench: ${error.message}\n\n${USAGE}`);
     process.exit(2);
@@ -151,7 +166,7 @@ async function serve(name, outDir) {
 /** Uses a profile on disk, because a temporary context would keep IndexedDB in memory. */
 async function launch() {
   const launched = await chromium.launchPersistentContext(join(workDir, 'profile'), {
-    executablePath: requireChromium(),
+    executablePath: requireChromium({ headlessShell: options.tiny }),
     viewport: { width: 1280, height: 720 },
     locale: 'en-US',
   });

@@ -1,9 +1,11 @@
-// One sample of check.mjs, in a process of its own so that the peak memory is its own: BUNDLE_FOLDER [ROW]
+// One sample of check.mjs, in a process of its own so that the peak memory is its own: BUNDLE_FOLDER CHANGES [ROW]
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { peakMegabytes } from './peak-memory.mjs';
 
-const [folder, row] = process.argv.slice(2);
+const [folder, changes, row] = process.argv.slice(2);
 const load = (name) => import(pathToFileURL(join(folder, `${name}.js`)).href);
+const settings = { ...(await load('settings')).DEFAULT_SETTINGS, ...JSON.parse(changes) };
 
 function cpuMs() {
   const { user, system } = process.cpuUsage();
@@ -11,22 +13,21 @@ function cpuMs() {
 }
 
 async function wholeTable() {
-  const [{ searchTable }, { DEFAULT_SETTINGS }] = await Promise.all([
-    load('jobs'),
-    load('settings'),
-  ]);
+  const { searchTable } = await load('jobs');
   const installation = { checkWorker: join(folder, 'check-worker.js') };
-  const rows = await searchTable(DEFAULT_SETTINGS, { installation });
-  const sum = (field) => rows.reduce((total, one) => total + one[field], 0);
+  const rows = await searchTable(settings, { installation });
+  const sum = (field) => rows.reduce((total, one) => total + (one[field] ?? 0), 0);
   return {
     elapsedMs: performance.now(),
     cpuMs: cpuMs(),
     states: sum('states'),
     runs: sum('runsTried'),
-    mb: (process.resourceUsage().maxRSS * 1_024) / 1e6,
+    mb: peakMegabytes(),
   };
 }
 
 const sample =
-  row === undefined ? await wholeTable() : (await load('baseline')).measureSpeedUp(row, cpuMs);
+  row === undefined
+    ? await wholeTable()
+    : (await load('baseline')).measureSpeedUp(settings, row, cpuMs);
 console.log(JSON.stringify(sample));

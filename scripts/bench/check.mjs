@@ -12,13 +12,16 @@ const ENTRIES = {
   baseline: 'src/bench/check-baseline.ts',
   ...WORKER_ENTRIES,
 };
-const BASELINE_ROWS = ['one-crash', 'leader-isolated'];
 
 /** Markdown tables of the default configuration check, and of its speed-up over replaying every schedule. */
-export async function checkReport() {
+export async function checkReport({ checkSettings, checkRows }) {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-check-'));
   const sample = (...args) =>
-    JSON.parse(execFileSync(process.execPath, [SAMPLE, folder, ...args], { encoding: 'utf8' }));
+    JSON.parse(
+      execFileSync(process.execPath, [SAMPLE, folder, JSON.stringify(checkSettings), ...args], {
+        encoding: 'utf8',
+      }),
+    );
   try {
     await buildCommandLine(ENTRIES, folder);
     const { elapsedMs, cpuMs, states, runs, mb } = sample();
@@ -44,7 +47,7 @@ export async function checkReport() {
     ]);
     const speedUps = table([
       ['Row', 'Schedules', 'Replaying each', 'Search', 'Speed-up'],
-      ...BASELINE_ROWS.map((id) => {
+      ...checkRows.map((id) => {
         const { schedules, replayMs, searchMs } = sample(id);
         const times = [replayMs, searchMs].map((ms) => `${number(ms)} ms`);
         return [`\`${id}\``, number(schedules), ...times, `${number(replayMs / searchMs)}×`];

@@ -8,6 +8,9 @@ const SCENARIO = '#/kafka/slow-follower/0';
 /** The same scenario on both sides, so that both stages move in every frame. */
 const SIDE_BY_SIDE = '#/compare/slow-follower~slow-follower/0';
 
+/** The first frames of the scenario are not animated. */
+const PLAYBACK = { rounds: 40, roundsMin: 2 };
+
 /** A repeatable sequence of fractions that covers 0 to 1 evenly, with a long jump between neighbours. */
 const scattered = (round) => ((round + 1) * 0.618_033_988_75) % 1;
 
@@ -58,7 +61,7 @@ export class Figures {
     const urls = this.urls.map((url) => url + SCENARIO);
     await this.withPages(urls, async (pages) => {
       const tasks = pages.map((page) => (key) => act(page, 'playFrame', key));
-      const { baseline, samples } = await this.sampler.alternate(tasks, { rounds: 40 });
+      const { baseline, samples } = await this.sampler.alternate(tasks, PLAYBACK);
       // Mixed together, their proportion would depend on the frame rate, and so would the median.
       const tagged = (wanted) => samples.map((list) => list.filter(({ tag }) => tag === wanted));
       const subject = 'Kafka with 3 brokers';
@@ -74,7 +77,7 @@ export class Figures {
     const [url] = this.urls;
     await this.withPages([url + SCENARIO, url + SIDE_BY_SIDE], async (pages) => {
       const tasks = pages.map((page) => (key) => act(page, 'playFrame', key));
-      const { samples } = await this.sampler.alternate(tasks, { rounds: 40 });
+      const { samples } = await this.sampler.alternate(tasks, PLAYBACK);
       this.oneAndTwo = samples.map((list) => list.filter(({ tag }) => tag === undefined));
     });
   }

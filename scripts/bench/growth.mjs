@@ -9,7 +9,7 @@ const ROUNDS = 3;
  * replays as many short runs as make up one long run and keeps them all, so that both sizes give the garbage collector
  * the same work. Short and long samples alternate.
  */
-export async function measureGrowth(counts) {
+export async function measureGrowth(counts, { roundsMax }) {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc');
   const { GROWING_RUNS, replayGrowingRun } = await importTypeScript('src/bench/growth.ts');
@@ -38,7 +38,7 @@ export async function measureGrowth(counts) {
     // Warm up, so that compilation is not measured.
     sample(run, counts[0]);
     const samples = [[], []];
-    for (let round = 0; round < ROUNDS; round += 1) {
+    for (let round = 0; round < Math.min(ROUNDS, roundsMax); round += 1) {
       for (const [size, count] of counts.entries()) samples[size].push(sample(run, count));
     }
     const values = (field) => samples.map((ofSize) => ofSize.map((one) => one[field]));

@@ -92,9 +92,9 @@ export function installTools() {
 
     lastFrame: () => Number(slider().ariaValueMax),
 
-    /** Shows the list of scenarios and runs, where that is a page of its own. */
+    /** Shows the list of scenarios and runs. */
     async showLibrary() {
-      document.querySelector('header a[href="#/library"]')?.click();
+      location.hash = '#/library';
       await until(() => document.querySelector('a[data-scenario]') !== null);
       await settle();
     },
@@ -155,10 +155,10 @@ export function installTools() {
     async openScenario(key, fraction) {
       const title = () => document.querySelector('[data-testid="title"]')?.textContent;
       const before = title();
-      const open = location.hash.split('/')[2];
+      const open = `/${location.hash.split('/')[2]}/`;
       await window.bench.showLibrary();
       const rows = [...document.querySelectorAll('a[data-scenario][href^="#/kafka/"]')].filter(
-        (row) => row.dataset.scenario !== open,
+        (row) => !row.hash.includes(open),
       );
       const shown = until(() => hasStage() && title() !== before);
       await timeUntilPainted(key, () => rows[Math.floor(fraction * rows.length)].click(), shown);

@@ -1,13 +1,12 @@
 import { workerHeapBytes } from './memory.mjs';
 
 const ROUNDS = 3;
-const PLAY_MS = 6_000;
 
 /**
  * Plays a short and a long live run in turns, at normal speed. `files` are their texts, `times` the engine's figures and
  * `lengths` their numbers of events. Returns the rows of a growth table, and an estimate for an hour of play.
  */
-export async function measureLive(figures, { files, times }, lengths) {
+export async function measureLive(figures, { files, times }, lengths, { roundsMax, livePlayMs }) {
   console.error('Measuring live play');
   const urls = [];
   for (const file of files) urls.push((await figures.importRun(file))[0]);
@@ -15,11 +14,11 @@ export async function measureLive(figures, { files, times }, lengths) {
   const rates = [];
   const heaps = [];
   await figures.withPages(urls, async (pages) => {
-    for (let round = 0; round < ROUNDS; round += 1) {
+    for (let round = 0; round < Math.min(ROUNDS, roundsMax); round += 1) {
       for (const [index, page] of pages.entries()) {
-        const { cpuMs, paints, events } = await play(page);
+        const { cpuMs, paints, events } = await play(page, livePlayMs);
         cpu[index].push(cpuMs / paints);
-        rates.push(events / PLAY_MS);
+        rates.push(events / livePlayMs);
       }
     }
     for (const page of pages)
@@ -40,7 +39,7 @@ export async function measureLive(figures, { files, times }, lengths) {
   };
 }
 
-async function play(page) {
+async function play(page, playMs) {
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Performance.enable');
   const read = async () => {
@@ -58,7 +57,7 @@ async function play(page) {
     let count = 1;
     while ((await new Promise(requestAnimationFrame)) < end) count += 1;
     return count;
-  }, PLAY_MS);
+  }, playMs);
   const after = await read();
   await page.getByRole('button', { name: 'Pause (Space)' }).click();
   await cdp.detach();

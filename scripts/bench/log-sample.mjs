@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
+import { peakMegabytes } from './peak-memory.mjs';
 
 const [file, bundle] = process.argv.slice(2);
 const reader = bundle === undefined ? null : await import(pathToFileURL(bundle).href);
@@ -39,5 +40,4 @@ const start = process.cpuUsage();
 const count = await (reader === null ? splitIntoLines() : read());
 const { user, system } = process.cpuUsage(start);
 if (count === 0) throw new Error(`Nothing was found in ${file}.`);
-const mb = (process.resourceUsage().maxRSS * 1024) / 1e6;
-console.log(JSON.stringify({ ms: (user + system) / 1e3, mb }));
+console.log(JSON.stringify({ ms: (user + system) / 1e3, mb: peakMegabytes() }));

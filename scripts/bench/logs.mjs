@@ -10,11 +10,13 @@ const ROUNDS = 3;
 const SAMPLE = fileURLToPath(new URL('log-sample.mjs', import.meta.url));
 
 /** A Markdown table that compares reading a log with splitting it into lines, and with reading a tenth of it. */
-export async function logsReport(megabytes) {
+export async function logsReport(megabytes, { roundsMax }) {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-logs-'));
   try {
     await buildCommandLine({ reader: 'src/evidence/read-streams.ts' }, folder);
-    const rows = LOG_WORKLOADS.map((workload) => measure(workload, megabytes, folder));
+    const rows = LOG_WORKLOADS.map((workload) =>
+      measure(workload, megabytes, folder, Math.min(ROUNDS, roundsMax)),
+    );
     const head = [
       `Log of ${megabytes} MB`,
       'Splitting',
@@ -28,14 +30,14 @@ export async function logsReport(megabytes) {
   }
 }
 
-function measure({ name, piece }, megabytes, folder) {
+function measure({ name, piece }, megabytes, folder, roundCount) {
   const [long, short, bundle] = ['long.log', 'short.log', 'reader.js'].map((file) =>
     join(folder, file),
   );
   write(long, piece, megabytes * 1e6);
   write(short, piece, megabytes * 1e5);
   const kinds = [[long], [long, bundle], [short, bundle]];
-  const rounds = Array.from({ length: ROUNDS }, () => kinds.map(sample));
+  const rounds = Array.from({ length: roundCount }, () => kinds.map(sample));
   const [split, read, tenth] = kinds.map((_, kind) =>
     median(rounds.map((round) => round[kind].ms)),
   );

@@ -37,7 +37,7 @@ export function liveReport({ growth, lengths, bytesPerEvent, eventsPerHour, hour
   return `${growthTable(growth, lengths)}\n\n${hour}`;
 }
 
-export function videoReport({ exported, recorded }) {
+export function videoReport({ exported, recorded }, { height }) {
   const row = (name, { workSeconds, videoSeconds, bytes, memoryBytes }) => [
     name,
     `${number(workSeconds / videoSeconds)} s`,
@@ -45,7 +45,7 @@ export function videoReport({ exported, recorded }) {
     memoryBytes === null ? 'n/a' : `${number(memoryBytes / 1e6)} MB`,
   ];
   return table(
-    ['WebM, 1920x1080 at 30 fps', 'Time per second of video', 'Size per minute', 'Peak memory'],
+    [`WebM, ${height}p at 30 fps`, 'Time per second of video', 'Size per minute', 'Peak memory'],
     [row('Export from the page (memory added)', exported), row('`npm run record`', recorded)],
   );
 }

@@ -9,14 +9,15 @@ export function act(page, method, key, argument) {
 
 /** Takes samples in turn with the baseline, so that a change in the machine's speed affects both alike. */
 export class Sampler {
-  static async open(context) {
+  static async open(context, { roundsMax }) {
     const page = await openWindow(context);
     // The window's first document is older than the context's init script.
     await page.goto('data:text/html,<!doctype html>');
-    return new Sampler(context.browser(), page);
+    return new Sampler(context.browser(), page, roundsMax);
   }
 
-  constructor(browser, baselinePage) {
+  constructor(browser, baselinePage, roundsMax) {
+    this.roundsMax = roundsMax;
     this.browser = browser;
     this.baselinePage = baselinePage;
   }
@@ -26,7 +27,8 @@ export class Sampler {
    * `{ baseline, samples }`, with a list of samples for each task. A sample has `cpu` and `elapsed` in ms, and
    * a `tag` if it ended with `key:tag`.
    */
-  async alternate(tasks, { rounds, baselinesPerRound = 1 }) {
+  async alternate(tasks, { rounds: wanted, roundsMin = 1, baselinesPerRound = 1 }) {
+    const rounds = Math.max(roundsMin, Math.min(wanted, this.roundsMax));
     const baseline = async (key) => {
       for (let count = 0; count < baselinesPerRound; count += 1) {
         await act(this.baselinePage, 'baseline', key);

@@ -1,20 +1,21 @@
-// Both functions make a WebM at 1920x1080 and 30 fps, and return { workSeconds, videoSeconds, bytes, memoryBytes }.
+// Both functions make a WebM at 30 fps, and return { workSeconds, videoSeconds, bytes, memoryBytes }.
 // `memoryBytes` is resident memory, or null on systems without /proc.
+import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { recordScenarios } from '../record/video.mjs';
+import { fileURLToPath } from 'node:url';
 import { startedBytes, watchMemory } from '../record/memory.mjs';
-import { optionsOf } from '../record/options.mjs';
-import { openSite } from '../record/site.mjs';
+
+const SAMPLE = fileURLToPath(new URL('recorder-sample.mjs', import.meta.url));
 
 /** Exports one step through the page's dialog. The memory is what the export adds to the browser's. */
-export async function measureExport(context, url) {
+export async function measureExport(context, url, { height }) {
   const page = await context.newPage();
   await page.goto(`${url}#/kafka/slow-follower/20`);
   await page.waitForSelector('[data-idle="true"]');
   await page.keyboard.press('v');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('radio', { name: /^Step “/ }).check();
-  await dialog.getByLabel('Size').selectOption('1080');
+  await dialog.getByLabel('Size').selectOption(String(height));
   const save = dialog.getByRole('link', { name: 'Save video' });
   const before = startedBytes();
   const stopWatching = watchMemory(startedBytes);
@@ -38,17 +39,12 @@ export async function measureExport(context, url) {
   return { workSeconds, videoSeconds, bytes, memoryBytes: peak === null ? null : peak - before };
 }
 
-/** Records the first 30 s of a scenario. The memory is that of this process and all its browsers. */
-export async function measureRecorder(root, pageDir, outDir) {
-  const args = ['slow-follower', '--size', '1920x1080', '--seconds', '30', '--out', outDir];
-  const site = await openSite(root, pageDir);
-  const stopWatching = watchMemory();
-  try {
-    const [video] = await recordScenarios(site, optionsOf(args), new AbortController().signal);
-    const { seconds: workSeconds, length: videoSeconds, bytes } = video;
-    return { workSeconds, videoSeconds, bytes, memoryBytes: stopWatching() };
-  } finally {
-    stopWatching();
-    await site.close();
-  }
+/** Records the start of a scenario. The memory is that of the recorder and its browser. */
+export function measureRecorder(root, pageDir, outDir, { height, seconds }) {
+  const size = `${(height * 16) / 9}x${height}`;
+  const args = ['slow-follower', '--size', size, '--seconds', String(seconds), '--out', outDir];
+  const output = execFileSync(process.execPath, [SAMPLE, root, pageDir, ...args], {
+    encoding: 'utf8',
+  });
+  return JSON.parse(output.trimEnd().split('\n').at(-1));
 }

@@ -4,7 +4,7 @@ import { Cluster, configOf, openedState } from '../check/cluster';
 import type { Schedule } from '../check/explore';
 import type { RowId } from '../check/result';
 import { resultOf, searchRow } from '../check/search-row';
-import { DEFAULT_SETTINGS } from '../check/settings';
+import type { CheckSettings } from '../check/settings';
 import { stagesOf, stepsToSettle } from '../check/witness';
 
 /** Replaying all schedules would take minutes, so one in this many is timed. */
@@ -17,21 +17,21 @@ export interface SpeedUp {
 }
 
 /** Times both ways of covering one row. Listing the schedules is not timed, and warms up the model for both. */
-export function measureSpeedUp(id: RowId, cpuMs: () => number): SpeedUp {
+export function measureSpeedUp(settings: CheckSettings, id: RowId, cpuMs: () => number): SpeedUp {
   const schedules: Schedule[] = [];
   const everySchedule = (schedule: Schedule): void => void schedules.push(schedule);
-  resultOf(searchRow(DEFAULT_SETTINGS, id, { everySchedule }));
+  resultOf(searchRow(settings, id, { everySchedule }));
   const timed = (work: () => void): number => {
     const fromMs = cpuMs();
     work();
     return cpuMs() - fromMs;
   };
-  const start = openedState(configOf(DEFAULT_SETTINGS));
+  const start = openedState(configOf(settings));
   const sample = schedules.filter((_, index) => index % SAMPLED_ONE_IN === 0);
   const sampleMs = timed(() => {
     for (const schedule of sample) replay(new Cluster(start), schedule);
   });
-  const searchMs = timed(() => resultOf(searchRow(DEFAULT_SETTINGS, id)));
+  const searchMs = timed(() => resultOf(searchRow(settings, id)));
   const replayMs = (sampleMs * schedules.length) / sample.length;
   return { schedules: schedules.length, replayMs, searchMs };
 }

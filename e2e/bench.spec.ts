@@ -1,0 +1,31 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, test } from '@playwright/test';
+
+const ROWS = [
+  'Playback frame, Kafka with 3 brokers',
+  'Random seek in a 1,000-frame run, MiniKafka',
+  'Open a scenario from the list',
+  'Worker heap, Kafka',
+  'Live display frame, main-thread CPU',
+  'Waiting requests, MiniKafka: memory',
+  'Only ISR changes, 100,000 partitions',
+  '`isrscope check`',
+  '`one-crash`',
+  'Export from the page (memory added)',
+  '`npm run record`',
+];
+
+test('the benchmark takes every measurement', async ({ browserName }) => {
+  test.skip(browserName !== 'chromium', 'It starts its own Chromium');
+  test.setTimeout(400_000);
+  const args = ['scripts/bench.mjs', '--tiny', '--built', 'dist'];
+  const { stdout } = await promisify(execFile)(process.execPath, args);
+  const measured = stdout
+    .split('\n')
+    .map((line) => line.split('|').map((cell) => cell.trim()))
+    .filter(([, , value = '']) => /^-?\d/.test(value))
+    .map(([, name]) => name);
+  expect(measured).toEqual(expect.arrayContaining(ROWS));
+  expect(stdout).not.toContain('undefined');
+});
