@@ -1,4 +1,5 @@
-# Publishes the page on GitHub Pages. docs/deploying.md has the one setting that this needs.
+# Publishes the page on GitHub Pages once the tests have passed.
+# docs/deploying.md has the one setting that this needs.
 name: GitHub Pages
 
 on:
@@ -17,14 +18,13 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
+    # The reference screenshots are those of Debian's Chromium, which the tests install.
+    container: node:24-bookworm
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 24
-          cache: npm
-      - run: npm ci
-      - run: npm run build
+      # This builds dist, so the page that is published is the one that was tested.
+      - run: npm test
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

@@ -1,0 +1,30 @@
+# Runs the tests that are too slow for every push: all sizes and scenarios, Firefox, WebKit and the package.
+name: Full tests
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # The tests install Debian's browsers.
+    container: node:24-bookworm
+    timeout-minutes: 120
+    env:
+      # Firefox does not start as root in a home folder that belongs to another user.
+      HOME: /root
+    steps:
+      - uses: actions/checkout@v5
+      # The package is also installed from this repository, which belongs to another user.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: npm run test:full
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results
+          path: test-results
