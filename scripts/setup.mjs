@@ -1,5 +1,6 @@
 // Prepares a fresh checkout: checks Node and installs the packages. --browser adds a Chromium for the browser tests,
-// and --firefox adds Firefox. --if-missing keeps packages that the user installed, if they match the lock file.
+// --firefox adds Firefox, and --webkit WebKitGTK. --if-missing keeps packages that the user installed, if they match
+// the lock file.
 // Uses only Node's own modules, since it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -7,6 +8,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { findChromium, findFirefox, NO_CHROMIUM } from './browsers.mjs';
 import { describeRange, satisfies } from './node-range.mjs';
+import { findWebKit } from './webkit.mjs';
 
 const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -20,6 +22,7 @@ try {
     installChromium();
   }
   if (flags.includes('--firefox')) installFirefox();
+  if (flags.includes('--webkit')) installWebKit();
 } catch (error) {
   fail(error.message);
 }
@@ -80,6 +83,11 @@ function installChromium() {
 /** Optional: scripts/test.mjs says so when there is no Firefox. */
 function installFirefox() {
   if (findFirefox() === undefined && canUseApt()) aptInstall('firefox-esr');
+}
+
+/** Optional, as Firefox is. */
+function installWebKit() {
+  if (findWebKit() === undefined && canUseApt()) aptInstall('webkit2gtk-driver', 'xvfb', 'xauth');
 }
 
 /** As root on Debian. Not on Ubuntu: its chromium package is a snap, which does not work in a container. */

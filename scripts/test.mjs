@@ -1,40 +1,49 @@
 // Runs everything that CI runs. The last line sums the unit and browser tests.
-// With --full, the browser tests include those tagged @full, and run in Firefox too, and the package is
-// installed from a tarball and from a git URL.
+// With --full, the browser tests include those tagged @full, run in Firefox and WebKit too, and fail if they need a
+// second try. The package is then also installed from a tarball and from a git URL.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { findFirefox } from './browsers.mjs';
 import { freePort } from './tests/free-port.mjs';
+import { slowestFiles, specsOf } from './tests/slowest-files.mjs';
+import { findWebKit } from './webkit.mjs';
 
-/** The npm scripts that precede the browser tests. Two run at a time, and the longest start first. */
-const QUEUE = [['lint'], ['check'], ['unit'], ['build', 'size']];
 const REPORTS = { unit: 'reports/unit.json', e2e: 'reports/e2e.json' };
 const root = fileURLToPath(new URL('..', import.meta.url));
+const isFull = process.argv.includes('--full');
 
 // A report of an earlier run must not be counted.
 rmSync(`${root}reports`, { recursive: true, force: true });
-const env = { ...process.env, PORT: process.env.PORT ?? String(await freePort()) };
+const env = {
+  ...process.env,
+  PORT: process.env.PORT ?? String(await freePort()),
+  ...(isFull ? { FULL: '1' } : {}),
+};
 const failures = [];
 const durations = [];
 
-await Promise.all([runQueue(), runQueue()]);
-if (failures.length === 0 && process.argv.includes('--full')) await runScript('test:package');
+// Two cores stay busy: the browser tests start while the last unit tests still run.
+const unitTests = runInOrder('unit');
+await runInOrder('build', 'size', 'check', 'lint');
+if (isFull) await Promise.all([unitTests, runInOrder('test:package')]);
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
+await unitTests;
 
-console.log(`\n${durations.join(', ')}`);
 for (const command of failures) console.error(`\nFailed, see above. To run it alone: ${command}`);
 for (const title of flaky()) console.log(`\nPassed only on the second try: ${title}`);
+const reports = { unit: read(REPORTS.unit), e2e: read(REPORTS.e2e) };
+const seconds = Math.round(performance.now() / 1000);
+console.log(`\nTook ${Math.floor(seconds / 60)} min ${seconds % 60} s: ${durations.join(', ')}`);
+console.log(['Slowest files:', ...slowestFiles(reports, { root, count: 10 })].join('\n'));
 const [unit, browser] = [vitestCounts(), playwrightCounts()];
 console.log(`\n${unit.passed + browser.passed} passed, ${unit.failed + browser.failed} failed`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
-/** Takes scripts from the queue until it is empty or one has failed. */
-async function runQueue() {
-  while (QUEUE.length > 0) {
-    for (const name of QUEUE.shift()) if (failures.length === 0) await runScript(name);
-  }
+/** Runs npm scripts one after the other, until any script has failed. */
+async function runInOrder(...names) {
+  for (const name of names) if (failures.length === 0) await runScript(name);
 }
 
 /** Unless `live`, the output is held back until the script ends, so that two scripts do not mix their lines. */
@@ -60,9 +69,14 @@ async function runScript(name, { args = [], live = false } = {}) {
 
 async function browserArguments() {
   const args = ['--retries=1', '--project=chromium'];
-  if (!process.argv.includes('--full')) return [...args, '--grep-invert=@full'];
-  const hasFirefox = Boolean(process.env.FIREFOX_PATH) || (await canDrive(findFirefox()));
-  return hasFirefox ? [...args, '--project=firefox'] : args;
+  if (!isFull) return [...args, '--grep-invert=@full'];
+  // In CI, a missing browser fails its tests instead of being skipped.
+  const isRequired = Boolean(process.env.CI);
+  if (isRequired || process.env.FIREFOX_PATH || (await canDrive(findFirefox())))
+    args.push('--project=firefox');
+  if (isRequired || findWebKit() !== undefined) args.push('--project=webkitgtk');
+  else console.log('Skipping WebKit: Debian’s webkit2gtk-driver and xvfb are not installed.');
+  return [...args, '--fail-on-flaky-tests'];
 }
 
 function vitestCounts() {
@@ -81,20 +95,19 @@ function playwrightCounts() {
   if (report === null) return { passed: 0, failed: 0 };
   const { expected, flaky, unexpected } = report.stats;
   // Errors outside of tests: a server that did not start, a file that cannot be loaded.
-  return { passed: expected + flaky, failed: unexpected + report.errors.length };
+  const failed = unexpected + report.errors.length;
+  return isFull
+    ? { passed: expected, failed: failed + flaky }
+    : { passed: expected + flaky, failed };
 }
 
 /** Titles of the browser tests that failed at first. */
 function flaky() {
-  const titles = ({ specs = [], suites = [] }) => [
-    ...specs.flatMap(({ file, line, title, tests }) =>
-      tests
-        .filter(({ status }) => status === 'flaky')
-        .map(({ projectName }) => `[${projectName}] ${file}:${line} ${title}`),
-    ),
-    ...suites.flatMap(titles),
-  ];
-  return titles(read(REPORTS.e2e) ?? {});
+  return specsOf(read(REPORTS.e2e) ?? {}).flatMap(({ file, line, title, tests }) =>
+    tests
+      .filter(({ status }) => status === 'flaky')
+      .map(({ projectName }) => `[${projectName}] ${file}:${line} ${title}`),
+  );
 }
 
 function read(file) {
