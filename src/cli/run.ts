@@ -7,6 +7,7 @@ import { oneLine } from '../i18n/user-text';
 import { positionOfField } from '../files/json';
 import { links } from '../files/messages/links';
 import { braces, inQuotes, series } from '../i18n/words';
+import { textOf } from '../i18n/phrases';
 import { failedChecks, stepOfLabel } from '../lessons/check';
 import { problemsOf } from '../lessons/problems';
 import type { Scenario } from '../lessons/scenario';
@@ -107,7 +108,16 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
   const sentence = track.sentenceOf(event, before.view, after.view);
   const timeMs = after.view.nowMs;
   if (isJson) {
-    return JSON.stringify({ frame: index, step, timeMs, type: event.type, sentence, event });
+    const worded =
+      event.type === 'CommandNotApplicable' ? { ...event, reason: textOf(event.reason) } : event;
+    return JSON.stringify({
+      frame: index,
+      step,
+      timeMs,
+      type: event.type,
+      sentence,
+      event: worded,
+    });
   }
   const clock = `${((timeMs - startMsOf(track)) / 1_000).toFixed(3)} s`;
   // A control character from a file must not reach the terminal.

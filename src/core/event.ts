@@ -3,6 +3,7 @@ import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from './ids';
 import type { ErrorCode } from './error-codes';
 import type { Batch, LogRecord, RecordValue } from './log';
 import type { AnyModel } from './registry';
+import type { Phrase } from './phrase';
 import type { Why } from './why';
 
 /**
@@ -180,7 +181,7 @@ export interface CommandRejected {
 interface CommandNotApplicable {
   readonly type: 'CommandNotApplicable';
   readonly command: CommandType;
-  readonly reason: string;
+  readonly reason: Phrase;
 }
 
 /** Name of a kind of event. */

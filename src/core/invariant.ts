@@ -1,5 +1,6 @@
 import type { SimulationEvent } from './event';
 import type { History } from './history';
+import type { Phrase } from './phrase';
 import type { ClusterView } from './view';
 
 /** A frame as invariants see it: the cluster now, and what the run has shown so far. */
@@ -18,5 +19,5 @@ export interface Invariant<Past extends History = History> {
   readonly statement: () => string;
   readonly source: string;
   /** Null if the property still holds after `event`; otherwise one sentence with the values that violate it. */
-  check(before: Situation<Past>, event: SimulationEvent, after: Situation<Past>): string | null;
+  check(before: Situation<Past>, event: SimulationEvent, after: Situation<Past>): Phrase | null;
 }

@@ -34,9 +34,7 @@ import { previewSteps, type PreviewedEvent } from './preview';
 export interface TrackHandle {
   readonly modelId: string;
   readonly modelTitle: string;
-  readonly invariants: readonly (Pick<Invariant, 'id' | 'source'> & {
-    readonly statement: string;
-  })[];
+  readonly invariants: readonly Pick<Invariant, 'id' | 'statement' | 'source'>[];
   readonly config: ClusterConfig;
   /** Commands of step 1, 2, 3... */
   readonly commands: readonly Command[];
@@ -109,11 +107,7 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
   return {
     modelId: model.id,
     modelTitle: model.titleOf(track.config),
-    invariants: model.invariants.map(({ id, statement, source }) => ({
-      id,
-      statement: statement(),
-      source,
-    })),
+    invariants: model.invariants,
     config: track.config,
     commands: track.commands,
     stepStarts: track.stepStarts,

@@ -4,6 +4,7 @@ import type { FrameIndex, Ms, StepNumber } from '../core/ids';
 import type { Situation } from '../core/invariant';
 import type { ClusterConfig } from '../core/model';
 import type { ClusterView } from '../core/view';
+import type { Phrase } from '../core/phrase';
 import type { Frame } from './frame';
 import { lastUpTo } from './last-up-to';
 import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from './metric-changes';
@@ -58,7 +59,7 @@ export interface StepCheckpoint<State> extends Checkpoint<State> {
 export interface Violation {
   readonly invariant: string;
   readonly frame: FrameIndex;
-  readonly finding: string;
+  readonly finding: Phrase;
 }
 
 /**

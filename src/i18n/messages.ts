@@ -47,6 +47,12 @@ type Kinds<English extends Area> = {
   readonly [Name in keyof English]: English[Name] extends string ? string : English[Name];
 };
 
+/** Gives the messages of an area in the chosen language. */
+export interface Messages<English extends Area> {
+  (): English;
+  readonly area: string;
+}
+
 /** What another language says of an area of English: the same names with the same places, each may be missing. */
 export type Translation<English extends () => Area> = Partial<ReturnType<English>>;
 
@@ -58,10 +64,10 @@ export type Translation<English extends () => Area> = Partial<ReturnType<English
 export function messages<English extends Area>(
   area: string,
   english: English,
-): () => Kinds<English> {
+): Messages<Kinds<English>> {
   let known: Chosen | null = null;
   let given = english as Kinds<English>;
-  return () => {
+  const inChosenLanguage = (): Kinds<English> => {
     const now = read();
     if (now !== known) {
       known = now;
@@ -69,6 +75,8 @@ export function messages<English extends Area>(
     }
     return given;
   };
+  inChosenLanguage.area = area;
+  return inChosenLanguage;
 }
 
 /** Makes every message isolate its string values, since any of them may be a user's text. */

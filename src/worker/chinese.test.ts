@@ -8,6 +8,7 @@ import { upcomingSentence } from '../models/kafka/narration/timers';
 import { openTrack } from '../models/load';
 import { loadLanguage } from '../i18n/load';
 import { choose, ENGLISH } from '../i18n/messages';
+import { textOf } from '../i18n/phrases';
 import type { Frame } from '../engine/frame';
 import type { TrackHandle } from '../engine/track-handle';
 import { explainSelection } from './frames/explain-selection';
@@ -75,8 +76,8 @@ function textsOf({ sentence, why, notes, facts = [] }: Answer): readonly string[
 const EVERY = 17;
 
 function* textsOfRun(track: TrackHandle): Generator<string> {
-  yield* track.invariants.map(({ statement }) => statement);
-  yield* track.breaks.map(({ finding }) => finding);
+  yield* track.invariants.map(({ statement }) => statement());
+  yield* track.breaks.map(({ finding }) => textOf(finding));
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
     const { index, event, before, after } = frame;
     yield track.sentenceOf(event, before.view, after.view);

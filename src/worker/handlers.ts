@@ -52,10 +52,8 @@ const DONE = { type: 'done' } as const;
 
 /** A handler for each request that protocol/requests.ts declares and describes. */
 export const handlers: Handlers = {
-  language: queued(async ({ runs }, { language }) => {
-    if (language === chosen().language) return DONE;
-    choose(await loadLanguageAndLessons(language));
-    await runs.replayAll();
+  language: queued(async (_context, { language }) => {
+    if (language !== chosen().language) choose(await loadLanguageAndLessons(language));
     return DONE;
   }),
   catalogue: async ({ queue, scenarios, exercises, repository }) => {
@@ -159,9 +157,7 @@ export const handlers: Handlers = {
   outcome: query(outcomeResponse),
   nextEvent: query(nextEventResponse),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
-  openComparison: queued(async (context, { source }) =>
-    (await context.loadComparisons()).open(source),
-  ),
+  openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedFrames: queued(async (context, params) =>
     (await context.loadComparisons()).frames(params),
   ),

@@ -1,6 +1,9 @@
 import type { Invariant } from '../../core/invariant';
 import { brokerOf } from '../../core/view';
+import { phrasesOf } from '../../i18n/phrases';
 import { invariantMessages as t } from './messages/invariants';
+
+const findings = phrasesOf(t);
 
 /** Two replicas hold the same records below the high watermark of both. */
 export const logMatching: Invariant = {
@@ -16,7 +19,7 @@ export const logMatching: Invariant = {
         brokerOf(view, other)?.highWatermark ?? 0,
       );
       if (offset < committed) {
-        return t().brokenLogMatching(one, other, offset, committed);
+        return findings.brokenLogMatching(one, other, offset, committed);
       }
     }
     return null;

@@ -1,13 +1,20 @@
 import { dispatch, type Command, type CommandHandlers } from '../../core/command';
 import { because } from '../../core/why';
-import { nodeNamed } from '../../i18n/words';
+import { phrasesOf } from '../../i18n/phrases';
 import { APPLICATION_HANDLERS } from './clients/commands';
 import { runClients } from './clients/run';
 import type { KafkaCommand } from './commands';
-import { kafkaRejections as t } from './messages/kafka-rejections';
+import { kafkaRejections } from './messages/kafka-rejections';
 import { RULES } from './rule-catalogue';
 import { arrive, isPaused, passTime } from './rules/clock';
-import { isInState, isKnown, messageOf, notApplicable, reject } from './rules/command-guards';
+import {
+  isInState,
+  isKnown,
+  messageOf,
+  nodePhrase,
+  notApplicable,
+  reject,
+} from './rules/command-guards';
 import { disconnect, hasKnownEnds, reconnect } from './rules/connections';
 import { beginShutdown } from './rules/lifecycle';
 import { delayMessage, dropMessage, reportDelivery, setLink } from './rules/links';
@@ -23,6 +30,8 @@ import { setTimer } from './rules/timers';
 import type { Sim } from './sim';
 import { ZONE_HANDLERS } from './zones/handlers';
 import { mayStart, updateQuorum } from './zones/quorum';
+
+const reasons = phrasesOf(kafkaRejections);
 
 /** What each command does. A request becomes a message; everything else happens at once. */
 const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
@@ -61,7 +70,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   setTimer(sim, { type, node, timer, ms }) {
     if (!isKnown(sim, type, node)) return;
     const { nowMs } = sim;
-    if (!setTimer(sim, node, timer, nowMs + ms)) notApplicable(sim, type, t().noTimer(timer));
+    if (!setTimer(sim, node, timer, nowMs + ms)) notApplicable(sim, type, reasons.noTimer(timer));
     else sim.emit({ type: 'ClockAdvanced', fromMs: nowMs, toMs: nowMs }, because(RULES.clock));
   },
 
@@ -95,8 +104,8 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     const message = messageOf(sim, command);
     if (message === null) return;
     if (isPaused(sim.state, message.to)) {
-      const receiver = message.to === 'client' ? t().theClient : nodeNamed(message.to);
-      notApplicable(sim, command.type, t().takesLater(receiver));
+      const receiver = message.to === 'client' ? reasons.theClient : nodePhrase(message.to);
+      notApplicable(sim, command.type, reasons.takesLater(receiver));
       return;
     }
     reportDelivery(sim, message);
@@ -141,7 +150,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
 };
 
 export function decide(sim: Sim, command: Command): void {
-  if (!dispatch(HANDLERS, sim, command)) notApplicable(sim, command.type, t().byItself);
+  if (!dispatch(HANDLERS, sim, command)) notApplicable(sim, command.type, reasons.byItself);
   updateQuorum(sim);
   // The clock runs the clients itself, and may have stopped before their turn.
   if (command.type !== 'advanceClock' && command.type !== 'runUntil') runClients(sim);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../core/command';
 import type { ClusterConfig } from '../../core/model';
+import { textOf } from '../../i18n/phrases';
 import { appendStep, createTrack, frameAt } from '../../engine/track';
 import { INVARIANTS } from './invariants';
 import { miniKafka } from './model';
@@ -104,7 +105,7 @@ describe('the invariants of MiniKafka', () => {
     const track = createTrack(miniKafka, CONFIG);
     for (const command of [produce('1', 'm0'), promote(2), produce('all', 'm1'), FETCH, promote(1)])
       appendStep(track, miniKafka, command);
-    expect(track.breaks.map(({ finding }) => finding)).toEqual([
+    expect(track.breaks.map(({ finding }) => textOf(finding))).toEqual([
       'Brokers 1 and 2 have different records at offset 0, below the high watermark (1).',
       'Broker 1 is in the ISR but diverges from broker 2 at offset 0, below the high watermark (1).',
       'The record at offset 0 was acknowledged with acks=all but is missing from the leader, broker 1.',

@@ -2,9 +2,12 @@ import { divergenceOf, readableEnd } from '../../core/history';
 import type { Invariant } from '../../core/invariant';
 import { at } from '../../core/vector';
 import { brokerOf } from '../../core/view';
+import { phrasesOf } from '../../i18n/phrases';
 import { logMatching } from '../common/log-matching';
 import { invariantMessages as t } from '../common/messages/invariants';
 import type { MiniKafkaHistory } from './history';
+
+const findings = phrasesOf(t);
 
 /** A record acknowledged with acks=all stays in the leader's log. */
 const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
@@ -24,7 +27,7 @@ const noAcknowledgedRecordLost: Invariant<MiniKafkaHistory> = {
       const promise = at(produceRequests.promises, index);
       const was = at(before.history.produceRequests.promises, index);
       if (promise?.status !== 'lost' || was?.status === 'lost' || promise.acks !== 'all') continue;
-      return t().brokenNoLoss(promise.baseOffset ?? '?', view.partition.leader ?? '?');
+      return findings.brokenNoLoss(promise.baseOffset ?? '?', view.partition.leader ?? '?');
     }
     return null;
   },
@@ -38,11 +41,11 @@ const consistentReads: Invariant<MiniKafkaHistory> = {
   check(before, _event, { view, history }) {
     const { broker, end } = before.history.readable;
     const now = readableEnd(view);
-    if (now < end) return t().brokenReadsEnd(end - 1, now);
+    if (now < end) return findings.brokenReadsEnd(end - 1, now);
     if (view.reader === broker) return null;
     const offset = divergenceOf(history, { one: broker, other: view.reader });
     if (offset === null || offset >= end) return null;
-    return t().brokenReadsOther(offset, broker, view.reader);
+    return findings.brokenReadsOther(offset, broker, view.reader);
   },
 };
 
@@ -54,7 +57,7 @@ const highWatermarkNeverFalls: Invariant<MiniKafkaHistory> = {
   check(before, _event, after) {
     const was = before.view.partition.highWatermark;
     const is = after.view.partition.highWatermark;
-    return is < was ? t().brokenHwDecreased(was, is) : null;
+    return is < was ? findings.brokenHwDecreased(was, is) : null;
   },
 };
 
@@ -68,12 +71,12 @@ const isrHoldsCommittedPrefix: Invariant<MiniKafkaHistory> = {
     for (const member of isr) {
       const end = brokerOf(view, member)?.log.endOffset ?? 0;
       if (end < highWatermark) {
-        return t().brokenIsrShort(member, end, highWatermark);
+        return findings.brokenIsrShort(member, end, highWatermark);
       }
       if (leader === null || member === leader) continue;
       const offset = divergenceOf(history, { one: leader, other: member });
       if (offset !== null && offset < highWatermark) {
-        return t().brokenIsrDiffers(member, leader, offset, highWatermark);
+        return findings.brokenIsrDiffers(member, leader, offset, highWatermark);
       }
     }
     return null;
@@ -90,7 +93,7 @@ const oneLeaderPerEpoch: Invariant<MiniKafkaHistory> = {
     const { leader, leaderEpoch } = event;
     const first = at(history.leaders, leaderEpoch);
     if (first === undefined || first === leader) return null;
-    return t().brokenOtherLed(leaderEpoch, first, leader);
+    return findings.brokenOtherLed(leaderEpoch, first, leader);
   },
 };
 
@@ -103,7 +106,7 @@ const acknowledgedMeansCommitted: Invariant<MiniKafkaHistory> = {
     if (event.type !== 'ProduceAcknowledged' || event.acks !== 'all') return null;
     const { highWatermark } = view.partition;
     if (event.nextOffset <= highWatermark) return null;
-    return t().brokenAcknowledged(event.nextOffset, highWatermark);
+    return findings.brokenAcknowledged(event.nextOffset, highWatermark);
   },
 };
 
@@ -115,7 +118,7 @@ const leaderNeverTruncates: Invariant<MiniKafkaHistory> = {
   check(_before, event, { view }) {
     if (event.type !== 'LogTruncated') return null;
     if (event.cause !== 'promotion' && event.broker !== view.partition.leader) return null;
-    return t().brokenLeaderTruncated(event.broker, event.from, event.to);
+    return findings.brokenLeaderTruncated(event.broker, event.from, event.to);
   },
 };
 
@@ -128,7 +131,7 @@ const noTruncationBelowHighWatermark: Invariant<MiniKafkaHistory> = {
     if (event.type !== 'LogTruncated') return null;
     const highWatermark = brokerOf(before.view, event.broker)?.highWatermark ?? 0;
     if (event.to >= Math.min(highWatermark, event.from)) return null;
-    return t().brokenTruncatedBelow(event.broker, event.to, highWatermark);
+    return findings.brokenTruncatedBelow(event.broker, event.to, highWatermark);
   },
 };
 

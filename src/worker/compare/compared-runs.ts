@@ -31,15 +31,20 @@ import type { RunContext } from '../runs/run-context';
 
 type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs'>;
 
-/** Two runs, replayed and aligned. */
-export interface ComparedRuns {
+interface ComparedTexts {
   readonly title: string;
-  readonly tracks: Pair<TrackHandle>;
-  readonly instants: readonly Instant[];
   readonly names: Pair<string>;
-  readonly internals: readonly Internal[];
   readonly outcomes?: Pair<string>;
   readonly steps?: ComparisonInfo['steps'];
+}
+
+/** Two runs, replayed and aligned. */
+export interface ComparedRuns {
+  readonly tracks: Pair<TrackHandle>;
+  readonly instants: readonly Instant[];
+  /** In the language that is chosen when it is called. */
+  readonly texts: () => ComparedTexts;
+  readonly internals: readonly Internal[];
   readonly focus?: Difference['kind'];
   readonly kip?: Comparison;
   readonly differsFromLink?: boolean;
@@ -66,12 +71,14 @@ async function twoVersions({ scenarios }: Context, id: string): Promise<Compared
   const tracks = [await trackOfSide(kip.before), await trackOfSide(kip.after)] as const;
   const sides = [kip.before, kip.after] as const;
   return {
-    title: kip.title,
     tracks,
     instants: alignByTime(tracks),
-    names: mapPair(sides, ({ name }) => name.replace(/\d/, 'Kafka $&')),
+    texts: () => ({
+      title: kip.title,
+      names: mapPair(sides, ({ name }) => name.replace(/\d/, 'Kafka $&')),
+      outcomes: mapPair(sides, ({ outcome }) => outcome),
+    }),
     internals: (await scenarios.find(kip.scenarioId))?.internals ?? [],
-    outcomes: mapPair(sides, ({ outcome }) => outcome),
     kip,
   };
 }
@@ -96,21 +103,20 @@ async function twoModels(id: string): Promise<ComparedRuns> {
     ends.map(({ steps }) => steps),
   );
   const settled = instants.flatMap(({ isSettled }, at) => (isSettled ? [at] : []));
-  const { title, miniKafka, kafka } = topicTexts(pair.topic);
-  return {
-    title,
-    tracks,
-    instants,
-    names: ['MiniKafka', 'Kafka'],
-    internals: [],
-    outcomes: [miniKafka, kafka],
-    steps: ends.map(({ label }, index) => ({
-      label,
-      name: modelDifferences()[`${label}Step`],
-      at: settled[index] ?? 0,
-    })),
-    focus: pair.focus,
+  const texts = (): ComparedTexts => {
+    const { title, miniKafka, kafka } = topicTexts(pair.topic);
+    return {
+      title,
+      names: ['MiniKafka', 'Kafka'],
+      outcomes: [miniKafka, kafka],
+      steps: ends.map(({ label }, index) => ({
+        label,
+        name: modelDifferences()[`${label}Step`],
+        at: settled[index] ?? 0,
+      })),
+    };
   };
+  return { tracks, instants, texts, internals: [], focus: pair.focus };
 }
 
 async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRuns> {
@@ -118,10 +124,9 @@ async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRun
   if (a.run.modelId !== b.run.modelId) throw cannotCompare(t().differentModels);
   const tracks = [a.track, b.track] as const;
   return {
-    title: t().twoRuns(a.title, b.title),
     tracks,
     instants: alignByTime(tracks),
-    names: [a.title, b.title],
+    texts: () => ({ title: t().twoRuns(a.title(), b.title()), names: [a.title(), b.title()] }),
     internals: a.internals,
     differsFromLink: a.isDifferent || b.isDifferent,
   };
@@ -151,12 +156,13 @@ async function twoConfigurations(
     throw isInvalid ? invalidSetting(track, error) : error;
   }
   const tracks = [track, changed] as const;
-  const names = changeNames(track, changes);
   return {
-    title: t().changedRun(title, names[1]),
     tracks,
     instants: alignByTime(tracks),
-    names,
+    texts() {
+      const names = changeNames(track, changes);
+      return { title: t().changedRun(title(), names[1]), names };
+    },
     internals,
     differsFromLink: isDifferent,
   };
@@ -167,7 +173,13 @@ async function comparedRun(context: Context, id: string) {
   if (isShareCode(id)) {
     const { link, run, track, isDifferent } = await replayLink(id);
     const scenario = link.lesson ?? (await context.scenarios.find(run.scenarioId));
-    return { run, track, title: run.title, internals: scenario?.internals ?? [], isDifferent };
+    return {
+      run,
+      track,
+      title: () => run.title,
+      internals: scenario?.internals ?? [],
+      isDifferent,
+    };
   }
   const found = await findRun(context, id).catch((error: unknown) => {
     throw error instanceof UnusableRun ? cannotCompare(error.trouble.sentence) : error;
@@ -175,7 +187,13 @@ async function comparedRun(context: Context, id: string) {
   if (found === null) throw cannotCompare(t().unknownRun(id));
   const { run, track } = found;
   const internals = (await context.scenarios.find(run.scenarioId))?.internals ?? [];
-  return { run, track, title: context.repository.titleOf(run), internals, isDifferent: false };
+  return {
+    run,
+    track,
+    title: () => context.repository.titleOf(run),
+    internals,
+    isDifferent: false,
+  };
 }
 
 async function trackOf(

@@ -13,6 +13,7 @@ import type {
   ComparedInstant,
   ComparisonInfo,
   ComparisonSource,
+  Requests,
 } from '../protocol';
 import { columnsOf } from '../frames/queries';
 import type { RunContext } from '../runs/run-context';
@@ -22,9 +23,16 @@ import { worker as t } from '../messages/worker';
 /** Instants per response. */
 const INSTANTS_MAX = 200;
 
+interface Current {
+  readonly key: string;
+  readonly runs: ComparedRuns;
+  /** Where the runs differ, once that has been searched for. */
+  found?: { readonly stops: ComparisonInfo['differences']; readonly opensAt: number };
+}
+
 /** Handles the requests about comparisons. It keeps the runs of the newest one, which the user steps through. */
 export class ComparisonRunner {
-  private current: { readonly key: string; readonly runs: ComparedRuns } | null = null;
+  private current: Current | null = null;
 
   constructor(private readonly context: RunContext) {}
 
@@ -33,15 +41,18 @@ export class ComparisonRunner {
     return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
   }
 
-  /** Always replays, because a run or the language may have changed. */
-  async open(source: ComparisonSource) {
-    this.current = null;
-    const runs = await this.runsOf(source);
-    const { title, tracks, instants, names, outcomes, steps = [], internals, kip } = runs;
-    const { stops, opensAt } = await withProgress(
+  /** Replays unless asked not to, because a run may have changed. */
+  async open({ source, reusesRuns = false }: Requests['openComparison']['params']) {
+    if (!reusesRuns) this.current = null;
+    const current = await this.comparisonOf(source);
+    const { runs } = current;
+    const { tracks, instants, internals, kip } = runs;
+    const { title, names, outcomes, steps = [] } = runs.texts();
+    current.found ??= await withProgress(
       findingDifferences(tracks, instants, runs.focus),
       t().comparing,
     );
+    const { stops, opensAt } = current.found;
     const comparison: ComparisonInfo = {
       title,
       sides: mapPair(tracks, ({ rows, end }, side) => ({
@@ -64,7 +75,7 @@ export class ComparisonRunner {
 
   /** A range of instants, and the frames that each run needs to draw them and the motion into them. */
   async frames({ source, from, to, columns }: ComparedFramesParams) {
-    const { tracks, instants: all } = await this.runsOf(source);
+    const { tracks, instants: all } = (await this.comparisonOf(source)).runs;
     const first = Math.max(0, Math.floor(from));
     const start = Math.max(0, first - 1);
     const placed = all
@@ -104,11 +115,11 @@ export class ComparisonRunner {
     return { type: 'comparedFrames', instants, frames } as const;
   }
 
-  private async runsOf(source: ComparisonSource): Promise<ComparedRuns> {
+  private async comparisonOf(source: ComparisonSource): Promise<Current> {
     const key = JSON.stringify(source);
     if (this.current?.key !== key)
       this.current = { key, runs: await comparedRuns(this.context, source) };
-    return this.current.runs;
+    return this.current;
   }
 }
 

@@ -57,7 +57,7 @@ export type TextFile = Tagged<'file', { name: string; text: string }>;
  * an entry here and its handler in handlers.ts.
  */
 export interface Requests {
-  /** Sets the language of all later responses. Open runs are replayed, since their findings hold translated text. */
+  /** Sets the language of all later responses. */
   language: Call<{ language: Language }, Done>;
 
   /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
@@ -190,9 +190,12 @@ export interface Requests {
   /** Lists the comparisons: the same commands before and after a change to Kafka. */
   comparisons: Call<unknown, Tagged<'comparisons', { comparisons: readonly ComparisonSummary[] }>>;
 
-  /** Runs both sides of a comparison, and describes them and their differences. Nothing is stored. */
+  /**
+   * Runs both sides of a comparison, and describes them and their differences. Nothing is stored.
+   * With `reusesRuns`, the runs of the newest comparison are only described again, as for another language.
+   */
   openComparison: Call<
-    { source: ComparisonSource },
+    { source: ComparisonSource; reusesRuns?: boolean },
     Tagged<'comparison', { comparison: ComparisonInfo }>
   >;
 

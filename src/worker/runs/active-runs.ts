@@ -2,12 +2,11 @@ import { isLive, type Command } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { Exercise } from '../../lessons/exercise';
-import { Cancelled } from '../tasks/long-task';
 import { runCommand } from './run-commands';
 import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
 import { Rejection } from '../validation/rejection';
 import type { Run, RunSource } from '../storage/run';
-import { loadRun, newRun, replay } from './load-run';
+import { loadRun, newRun } from './load-run';
 import type { RunRepository } from './run-repository';
 import {
   saveRun,
@@ -248,21 +247,6 @@ export class ActiveRuns {
       else fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
     }
     return true;
-  }
-
-  /** Replays every open run in the current language. After Cancel, its findings stay in the previous one. */
-  async replayAll(): Promise<void> {
-    for (const { open } of this.runs.values()) {
-      const { run, fullTrack, track } = open;
-      try {
-        open.fullTrack = await replay({ run, commands: fullTrack.commands }, true);
-      } catch (error) {
-        if (error instanceof Cancelled) return;
-        throw error;
-      }
-      open.track =
-        track === fullTrack ? open.fullTrack : open.fullTrack.upTo(track.commands.length);
-    }
   }
 
   /** Branching ends redo on the parent, which shows its undone commands again. Null if there are none to show. */

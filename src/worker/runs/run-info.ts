@@ -1,6 +1,7 @@
 import type { Grader } from '../../lessons/grading';
 import type { StepNumber } from '../../core/ids';
 import { last as newest } from '../../core/vector';
+import { textOf } from '../../i18n/phrases';
 import { commandName, offeredTypes } from '../../models';
 import type { Scenario } from '../../lessons/scenario';
 import { endsFrom } from '../../engine/runs-clock';
@@ -49,12 +50,13 @@ export function runInfo(
     conclusion: conclusionOf(scenario, track),
     sources: lesson.sources,
     internals: scenario?.internals ?? [],
-    invariants: track.invariants.map((invariant) => {
-      const broken = track.breaks.find((found) => found.invariant === invariant.id);
+    invariants: track.invariants.map(({ id, statement, source }) => {
+      const invariant = { id, statement: statement(), source };
+      const broken = track.breaks.find((found) => found.invariant === id);
       if (broken === undefined) return { ...invariant, broken: null };
       const { frame, finding } = broken;
-      const expected = lesson.isExpected(invariant.id, frame);
-      return { ...invariant, broken: { frame, finding, expected } };
+      const expected = lesson.isExpected(id, frame);
+      return { ...invariant, broken: { frame, finding: textOf(finding), expected } };
     }),
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),

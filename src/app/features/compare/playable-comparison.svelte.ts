@@ -47,6 +47,8 @@ export class PlayableComparison implements Playable {
       const { comparison } = await this.session.request({
         type: 'openComparison',
         source: this.source,
+        // Only a change of language opens it a second time.
+        reusesRuns: this.info !== null,
       });
       this.moments = new ComparedMoments(this.session, this.source, this.moments.columns);
       this.info = comparison;

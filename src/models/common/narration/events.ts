@@ -1,6 +1,7 @@
 import type { EventData, LogTruncated } from '../../../core/event';
 import type { ClusterView } from '../../../core/view';
 import { quoted, roundedDuration } from '../../../i18n/words';
+import { textOf } from '../../../i18n/phrases';
 import { commandName } from '../..';
 import { commonEvents as t } from '../messages/common-events';
 import { produceSentence } from '../messages/produce-sentence';
@@ -23,7 +24,10 @@ export function commonSentenceOf(event: EventData, before: ClusterView): string 
         ? produceSentence().emptyBatch
         : t().clockCannotGoBack;
     case 'CommandNotApplicable':
-      return t().notApplicable(commandName(event.command), event.reason.replace(/[.。]$/, ''));
+      return t().notApplicable(
+        commandName(event.command),
+        textOf(event.reason).replace(/[.。]$/, ''),
+      );
     default:
       throw new TypeError(`the model has no sentence for ${event.type}`);
   }

@@ -1,9 +1,10 @@
 import type { CommandHandlers } from '../../../core/command';
 import { CLIENTS_MAX } from '../../../core/limits';
 import { because } from '../../../core/why';
+import { phrasesOf } from '../../../i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
 import { POLL_QUIET_MS, type APPLICATION_COMMANDS } from '../commands/applications';
-import { clientCommands as t } from '../messages/client-commands';
+import { clientCommands } from '../messages/client-commands';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
 import { configureConsumer, configureProducer } from './configure';
@@ -13,6 +14,8 @@ import { nextValue } from './producer/workload';
 import { CLIENT_RULES } from './rule-catalogue';
 import type { Client } from './state';
 import { findClient, updateConsumer } from './store';
+
+const reasons = phrasesOf(clientCommands);
 
 type ApplicationCommand = CommandsOf<(typeof APPLICATION_COMMANDS)[number]>;
 
@@ -41,7 +44,11 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
 
 function exists(sim: Sim, { type, client }: ApplicationCommand, role: Client['role']): boolean {
   if (findClient(sim, client)?.role === role) return true;
-  notApplicable(sim, type, role === 'producer' ? t().noProducer(client) : t().noConsumer(client));
+  notApplicable(
+    sim,
+    type,
+    role === 'producer' ? reasons.noProducer(client) : reasons.noConsumer(client),
+  );
   return false;
 }
 
@@ -50,7 +57,8 @@ function mayConfigure(sim: Sim, command: ApplicationCommand, role: Client['role'
   const existing = findClient(sim, client);
   const hasRoom = (sim.state.clients?.all.length ?? 0) < CLIENTS_MAX;
   if (existing === undefined ? hasRoom : existing.role === role) return true;
-  const reason = existing === undefined ? t().tooManyClients(CLIENTS_MAX) : t().nameTaken(client);
+  const reason =
+    existing === undefined ? reasons.tooManyClients(CLIENTS_MAX) : reasons.nameTaken(client);
   notApplicable(sim, type, reason);
   return false;
 }

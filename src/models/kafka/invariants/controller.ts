@@ -4,9 +4,13 @@ import type { KafkaInvariant } from '../history';
 import { establishedLeader, brokerOf, type ClusterView } from '../../../core/view';
 import type { PartitionChanged } from '../controller-events';
 import { braces } from '../../../i18n/words';
+import { phrasesOf } from '../../../i18n/phrases';
+import type { Phrase } from '../../../core/phrase';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';
+
+const findings = phrasesOf(t);
 
 /**
  * May break when a shrink counts before it is confirmed (no maximal ISR), or for a moment when the
@@ -22,7 +26,7 @@ export const quorumSuperset: KafkaInvariant = {
     const { maximalIsr } = leader.internals;
     const missing = view.partition.isr.find((member) => !maximalIsr.includes(member));
     if (missing === undefined) return null;
-    return t().brokenQuorum(missing, leader.brokerId, braces(maximalIsr));
+    return findings.brokenQuorum(missing, leader.brokerId, braces(maximalIsr));
   },
 };
 
@@ -34,10 +38,10 @@ export const oneLeaderPerEpoch: KafkaInvariant = {
     if (event.type === 'PartitionChanged') {
       const { before, after } = event;
       if (before?.leaderEpoch !== after.leaderEpoch || before.leader === after.leader) return null;
-      return t().brokenEpochLed(
+      return findings.brokenEpochLed(
         after.leaderEpoch,
-        before.leader ?? t().nobody,
-        after.leader ?? t().nobody,
+        before.leader ?? findings.nobody,
+        after.leader ?? findings.nobody,
       );
     }
     if (event.type !== 'BecameLeader') return null;
@@ -49,11 +53,11 @@ export const oneLeaderPerEpoch: KafkaInvariant = {
         believes?.leaderEpoch === leaderEpoch,
     );
     if (other !== undefined) {
-      return t().brokenBothLead(other.brokerId, broker, leaderEpoch);
+      return findings.brokenBothLead(other.brokerId, broker, leaderEpoch);
     }
     const { partition } = view;
     if (leaderEpoch < partition.leaderEpoch || broker === partition.leader) return null;
-    return t().brokenNotRegistered(broker, leaderEpoch, partition.leader ?? t().nobody);
+    return findings.brokenNotRegistered(broker, leaderEpoch, partition.leader ?? findings.nobody);
   },
 };
 
@@ -65,53 +69,53 @@ export const epochsNeverFall: KafkaInvariant = {
   check(before, _event, after) {
     const [was, is] = [before.view.partition, after.view.partition];
     if (is.leaderEpoch < was.leaderEpoch) {
-      return t().brokenLeaderEpochFell(was.leaderEpoch, is.leaderEpoch);
+      return findings.brokenLeaderEpochFell(was.leaderEpoch, is.leaderEpoch);
     }
     if ((is.partitionEpoch ?? 0) < (was.partitionEpoch ?? 0)) {
-      return t().brokenPartitionEpochFell(was.partitionEpoch ?? 0, is.partitionEpoch ?? 0);
+      return findings.brokenPartitionEpochFell(was.partitionEpoch ?? 0, is.partitionEpoch ?? 0);
     }
     for (const { was: one, is: other } of changedBrokers(before, after)) {
       if (one.believes === null || other.believes === null) continue;
       const fell =
         other.believes.leaderEpoch < one.believes.leaderEpoch ||
         (other.internals?.partitionEpoch ?? 0) < (one.internals?.partitionEpoch ?? 0);
-      if (fell) return t().brokenEpochFell(other.brokerId);
+      if (fell) return findings.brokenEpochFell(other.brokerId);
     }
     return null;
   },
 };
 
-function shapeFinding({ before, after }: PartitionChanged, view: ClusterView): string | null {
+function shapeFinding({ before, after }: PartitionChanged, view: ClusterView): Phrase | null {
   const { replicas, isr, elr, leader } = after;
   const known = (set: readonly number[], allowed: readonly number[]): boolean =>
     sameSet(set, sorted(set)) && set.every((member) => allowed.includes(member));
-  if (!known(isr, replicas)) return t().brokenIsrSet(isr.join(','));
+  if (!known(isr, replicas)) return findings.brokenIsrSet(isr.join(','));
   // RA-9: removed replicas can enter the ELR and stay there, and the minimum is the one before the change.
   const former = before ?? after;
   if (!known(elr, [...replicas, ...former.replicas, ...(before?.elr ?? [])]))
-    return t().brokenElrSet(elr.join(','));
+    return findings.brokenElrSet(elr.join(','));
   const both = isr.find((member) => elr.includes(member));
-  if (both !== undefined) return t().brokenInBoth(both);
+  if (both !== undefined) return findings.brokenInBoth(both);
   const least = effectiveMinIsr(view.settings.minInsyncReplicas, former.replicas.length);
   if (isr.length >= least && elr.length > 0) {
-    return t().brokenElrLeft(isr.join(','), elr.join(','));
+    return findings.brokenElrLeft(isr.join(','), elr.join(','));
   }
   if (leader !== null && !isr.includes(leader)) {
-    return t().brokenLeaderOutside(leader, isr.join(','));
+    return findings.brokenLeaderOutside(leader, isr.join(','));
   }
   const elrOff = view.partition.eligibleLeaderReplicas === null;
-  return elrOff && isr.length === 0 ? t().brokenIsrEmpty : null;
+  return elrOff && isr.length === 0 ? findings.brokenIsrEmpty : null;
 }
 
 /** Without ELR the last member stays although it is gone (EL-7). */
-function fencedFinding({ partition, controller }: ClusterView): string | null {
+function fencedFinding({ partition, controller }: ClusterView): Phrase | null {
   const { isr, leader } = partition;
   const kept = partition.eligibleLeaderReplicas === null && isr.length === 1 && leader === null;
   if (kept) return null;
   const fenced = controller?.brokers.find(
     (broker) => broker.fenced && isr.includes(broker.brokerId),
   );
-  return fenced === undefined ? null : t().brokenFencedInIsr(fenced.brokerId);
+  return fenced === undefined ? null : findings.brokenFencedInIsr(fenced.brokerId);
 }
 
 /** May break when fenced brokers may join the ISR (before KIP-841). */
@@ -142,7 +146,7 @@ export const uncleanExclusion: KafkaInvariant = {
       // A process that registered after an orderly stop and died since has its unclean return still before it.
       const returned = history.durability.unclean.includes(broker) && isRunning(view, broker);
       if (!returned || !electable(view).includes(broker)) return null;
-      return t().brokenUncleanBack(broker);
+      return findings.brokenUncleanBack(broker);
     }
     if (event.type !== 'PartitionChanged' || event.before === null) return null;
     if (event.cause === 'alterPartition') return null;
@@ -152,6 +156,6 @@ export const uncleanExclusion: KafkaInvariant = {
     );
     if (joined === undefined) return null;
     const held = brokerOf(view, joined)?.log.endOffset ?? 0;
-    return t().brokenUncleanJoins(joined, held);
+    return findings.brokenUncleanJoins(joined, held);
   },
 };

@@ -5,6 +5,9 @@ import type { BrokerId, Offset } from '../../../core/ids';
 import type { KafkaInvariant, KafkaSituation } from '../history';
 import { firstDifference } from '../../../core/log';
 import { brokerOf, type ClusterView } from '../../../core/view';
+import { phrasesOf } from '../../../i18n/phrases';
+
+const findings = phrasesOf(t);
 
 /*
  * What the promises of Kafka rest on. “Unless lossy” they may be broken: after an
@@ -52,7 +55,7 @@ export const noCommittedLoss: KafkaInvariant = {
   check(before, event, after) {
     const missing = missingAtLeader(event, after, before.history.committed);
     if (missing === null) return null;
-    return t().brokenCommittedLoss(missing.leader, missing.offset);
+    return findings.brokenCommittedLoss(missing.leader, missing.offset);
   },
 };
 
@@ -66,18 +69,18 @@ export const ackedAllDurable: KafkaInvariant = {
     const range = acknowledgedByAll(event);
     if (range !== null) {
       if (range.nextOffset > exposed.end) {
-        return t().brokenAckedAbove(range.nextOffset, exposed.end);
+        return findings.brokenAckedAbove(range.nextOffset, exposed.end);
       }
       const { leader } = after.view.partition;
       const log = brokerOf(after.view, leader)?.log;
       if (leader === null || log === undefined || !isRunning(after.view, leader)) return null;
       const offset = firstMissing(log, acknowledged, range.baseOffset);
       if (offset === null) return null;
-      return t().brokenAckedMissing(offset, leader);
+      return findings.brokenAckedMissing(offset, leader);
     }
     const missing = missingAtLeader(event, after, before.history.durability.acknowledged);
     if (missing === null) return null;
-    return t().brokenAckedLoss(missing.leader, missing.offset);
+    return findings.brokenAckedLoss(missing.leader, missing.offset);
   },
 };
 
@@ -99,7 +102,7 @@ export const consistentRead: KafkaInvariant = {
       const end = Math.min(exposed.end, broker.highWatermark);
       const offset = firstDifference(broker.log, exposed.log, was.highWatermark, end);
       if (offset !== null) {
-        return t().brokenRead(broker.brokerId, offset);
+        return findings.brokenRead(broker.brokerId, offset);
       }
     }
     return null;
@@ -150,7 +153,7 @@ export const isrHoldsCommitted: KafkaInvariant = {
       if (log === undefined || !isRunning(after.view, member)) continue;
       const offset = firstMissing(log, after.history.committed, check.from);
       if (offset !== null) {
-        return t().brokenIsrLacks(member, offset);
+        return findings.brokenIsrLacks(member, offset);
       }
     }
     return null;

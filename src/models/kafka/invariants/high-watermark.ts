@@ -2,7 +2,10 @@ import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import type { SimulationEvent } from '../../../core/event';
 import type { KafkaInvariant, KafkaSituation } from '../history';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
+import { phrasesOf } from '../../../i18n/phrases';
 import { effectiveMinIsr } from '../state';
+
+const findings = phrasesOf(t);
 
 /** Every broker that is not as it was, with what it was. */
 export function changedBrokers(
@@ -25,7 +28,7 @@ export const highWatermarkInsideLog: KafkaInvariant = {
     for (const { is } of changedBrokers(before, after)) {
       const { brokerId, highWatermark, log } = is;
       if (highWatermark < 0 || highWatermark > log.endOffset) {
-        return t().brokenMarkOutside(brokerId, highWatermark, log.endOffset);
+        return findings.brokenMarkOutside(brokerId, highWatermark, log.endOffset);
       }
     }
     return null;
@@ -44,7 +47,7 @@ export const highWatermarkNeverFallsInEpoch: KafkaInvariant = {
         is.internals?.role === 'leader' &&
         was.believes?.leaderEpoch === is.believes?.leaderEpoch;
       if (sameTerm && is.highWatermark < was.highWatermark) {
-        return t().brokenTermMark(is.brokerId, was.highWatermark, is.highWatermark);
+        return findings.brokenTermMark(is.brokerId, was.highWatermark, is.highWatermark);
       }
     }
     return null;
@@ -68,7 +71,7 @@ export const highWatermarkNeedsMinIsr: KafkaInvariant = {
     const { isr, minInsyncReplicas, followers } = leader.internals;
     const least = effectiveMinIsr(minInsyncReplicas, followers.length + 1);
     if (isr.length >= least) return null;
-    return t().brokenMinIsr(leader.brokerId, leader.highWatermark, isr.length, least);
+    return findings.brokenMinIsr(leader.brokerId, leader.highWatermark, isr.length, least);
   },
 };
 
@@ -86,7 +89,12 @@ export const countsSameEpochOnly: KafkaInvariant = {
     const own = leader.believes?.leaderEpoch;
     for (const { brokerId, leaderEpoch } of leader.internals.followers) {
       if (!leader.internals.maximalIsr.includes(brokerId) || leaderEpoch === own) continue;
-      return t().brokenOtherEpoch(leader.brokerId, own ?? '?', brokerId, leaderEpoch ?? t().none);
+      return findings.brokenOtherEpoch(
+        leader.brokerId,
+        own ?? '?',
+        brokerId,
+        leaderEpoch ?? findings.none,
+      );
     }
     return null;
   },

@@ -3,6 +3,7 @@ import type { Command } from '../../../core/command';
 import type { SimulationEvent } from '../../../core/event';
 import type { BrokerView, ClusterView, BrokerInternals } from '../../../core/view';
 import { because } from '../../../core/why';
+import { textOf } from '../../../i18n/phrases';
 import { INVARIANTS } from './index';
 import { crash, FENCED, link, pause, produce, resume, start, wait } from '../testing/commands';
 import { play, type Player } from '../testing/player';
@@ -138,7 +139,8 @@ describe('the invariants that can only be broken by a bug', () => {
   ): string | null {
     const invariant = INVARIANTS.find((each) => each.id === id);
     if (invariant === undefined) throw new Error(`there is no invariant ${id}`);
-    return invariant.check(before, event, after);
+    const found = invariant.check(before, event, after);
+    return found === null ? null : textOf(found);
   }
 
   const TICK: SimulationEvent = { type: 'ClockAdvanced', fromMs: 0, toMs: 0, why: because('0.4') };

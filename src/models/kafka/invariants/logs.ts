@@ -6,6 +6,10 @@ import type { BrokerId, Offset } from '../../../core/ids';
 import { batchIndexAbove, recordsBetween, type Batch, type Log } from '../../../core/log';
 import { at } from '../../../core/vector';
 import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
+import { phrasesOf } from '../../../i18n/phrases';
+import type { Phrase } from '../../../core/phrase';
+
+const findings = phrasesOf(t);
 
 /** Holds unless lossy (durability.ts). */
 export const logMatching: KafkaInvariant = {
@@ -25,7 +29,7 @@ export const epochOffsetUnique: KafkaInvariant = {
       const [one, other] = pair.brokers;
       const epoch = epochAt(view, one, pair.offset);
       if (epoch !== null && epoch === epochAt(view, other, pair.offset)) {
-        return t().brokenUnique(one, other, epoch, pair.offset);
+        return findings.brokenUnique(one, other, epoch, pair.offset);
       }
     }
     return null;
@@ -75,7 +79,7 @@ export const epochsRiseAlongLog: KafkaInvariant = {
     if (changed === null || log === undefined) return null;
     for (const { batch, former } of batchesFrom(log, changed.from)) {
       if (former !== undefined && former.leaderEpoch > batch.leaderEpoch) {
-        return t().brokenRise(
+        return findings.brokenRise(
           changed.broker,
           batch.leaderEpoch,
           batch.baseOffset,
@@ -103,15 +107,15 @@ function becameLeader(event: SimulationEvent): { broker: BrokerId; from: Offset 
   return event.type === 'BecameLeader' ? { broker: event.broker, from: 0 } : null;
 }
 
-function shapeFinding({ brokerId, internals, log }: BrokerView): string | null {
+function shapeFinding({ brokerId, internals, log }: BrokerView): Phrase | null {
   const epochs = internals?.epochs ?? [];
   for (const [index, { epoch, startOffset }] of epochs.entries()) {
     const former = epochs[index - 1];
     const rises =
       former === undefined || (former.epoch < epoch && former.startOffset < startOffset);
-    if (!rises) return t().brokenCacheRise(brokerId, epoch);
+    if (!rises) return findings.brokenCacheRise(brokerId, epoch);
     if (startOffset > log.endOffset) {
-      return t().brokenCacheAbove(brokerId, epoch, startOffset, log.endOffset);
+      return findings.brokenCacheAbove(brokerId, epoch, startOffset, log.endOffset);
     }
   }
   return null;
@@ -120,7 +124,7 @@ function shapeFinding({ brokerId, internals, log }: BrokerView): string | null {
 function recordFinding(
   { brokerId, internals, log, logStartOffset }: BrokerView,
   from: Offset,
-): string | null {
+): Phrase | null {
   const epochs = internals?.epochs ?? [];
   // LS-5: the cache forgets the epochs of deleted records.
   const cachedFrom = logStartOffset === undefined ? 0 : (epochs[0]?.startOffset ?? log.endOffset);
@@ -131,11 +135,11 @@ function recordFinding(
       ({ startOffset }) => startOffset > batch.baseOffset && startOffset < batch.nextOffset,
     );
     if (entry?.epoch !== batch.leaderEpoch || inside) {
-      return t().brokenCacheOther(
+      return findings.brokenCacheOther(
         brokerId,
         batch.leaderEpoch,
         batch.baseOffset,
-        entry?.epoch ?? t().nothing,
+        entry?.epoch ?? findings.nothing,
       );
     }
   }
@@ -158,7 +162,7 @@ export const idempotence: KafkaInvariant = {
       const epoch = former.producer.producerEpoch;
       const next = epoch === producerEpoch ? former.producer.sequence + former.values.length : 0;
       if (epoch <= producerEpoch && sequence === next) return null;
-      return t().brokenSequence(producerId, { epoch: producerEpoch, sequence }, epoch, next);
+      return findings.brokenSequence(producerId, { epoch: producerEpoch, sequence }, epoch, next);
     }
     return null;
   },

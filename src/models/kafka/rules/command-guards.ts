@@ -4,12 +4,17 @@
 import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
 import { because } from '../../../core/why';
-import { nodeNamed } from '../../../i18n/words';
-import { kafkaRejections as t } from '../messages/kafka-rejections';
+import { words } from '../../../i18n/messages/words';
+import { phrasesOf } from '../../../i18n/phrases';
+import type { Phrase } from '../../../core/phrase';
+import { kafkaRejections } from '../messages/kafka-rejections';
 import type { Message } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { findMessage } from '../in-flight';
+
+const reasons = phrasesOf(kafkaRejections);
+const names = phrasesOf(words);
 
 /** Checks that a command can be carried out. A guard that fails emits the event that says why. */
 
@@ -28,13 +33,13 @@ export function isInState(
   const { process } = node === 'controller' ? sim.state.controller : sim.broker(node);
   const state: ProcessState = process === 'running' || process === 'paused' ? process : 'down';
   if (needed === 'up' ? state !== 'down' : state === needed) return true;
-  const reasons = {
-    up: t().downAlready,
-    running: state === 'paused' ? t().isPaused : t().isDown,
-    paused: t().notPaused,
-    down: t().notDown,
+  const reasonFor = {
+    up: reasons.downAlready,
+    running: state === 'paused' ? reasons.isPaused : reasons.isDown,
+    paused: reasons.notPaused,
+    down: reasons.notDown,
   };
-  notApplicable(sim, command.type, reasons[needed](nodeNamed(node)));
+  notApplicable(sim, command.type, reasonFor[needed](nodePhrase(node)));
   return false;
 }
 
@@ -44,7 +49,7 @@ export function messageOf(
   command: { readonly type: CommandType; readonly message: number },
 ): Message | null {
   const message = findMessage(sim.state.inFlight, command.message);
-  if (message === undefined) notApplicable(sim, command.type, t().noMessage(command.message));
+  if (message === undefined) notApplicable(sim, command.type, reasons.noMessage(command.message));
   return message ?? null;
 }
 
@@ -65,6 +70,11 @@ export function reject(
   sim.emit({ type: 'CommandRejected', command, broker, error, range: null }, because(RULES.clock));
 }
 
-export function notApplicable(sim: Sim, command: CommandType, reason: string): void {
+export function notApplicable(sim: Sim, command: CommandType, reason: Phrase): void {
   sim.emit({ type: 'CommandNotApplicable', command, reason }, because(RULES.clock));
+}
+
+/** Names a node in a reason. */
+export function nodePhrase(node: NodeId): Phrase {
+  return node === 'controller' ? names.theController : names.broker(node);
 }

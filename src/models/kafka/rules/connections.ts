@@ -5,12 +5,15 @@ import type { CommandOf } from '../../../core/command';
 import type { EndPoint, NodeId } from '../../../core/ids';
 import type { LinkView } from '../../../core/view';
 import { because } from '../../../core/why';
-import { kafkaRejections as t } from '../messages/kafka-rejections';
+import { phrasesOf } from '../../../i18n/phrases';
+import { kafkaRejections } from '../messages/kafka-rejections';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { linkFaultsOf, setLinkFaults } from '../zones/network';
 import { isKnown, notApplicable } from './command-guards';
 import { linkOf } from './links';
+
+const reasons = phrasesOf(kafkaRejections);
 
 type ConnectionCommand = CommandOf<'disconnect' | 'reconnect'>;
 
@@ -18,7 +21,7 @@ type ConnectionCommand = CommandOf<'disconnect' | 'reconnect'>;
 export function hasKnownEnds(sim: Sim, { type, node, peer }: ConnectionCommand): boolean {
   if (!isKnown(sim, type, node)) return false;
   if (peer !== node) return peer === undefined || isKnown(sim, type, peer);
-  notApplicable(sim, type, t().sameEnds);
+  notApplicable(sim, type, reasons.sameEnds);
   return false;
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clock, produce, Run } from '../testing/play';
+import { textOf } from '../../../i18n/phrases';
 
 describe('pause and resume', () => {
   it('freezes the timers of a broker, and what arrives waits', () => {
@@ -47,7 +48,12 @@ describe('commands that make no sense', () => {
     [{ type: 'start', node: 1 }, 'broker 1 is not down'],
     [{ type: 'loseLog', broker: 1 }, 'broker 1 is not down'],
   ] as const)('%o: %s', (command, reason) => {
-    expect(new Run().then(command).eventsOf('CommandNotApplicable')).toMatchObject([{ reason }]);
+    expect(
+      new Run()
+        .then(command)
+        .eventsOf('CommandNotApplicable')
+        .map((event) => textOf(event.reason)),
+    ).toEqual([reason]);
   });
 
   it.each([
@@ -56,7 +62,9 @@ describe('commands that make no sense', () => {
     [{ type: 'shutdown', broker: 1 }, 'broker 1 is down'],
   ] as const)('after a crash, %o: %s', (command, reason) => {
     const run = new Run().then({ type: 'crash', node: 1 }, command);
-    expect(run.eventsOf('CommandNotApplicable')).toMatchObject([{ reason }]);
+    expect(run.eventsOf('CommandNotApplicable').map((event) => textOf(event.reason))).toEqual([
+      reason,
+    ]);
   });
 
   it('for a broker that the cluster does not have', () => {

@@ -4,6 +4,7 @@ import { sentenceOf } from '../narration/events';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
 import { messagesIn } from '../in-flight';
+import { textOf } from '../../../i18n/phrases';
 
 type Change = Exclude<RunCondition['kind'], 'time'>;
 
@@ -147,10 +148,10 @@ describe('a message that is delivered by hand', () => {
     const run = new Run().then(produce('1', 'a'), { type: 'pause', node: 1 });
     const [message] = run.underWay('Produce');
     run.then({ type: 'deliverMessage', message: message?.id ?? -1 });
-    expect(run.events.at(-1)).toMatchObject({
-      type: 'CommandNotApplicable',
-      reason: 'broker 1 is paused and will receive the message when it resumes',
-    });
+    expect(run.events.at(-1)?.type).toBe('CommandNotApplicable');
+    expect(run.eventsOf('CommandNotApplicable').map(({ reason }) => textOf(reason))).toEqual([
+      'broker 1 is paused and will receive the message when it resumes',
+    ]);
     expect(run.underWay('Produce')).toHaveLength(1);
   });
 });

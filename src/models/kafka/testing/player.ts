@@ -4,6 +4,7 @@ import type { StepNumber } from '../../../core/ids';
 import type { KafkaConfig } from '../config-schema';
 import { takeStep } from '../../../core/step';
 import { brokerOf } from '../../../core/view';
+import { textOf } from '../../../i18n/phrases';
 import { settingsOf } from '../defaults';
 import { INVARIANTS } from '../invariants/index';
 import { kafka } from '../model';
@@ -92,7 +93,12 @@ export class Player {
       if (this.violations.some(({ invariant }) => invariant === id)) continue;
       const finding = invariant.check(before, event, after);
       if (finding === null) continue;
-      const violation = { invariant: id, step: this.commands.length, event: event.type, finding };
+      const violation = {
+        invariant: id,
+        step: this.commands.length,
+        event: event.type,
+        finding: textOf(finding),
+      };
       this.violations.push(violation);
       const excused =
         id === 'quorumSuperset' ? this.dropped : this.excuse !== null && CONDITIONAL.has(id);

@@ -6,9 +6,10 @@
 import type { CommandHandlers, CommandOf } from '../../../core/command';
 import type { BrokerId } from '../../../core/ids';
 import { because } from '../../../core/why';
+import { phrasesOf } from '../../../i18n/phrases';
 import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
 import type { CommandsOf } from '../../common/command-definition';
-import { zoneChecks as t } from '../messages/zone-checks';
+import { zoneChecks } from '../messages/zone-checks';
 import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';
 import { crash, start } from '../rules/process';
@@ -18,6 +19,8 @@ import { applyPartitions, updateTopology } from './network';
 import { majorityChecks } from './quorum';
 import { zoneNames } from './placement';
 import { brokersIn, processOf, votersOf, type Voter } from './topology';
+
+const reasons = phrasesOf(zoneChecks);
 
 /** What the zone and voter commands do. Their effect on the controller follows in `updateQuorum`. */
 export const ZONE_HANDLERS: CommandHandlers<Sim, CommandsOf<(typeof ZONE_COMMANDS)[number]>> = {
@@ -35,7 +38,7 @@ function isKnownZone(sim: Sim, { type, zone }: CommandOf<ZoneCommandType>): bool
   notApplicable(
     sim,
     type,
-    names.length === 0 ? t().noZones : t().unknownZone(zone, names.join(', ')),
+    names.length === 0 ? reasons.noZones : reasons.unknownZone(zone, names.join(', ')),
   );
   return false;
 }
@@ -50,7 +53,7 @@ function switchZone(sim: Sim, command: CommandOf<'failZone' | 'restoreZone'>): v
     (voter) => voter.zone === zone && (processOf(sim.state, voter) !== 'down') === fails,
   );
   if (brokers.length + voters.length === 0) {
-    notApplicable(sim, type, fails ? t().zoneIsDown(zone) : t().zoneIsUp(zone));
+    notApplicable(sim, type, fails ? reasons.zoneIsDown(zone) : reasons.zoneIsUp(zone));
     return;
   }
   setVotersDown(
@@ -83,7 +86,11 @@ function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>
   const heals = type === 'healZone';
   const before = sim.state.topology?.partitioned ?? [];
   if (before.includes(zone) !== heals) {
-    notApplicable(sim, type, heals ? t().notPartitioned(zone) : t().alreadyPartitioned(zone));
+    notApplicable(
+      sim,
+      type,
+      heals ? reasons.notPartitioned(zone) : reasons.alreadyPartitioned(zone),
+    );
     return;
   }
   const partitioned = heals ? before.filter((name) => name !== zone) : [...before, zone].sort();
@@ -101,10 +108,11 @@ function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>
 function switchVoter(sim: Sim, { type, voter: id }: CommandOf<VoterCommandType>): void {
   const crashes = type === 'crashVoter';
   const voter = votersOf(sim.state).find((candidate) => candidate.id === id);
-  if (voter === undefined) notApplicable(sim, type, t().unknownVoter(id));
-  else if (voter.broker !== null) notApplicable(sim, type, t().voterIsCombined(id, voter.broker));
+  if (voter === undefined) notApplicable(sim, type, reasons.unknownVoter(id));
+  else if (voter.broker !== null)
+    notApplicable(sim, type, reasons.voterIsCombined(id, voter.broker));
   else if ((processOf(sim.state, voter) === 'down') === crashes) {
-    notApplicable(sim, type, crashes ? t().voterIsDown(id) : t().voterIsUp(id));
+    notApplicable(sim, type, crashes ? reasons.voterIsDown(id) : reasons.voterIsUp(id));
   } else {
     setVotersDown(sim, [voter], crashes);
     sim.emit(

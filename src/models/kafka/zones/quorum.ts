@@ -4,7 +4,8 @@
 
 import type { CommandOf } from '../../../core/command';
 import { because, compare, type Comparison } from '../../../core/why';
-import { zoneChecks as t } from '../messages/zone-checks';
+import { phrasesOf } from '../../../i18n/phrases';
+import { zoneChecks } from '../messages/zone-checks';
 import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';
 import { publish } from '../rules/controller';
@@ -13,6 +14,8 @@ import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import { applyPartitions, updateTopology } from './network';
 import { connectedVoters, majorityOf } from './topology';
+
+const reasons = phrasesOf(zoneChecks);
 
 /** QU-1's comparison; none for a run without voters. */
 export function majorityChecks(state: KafkaState): readonly Comparison[] {
@@ -52,6 +55,6 @@ export function updateQuorum(sim: Sim): void {
 /** Whether a node can start: the controller cannot without a majority. If not, this emits the rejection. */
 export function mayStart(sim: Sim, { type, node }: CommandOf<'start'>): boolean {
   if (node !== 'controller' || majorityChecks(sim.state).every(({ holds }) => holds)) return true;
-  notApplicable(sim, type, t().noMajority(majorityOf(sim.state.settings)));
+  notApplicable(sim, type, reasons.noMajority(majorityOf(sim.state.settings)));
   return false;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../core/command';
+import { textOf } from '../../../i18n/phrases';
 import { kafka } from '../model';
 import { configOf } from '../testing/options';
 import { clock, link, produce, Run } from '../testing/play';
@@ -205,8 +206,11 @@ describe('a command that cannot apply', () => {
       'voter 1 is combined with broker 1, so crash or start that broker instead',
     ],
   ])('%j says why', (command, reason) => {
-    expect(cluster(3, 'combined').then(command).eventsOf('CommandNotApplicable')).toMatchObject([
-      { reason },
-    ]);
+    expect(
+      cluster(3, 'combined')
+        .then(command)
+        .eventsOf('CommandNotApplicable')
+        .map((event) => textOf(event.reason)),
+    ).toEqual([reason]);
   });
 });

@@ -5,6 +5,8 @@ import type { Command } from '../../../core/command';
 import { sentenceOf } from './events';
 import { CONFIG, FETCH, produce, REFRESH, THREE, narrate } from '../testing/narrate';
 import { quoted } from '../../../i18n/words';
+import { phrasesOf } from '../../../i18n/phrases';
+import { miniKafkaRejections } from '../messages/minikafka-rejections';
 
 describe('sentenceOf the opening', () => {
   it('names the leader and says that the replicas are empty', () => {
@@ -108,11 +110,11 @@ describe('sentenceOf the other events', () => {
     const event = {
       type: 'CommandNotApplicable',
       command: 'refreshIsr',
-      reason: 'its leader computes the ISR by itself.',
+      reason: phrasesOf(miniKafkaRejections).noController,
       why: { rule: 'X', compared: [] },
     } as const;
     expect(sentenceOf(event, view, view)).toBe(
-      'The “refresh ISR” command cannot run: its leader computes the ISR by itself.',
+      'The “refresh ISR” command cannot run: MiniKafka has no controller. Use the promote command to change the leader.',
     );
   });
 });

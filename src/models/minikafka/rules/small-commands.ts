@@ -8,9 +8,12 @@ import type { Command, CommandType } from '../../../core/command';
 import { isBatchBoundary, recordsBetween } from '../../../core/log';
 import type { StepContext } from '../../../core/model';
 import { because, compare } from '../../../core/why';
+import { phrasesOf } from '../../../i18n/phrases';
 import { boundaryReason } from './fetch-round';
 import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';
+
+const reasons = phrasesOf(miniKafkaRejections);
 
 /** MK-1.5: advances the clock. */
 export function advanceClock(
@@ -67,15 +70,13 @@ export function notApplicable(turn: StepContext<MiniKafkaState>, { type }: Comma
   turn.emit({
     type: 'CommandNotApplicable',
     command: type,
-    reason: miniKafkaRejections()[INSTEAD[type] ?? 'noSuchCommand'],
+    reason: reasons[INSTEAD[type] ?? 'noSuchCommand'],
     why: because(RULES.open),
   });
 }
 
 /** What MiniKafka offers in place of each such command. */
-const INSTEAD: Readonly<
-  Partial<Record<CommandType, keyof ReturnType<typeof miniKafkaRejections>>>
-> = {
+const INSTEAD: Readonly<Partial<Record<CommandType, keyof typeof reasons>>> = {
   crash: 'noProcess',
   pause: 'noProcess',
   resume: 'noProcess',
