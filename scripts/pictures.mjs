@@ -1,4 +1,4 @@
-// Records the README's animation from the built page: npm run build, then npm run pictures.
+// Makes the manual's screenshots and the README's animation from the built page: npm run build, then npm run pictures.
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { openGif } from './record/gif.mjs';
@@ -16,8 +16,11 @@ const FPS = 1_000 / 60;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { stillsOf } = await importTypeScript('src/app/features/video/layout/plan.ts');
+const { takeScreenshots } = await importTypeScript('scripts/pictures/screenshots.ts');
 const site = await openSite(root, 'dist');
 try {
+  for (const file of await takeScreenshots(site, `${root}docs/pictures`))
+    console.log(`docs/pictures/${file}`);
   const stage = await openStage(site, VIEW);
   const { beats, durations } = await stage.open(SCENARIO);
   const pauses = new Map(

@@ -42,7 +42,7 @@ export type Source =
   | { readonly of: 'proposal'; readonly id: string };
 
 /**
- * A lesson: a configuration, commands, and words at its beats. What it expects is checked when it runs; the
+ * A lesson: a configuration, commands, and captions at its beats ({@link LessonStep}). What it expects is checked when it runs; the
  * right answers of its questions are computed by the model and never written down. `Label` is the set of its
  * beat labels, inferred from the beats alone, so that a check after an unknown label does not compile. A new field
  * also needs its schema in lesson-schema.ts.
@@ -116,7 +116,10 @@ export type Milestone =
   /** The broker is outside the ISR although its process is up. */
   | { readonly of: 'outOfSync'; readonly broker: BrokerId };
 
-/** A step of a lesson: a named moment with a caption. */
+/**
+ * A step of a lesson: a named moment with a caption. URLs, files and embed messages call it a **beat**, and so does the
+ * code, where a plain `step` is one command of a run with its frames.
+ */
 export interface LessonStep<Label extends string = string> {
   /** Identifies the step in URLs and files, so it never changes. */
   readonly label: Label;

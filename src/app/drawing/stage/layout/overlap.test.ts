@@ -70,12 +70,12 @@ function problemsOf(picture: Picture): readonly string[] {
   const rejections = picture.rejections.flatMap(({ labels }) => labels.map(labelPart));
   const flying = picture.flights.flatMap(({ label }) => (label === null ? [] : labelPart(label)));
   const overlaps = (parts: readonly Part[]): string[] =>
-    parts.flatMap((one, index) =>
-      parts
-        .slice(index + 1)
-        .filter((other) => overlapArea(grow(one.box, -1), other.box) > 0)
-        .map((other) => `${one.name} overlaps ${other.name}`),
-    );
+    parts.flatMap((one, index) => {
+      const inner = grow(one.box, -1);
+      return parts
+        .filter((other, at) => at > index && overlapArea(inner, other.box) > 0)
+        .map((other) => `${one.name} overlaps ${other.name}`);
+    });
   return [
     ...[...resting, ...rejections, ...flying]
       .filter(({ box, inside = stage }) => !isInside(box, inside) || !isInside(box, stage))

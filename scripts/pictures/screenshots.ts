@@ -1,0 +1,63 @@
+import type { Browser, Page } from 'playwright';
+
+/** Brings the page from its URL to the moment of the screenshot. */
+type Prepare = (page: Page) => Promise<void>;
+
+const idle: Prepare = (page) => page.locator('[data-idle="true"]').waitFor();
+
+/** The screenshot that opens each page of the manual, by the name of that page. */
+const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Prepare]>> = {
+  usage: ['#/kafka/how-a-record-is-committed/tracked'],
+  check: [
+    '#/check?replicas=3&min-isr=1&acks=all',
+    (page) => page.locator('[data-status="finished"]').waitFor({ timeout: 600_000 }),
+  ],
+  logs: [
+    '#/logs/example',
+    async (page) => {
+      await page.getByTestId('findings').waitFor();
+      await page.keyboard.press('PageDown');
+    },
+  ],
+  lessons: [
+    '#/kafka/leader-failover/elected',
+    async (page) => {
+      await page.getByTestId('more').click();
+      await page.getByRole('button', { name: 'Edit a copy' }).click();
+      await page.getByTestId('editor').getByLabel('Caption').waitFor();
+    },
+  ],
+  presenting: [
+    '#/kafka/follower-leaves-the-isr/waiting',
+    async (page) => {
+      await page.keyboard.press('p');
+      await page.locator('[aria-label="Steps"] [aria-current="step"]').waitFor();
+    },
+  ],
+};
+
+/** Writes each screenshot into a folder, and returns the names of the files. */
+export async function takeScreenshots(
+  { browser, url }: { browser: Browser; url: string },
+  folder: string,
+): Promise<string[]> {
+  const files = [];
+  for (const [name, [hash, prepare]] of Object.entries(SCREENSHOTS)) {
+    const page = await browser.newPage({
+      viewport: { width: 1366, height: 768 },
+      locale: 'en-US',
+      timezoneId: 'UTC',
+      colorScheme: 'light',
+      reducedMotion: 'reduce',
+      serviceWorkers: 'block',
+    });
+    await page.goto(url + hash);
+    await idle(page);
+    await prepare?.(page);
+    await idle(page);
+    await page.screenshot({ path: `${folder}/${name}.png` });
+    await page.close();
+    files.push(`${name}.png`);
+  }
+  return files;
+}
