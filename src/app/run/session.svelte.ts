@@ -15,34 +15,18 @@ import type {
   ResponseTo,
   OpeningRequest,
   RunInfo,
-  RunSnapshot,
   SessionRequest,
 } from '../../worker/protocol';
-import { FrameStore, NO_FRAMES } from './frame-store';
 import type { Moment } from './moment';
 import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';
 import { SelectionState } from './selection-state.svelte';
+import { ShownRun } from './shown-run.svelte';
 import type { Simulator, SimulatorNotice } from './simulator';
 
-/** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
-const PREFETCH_DELAY_MS = 80;
-/** Samples of the timeline: about one for each of its pixels. */
-const OVERVIEW_COLUMNS = 1200;
-/** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
-const OVERVIEW_GROWTH = 1 / 300;
-/** Playback fetches more frames when it gets this close to the last one that it has. */
-const PREFETCH_FRAMES = 6;
-
-/**
- * One run on screen and the position in it. Any number of sessions can share a worker. The position counts frames,
- * and its fraction is the progress of an animation. It changes only once its frames have arrived, so there is always
- * something to draw.
- */
+/** One run on screen, and the requests that open and change it, in order. Any number of sessions can share a worker. */
 export class Session {
   catalogue = $state.raw<Catalogue | null>(null);
-  run = $state.raw<RunInfo | null>(null);
-  overview = $state.raw<Overview | null>(null);
   /** The run as a file, offered after the worker hit a bug. */
   rescued = $state.raw<string | null>(null);
   /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
@@ -50,32 +34,16 @@ export class Session {
   /** False during live play, whose ticks store the playhead. */
   savesPlayhead = true;
   /**
-   * The position that was requested last; {@link position} follows once its frames have arrived. It keeps a seek
-   * whose frames arrive late from overriding a later seek.
-   */
-  wanted = 0;
-  /**
-   * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
-   * run from moving the position afterwards.
-   */
-  generation = 0;
-  /**
    * Increases whenever another run is requested. It keeps a queued command from being applied to a run that the user
    * opened after giving the command.
    */
   departures = 0;
 
   private readonly requests: RequestState;
-  private readonly frameStore: FrameStore;
+  private readonly shown: ShownRun;
   private readonly selected: SelectionState;
   private readonly playheadSaver: PlayheadSaver;
   private readonly unsubscribe: () => void;
-  /** A copy of the cached frames is taken only when the position changes, so prefetched frames cause no redraw. */
-  private drawn = $state.raw({
-    frames: NO_FRAMES,
-    position: 0,
-  });
-  private columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   /**
    * Changes of the run, one at a time. Without this queue:
    *
@@ -84,35 +52,55 @@ export class Session {
    * 3. The user gets two branches with one command each.
    */
   private changes: Promise<unknown> = Promise.resolve();
-  /**
-   * The revision of the snapshot on screen. Without it:
-   *
-   * 1. This session sends a command.
-   * 2. A notice of an earlier change arrives and is queued behind the command.
-   * 3. The command's result is shown, and then replaced by the older state from the notice.
-   */
-  private revision = 0;
-
-  readonly position = $derived(this.drawn.position);
-  /** The frame that is shown or being animated to. */
-  readonly index = $derived(Math.ceil(this.position));
-  readonly moment: Moment | null = $derived.by(() => {
-    const { frames, position } = this.drawn;
-    const index = Math.ceil(position);
-    const frame = frames.get(index);
-    if (frame === undefined) return null;
-    return { before: frames.get(index - 1) ?? null, frame, progress: 1 - (index - position) };
-  });
-  readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
 
   constructor(simulator: Simulator) {
     this.requests = new RequestState(simulator);
-    this.frameStore = new FrameStore(this.requests);
+    this.shown = new ShownRun(this.requests, {
+      onLeave: () => {
+        this.playheadSaver.flush();
+        this.selected.clear();
+      },
+      onFrameChanged: () => {
+        this.onFrameChanged();
+      },
+    });
     this.selected = new SelectionState(this.requests);
     this.playheadSaver = new PlayheadSaver(this.requests);
     this.unsubscribe = simulator.onNotice((notice) => {
       void this.onNotice(notice);
     });
+  }
+
+  get run(): RunInfo | null {
+    return this.shown.run;
+  }
+
+  get overview(): Overview | null {
+    return this.shown.overview;
+  }
+
+  get lastFrame(): number {
+    return this.shown.lastFrame;
+  }
+
+  get generation(): number {
+    return this.shown.generation;
+  }
+
+  get position(): number {
+    return this.shown.playhead.position;
+  }
+
+  get wanted(): number {
+    return this.shown.playhead.wanted;
+  }
+
+  get index(): number {
+    return this.shown.playhead.index;
+  }
+
+  get moment(): Moment | null {
+    return this.shown.playhead.moment;
   }
 
   get failure(): Failure | null {
@@ -206,13 +194,7 @@ export class Session {
     await this.change(async () => {
       const { run } = this;
       if (run === null) return;
-      this.generation += 1;
-      this.run = null;
-      this.overview = null;
-      this.selected.clear();
-      this.frameStore.replace('', NO_FRAMES);
-      this.drawn = { frames: NO_FRAMES, position: 0 };
-      this.playheadSaver.flush();
+      this.shown.clear();
       await this.release(run);
     });
   }
@@ -252,7 +234,7 @@ export class Session {
     const runId = this.run?.runId;
     return await this.change(async () => {
       if (this.run?.runId !== runId) return;
-      await this.showLive(await this.request({ type: 'advanceLive', untilMs }), false);
+      await this.shown.showLive(await this.request({ type: 'advanceLive', untilMs }), false);
     });
   }
 
@@ -264,8 +246,9 @@ export class Session {
       const snapshot = await this.request({ type: 'trimLive', at });
       // The frame that was being animated to is now the one that closes the run, and it shows the same picture.
       const isReplaced = 'nowMs' in at && Math.ceil(wanted) >= snapshot.run.frames - 1;
-      if (isReplaced && this.wanted === wanted) this.wanted = snapshot.run.frames - 1;
-      await this.showLive(snapshot, true);
+      if (isReplaced && this.wanted === wanted)
+        this.shown.playhead.wanted = snapshot.run.frames - 1;
+      await this.shown.showLive(snapshot, true);
     });
   }
 
@@ -275,57 +258,29 @@ export class Session {
   }
 
   /** Moves to a position, clamped to the run. Later calls win over earlier ones that still wait for frames. */
-  async seek(position: number): Promise<void> {
-    const { frameStore } = this;
-    const target = Math.min(Math.max(0, position), this.lastFrame);
-    this.wanted = target;
-    if (this.run === null) return;
-    const index = Math.ceil(target);
-    if (!frameStore.has(index)) {
-      await this.attempt(() => frameStore.load(index, 1));
-      if (this.wanted !== target || !frameStore.has(index)) return;
-      // A drag jumps many times, and only the last jump needs its neighbours.
-      setTimeout(() => {
-        if (this.run === null || Math.ceil(this.wanted) !== index) return;
-        void this.attempt(() => frameStore.load(index));
-      }, PREFETCH_DELAY_MS);
-    } else if (index !== this.index) {
-      const ahead = Math.min(index + PREFETCH_FRAMES, this.lastFrame);
-      if (!frameStore.has(ahead)) void this.attempt(() => frameStore.prefetch(ahead));
-    }
-    const moved = index !== this.index;
-    const { frames } = frameStore;
-    if (frames === this.drawn.frames && target === this.position) return;
-    this.drawn = { frames, position: target };
-    if (moved) this.onFrameChanged();
+  seek(position: number): Promise<void> {
+    return this.shown.playhead.seek(position);
   }
 
   /** A frame, which is fetched if necessary; null if it cannot be loaded. */
-  async frameAt(index: number): Promise<FrameData | null> {
-    const { frameStore } = this;
-    while (!frameStore.has(index)) {
-      const { columns, heldAt } = frameStore;
-      await this.attempt(() => frameStore.load(index));
-      // Frames are dropped if the window of offsets changed while they were on their way.
-      if (columns === frameStore.columns && heldAt === frameStore.heldAt) break;
-    }
-    return frameStore.frames.get(index) ?? null;
+  frameAt(index: number): Promise<FrameData | null> {
+    return this.shown.playhead.frameAt(index);
   }
 
   /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
   async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {
-    this.columnsFor = columnsFor;
+    this.shown.columnsFor = columnsFor;
     if (this.run === null) return;
     const columns = columnsFor(this.run.config.brokers);
-    if (columns === this.frameStore.columns) return;
-    this.frameStore.columns = columns;
+    if (columns === this.shown.frameStore.columns) return;
+    this.shown.frameStore.columns = columns;
     await this.refetchFrames();
   }
 
   /** Holds the log window at an offset until a run is shown again. Without an offset it follows the end of the logs. */
   readonly holdWindow = (offset?: Offset): void => {
-    if (offset === this.frameStore.heldAt) return;
-    this.frameStore.heldAt = offset;
+    if (offset === this.shown.frameStore.heldAt) return;
+    this.shown.frameStore.heldAt = offset;
     void this.refetchFrames();
   };
 
@@ -341,31 +296,8 @@ export class Session {
     });
   }
 
-  /** Shows a longer or shorter end of the same run, without interrupting playback. */
-  private async showLive({ run, revision }: RunSnapshot, isTrimmed: boolean): Promise<void> {
-    const { frameStore } = this;
-    const last = run.frames - 1;
-    const changedFrom = Math.min(this.lastFrame, last);
-    const isOverviewOld = run.frames >= (this.overview?.frames ?? 0) * (1 + OVERVIEW_GROWTH);
-    const index = Math.min(Math.ceil(this.wanted), last);
-    const [frames, overview] = await Promise.all([
-      frameStore.fetch(index),
-      isTrimmed || isOverviewOld
-        ? this.request({ type: 'overview', columns: OVERVIEW_COLUMNS })
-        : null,
-    ]);
-    this.revision = revision;
-    this.run = run;
-    if (overview !== null) this.overview = overview.overview;
-    frameStore.replaceFrom(changedFrom, frames);
-    // Playback continues in a replaced frame by itself, from the same cluster time.
-    if (!isTrimmed) return;
-    await this.seek(this.wanted);
-    this.onFrameChanged();
-  }
-
   private async refetchFrames(): Promise<void> {
-    const { frameStore } = this;
+    const { frameStore } = this.shown;
     const { columns, heldAt } = frameStore;
     await this.change(async () => {
       if (this.run === null || heldAt !== frameStore.heldAt) return;
@@ -393,10 +325,10 @@ export class Session {
   private async adopt(opened: Opened): Promise<void> {
     const previous = this.run;
     try {
-      await this.show(opened, opened.frame);
+      await this.shown.show(opened, opened.frame);
       this.failure = opened.warning ?? this.failure;
     } finally {
-      const unused = this.revision === opened.revision ? previous : opened.run;
+      const unused = this.shown.revision === opened.revision ? previous : opened.run;
       // Not awaited: the worker handles requests in order, and the caller should continue before the next paint.
       if (unused !== null) void this.release(unused);
     }
@@ -405,37 +337,6 @@ export class Session {
   private async release({ runId }: RunInfo): Promise<void> {
     // This fails only if the worker is broken, which a notice reports.
     await this.request({ type: 'closeRun', runId }).catch(() => undefined);
-  }
-
-  /**
-   * Swaps the run, its overview and its frames at once, so that the screen never mixes two runs. Without a frame the
-   * position stays, or follows a seek that was requested in the meantime.
-   */
-  private async show({ run, revision }: RunSnapshot, frame: number | null): Promise<void> {
-    const { wanted, frameStore } = this;
-    const { runId } = run;
-    const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
-    frameStore.heldAt = undefined;
-    frameStore.columns = this.columnsFor(run.config.brokers);
-    const [frames, { overview }] = await Promise.all([
-      frameStore.fetch(target, { runId }),
-      this.request({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
-    ]);
-    if (runId !== this.run?.runId) {
-      this.playheadSaver.flush();
-      this.selected.clear();
-    }
-    const laterSeek = frame === null && this.wanted !== wanted ? Math.ceil(this.wanted) : null;
-    this.generation += 1;
-    this.revision = revision;
-    this.run = run;
-    this.overview = overview;
-    frameStore.replace(runId, frames);
-    this.drawn = { frames, position: target };
-    this.wanted = target;
-    this.failure = null;
-    this.onFrameChanged();
-    if (laterSeek !== null) await this.seek(laterSeek);
   }
 
   private onFrameChanged(): void {
@@ -455,10 +356,10 @@ export class Session {
     const frame = this.followsWriter ? notice.frame : null;
     await this.change(async () => {
       // Checked in the queue, because the notice can be about a run that this session is still opening.
-      if (notice.run.runId !== this.run?.runId || notice.revision <= this.revision) return;
+      if (notice.run.runId !== this.run?.runId || notice.revision <= this.shown.revision) return;
       // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
-      await this.show(notice, frame);
+      await this.shown.show(notice, frame);
     });
   }
 }

@@ -1,0 +1,113 @@
+import type { BrokerId } from '../../core/ids';
+import type { Overview, RunInfo, RunSnapshot } from '../../worker/protocol';
+import { FrameStore, NO_FRAMES } from './frame-store';
+import { Playhead } from './playhead.svelte';
+import type { RequestState } from './request-state.svelte';
+
+/** Samples of the timeline: about one for each of its pixels. */
+const OVERVIEW_COLUMNS = 1200;
+/** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
+const OVERVIEW_GROWTH = 1 / 300;
+
+interface Listeners {
+  /** The run on screen is about to give way to another one, or to none. */
+  onLeave(): void;
+  onFrameChanged(): void;
+}
+
+/** Puts the worker's snapshots on screen: a run with its overview, its frames and the playhead. */
+export class ShownRun {
+  run = $state.raw<RunInfo | null>(null);
+  overview = $state.raw<Overview | null>(null);
+  /**
+   * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
+   * run from moving the position afterwards.
+   */
+  generation = 0;
+  /**
+   * The revision of the snapshot on screen. Without it:
+   *
+   * 1. The session sends a command.
+   * 2. A notice of an earlier change arrives and is queued behind the command.
+   * 3. The command's result is shown, and then replaced by the older state from the notice.
+   */
+  revision = 0;
+  /** How many offsets fit on the stage. */
+  columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
+  readonly frameStore: FrameStore;
+  readonly playhead: Playhead;
+  readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
+
+  constructor(
+    private readonly requests: RequestState,
+    private readonly listeners: Listeners,
+  ) {
+    this.frameStore = new FrameStore(requests);
+    this.playhead = new Playhead(requests, this.frameStore, this);
+  }
+
+  /**
+   * Swaps the run, its overview and its frames at once, so that the screen never mixes two runs. Without a frame the
+   * position stays, or follows a seek that was requested in the meantime.
+   */
+  async show({ run, revision }: RunSnapshot, frame: number | null): Promise<void> {
+    const { frameStore } = this;
+    const { wanted } = this.playhead;
+    const { runId } = run;
+    const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
+    frameStore.heldAt = undefined;
+    frameStore.columns = this.columnsFor(run.config.brokers);
+    const [frames, { overview }] = await Promise.all([
+      frameStore.fetch(target, { runId }),
+      this.requests.send({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
+    ]);
+    if (runId !== this.run?.runId) this.listeners.onLeave();
+    const laterSeek =
+      frame === null && this.playhead.wanted !== wanted ? Math.ceil(this.playhead.wanted) : null;
+    this.generation += 1;
+    this.revision = revision;
+    this.run = run;
+    this.overview = overview;
+    frameStore.replace(runId, frames);
+    this.playhead.reset(target);
+    this.requests.failure = null;
+    this.onFrameChanged();
+    if (laterSeek !== null) await this.playhead.seek(laterSeek);
+  }
+
+  /** Shows a longer or shorter end of the same run, without interrupting playback. */
+  async showLive({ run, revision }: RunSnapshot, isTrimmed: boolean): Promise<void> {
+    const { frameStore } = this;
+    const last = run.frames - 1;
+    const changedFrom = Math.min(this.lastFrame, last);
+    const isOverviewOld = run.frames >= (this.overview?.frames ?? 0) * (1 + OVERVIEW_GROWTH);
+    const index = Math.min(Math.ceil(this.playhead.wanted), last);
+    const [frames, overview] = await Promise.all([
+      frameStore.fetch(index),
+      isTrimmed || isOverviewOld
+        ? this.requests.send({ type: 'overview', runId: run.runId, columns: OVERVIEW_COLUMNS })
+        : null,
+    ]);
+    this.revision = revision;
+    this.run = run;
+    if (overview !== null) this.overview = overview.overview;
+    frameStore.replaceFrom(changedFrom, frames);
+    // Playback continues in a replaced frame by itself, from the same cluster time.
+    if (!isTrimmed) return;
+    await this.playhead.seek(this.playhead.wanted);
+    this.onFrameChanged();
+  }
+
+  clear(): void {
+    this.listeners.onLeave();
+    this.generation += 1;
+    this.run = null;
+    this.overview = null;
+    this.frameStore.replace('', NO_FRAMES);
+    this.playhead.reset(0);
+  }
+
+  onFrameChanged(): void {
+    this.listeners.onFrameChanged();
+  }
+}
