@@ -1,6 +1,5 @@
 import { firstIndex } from '../core/first-index';
-import type { EndPoint, FrameIndex, Ms } from '../core/ids';
-import type { MessageSummary } from '../core/message-summary';
+import type { FrameIndex, Ms } from '../core/ids';
 import type { FramedTransition } from '../core/message-transition';
 import type { ClusterView, MessageView } from '../core/view';
 import { isDelayed } from './is-delayed';

@@ -42,5 +42,5 @@ export async function sendRequest<Type extends RequestType>(
   const response = await simulator.ask(request);
   if (response.type === 'failed') throw new RejectedRequest(response.failure);
   // The worker responds with the result of this request's handler.
-  return response as ResponseTo<Type>;
+  return response;
 }

@@ -102,7 +102,7 @@ export function openTab({
         const { kind, field, reason } = response.failure;
         throw new Error(`${request.type} failed: ${kind} ${field ?? ''}: ${reason}`);
       }
-      return response as never;
+      return response;
     },
     async fail(request) {
       const response = await send(request);

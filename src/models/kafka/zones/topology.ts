@@ -2,7 +2,6 @@
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
 
 import type { BrokerId } from '../../../core/ids';
-import type { LinkView } from '../../../core/view';
 import type { KafkaSettings } from '../config-schema';
 import { brokerState, isAlive, type KafkaState } from '../state';
 
