@@ -3,6 +3,7 @@
   import { timelineMessages as timeline } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
+  import { instantScale } from './layout/track';
   import { compare as t } from './messages/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
@@ -29,13 +30,10 @@
     currentTarget,
     clientX,
   }: PointerEvent & { currentTarget: HTMLElement }): void {
-    const { left, width } = currentTarget.getBoundingClientRect();
-    const instant = ((clientX - left) / width) * last;
+    const x = instantScale(info, currentTarget.getBoundingClientRect());
     // A press on a diamond means that difference.
-    const near = isDragging
-      ? undefined
-      : differences.find((at) => (Math.abs(at - instant) / last) * width < 8);
-    player.seek(near ?? Math.round(instant));
+    const near = isDragging ? undefined : differences.find((at) => Math.abs(x(at) - clientX) < 8);
+    player.seek(near ?? Math.round(x.invert(clientX)));
   }
 </script>
 

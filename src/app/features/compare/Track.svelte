@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { ComparisonInfo } from '../../../worker/protocol';
+  import { instantScale } from './layout/track';
 
   /** The shared timeline as a picture: a diamond for each difference, a dot for each step, and the playhead. */
   const { info, index }: { info: ComparisonInfo; index: number } = $props();
-  const percent = (at: number): string => `${(100 * at) / Math.max(1, info.instants - 1)}%`;
+  const x = $derived(instantScale(info, { left: 0, right: 100 }));
+  const percent = (at: number): string => `${x(at)}%`;
   const first = $derived(info.differences[0]?.at);
 </script>
 

@@ -20,11 +20,6 @@ export function clamp(value: number, { min, max }: Limits): number {
   return Math.max(min, Math.min(max, value));
 }
 
-/** The number at `progress` on the way between two; not clamped. */
-export function between(range: { from: number; to: number }, progress: number): number {
-  return range.from + (range.to - range.from) * progress;
-}
-
 /** Progress of a part of the move that lasts from `from` to `to` of the whole, eased at both ends, in [0, 1]. */
 export function phase(progress: number, range: { from: number; to: number }): number {
   const t = clamp((progress - range.from) / (range.to - range.from), { min: 0, max: 1 });

@@ -12,7 +12,8 @@
  */
 import { pathRound } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
-import { between, bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { between } from './between';
 import type { StageLayout } from './layout';
 
 /** What the outline needs of a view. */

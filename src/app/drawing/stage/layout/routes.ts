@@ -1,4 +1,5 @@
 /** The paths along which messages travel. */
+import { pathRound } from 'd3';
 import type { EndPoint, Offset } from '../../../../core/ids';
 import {
   bottomOf,
@@ -11,6 +12,7 @@ import {
 import { boundaryX, cellBox, type Columns } from './columns';
 import { centerOf } from './labels';
 import { laneOf, type Lane, type StageLayout } from './layout';
+import { polygonPath } from './paths';
 
 /** A cubic Bézier curve. */
 export type Curve = readonly [Point, Point, Point, Point];
@@ -33,19 +35,17 @@ export function reversed([a, b, c, d]: Curve): Curve {
 }
 
 export function arrowOf(curve: Curve): Arrow {
-  const pair = ({ x, y }: Point): string => `${x.toFixed(1)},${y.toFixed(1)}`;
-  const [start, ...rest] = curve;
-  const tip = curve[3];
+  const [start, first, second, tip] = curve;
+  const line = pathRound(1);
+  line.moveTo(start.x, start.y);
+  line.bezierCurveTo(first.x, first.y, second.x, second.y, tip.x, tip.y);
   const behind = pointOn(curve, 0.92);
   const angle = Math.atan2(behind.y - tip.y, behind.x - tip.x);
   const barbs = [angle - 0.45, angle + 0.45].map((each) => ({
     x: tip.x + 13 * Math.cos(each),
     y: tip.y + 13 * Math.sin(each),
   }));
-  return {
-    line: `M${pair(start)}C${rest.map(pair).join(' ')}`,
-    head: `M${[tip, ...barbs].map(pair).join('L')}Z`,
-  };
+  return { line: line.toString(), head: polygonPath([tip, ...barbs]) };
 }
 
 /** An S-shaped curve that leaves and arrives along one axis. */

@@ -1,8 +1,9 @@
 import type { BrokerId, Offset } from '../../../../core/ids';
 import { brokerOf } from '../../../../core/view';
-import { between, clamp, type Box, type Point } from '../../../ui/layout/geometry';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
+import { between } from './between';
 import { boundaryX, type Columns } from './columns';
 import { labelSize, type Label } from './labels';
 import { laneOf, type StageLayout } from './layout';

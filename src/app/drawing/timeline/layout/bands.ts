@@ -1,5 +1,5 @@
+import { bisector } from 'd3';
 import type { BrokerId, FrameIndex, LeaderEpoch } from '../../../../core/ids';
-import { lastUpTo } from '../../../../engine/last-up-to';
 import type { Overview } from '../../../../worker/protocol';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
@@ -34,6 +34,8 @@ export const PADDING = 12;
 const DENSE_SEGMENTS = 100;
 const DENSE_WIDTH = 8;
 
+const byStart = bisector(({ from }: Overview['isrBands'][number]) => from);
+
 /** One broker's band, without gaps from frame 0 to `until` (exclusive). */
 export function bandOf(
   overview: Overview,
@@ -46,7 +48,7 @@ export function bandOf(
     const ranges = all.filter((range) => range.broker === broker);
     for (const { from, to } of ranges) edges.add(from).add(to);
     return (frame: FrameIndex): Range | null => {
-      const range = ranges[lastUpTo(ranges, frame, ({ from }) => from)];
+      const range = ranges[byStart.right(ranges, frame) - 1];
       return range !== undefined && frame < range.to ? range : null;
     };
   };

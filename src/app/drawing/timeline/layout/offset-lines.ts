@@ -1,4 +1,4 @@
-import { between as interpolate } from '../../../ui/layout/geometry';
+import { bisector, line, max, scaleLinear } from 'd3';
 import type { FrameIndex, Offset } from '../../../../core/ids';
 import type { Overview } from '../../../../worker/protocol';
 import { textWidth } from '../../../ui/layout/text';
@@ -27,6 +27,8 @@ interface StepValue {
 
 type Level = Overview['highWatermark'][number];
 
+const byFrame = bisector(({ frame }: Level) => frame);
+
 /** Height of digits. */
 const DIGITS = 9.6;
 
@@ -40,9 +42,8 @@ export function offsetLines(
   scale: FrameScale,
   until: number,
 ): OffsetLineMarks {
-  const most = Math.max(1, ...overview.logEndOffset.map(({ value }) => value ?? 0));
-  const heights = { from: bottom - 1.5, to: top + 5 };
-  const lower = (value: Offset): number => interpolate(heights, value / most);
+  const most = Math.max(1, max(overview.logEndOffset, ({ value }) => value) ?? 0);
+  const lower = scaleLinear([0, most], [bottom - 1.5, top + 5]);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
@@ -86,15 +87,17 @@ function stepPath(
   y: (value: Offset) => number,
   end: number,
 ): string {
-  return levels
-    .map(({ frame, value }, index) => {
-      if (value === null) return '';
-      const next = levels[index + 1];
-      const start = (levels[index - 1]?.value ?? null) === null ? 'M' : 'L';
-      const to = next === undefined ? end : scale.start(next.frame);
-      return `${start}${scale.start(frame)},${y(value)}L${to},${y(value)}`;
-    })
-    .join('');
+  // Both ends of every level, because `curveStepAfter` would end a level before a gap where that level begins.
+  const ends = levels.flatMap(({ frame, value }, index) => {
+    const next = levels[index + 1];
+    const to = next === undefined ? end : scale.start(next.frame);
+    return [scale.start(frame), to].map((x) => ({ x, value }));
+  });
+  const steps = line<(typeof ends)[number]>()
+    .defined(({ value }) => value !== null)
+    .x(({ x }) => x)
+    .y(({ value }) => y(value ?? 0));
+  return steps(ends) ?? '';
 }
 
 /** Values right after their steps, where there is room up to the next step and `baseline` finds a place. */
@@ -117,5 +120,5 @@ function valuesOf(
 
 /** The value at a frame, null before the first and where there is none. */
 export function valueAt(levels: readonly Level[], frame: number): Offset | null {
-  return levels.findLast((level) => level.frame <= frame)?.value ?? null;
+  return levels[byFrame.right(levels, frame) - 1]?.value ?? null;
 }

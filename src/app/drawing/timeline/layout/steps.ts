@@ -1,3 +1,4 @@
+import { least } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import type { Mark, Overview, RunInfo } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
@@ -168,5 +169,5 @@ export function markerAt(
   if (label !== undefined) return label;
   const distance = (marker: Marker): number => Math.abs(marker.x - x);
   const near = markers.filter((marker) => distance(marker) <= TICK_REACH);
-  return near.sort((one, other) => distance(one) - distance(other))[0] ?? null;
+  return least(near, distance) ?? null;
 }

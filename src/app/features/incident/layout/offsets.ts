@@ -1,4 +1,5 @@
 /** Logs print offsets but no records, so a replica's log is a plain bar. Bars keep the order of offsets, not their scale. */
+import { scalePoint } from 'd3';
 import type { ExplainedEvent } from '../../../../evidence/explain/explanation';
 import { clamp, middleOf, type Box } from '../../../ui/layout/geometry';
 import { laneOf, type StageLayout } from '../../../drawing/layout';
@@ -37,7 +38,8 @@ export function offsetMarks(
   ].sort((one, other) => one - other);
   const { log } = layout;
   const step = Math.min(70, (log.width * 0.36) / Math.max(1, values.length - 1));
-  const lengthOf = (offset: number): number => values.indexOf(offset) * step;
+  const lengths = scalePoint(values, [0, step * (values.length - 1)]);
+  const lengthOf = (offset: number): number => lengths(offset) ?? 0;
   const height = Math.min(30, layout.cellSize - 6);
   const bars: OffsetBar[] = [];
   const watermarks: Watermark[] = [];

@@ -1,6 +1,8 @@
 import type { FrameIndex } from '../../../../core/ids';
 import { LONG_WAIT_MS } from '../../../../engine/overview';
 import type { SpaceTime } from '../../../../engine/space-time';
+import type { Point } from '../../../ui/layout/geometry';
+import { linePath } from '../../../drawing/parts';
 import { secondsText, textWidth } from '../../../ui/layout/text';
 import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
 import { labelBox, type LabelPlacer, type Label } from './labels';
@@ -26,23 +28,21 @@ export function timeText(ms: number): string {
 /** The axis of a page. */
 export function axisMark(data: SpaceTime, layout: SpaceTimeLayout, placer: LabelPlacer): AxisMark {
   const { scale: k, start, end, axis } = layout;
-  const at = (along: number, across: number): string => {
-    const { x, y } = pointOf(layout, along, across);
-    return `${x},${y}`;
-  };
+  const at = (along: number, across: number): Point =>
+    pointOf(layout, along, axis.line + across * k);
   const waits = longWaits(data).map(({ frame, ms }) => {
     const middle = alongOf(layout, frame - 0.5);
     const stroke = (shift: number): string =>
-      `M${at(middle + (shift - 2) * k, axis.line + 5 * k)}L${at(middle + (shift + 2) * k, axis.line - 5 * k)}`;
+      linePath([at(middle + (shift - 2) * k, 5), at(middle + (shift + 2) * k, -5)]);
     return { key: frame, ms, strokes: stroke(-2.5) + stroke(2.5) };
   });
   const lengths = waits.map(({ key, ms }) => lengthWord(layout, { frame: key, ms }));
   return {
-    line: `M${at(start, axis.line)}L${at(end, axis.line)}`,
+    line: linePath([at(start, 0), at(end, 0)]),
     ticks: data.rows
       .map(({ frame }) => {
         const along = alongOf(layout, frame);
-        return `M${at(along, axis.line - 3 * k)}L${at(along, axis.line + 3 * k)}`;
+        return linePath([at(along, -3), at(along, 3)]);
       })
       .join(''),
     times: times(data, layout, placer, layout.turned ? lengths : []),

@@ -1,6 +1,7 @@
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
 import type { Box, Point } from '../../../ui/layout/geometry';
+import { linePath } from '../../../drawing/parts';
 import { secondsText, textWidth } from '../../../ui/layout/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
@@ -148,13 +149,8 @@ function gapOf(
 ): Gap {
   const k = layout.scale;
   const across = lineOf(layout, node)?.across ?? 0;
-  const stroke = (along: number): string => {
-    const [a, b] = [
-      pointOf(layout, along, across - 10 * k),
-      pointOf(layout, along, across + 10 * k),
-    ];
-    return `M${a.x},${a.y}L${b.x},${b.y}`;
-  };
+  const stroke = (along: number): string =>
+    linePath([pointOf(layout, along, across - 10 * k), pointOf(layout, along, across + 10 * k)]);
   const isDown = value.look === 'down';
   return {
     key: `${node} ${from}`,

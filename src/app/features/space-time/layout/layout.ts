@@ -1,5 +1,6 @@
+import { range, scaleLinear, scalePoint, type ScaleLinear } from 'd3';
 import type { BrokerId, EndPoint } from '../../../../core/ids';
-import type { Box, Point } from '../../../ui/layout/geometry';
+import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import type { Page } from './pages';
 
 /** A node's line. `across` is its y position, or its x position on a phone, where time runs downwards. */
@@ -19,6 +20,8 @@ export interface SpaceTimeLayout {
   readonly page: Page;
   /** Px of a frame. */
   readonly step: number;
+  /** From a frame to where its column begins along the time axis. */
+  readonly along: ScaleLinear<number, number>;
   /** The part of the time axis that shows the page. */
   readonly start: number;
   readonly end: number;
@@ -83,6 +86,7 @@ export function spaceTimeLayout(size: SpaceTimeSize, page: Page, room: number): 
     height,
     page,
     step,
+    along: scaleLinear([page.from, page.from + 1], [start, start + step]),
     start,
     end,
     lines,
@@ -100,23 +104,24 @@ function desktopPlaces({ height, scale: k }: SpaceTimeSize, lines: number): Plac
   const rows = height >= 340 * k ? 2 : 1;
   const first = (rows === 2 ? 110 : 96) * k;
   const last = Math.max(first + lines * 26 * k, height - 54 * k);
-  const pitch = (last - first) / Math.max(1, lines - 1);
+  const across = scalePoint(range(lines), [first, last]).align(0);
   return {
     axis: { times: 42 * k, line: 50 * k, waits: 66 * k },
     promises: Array.from({ length: rows }, (_, row) => (76 + 15 * row) * k),
-    lines: Array.from({ length: lines }, (_, index) => first + index * pitch),
+    lines: across.domain().map((index) => across(index) ?? first),
     bottom: height - 6 * k,
   };
 }
 
 function phonePlaces({ width, scale }: SpaceTimeSize, lines: number): Places {
   const left = PHONE_TIMES * scale;
-  const column = Math.max(PHONE_COLUMN, (width - left) / lines);
+  const right = Math.max(left + lines * PHONE_COLUMN, width);
+  const across = scalePoint(range(lines), [left, right]).padding(0.5);
   return {
     axis: { times: left - 10, line: left - 4, waits: left - 10 },
     promises: [],
-    lines: Array.from({ length: lines }, (_, index) => left + (index + 0.5) * column),
-    bottom: left + lines * column,
+    lines: across.domain().map((index) => across(index) ?? left),
+    bottom: right,
   };
 }
 
@@ -138,14 +143,13 @@ function stripOf(
 
 /** The position of a frame, or of a point between two frames, along the time axis. */
 export function alongOf(layout: SpaceTimeLayout, at: number): number {
-  return layout.start + (at - layout.page.from + 0.5) * layout.step;
+  return layout.along(at + 0.5);
 }
 
 /** The frame of the page under a place in the direction of time. */
 export function frameUnder(layout: SpaceTimeLayout, along: number): number {
   const { from, to } = layout.page;
-  const frame = from + Math.floor((along - layout.start) / layout.step);
-  return Math.max(from, Math.min(to - 1, frame));
+  return clamp(Math.floor(layout.along.invert(along)), { min: from, max: to - 1 });
 }
 
 /** A point of time and place as a point of the svg. */

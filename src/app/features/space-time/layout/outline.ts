@@ -1,6 +1,7 @@
 import type { BrokerId, FrameIndex } from '../../../../core/ids';
 import type { SpaceTime } from '../../../../engine/space-time';
 import { clamp, type Box } from '../../../ui/layout/geometry';
+import { linePath } from '../../../drawing/parts';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
 import { withShifts, type LabelPlacer, type Stroke, type Label } from './labels';
@@ -43,7 +44,7 @@ export function outlineMark(
     areas: segments.flatMap(({ value, from, to }) =>
       groups(value, strips).map((group) => boxOf(layout, { from, to }, group)),
     ),
-    path: strokes.map(([a, b]) => `M${a.x},${a.y}L${b.x},${b.y}`).join(''),
+    path: strokes.map(linePath).join(''),
     sets: segments.map((segment) => ({
       key: `${segment.from}`,
       isr: segment.value,

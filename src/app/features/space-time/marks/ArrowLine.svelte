@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { linePath, polygonPath } from '../../../drawing/parts';
   import { legsOf, travelledPart, type ArrowMark, type ArrowState } from '../layout/arrows';
   import type { SpaceTimeLayout } from '../layout/layout';
   import type { Point } from '../../../ui/layout/geometry';
@@ -25,10 +26,10 @@
   );
   const width = $derived((isCause || selected ? 2.2 : 1.4) * k);
   const legs = $derived(legsOf(mark));
-  const way = $derived(legs.map(line).join(''));
+  const way = $derived(legs.map(linePath).join(''));
   const done = $derived(
     state === 'underWay'
-      ? legs.map((leg) => line(travelledPart(leg, layout, playhead))).join('')
+      ? legs.map((leg) => linePath(travelledPart(leg, layout, playhead))).join('')
       : null,
   );
   const waited = $derived(
@@ -41,15 +42,16 @@
   function along({ x, y }: Point): number {
     return layout.turned ? y : x;
   }
-  function line([from, to]: readonly [Point, Point]): string {
-    return `M${from.x},${from.y}L${to.x},${to.y}`;
-  }
   /** A head at `to`, as a path. */
   function head(from: Point, to: Point): string {
     const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
     const [u, v] = [(to.x - from.x) / length, (to.y - from.y) / length];
     const [a, b] = [7.5 * k, 3.2 * k];
-    return `M${to.x},${to.y}L${to.x - a * u - b * v},${to.y - a * v + b * u}L${to.x - a * u + b * v},${to.y - a * v - b * u}z`;
+    return polygonPath([
+      to,
+      { x: to.x - a * u - b * v, y: to.y - a * v + b * u },
+      { x: to.x - a * u + b * v, y: to.y - a * v - b * u },
+    ]);
   }
   const headPath = $derived(
     tip === null || mark.cross !== null
@@ -73,16 +75,16 @@
   />
 {/if}
 {#if mark.wait !== null}
-  <path class="reach" d={line(mark.wait.line)} />
+  <path class="reach" d={linePath(mark.wait.line)} />
   <path
-    d={line(mark.wait.line)}
+    d={linePath(mark.wait.line)}
     stroke="var({colour})"
     stroke-width={1.4 * k}
     stroke-dasharray="{2 * k} {3 * k}"
   />
   {#if waited !== null}
     <path
-      d={line(waited)}
+      d={linePath(waited)}
       stroke="var(--ink2)"
       stroke-width={1.8 * k}
       stroke-dasharray="{2 * k} {3 * k}"
@@ -98,7 +100,7 @@
   {/if}
   {#if mark.wait.last !== null}
     <path
-      d={line([mark.wait.line[1], mark.wait.last])}
+      d={linePath([mark.wait.line[1], mark.wait.last])}
       stroke="var({colour})"
       stroke-width={width}
     />

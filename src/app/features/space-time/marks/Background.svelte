@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { linePath } from '../../../drawing/parts';
   import { pointOf, type SpaceTimeLayout } from '../layout/layout';
   import type { Scene } from '../layout/scene';
   import { epochLook } from '../../../ui/layout/epoch-look';
@@ -16,7 +17,7 @@
   function lineFrom(across: number): string {
     const from = pointOf(layout, layout.start, across);
     const to = pointOf(layout, scene.until, across);
-    return `M${from.x},${from.y}L${to.x},${to.y}`;
+    return linePath([from, to]);
   }
   const clients = $derived(layout.lines.filter(({ node }) => node === 'client'));
 </script>

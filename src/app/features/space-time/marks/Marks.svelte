@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { linePath } from '../../../drawing/parts';
   import { spaceTime as t } from '../messages/space-time';
   import type { Selection } from '../../../../core/model';
   import type { Scene } from '../layout/scene';
@@ -38,13 +39,9 @@
       onpick({ kind: 'highWatermark' }, frame);
     }}
   >
+    <path d={linePath(stem)} stroke="var(--bg)" stroke-width={6 * k} />
     <path
-      d="M{stem[0].x},{stem[0].y}L{stem[1].x},{stem[1].y}"
-      stroke="var(--bg)"
-      stroke-width={6 * k}
-    />
-    <path
-      d="M{stem[0].x},{stem[0].y}L{stem[1].x},{stem[1].y}"
+      d={linePath(stem)}
       stroke="var(--accent)"
       stroke-width={3 * k}
       stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { linePath } from '../../../drawing/parts';
   import { spaceTime as t } from '../messages/space-time';
   import type { Selection } from '../../../../core/model';
   import { arrowState, type ArrowMark } from '../layout/arrows';
@@ -88,12 +89,7 @@
   {/if}
   <Axis axis={scene.axis} scale={k} playhead={isHere ? clock : null} />
   {#if isHere}
-    <path
-      class="playhead"
-      d="M{top.x},{top.y}L{foot.x},{foot.y}"
-      stroke="var(--ink)"
-      stroke-width={1.6 * k}
-    />
+    <path class="playhead" d={linePath([top, foot])} stroke="var(--ink)" stroke-width={1.6 * k} />
   {/if}
   {#each scene.lines.bands as { key, state, name } (key)}
     {#if name !== null}
