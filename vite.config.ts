@@ -50,6 +50,9 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
+/** These only export, so importing one name from them must not load the others. */
+const DRAWING_ENTRIES = /app[\\/]drawing[\\/]\w+\.ts$/;
+
 const port = process.env['PORT'];
 
 export default defineConfig({
@@ -81,6 +84,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      treeshake: { moduleSideEffects: [{ test: DRAWING_ENTRIES, sideEffects: false }] },
       output: { codeSplitting: oneChunkPerEntry },
     },
   },

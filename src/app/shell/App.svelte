@@ -14,7 +14,14 @@
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import { contentPage, presentationViews, sitePages, tools } from './chunks';
+  import {
+    contentPage,
+    dialogHost,
+    prefetched,
+    presentationViews,
+    sitePages,
+    spaceTimeView,
+  } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -39,19 +46,24 @@
   const started = router.start(location.hash, { hasHome: windowKind === 'audience' });
   const sitePage = $derived(router.content === null ? undefined : sitePages[router.content.page]);
   const showsMainLayout = $derived(router.content === null && !presentation.active);
+  const isMainLayoutLoaded = $derived(
+    prefetched.every(({ settled }) => settled) &&
+      (app.run.view.current !== 'space-time' || spaceTimeView.settled),
+  );
   const idle = $derived(
     session.pending === 0 &&
       (!player.moving || player.isLive) &&
       (session.moment !== null || router.content !== null) &&
       sitePage?.settled !== false &&
       addressBar.upToDate &&
-      (tools.settled || !showsMainLayout),
+      (isMainLayoutLoaded || !showsMainLayout),
   );
 
   // The service worker downloads every file, which must not delay the first frame.
   let updatesStarted = !import.meta.env.PROD;
   $effect(() => {
-    if (updatesStarted || (showsMainLayout && !tools.settled && session.failure === null)) return;
+    if (updatesStarted || (showsMainLayout && !isMainLayoutLoaded && session.failure === null))
+      return;
     updatesStarted = true;
     void started.finally(() => updates.start());
   });
@@ -158,8 +170,8 @@
     <MainLayout {inspector} {tour} {exercise} />
   {/if}
   {#if dialogs.current !== null}
-    <ChunkOutlet chunk={tools}>
-      {#snippet children({ DialogHost })}
+    <ChunkOutlet chunk={dialogHost}>
+      {#snippet children({ default: DialogHost })}
         <DialogHost {exercise} ontour={showsMainLayout ? tour.start : null} />
       {/snippet}
     </ChunkOutlet>

@@ -5,16 +5,23 @@
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
+  import ReproductionNotice from '../features/incident/reproduce/ReproductionNotice.svelte';
   import type { ActiveExercise } from '../features/lesson/active-exercise.svelte';
+  import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
+  import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
+  import Prediction from '../features/lesson/Prediction.svelte';
+  import ActionMenu from '../features/sandbox/ActionMenu.svelte';
+  import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
   import type { TourState } from '../features/tour/tour-state.svelte';
+  import Tour from '../features/tour/Tour.svelte';
+  import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import { common } from '../ui/messages/common';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { firstFrameSettled, lessonEditor, liveBar, tools } from './chunks';
+  import { inspectorPanel, lessonEditor, prefetched, sandboxControls } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -57,10 +64,9 @@
   // svelte-ignore state_referenced_locally
   const ending = new LessonEnding(context, exercise);
   const hasPrompt = $derived(
-    tools.module !== null &&
-      (predictions.question !== null || task !== null || ending.part !== null),
+    predictions.question !== null || task !== null || ending.part !== null,
   );
-  const drawn = $derived(firstFrameSettled(context));
+  const hasFrame = $derived(moment !== null);
 
   /** The editor shares its place with the inspector, which covers it while it is open. */
   const editedLesson = $derived(editing.lessonOf(run));
@@ -70,8 +76,8 @@
     untrack(inspector.close);
   }
 
-  function loadTools(): void {
-    if (drawn) tools.load();
+  function prefetch(): void {
+    if (hasFrame) for (const chunk of prefetched) chunk.load();
   }
 
   /** The number of visible offsets follows the size of the stage. */
@@ -83,10 +89,10 @@
 </script>
 
 {#snippet prompt(context: Snippet)}
-  {#if tools.module !== null && run !== null}
+  {#if run !== null}
     {#if predictions.question !== null}
       {#key predictions.question}
-        <tools.module.Prediction
+        <Prediction
           question={predictions.question}
           language={run.language}
           {context}
@@ -94,23 +100,19 @@
         />
       {/key}
     {:else if ending.part !== null}
-      <tools.module.LessonConclusion {ending} />
+      <LessonConclusion {ending} />
     {:else if task !== null}
-      <tools.module.ExerciseTask exercise={task} {context} onstop={exercise.stop} />
+      <ExerciseTask exercise={task} {context} onstop={exercise.stop} />
     {/if}
   {/if}
 {/snippet}
 
 {#snippet sandbox()}
-  {#if tools.module !== null && run?.isOwn === true && ending.part === null}
+  {#if run?.isOwn === true && ending.part === null}
     <div class="sandbox">
-      {#if isLiveSandbox(run)}
-        <ChunkOutlet chunk={liveBar}>
-          {#snippet children({ default: LiveBar })}<LiveBar {run} />{/snippet}
-        </ChunkOutlet>
-      {:else}
-        <tools.module.SandboxBar {run} />
-      {/if}
+      <ChunkOutlet chunk={sandboxControls}>
+        {#snippet children({ default: SandboxControls })}<SandboxControls {run} />{/snippet}
+      </ChunkOutlet>
     </div>
   {/if}
 {/snippet}
@@ -140,20 +142,19 @@
 {/snippet}
 
 {#snippet ahead()}
-  {#if tools.module !== null}<tools.module.UpcomingBar />{/if}
+  <UpcomingBar />
 {/snippet}
 
 <main
   class:inspecting={hasSidePanel}
   class:live={run !== null && 'clients' in run.config && isLiveSandbox(run)}
   class:exercising={task !== null || ending.part !== null}
-  {@attach loadTools}
+  {@attach prefetch}
   {@attach ending.resetWhenLeft}
 >
   <div class="top">
-    {#if tools.failed}<p class="problem" role="alert">{common().chunkLoadFailed}</p>{/if}
-    {#if tools.module !== null && ending.part === null}<tools.module.BranchNotice />{/if}
-    {#if tools.module !== null}<tools.module.ReproductionNotice />{/if}
+    {#if ending.part === null}<BranchNotice />{/if}
+    <ReproductionNotice />
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stackedHeight}px">
@@ -221,16 +222,16 @@
   {/if}
   {#if inspector.isOpen}
     <section class="inspector" aria-label={t().inspector} data-testid="inspector">
-      {#if tools.module !== null && session.moment !== null && run !== null}
-        <tools.module.InspectorPanel {inspector} {run} moment={session.moment} />
-      {/if}
+      <ChunkOutlet chunk={inspectorPanel}>
+        {#snippet children({ default: InspectorPanel })}
+          {#if moment !== null && run !== null}<InspectorPanel {inspector} {run} {moment} />{/if}
+        {/snippet}
+      </ChunkOutlet>
     </section>
   {/if}
 </main>
-{#if tools.module !== null}
-  <tools.module.ActionMenu />
-  {#if tour.step !== null}<tools.module.Tour {tour} />{/if}
-{/if}
+<ActionMenu />
+{#if tour.step !== null && hasFrame}<Tour {tour} />{/if}
 
 <style>
   main {
@@ -250,11 +251,6 @@
   .loading {
     padding: 40px;
     color: var(--ink2);
-  }
-  .problem {
-    margin: 0;
-    padding: 6px 16px;
-    background: var(--bad-bg);
   }
   .sandbox {
     padding: 6px 24px;

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { COURSE } from '../../content/course/order';
+  import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentTitle } from '../ui/routes/content-pages';
-  import { openPicture, openSandbox, share } from './actions';
+  import { openPicture, openSandbox } from './actions';
   import type { PresentationMode } from '../features/present/mode.svelte';
   import { shell as t } from './messages/shell';
   import MoreMenu from './MoreMenu.svelte';
@@ -30,7 +31,7 @@
 
   const picture = $derived({ name: t().picture, perform: openPicture.bind(null, context, ui) });
   const runActions = $derived([
-    { name: t().share, perform: () => void share(context, ui) },
+    { name: t().share, perform: () => void shareRun(context, ui) },
     {
       name: t().present,
       perform: () => {

@@ -1,8 +1,8 @@
 import { isLiveSandbox } from '../features/sandbox/is-live-sandbox';
+import { newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
-import { common } from '../ui/messages/common';
 import { shell as t } from './messages/shell';
 
 /** Switches to the other language. The run, the frame and whatever is open stay as they are. */
@@ -18,27 +18,14 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   await session.changeLanguage(next);
 }
 
-/** Copies a link to the current frame. */
-export async function share(context: RunContext, ui: UiContext): Promise<void> {
-  const tools = await import('./tools').catch(() => null);
-  if (tools === null) context.notify(common().chunkLoadFailed);
-  else await tools.shareRun(context, ui);
-}
-
 /** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. */
 export async function openSandbox(context: RunContext): Promise<void> {
-  const { session, player, commands, runs, notify } = context;
+  const { session, player, commands, runs } = context;
   const { run } = session;
   if (run !== null && isLiveSandbox(run)) {
     if (await runs.takeOver(run.runId)) player.goLive();
   } else {
-    // Loaded here because it needs the models' definitions, which a lesson's first frame does not.
-    const loaded = await import('../features/sandbox/new-sandbox').catch(() => null);
-    if (loaded === null) {
-      notify(common().chunkLoadFailed);
-      return;
-    }
-    const { modelId, config, title } = loaded.newSandbox();
+    const { modelId, config, title } = newSandbox();
     await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }
   if (commands.staysPaused) player.stop();

@@ -1,7 +1,6 @@
 import type { Component } from 'svelte';
 import type { WindowProps } from '../features/present/window-props';
 import { Chunk } from '../ui/chunk.svelte';
-import type { RunContext } from '../run/context';
 import type { ContentRoute } from '../ui/routes/content-route';
 import type { SitePageProps } from './site-page-props';
 
@@ -28,22 +27,20 @@ export const sitePages: Partial<
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };
 
-export const progressPanel = new Chunk(() => import('./ProgressPanel.svelte'));
-
 export const lessonEditor = new Chunk(() => import('../features/editor/EditorPanel.svelte'));
-
-export const liveBar = new Chunk(() => import('../features/sandbox/live/LiveBar.svelte'));
 
 export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
 
-/**
- * The only split that is not a route, a model, a language or video export. The inspector, the questions, the sandbox's
- * controls and the dialogs would take a Kafka lesson over the size budget, so they load as soon as its first frame is drawn.
- */
-export const tools = new Chunk(() => import('./tools'));
+export const inspectorPanel = new Chunk(() => import('./InspectorPanel.svelte'));
 
-/** Whether the run's first frame has been drawn, or has failed to load. */
-export function firstFrameSettled({ session, view }: RunContext): boolean {
-  if (session.run === null) return false;
-  return view.current === 'space-time' ? spaceTimeView.settled : session.moment !== null;
-}
+export const dialogHost = new Chunk(() => import('./DialogHost.svelte'));
+
+export const sandboxControls = new Chunk(
+  () => import('../features/sandbox/SandboxControls.svelte'),
+);
+
+/**
+ * What one key or click opens beside a run. It is fetched as soon as the run is on screen, because the next key must
+ * reach it: a letter that is typed after `/` would otherwise be a shortcut.
+ */
+export const prefetched = [inspectorPanel, dialogHost, sandboxControls];

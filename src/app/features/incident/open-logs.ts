@@ -11,5 +11,3 @@ export async function openLogs(items: readonly (File | FileSystemEntry | string)
   location.hash = '#/logs';
   logs.problem = () => t().folderFailed;
 }
-
-export { logs };

@@ -6,12 +6,12 @@ import { files as t } from '../../../files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
 import type { RunContext } from '../../run/context';
 import { editing } from '../editor/editing.svelte';
+import { logs } from '../incident/logs.svelte';
+import { openLogs } from '../incident/open-logs';
 import { adoptPlaylist } from '../playlists/carried-lessons';
 import { playlistStore } from '../playlists/store.svelte';
 import { isLog } from './is-log';
-import { openFiles } from './messages/open-files';
 import type { Input } from '../../ui/file-opener';
-import { readerNotLoaded } from './reader-not-loaded';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
@@ -30,18 +30,11 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
       if (problems > 0) editing.open(id);
       runs.openScenario(id);
     }),
-  async incident(source) {
-    const evidence = readAs('incident', source);
-    const reader = await loadLogReader();
-    if (reader === null) throw new FileError('file', openFiles().notLoaded);
-    reader.logs.openShared(evidence);
-    return true;
+  incident(source) {
+    logs.openShared(readAs('incident', source));
+    return Promise.resolve(true);
   },
 };
-
-function loadLogReader() {
-  return import('../incident/open-logs').catch(() => null);
-}
 
 /**
  * Opens files in order, and stops at the first that fails so that its error stays on screen. A string is pasted text,
@@ -56,9 +49,8 @@ export async function openInputs(
   const plain = inputs.filter((input) => typeof input === 'string' || input instanceof File);
   if (plain.length < inputs.length || (await hasLog(plain))) {
     beforeOpen();
-    const reader = await loadLogReader();
-    context.session.failure = reader === null ? readerNotLoaded() : null;
-    return reader?.openLogs(inputs);
+    context.session.failure = null;
+    return openLogs(inputs);
   }
   for (const input of plain) {
     if (typeof input === 'string' && !looksLikeOurs(input)) continue;

@@ -1,14 +1,11 @@
 <script lang="ts" module>
-  import { Chunk } from '../../ui/chunk.svelte';
-
-  const logLines = new Chunk(() => import('./BrokerLogLines.svelte'));
   /** Shared, so that it stays open while the user visits another tab or selects something. */
   let isOpen = $state(false);
 </script>
 
 <script lang="ts">
   import type { PanelProps } from '../../run/panel-props';
-  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import BrokerLogLines from './BrokerLogLines.svelte';
   import { why as t } from './messages/why';
 
   const { run, moment }: PanelProps = $props();
@@ -16,11 +13,7 @@
 
 <details bind:open={isOpen} data-testid="broker-log">
   <summary>{t().brokerLogSummary}</summary>
-  {#if isOpen}
-    <ChunkOutlet chunk={logLines}>
-      {#snippet children({ default: BrokerLogLines })}<BrokerLogLines {run} {moment} />{/snippet}
-    </ChunkOutlet>
-  {/if}
+  {#if isOpen}<BrokerLogLines {run} {moment} />{/if}
 </details>
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
+  import WhyTab from '../../features/why/WhyTab.svelte';
   import { shell as shellTexts } from '../messages/shell';
-  import { common } from '../../ui/messages/common';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';
@@ -22,7 +22,7 @@
   import { setUiContext } from '../../ui/context';
   import { LessonProgress } from '../../features/library/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
-  import { firstFrameSettled, tools } from '../chunks';
+  import { spaceTimeView } from '../chunks';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
   const { given }: { given: EmbedUrl } = $props();
@@ -61,10 +61,11 @@
     if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
     return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals);
   });
+  const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
   const idle = $derived(
     session.pending === 0 &&
       !player.moving &&
-      (moment === null ? embedding.problems.length > 0 : tools.settled || !embedding.has('panel')),
+      (moment === null ? embedding.problems.length > 0 : isViewLoaded),
   );
   const failure = $derived(session.failure?.reason ?? null);
 
@@ -84,13 +85,6 @@
       if (given.stores) progress.saw(run, index);
       embedding.reportPosition();
     });
-  });
-
-  const loadsPanel = $derived(
-    embedding.has('panel') && (!embedding.has('stage') || firstFrameSettled(context)),
-  );
-  $effect(() => {
-    if (loadsPanel) tools.load();
   });
 
   /** The number of visible offsets follows the size of the stage. */
@@ -183,11 +177,7 @@
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
-        {#if tools.module !== null}
-          <tools.module.WhyTab {run} {moment} asksQuestions />
-        {:else if tools.failed}
-          <p role="alert">{common().chunkLoadFailed}</p>
-        {/if}
+        <WhyTab {run} {moment} asksQuestions />
       </section>
     {/if}
   {/if}

@@ -1,0 +1,11 @@
+<script lang="ts">
+  import type { RunInfo } from '../../../worker/protocol';
+  import { isLiveSandbox } from './is-live-sandbox';
+  import LiveBar from './live/LiveBar.svelte';
+  import SandboxBar from './SandboxBar.svelte';
+
+  /** The controls of a user's own run. */
+  const { run }: { run: RunInfo } = $props();
+</script>
+
+{#if isLiveSandbox(run)}<LiveBar {run} />{:else}<SandboxBar {run} />{/if}
