@@ -1,17 +1,62 @@
+import { fileURLToPath } from 'node:url';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import page from './vite.config.ts';
+import { documents } from './vite/documents.ts';
+import { ruleNames } from './vite/rule-names.ts';
+import { workerScopes } from './vite/worker-scopes.ts';
+
+const PAGE_TESTS = 'src/**/*.page.test.ts';
+const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));
+const SHARED = {
+  // Loading the models and scenarios again for each file would take as long as the tests themselves.
+  isolate: false,
+  // Random walks differ much in length, and no test is about time.
+  testTimeout: 120_000,
+};
 
 export default defineConfig({
-  ...page,
   test: {
-    environment: 'node',
-    include: ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'],
-    setupFiles: ['vite/test-setup.ts'],
-    // Loading the models and scenarios again for each file would take as long as the tests themselves.
-    isolate: false,
+    projects: [
+      {
+        ...page,
+        test: {
+          ...SHARED,
+          name: 'node',
+          include: ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'],
+          exclude: [PAGE_TESTS],
+          setupFiles: ['vite/test-setup.ts'],
+        },
+      },
+      {
+        // Svelte's development checks and the styles would only cost time.
+        plugins: [
+          svelte({
+            configFile: false,
+            preprocess: { style: () => ({ code: '' }) },
+            compilerOptions: { runes: true, dev: false, hmr: false },
+          }),
+          documents(),
+          ruleNames(),
+          workerScopes(),
+        ],
+        resolve: {
+          conditions: ['browser'],
+          alias: { 'esm-env': SVELTE_ENV },
+        },
+        test: {
+          ...SHARED,
+          name: 'page',
+          environment: 'happy-dom',
+          environmentOptions: { happyDOM: { width: 1280, height: 720 } },
+          deps: { optimizer: { client: { enabled: true } } },
+          include: [PAGE_TESTS],
+          setupFiles: ['src/app/testing/setup.ts'],
+          expect: { poll: { interval: 20, timeout: 30_000 } },
+        },
+      },
+    ],
     passWithNoTests: false,
-    // Random walks differ much in length, and no test is about time.
-    testTimeout: 120_000,
     // scripts/test.mjs sums the JSON reports.
     reporters: ['default', 'json'],
     outputFile: { json: 'reports/unit.json' },

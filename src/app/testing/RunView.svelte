@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import RunTimeline from '../../src/app/drawing/timeline/RunTimeline.svelte';
-  import { setRunContext, type RunContext } from '../../src/app/run/context';
-  import Stage from '../../src/app/drawing/stage/Stage.svelte';
+  import RunTimeline from '../drawing/timeline/RunTimeline.svelte';
+  import { setRunContext, type RunContext } from '../run/context';
+  import Stage from '../drawing/stage/Stage.svelte';
 
   const { context }: { context: RunContext } = $props();
   const { session, selector, commands } = setRunContext(untrack(() => context));
@@ -10,7 +10,12 @@
   const WIDTH = 900;
 </script>
 
-<section data-testid="run" data-run={run?.runId} data-selected={session.selection.kind}>
+<section
+  data-testid="run"
+  data-idle={session.pending === 0}
+  data-run={run?.runId}
+  data-selected={session.selection.kind}
+>
   {#if run !== null && moment !== null}
     <Stage
       {moment}

@@ -1,0 +1,16 @@
+import { test } from 'vitest';
+import { byRole, click, expectAbsent, expectText, find, link, open } from '../testing/user';
+
+test('runs that never differ say so', async () => {
+  await open('#/kips/paused-leader');
+  await expectText('difference', 'The runs have the same leaders');
+  await expectAbsent('timeline-difference');
+  await expectText((await find('compared')).querySelector('svg.stage') ?? 'a stage', 'then lost');
+});
+
+test('an unknown comparison in the URL is explained', async () => {
+  await open('#/kips/nothing');
+  await expectText(byRole('alert'), 'There is no comparison “nothing”');
+  await click(link(/All changes/));
+  await expectText('kips', 'Observed on real clusters');
+});

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { expectAbsent, expectText, frame, load, textOf } from '../testing/user';
+
+const embed = (query: string, hash = '#/kafka/slow-follower') => load(`?embed=1${query}${hash}`);
+const problems = () => [...document.querySelectorAll('[role="alert"] li')].map(textOf);
+
+test('an invalid parameter is reported by name, and the scenario opens at its start', async () => {
+  await embed('&frame=999&theme=blue&parts=stage,timeline,words&x=1');
+  expect(problems()).toEqual([
+    'Check “x” in the embed URL. Embedded pages have no such parameter.',
+    'Check “parts” in the embed URL. “words” is not supported. Use one of: stage, sentence, timeline, panel.',
+    'Check “theme” in the embed URL. “blue” is not supported. Use one of: system, light, dark.',
+    expect.stringMatching(
+      /^Check “frame” in the embed URL\. The scenario starts from the beginning instead \(999 .*63\)\.$/,
+    ),
+  ]);
+  expect(frame()).toBe(0);
+  await embed('&beat=nowhere');
+  expect(problems()).toEqual([
+    expect.stringMatching(/^Check “beat” in the embed URL\. .*has no step “nowhere”/),
+  ]);
+  expect(frame()).toBe(0);
+  await embed('', '#/kafka/no-such-scenario');
+  expect(problems()).toEqual([
+    expect.stringMatching(/^Check “scenario” in the embed URL\. .*“no-such-scenario”/),
+  ]);
+  await expectText('embed', 'The URL does not name a scenario that can be shown.');
+  await embed('&origin=https://host.example/');
+  expect(problems()).toEqual([expect.stringMatching(/^Check “origin” in the embed URL/)]);
+  await embed('', '#/kips');
+  expect(problems()).toEqual([
+    'Check “address” in the embed URL. This URL names no scenario. To embed a run of your own, use the link from Share.',
+  ]);
+});
+
+test.each(['stage', 'sentence', 'timeline', 'panel', 'stage,panel'])(
+  'parts=%s shows nothing else',
+  async (chosen) => {
+    const selectors = {
+      stage: '[data-testid="stage"]',
+      sentence: '[data-testid="sentence"]',
+      timeline: '[role="slider"]',
+      panel: '[data-testid="why"]',
+    };
+    const shown = () =>
+      Object.entries(selectors).flatMap(([name, selector]) =>
+        [...document.querySelectorAll(selector)].map(() => name),
+      );
+    await embed(`&frame=12&parts=${chosen}`);
+    await expect.poll(shown).toEqual(chosen.split(','));
+  },
+);
+
+test('an embed without questions shows the whole run', async () => {
+  await embed('&frame=0');
+  await expect
+    .poll(() => textOf(document.querySelector('[data-timeline]')))
+    .toContain('out of sync');
+  await expectAbsent('timeline-hidden');
+});

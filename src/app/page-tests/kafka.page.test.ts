@@ -1,0 +1,297 @@
+import { within } from '@testing-library/dom';
+import { beforeEach, expect, test } from 'vitest';
+import { expectNumbers } from '../testing/metrics';
+import {
+  act,
+  button,
+  byRole,
+  cancelDialog,
+  click,
+  command,
+  commandForm,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  field,
+  fill,
+  find,
+  frame,
+  lastFrame,
+  menuItem,
+  open,
+  press,
+  pressOn,
+  reload,
+  sentence,
+  stayPausedAfterActions,
+  tab,
+  textOf,
+} from '../testing/user';
+
+beforeEach(stayPausedAfterActions);
+
+const SANDBOX = /^Sandbox, Apache Kafka$/;
+
+async function atStep(scenario: string, beat: string): Promise<void> {
+  await open(`#/kafka/${scenario}/${encodeURIComponent(beat)}`);
+  await tab('Metrics');
+}
+
+/** Starts an empty cluster of three brokers, from a branch of a lesson. */
+async function newSandbox(): Promise<void> {
+  await open('#/kafka/dead-follower/start');
+  await press('b');
+  await click(button(/^More/, 'sandbox-bar'));
+  await click(menuItem('New empty Apache Kafka run'));
+  await expectText('title', SANDBOX);
+}
+
+/** Chooses an item of a mark's menu, and goes to the last frame of its command. */
+async function choose(mark: string, item: string): Promise<void> {
+  await act(mark, item);
+  await press('End');
+}
+
+async function runUntil(condition: string): Promise<void> {
+  await click(button('Run until', 'sandbox-bar'));
+  await click(menuItem(condition));
+  await press('End');
+}
+
+/** What a form offers to choose from: messages on their way, or running timers. */
+async function offered(name: string, label: string): Promise<readonly string[]> {
+  const list = await field(label, await commandForm(name));
+  const options = [...list.querySelectorAll('option')].map(textOf);
+  await cancelDialog();
+  return options;
+}
+
+test('a dead follower is fenced by the controller and later rejoins the ISR', async () => {
+  await atStep('dead-follower', 'no shrink');
+  await expectNumbers({ 'ISR size': 3, 'partition epoch': 0, 'fenced brokers': 0 });
+  await atStep('dead-follower', 'fenced');
+  await expectNumbers({
+    'ISR size': 2,
+    'partition epoch': 1,
+    'leader epoch': 0,
+    'fenced brokers': 1,
+  });
+  await press('End');
+  expect(frame()).toBe(lastFrame());
+  await expectNumbers({
+    'ISR size': 3,
+    'partition epoch': 2,
+    'leader epoch': 0,
+    'high watermark of broker 3': 2,
+  });
+});
+
+test('a slow follower holds back the high watermark until the controller responds', async () => {
+  await atStep('slow-follower', 'proposed');
+  await expectNumbers({ 'ISR size': 3, 'high watermark': 1, 'waiting requests': 1 });
+  await atStep('slow-follower', 'granted');
+  await expectNumbers({ 'ISR size': 2, 'high watermark': 1, 'partition epoch': 1 });
+  await atStep('slow-follower', 'answered');
+  await expectNumbers({ 'ISR size': 2, 'high watermark': 3, 'waiting requests': 0 });
+  await press('End');
+  await expectNumbers({ 'ISR size': 3, 'partition epoch': 2, 'LEO of broker 3': 3 });
+});
+
+test('a leader dies with a record that it alone had', async () => {
+  await atStep('leader-crash', 'leads');
+  await expectNumbers({ leader: 2, 'leader epoch': 1, 'high watermark': 1 });
+  await atStep('leader-crash', 'HW moves');
+  await expectNumbers({ 'high watermark': 2, 'acknowledged and lost': 1 });
+  await atStep('leader-crash', 'truncated');
+  await expectNumbers({ 'LEO of broker 1': 2, 'LEO of broker 2': 3 });
+  await press('End');
+  await expectNumbers({ leader: 2, 'ISR size': 3, 'LEO of broker 1': 3 });
+  await tab('Events');
+  await expectText('events', '“a”, “b”, “d”');
+});
+
+test('a reload keeps in-flight messages and timers, and the run continues as before', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await command('advance clock', { Milliseconds: '3' });
+  const seen = async () => ({
+    messages: await offered('drop message', 'Message'),
+    timers: await offered('set a timer', 'Timer'),
+    frame: frame(),
+    sentence: sentence(),
+  });
+  const before = await seen();
+  expect(before.messages).toContain('FetchReply 1 → 3: 1 record, HW 0');
+  expect(before.timers.length).toBeGreaterThan(5);
+  await reload();
+  expect(await seen()).toEqual(before);
+  await press('e');
+  await expectText('title', SANDBOX);
+  await press('r');
+  await press('End');
+  await tab('Metrics');
+  await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
+});
+
+test('dropping a message changes the outcome of the run', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await command('advance clock', { Milliseconds: '3' });
+  const inFlight = location.hash;
+  await command('advance clock', { Milliseconds: '1000' });
+  await tab('Metrics');
+  await expectNumbers({ 'high watermark': 1, 'waiting requests': 0, 'LEO of broker 3': 1 });
+  await open(inFlight);
+  await command('drop message', { Message: 'FetchReply 1 → 3: 1 record, HW 0' });
+  await expectText('title', 'Branch');
+  await command('advance clock', { Milliseconds: '1000' });
+  await expectNumbers({
+    'high watermark': 0,
+    'waiting requests': 1,
+    'LEO of broker 2': 1,
+    'LEO of broker 3': 0,
+  });
+});
+
+test('changed settings start a new run, and an invalid one is reported at its field', async () => {
+  await newSandbox();
+  await tab('Config');
+  const timeout = await field('broker.session.timeout.ms', 'config');
+  const start = await button('Start a run with these settings', 'config');
+  await fill(timeout, '1');
+  await click(start);
+  await expect.poll(() => textOf(timeout.closest('label'))).toContain('is below');
+  await fill(timeout, '6000');
+  await fill(field('Kafka version', 'config'), '3.6');
+  await click(start);
+  await expectText('title', 'broker.session.timeout.ms 6000');
+  await expectText('title', 'Kafka version 3.6');
+});
+
+test('an incident is played by hand from an empty cluster', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await runUntil('The cluster settles');
+  await expectText('said', 'high watermark goes from 0 to 1');
+  await command('network fault', { From: '3', To: '1', State: 'cut' });
+  await command('produce', { Records: 'b', acks: 'all' });
+  await runUntil('The ISR changes');
+  await expectText('said', 'ISR goes from {1, 2, 3} to {1, 2}');
+  await expectSentence('The ISR has changed from {1, 2, 3} to {1, 2}.');
+  await byRole('img', /^\d+ s of idle time skipped before frame/);
+  await act('broker-1');
+  await expectText('action-preview', 'broker 1 goes from running to crashed');
+  await click(menuItem('Crash broker 1'));
+  await press('End');
+  await runUntil('The leader changes');
+  await expectText('said', 'leader goes from 1 to 2 · leader epoch goes from 0 to 1');
+  await expectText('said', 'ISR goes from {1, 2} to {2}');
+  await choose('broker-3', 'Restore all connections');
+  await command('start', { Process: '1' });
+  await runUntil('The cluster settles');
+  await expectSentence('idle except for background traffic');
+  await expectText('said', 'ISR goes from {2} to {1, 2, 3}');
+  await expectText('said', 'high watermark goes from 1 to 2');
+});
+
+test('undo and redo survive a reload, and a new command starts a branch', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await command('crash', { Process: '3' });
+  const last = frame();
+  await press('Control+z');
+  await expectText(document.body, 'Undone: crash.');
+  expect(frame()).toBeLessThan(last);
+  await button(/^Broker 3, running/, 'stage');
+  await reload();
+  await button('Redo: crash', 'sandbox-bar');
+  await press('Control+Shift+Z');
+  expect(frame()).toBe(last);
+  await button(/^Broker 3, crashed/, 'stage');
+  await click(button('Undo: crash', 'sandbox-bar'));
+  await command('pause', { Process: '2' });
+  await expectText('title', 'Branch 1 of Sandbox');
+  expect(await button('Redo', 'sandbox-bar')).toHaveAttribute('aria-disabled', 'true');
+  await click(button('Back to the original run'));
+  await expectText('title', SANDBOX);
+  await press('End');
+  expect(frame()).toBe(last);
+});
+
+test('the Upcoming tab lists upcoming events, and background traffic can be shown', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'a', acks: 'all' });
+  await tab('Upcoming');
+  await expectText('next', 'Produce from a client arrives at broker 1');
+  await expectText('next', 'broker 2 sends a heartbeat');
+  await click(button(/Produce from a client/, 'next'));
+  await press('End');
+  await expectText('clock', '0.002 s');
+  await command('advance clock', { Milliseconds: '3000' });
+  const quiet = frame();
+  await click(button('Replay with background traffic', 'next'));
+  await expectText('title', 'with background traffic');
+  await expect.poll(frame).toBeGreaterThan(quiet + 20);
+  await tab('Events');
+  await expectText('events', 'heartbeat');
+});
+
+test('isolating a broker is one step and one undo, and its links have menus', async () => {
+  await newSandbox();
+  await choose('broker-1', 'Isolate from the cluster');
+  expect(frame()).toBe(1);
+  await act('link-cut');
+  expect(await menuItem('Disconnect')).toHaveAttribute('aria-disabled', 'true');
+  await click(menuItem('Inspect'));
+  await expectSentence('is disconnected');
+  await click(button('Undo: disconnect', 'sandbox-bar'));
+  await expectAbsent('link-cut');
+  await click(button('Redo: disconnect', 'sandbox-bar'));
+  await find('link-cut');
+  await choose('broker-1', 'Restore all connections');
+  await expectAbsent('link-cut');
+});
+
+test('the producer sends a record from its menu, and the message can be dropped', async () => {
+  await newSandbox();
+  await act('producer-card');
+  await expectText('action-preview', 'acknowledges “x”');
+  await click(menuItem('Produce “x” with acks=all'));
+  await press('End');
+  await choose('flight', 'Drop');
+  await expectText('said', 'lost');
+});
+
+test('the preview says when a command runs after a later frame', async () => {
+  await open('#/kafka/frozen-leader/4');
+  await act('broker-1');
+  await expectText('action-preview', 'The command runs after frame 5');
+});
+
+test('a run that was started in the sandbox reopens at its URL', async () => {
+  await newSandbox();
+  await command('produce', { Records: 'mine', acks: '1' });
+  const { hash } = location;
+  expect(hash).toMatch(new RegExp(`^#/run/.+/${frame()}$`));
+  await open('#/kafka/slow-follower');
+  await open(hash);
+  expect(location.hash).toBe(hash);
+  await expectText('stage', 'mine');
+});
+
+test('failing the larger of two zones by keyboard loses the quorum', async () => {
+  localStorage.clear();
+  await open('#/sandbox');
+  await pressOn(button('No zones'), 'Enter');
+  await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
+  await expectText('controller-card', '3 of 3 voters up');
+  await act('broker-3');
+  await pressOn(menuItem(/^Zone a/), 'Enter');
+  await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
+  await expectText('controller-card', 'No quorum');
+  await expectText('controller-card', '1 of 3 voters up');
+  // The command's name replaces the event's while the playhead is just after it.
+  const tracks = await byRole('group', 'Tracks');
+  await expectText(tracks, /Fail a zone|Zone fails/);
+  expect(within(tracks).queryByText(/Crash/)).toBeNull();
+});

@@ -1,0 +1,130 @@
+import { expect, test } from 'vitest';
+import {
+  act,
+  button,
+  byRole,
+  click,
+  emptyProfile,
+  expectAbsent,
+  expectText,
+  field,
+  fill,
+  find,
+  frame,
+  library,
+  load,
+  more,
+  open,
+  press,
+  reload,
+  savedFile,
+  sharedLink,
+  upload,
+  valueOf,
+} from '../testing/user';
+
+const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
+
+const edit = (name: string) => click(button(name, 'editor'));
+const caption = () => field('Caption', 'editor');
+
+test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async () => {
+  await open('#/kafka/leader-failover/0');
+  await more('Edit a copy');
+  await caption();
+  const steps = await find('editor-steps');
+  const count = steps.childElementCount;
+  for (let event = 0; event < 3; event += 1) await edit('Next event');
+  await edit('Mark a step here');
+  await expect.poll(() => steps.childElementCount).toBe(count + 1);
+  await expect.poll(caption).toHaveFocus();
+  await fill(caption(), CAPTION);
+  await expectText('caption-text', CAPTION);
+  await edit('Add a prediction');
+  await fill(field('Ask about', 'editor'), 'The high watermark');
+  await edit('Add');
+  await expectText('editor-question', 'Right, according to the model');
+  await edit('Undo');
+  await expectAbsent('editor-question');
+  await edit('Redo');
+  await find('editor-question');
+
+  await edit('Details');
+  await fill(field('Title', 'editor'), 'My failover');
+  const file = await savedFile(button('Download as a file', 'editor'));
+  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
+  await edit('Done');
+  await reload();
+  await expectText('caption-text', CAPTION);
+  const [lesson, at] = [await sharedLink(), frame()];
+  await library();
+  await expectText('my-lessons', 'My failover');
+  await open('#/playlists');
+  await click(button('New playlist'));
+  await click(byRole('checkbox'));
+  await click(button(/^Add selected steps/));
+  await click(button('Copy the link'));
+  const playlist = await valueOf(field('Link to this playlist'));
+
+  await emptyProfile();
+  await load(lesson);
+  await expectText('title', /^My failover$/);
+  await expectText('caption-text', CAPTION);
+  expect(frame()).toBe(at);
+  await press('p');
+  await expectText('room-sentence', '<b>leader</b>');
+  await emptyProfile();
+  await load(playlist);
+  await expectText('playlist-items', 'My failover');
+});
+
+test('the text of a lesson file stays text', async () => {
+  const markup = '<u>x</u>';
+  const beat = { name: markup, text: `${markup} --> & more.` };
+  const lesson = {
+    title: markup,
+    summary: markup,
+    modelId: 'minikafka',
+    start: { label: 'start', ...beat },
+    steps: [
+      {
+        command: { type: 'produce', acks: '1', values: [markup] },
+        beat: { label: 'write', ...beat },
+      },
+    ],
+  };
+  await open('#/library');
+  await upload(field('Open a file'), 'markup.lesson.json', JSON.stringify(lesson));
+  await expectText('title', markup);
+  await press('End');
+  await expectText('caption-text', beat.text);
+  expect(document.querySelector('u')).toBeNull();
+});
+
+test('a sandbox run becomes a lesson that is shared, presented and embedded', async () => {
+  const text = 'Broker 2 is gone.';
+  await open('#/sandbox');
+  await expect.poll(frame).toBeGreaterThan(8);
+  await more('Turn into a lesson');
+  await button('Mark a step here');
+  await press('End');
+  await act('broker-2', /^Crash/);
+  await expectText('message', 'added to the lesson');
+  await edit('Mark a step here');
+  await fill(caption(), text);
+  await expectText('caption-text', text);
+  const fromEditor = await sharedLink();
+  await edit('Done');
+  const address = await sharedLink();
+
+  await emptyProfile();
+  await load(fromEditor);
+  await find('caption-text');
+  expect(frame()).toBe(0);
+  await load(address);
+  await expectText('caption-text', text);
+  await press('p');
+  await expectText('room-sentence', text);
+  await load(address.replace('#', '?embed=1#'));
+  await expectText('embed', text);
+});

@@ -1,0 +1,265 @@
+import { screen, within } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import {
+  act,
+  all,
+  button,
+  byRole,
+  click,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  find,
+  frame,
+  lastFrame,
+  library,
+  link,
+  load,
+  open,
+  press,
+  reload,
+  sentence,
+  tab,
+  textOf,
+} from '../testing/user';
+
+const EXPERIMENT = '#/minikafka/shrink-recover-fence';
+const LESSON = '#/kafka/slow-follower';
+const ASKED = '#/kafka/frozen-leader/resume';
+
+const prediction = () => byRole('region', 'Predict before you go on');
+const countOf = async (role: string, part: string) =>
+  within(await find(part)).queryAllByRole(role).length;
+
+test('a URL opens a scenario at its opening step, or at the step that it names', async () => {
+  await open(EXPERIMENT);
+  await expectText('title', 'ISR shrink, recovery and fencing in MiniKafka');
+  await expectSentence('The ISR size is 1, and min.insync.replicas is 2');
+  await expectAbsent('inspector');
+  await open(`${EXPERIMENT}/promote`);
+  await expectSentence('reset to just broker 2');
+  expect(frame()).toBe(9);
+});
+
+test.each([
+  ['#/minikafka/no-such-lesson/3', 'no-such-lesson', 'Leader and followers'],
+  [`${EXPERIMENT}/999`, '999', 'ISR shrink'],
+  [`${EXPERIMENT}/no-beat`, 'no-beat', 'ISR shrink'],
+  ['#/run/nobody/3', 'only in the browser that made the run', 'Leader and followers'],
+  ['#/kafka9/shrink-recover-fence/1', 'kafka9', 'ISR shrink'],
+  ['#/a/b/c/d', 'not expected after the model, scenario and frame', 'Leader and followers'],
+])('the invalid URL %s is explained, and a scenario opens', async (hash, reason, title) => {
+  await open(hash);
+  await expectText('failure', reason);
+  await expectText('title', title);
+});
+
+test('an invalid URL leads to the open run, or to the one that was open last', async () => {
+  await open(`${EXPERIMENT}/3`);
+  await open('#/kafka/nope/0');
+  await expectText('failure', 'nope');
+  await expect.poll(() => location.hash).toBe(`${EXPERIMENT}/3`);
+  await load('#/run/nobody/3');
+  await expectText('title', 'ISR shrink, recovery and fencing in MiniKafka');
+});
+
+test('the first scenario shows its six facts', async () => {
+  for (const [at, ...facts] of [
+    [0, 'In-sync replicas: 1, 2;'],
+    [4, 'In-sync replicas: 1;'],
+    [5, 'NOT_ENOUGH_'],
+    [7, 'In-sync replicas: 1, 2;', 'High watermark 1'],
+    [9, 'Broker 2 is the leader', 'epoch 1'],
+    [10, 'FENCED_'],
+  ] as const) {
+    await open(`${EXPERIMENT}/${at}`);
+    const stage = document.querySelector('svg.stage');
+    for (const fact of facts)
+      expect(`${stage?.getAttribute('aria-label')} ${textOf(stage)}`).toContain(fact);
+  }
+  await tab('Events');
+  await expectText('events', /NOT_ENOUGH_REPLICAS.*FENCED_LEADER_EPOCH/);
+});
+
+test('Next is the one primary button, and plays the lesson instead of leaving it', async () => {
+  await open(`${LESSON}/healthy`);
+  const from = frame();
+  await expectAbsent('sandbox-bar');
+  const next = await button(/^Next/, 'caption');
+  expect([...document.querySelectorAll('button.primary')]).toEqual([next]);
+  await click(next);
+  await expectText('caption-text', 'from broker 3 to the leader');
+  expect(location.hash).toMatch(/slow-follower\/\d+$/);
+  await click(button(/Back/, 'caption'));
+  expect(frame()).toBe(from);
+});
+
+test('while a prediction is open neither events nor notes tell what comes', async () => {
+  const expectButtons = async (events: number, notes: number) => {
+    await tab('Events');
+    await expect.poll(() => countOf('button', 'events')).toBe(events);
+    await tab('Notes');
+    await expect.poll(() => countOf('button', 'notes')).toBe(notes);
+  };
+  await open(`${EXPERIMENT}/5`);
+  await expectButtons(6, 4);
+  await click(button('{1, 2}', 'caption'));
+  await expectButtons(11, 7);
+});
+
+test('the next event is revealed only after the prediction', async () => {
+  await open(ASKED);
+  await click(button('Internals'));
+  await tab('Upcoming');
+  await expectText('next', 'Answer the question');
+  expect(textOf(await find('timeline-area'))).not.toContain('arrives at');
+  await click(button('acknowledged', 'caption'));
+  await expectText('timeline-area', 'arrives at');
+});
+
+test('a prediction is judged by the model and shown', async () => {
+  await open(`${EXPERIMENT}/refuse`);
+  await click(button('{1}', 'caption'));
+  await expectText('caption', 'The answer is: {1, 2}');
+  const next = await button(/^Next/, 'caption');
+  expect(next).toHaveFocus();
+  await click(button('Answer again', 'caption'));
+  expect(within(await prediction()).getAllByRole('button')[0]).toHaveFocus();
+  await click(button('{1}', 'caption'));
+  await click(button(/^Next/, 'caption'));
+  await expect.poll(() => find('isr')).toHaveAccessibleName(/^In-sync replicas: 1, 2;/);
+});
+
+test('a prediction says when the choice would be right and which belief it corrects', async () => {
+  await open(`${LESSON}/before`);
+  await click(button('3', prediction()));
+  await expectText('caption', 'an ISR shrink took effect as soon as the leader requested it');
+  await open('#/kafka/timed-out-and-read/shrunk');
+  expect(textOf(await prediction())).not.toContain('Common misconception');
+  await click(button('NOT_ENOUGH_REPLICAS_AFTER_APPEND', prediction()));
+  await expectText('caption', 'Your answer would be right if the high watermark passed “b”');
+  await expectText('caption', 'Common misconception: “If the ISR drops below min.insync.replicas');
+  await expectText('caption', 'In Kafka 4.4: Since Kafka 3.7, the high watermark stops advancing');
+});
+
+test('the notes list the sources of a scenario', async () => {
+  await open('#/kafka/timed-out-and-read');
+  await press('n');
+  await expectText('sources', 'Recording named/inflight-below-min-timeout');
+  expect(await link(/KAFKA-15583/, 'sources')).toHaveAttribute(
+    'href',
+    'https://issues.apache.org/jira/browse/KAFKA-15583',
+  );
+  for (const source of within(await find('sources')).getAllByRole('link')) {
+    expect(source).toHaveAttribute('target', '_blank');
+    expect(source).toHaveAttribute('rel', 'noopener');
+  }
+});
+
+test('a lesson ends with a takeaway and a challenge, and leads to the next lesson', async () => {
+  const choose = (name: RegExp) => click(button(name, 'caption'));
+  await open('#/kafka/deposed-leader-is-fenced');
+  expect(frame()).toBe(0);
+  await press('End');
+  await choose(/^Next/);
+  await expectText('caption', 'Takeaway:');
+  expect(await countOf('link', 'caption')).toBe(3);
+  await choose(/^Try the challenge/);
+  await expectText('caption', 'Challenge:');
+
+  await act('broker-2', 'Crash broker 2');
+  await choose(/^Show a hint/);
+  await expectText('caption', 'isolate it from the cluster');
+  expect(textOf(await find('caption'))).not.toContain('Solved');
+  await choose(/^Start over/);
+  expect(screen.queryByText('Start over')).toBeNull();
+
+  await act('broker-2', 'Isolate from the cluster');
+  await expectText('caption', 'Solved');
+  await press('End');
+  await reload();
+  await expectText('caption', 'Solved');
+  await choose(/^Next lesson/);
+  await expectText('title', 'Log truncation');
+});
+
+test('the inspector and the detail level stay as the user left them', async () => {
+  await open(`${LESSON}/38`);
+  await expectAbsent('inspector');
+  expect(textOf(await find('stage'))).not.toContain('(ELR)');
+  await click(button('Internals'));
+  await tab('Why');
+  await reload();
+  await find('why');
+  await expectText('stage', '(ELR)');
+  await find('timeline-watermark');
+  await click(button('Close the inspector'));
+  await reload();
+  await expectAbsent('inspector');
+});
+
+test('a lost record announces itself, and nothing says that all invariants hold', async () => {
+  await open('#/kafka/leader-crash/0');
+  await expectAbsent('caption-alert');
+  expect(textOf(document.body)).not.toMatch(/invariant/i);
+  await press('End');
+  await expectText('caption-alert', /^Acknowledged, then lost: “c”$/);
+  await click('caption-alert');
+  await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);
+});
+
+test('a violated invariant leads to its frame, from the caption and from the timeline', async () => {
+  await open('#/minikafka/acked-and-lost');
+  await press('End');
+  await click(button(/invariants? violated/, 'caption'));
+  await click(button(/^Go to frame/, 'inspector'));
+  await expectText('caption', 'Invariant violated: ');
+
+  await open('#/kafka/two-rounds/76');
+  const violation = await button(/^Frame \d+ violates/, 'timeline-area');
+  const at = Number(/\d+/.exec(violation.getAttribute('aria-label') ?? '')?.[0]);
+  await click(violation);
+  expect(frame()).toBe(at);
+});
+
+test('the library names the model of each scenario, and the position in the open one', async () => {
+  await open('#/kafka/leader-crash/elected');
+  const list = await library();
+  await expectText('current-step', /^Open at step 9 of 19$/);
+  const labels = all('model', list).map(textOf);
+  expect(labels.length).toBeGreaterThan(100);
+  expect(labels[0]).toBe('Kafka 4.4');
+  expect(labels.filter((text) => !/^(MiniKafka$|Kafka \d)/.test(text))).toEqual([]);
+  expect(textOf(list.querySelector('[data-scenario="captured-set"] [data-testid="model"]'))).toBe(
+    'MiniKafka',
+  );
+});
+
+test('the transcript has the sentence of every frame, in order, grouped by step', async () => {
+  await open(`${EXPERIMENT}/0`);
+  await tab('Why');
+  const sentences: string[] = [];
+  while (sentences.length <= lastFrame()) {
+    sentences.push(sentence());
+    await press('ArrowRight');
+  }
+  await tab('Events');
+  await click(link('Full transcript'));
+  const lines = await find('lines');
+  await expect
+    .poll(() => [...lines.querySelectorAll('li .sentence')].map(textOf))
+    .toEqual(sentences);
+  expect(within(lines).getAllByRole('heading').map(textOf)).toEqual([
+    'Both replicas are in sync',
+    'The leader appends “one”',
+    'Broker 2 leaves the ISR',
+    'acks=all is rejected',
+    'Broker 2 rejoins the ISR',
+    'Broker 2 becomes the leader',
+    'A stale request is fenced',
+  ]);
+  await click(link('Frame 5', lines));
+  await expect.poll(frame).toBe(5);
+  await tab('Why');
+  await expect.poll(sentence).toBe(sentences[5]);
+});

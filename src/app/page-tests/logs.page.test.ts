@@ -1,0 +1,122 @@
+import { readFileSync } from 'node:fs';
+import { screen } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import {
+  all,
+  button,
+  byRole,
+  cancelDialog,
+  click,
+  emptyProfile,
+  expectAbsent,
+  expectText,
+  fill,
+  find,
+  link,
+  load,
+  open,
+  press,
+  savedFile,
+  textOf,
+  upload,
+  valueOf,
+} from '../testing/user';
+
+const describeRow = (leader: number, isr: string, topic = 't', partition = 0) =>
+  `Topic: ${topic} Partition: ${partition} Leader: ${leader} Replicas: 1,2,3 Isr: ${isr}`;
+const partitions = () => [...(all('partitions')[0]?.querySelectorAll('a') ?? [])].map(textOf);
+
+async function read(text: string): Promise<void> {
+  await fill(byRole('textbox'), text);
+  await click(button('Read'));
+}
+
+test('an incident is shared without its lines, and a cut link is explained', async () => {
+  await open('#/logs');
+  await read(readFileSync('src/evidence/samples/pasted/log-csv-newest-first.txt', 'utf8'));
+  await find('findings');
+  await click(button('Share'));
+  await click(byRole('checkbox', /^Replace topic names/));
+  await fill(byRole('textbox', /emails/), 'hidden');
+  await click(button('Copy link'));
+  const address = await valueOf(byRole('textbox', 'Link'));
+
+  await emptyProfile();
+  await load(address);
+  await expect.poll(() => byRole('heading', /^hidden-3/)).toHaveFocus();
+  await press('End');
+  await expectText('caption', 'Broker 7 rejoins the ISR.');
+  await expectAbsent('source-line');
+  await load(address.slice(0, -30));
+  await expectText(byRole('alert'), 'incomplete');
+});
+
+test('a fresh output that is added to a log decides the advice', async () => {
+  await open('#/logs');
+  await read('Got error produce response on t-0, retrying. Error: NOT_ENOUGH_REPLICAS');
+  await expectText(byRole('alert'), 'This is a client’s log.');
+  await read(
+    '[2025-03-04 10:15:02,123] INFO [Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 14',
+  );
+  await click(button(/^Add more logs/));
+  await read(describeRow(1, '1'));
+  await expectText('restart-advice', 'Broker 1: No.');
+  await expectText('findings', 'Either may be newer');
+});
+
+test('text that is no log stays in the box, as text, and the commands are shown', async () => {
+  const text = '<img src=x onerror=alert(1)> hello';
+  await open('#/logs');
+  await read(text);
+  await expectText(byRole('alert'), 'Not recognized: 1');
+  expect(await byRole('textbox')).toHaveValue(text);
+  await expectText(document.body, 'kcat -L -b');
+  await read(`${text} ${describeRow(1, '1')}`);
+  await expectText('source-line', text);
+});
+
+test('the example lists its events, and its file opens again', async () => {
+  await open('#/logs');
+  await click(link(/^Try an example/));
+  await click(button(/^All \d+ events/));
+  await click(button(/loses its leader/));
+  await expectText('broker-1', 'Fenced');
+  await click(button('Share'));
+  const saved = await savedFile(button('Download file'));
+  await cancelDialog();
+  await click(link('Read your own logs'));
+  await upload('log-files', 'incident.json', saved);
+  await expectText(document.body, 'A shared incident');
+  await expectText('findings', 'no leader for about 4.1 s');
+});
+
+test('many partitions are listed a page at a time, the worst first, and can be searched', async () => {
+  const rows = Array.from({ length: 300 }, (_, index) =>
+    describeRow(1, index === 134 ? '1' : '1,2,3', `t${Math.floor(index / 100)}`, index % 100),
+  );
+  await open('#/logs');
+  await upload('log-files', 'all.txt', rows.join('\n'));
+  await expect.poll(partitions).toHaveLength(50);
+  expect(partitions()[0]).toBe('t1-34');
+  await click(button(/^Show more/));
+  expect(partitions()).toHaveLength(100);
+  await fill(byRole('searchbox'), 't2-99');
+  await expect.poll(partitions).toEqual(['t2-99']);
+});
+
+test('without a history, the change is named and the part before it opens', async () => {
+  const states = [
+    [1, '1,2,3'],
+    [1, '1,2'],
+    [3, '1,2'],
+  ] as const;
+  await open('#/logs');
+  await read(states.map(([leader, isr]) => describeRow(leader, isr, 'secret')).join('\n'));
+  await click(button('Reproduce in the sandbox'));
+  await expectText(byRole('alert', undefined, 'reproduce'), 'state 3 of 3');
+  await click(button('Reproduce the 2 states before it'));
+  await expectText('reproduction-notice', 'the first 2 of the 3 states');
+  expect(textOf(document.body)).not.toContain('secret');
+  await click(link(/Back to your logs/, 'reproduction-notice'));
+  await screen.findByRole('heading', { name: /^secret-0/ });
+});

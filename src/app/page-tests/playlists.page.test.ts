@@ -1,0 +1,153 @@
+import { screen } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import {
+  all,
+  button,
+  byRole,
+  click,
+  emptyProfile,
+  expectText,
+  field,
+  fill,
+  find,
+  link,
+  load,
+  open,
+  press,
+  pressOn,
+  reload,
+  savedFile,
+  textOf,
+  upload,
+  valueOf,
+} from '../testing/user';
+
+const APPEND = 'The leader appends “one”';
+const SHRINK = 'Broker 2 leaves the ISR';
+const REJECT = 'acks=all is rejected';
+const COMMITTED = '“a” is committed';
+const WAITING = '“b” waits for broker 3';
+const ORDER = [APPEND, SHRINK, REJECT, COMMITTED, WAITING];
+const TITLE = 'Monday’s talk';
+const NOTE = 'Why may it leave?';
+
+const stepNames = () => [...(all('playlist-items')[0]?.querySelectorAll('b') ?? [])].map(textOf);
+const note = () => field(`Note for 2, ${SHRINK}`);
+
+/** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
+async function make(): Promise<void> {
+  await open('#/playlists');
+  await click(button('New playlist'));
+  await fill(field('Title'), TITLE);
+  for (const [scenarioId, names] of [
+    ['shrink-recover-fence', ORDER.slice(0, 3)],
+    ['slow-follower', ORDER.slice(3)],
+  ] as const) {
+    await fill(field(/^Scenario$/), scenarioId);
+    for (const name of names) await click(byRole('checkbox', new RegExp(name)));
+    await click(button(/^Add selected steps/));
+  }
+  await fill(note(), NOTE);
+}
+
+test('items are removed, restored and reordered with the focus kept, and survive a reload', async () => {
+  await make();
+  await click(button(`Remove 2, ${SHRINK}`));
+  await pressOn(button(`Remove 4, ${WAITING}`), 'Enter');
+  expect(await button(`Undo the removal of “${WAITING}”`)).toHaveFocus();
+  await press('Enter');
+  expect(await button(`Remove 4, ${WAITING}`)).toHaveFocus();
+  await click(button(`Undo the removal of “${SHRINK}”`));
+  expect(stepNames()).toEqual(ORDER);
+  expect(await note()).toHaveValue(NOTE);
+
+  await click(button(`Move 3, ${REJECT} up`));
+  expect(await button(`Move 2, ${REJECT} up`)).toHaveFocus();
+  await press('Enter');
+  await click(button(`Remove 2, ${APPEND}`));
+  await reload();
+  await expect.poll(stepNames).toEqual([REJECT, SHRINK, COMMITTED, WAITING]);
+  expect(await field('Title')).toHaveValue(TITLE);
+  expect(await note()).toHaveValue(NOTE);
+  await click(link(/All playlists/));
+  await link(new RegExp(TITLE));
+});
+
+test('a playlist is saved as a file, deleted and opened again; a damaged one loses nothing', async () => {
+  await make();
+  const text = await savedFile(button('Save as a file'));
+  await click(button('Delete…'));
+  await click(button('Delete permanently'));
+  await screen.findByText('You have no playlists yet.');
+  await upload(field('Open a playlist file'), 'talk.json', text);
+  await expect.poll(stepNames).toEqual(ORDER);
+  expect(await note()).toHaveValue(NOTE);
+
+  await click(link(/All playlists/));
+  for (const [damaged, problem] of [
+    [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
+    [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
+    [
+      text.replace('playlist/1', 'playlist/9'),
+      '“isrscope-playlist/9” needs a newer version of isrscope',
+    ],
+  ] as const) {
+    await upload(field('Open a playlist file'), 'talk.json', damaged);
+    await expect.poll(() => textOf(screen.getByRole('alert'))).toMatch(problem);
+  }
+  localStorage.setItem('isrscope.playlist/1/p-old', '{"format":"isrscope-playlist/1"}');
+  await reload();
+  await expectText(document.body, 'p-old cannot be read. title: is missing');
+  await link(new RegExp(TITLE));
+});
+
+test('a link opens a playlist in another browser; a damaged link says what is wrong', async () => {
+  await make();
+  await click(button('Copy the link'));
+  const address = await valueOf(field('Link to this playlist'));
+  await emptyProfile();
+  await load(address);
+  await expectText('playlist-title', TITLE);
+  await expect.poll(stepNames).toEqual(ORDER);
+  await expectText('playlist-items', NOTE);
+  expect(Object.keys(localStorage).join()).not.toContain('playlist');
+  await click(button('Save in this browser'));
+  expect(await field('Title')).toHaveValue(TITLE);
+  await load(address.slice(0, -10));
+  await expectText(byRole('alert'), 'The link is incomplete or damaged');
+  await click(link('Go to my playlists'));
+  await link(new RegExp(TITLE));
+});
+
+test('an item that this version does not have is named, and is not presented', async () => {
+  const items = ['waits', 'gone'].map((beat) => ({
+    modelId: 'kafka',
+    scenarioId: 'slow-follower',
+    beat,
+  }));
+  const text = JSON.stringify({ format: 'isrscope-playlist/1', title: 'Old', items });
+  localStorage.setItem('isrscope.playlist/1/p-old', text);
+  await open('#/playlists/p-old');
+  await expectText(
+    document.body,
+    'Step 2 cannot be presented: beat: the scenario “slow-follower” has no step “gone”',
+  );
+  expect(await button('Present')).toBeDisabled();
+});
+
+test('a ready-made talk is presented in one click, and its copy can be edited', async () => {
+  await open('');
+  await click(link(/^Ready-made talks/));
+  await click(button('Present the 5-minute talk'));
+  await expect.poll(() => location.hash).toBe('#/kafka/how-a-record-is-committed/0');
+  await find('room-sentence');
+  await press('n');
+  await expectText('room-sentence', /^Open with a question/);
+
+  await load('#/playlists/talk-15');
+  await click(button('Copy and edit'));
+  await fill(field(/^Note for 1,/), 'My own opening');
+  await reload();
+  expect(await valueOf(field('Title'))).toMatch(/\(copy\)$/);
+  expect(await field(/^Note for 1,/)).toHaveValue('My own opening');
+});

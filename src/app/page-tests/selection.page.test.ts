@@ -1,0 +1,98 @@
+import { within } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import { MINIKAFKA_LOAD } from '../../bench/long-run';
+import {
+  act,
+  button,
+  click,
+  expectSentence,
+  expectText,
+  field,
+  find,
+  frame,
+  idle,
+  open,
+  press,
+  pressOn,
+  textOf,
+  upload,
+} from '../testing/user';
+
+const EXPERIMENT = '#/minikafka/shrink-recover-fence';
+/** Two client messages and a fetch response are in flight, and a fetch waits at the leader. */
+const BUSY = '#/kafka/leader-crash/20';
+
+const mark = (name: RegExp) => button(name, 'stage');
+const expectDetails = async (text: string) =>
+  expectText(within(await find('why')).findByLabelText(/Details/), text);
+
+test('every kind of mark can be inspected with the keyboard', async () => {
+  await open(BUSY);
+  await act(mark(/^FetchReply from broker 1 to broker 2/), 'Inspect');
+  await expectSentence('1 record, HW 1');
+  await pressOn('pin-3', 'Enter');
+  await expectSentence('is waiting for records on broker 1');
+  await expectDetails('last fetched epoch');
+  await pressOn(mark(/^Produce request b/), 'Enter');
+  await expectDetails('due');
+  await act(mark(/^Broker 1, running/), 'Inspect');
+  await expectDetails('broker 2');
+  await act(mark(/^The controller is running/), 'Inspect');
+  await expectSentence('broker 1 as the leader');
+});
+
+test('a response that has arrived stays in the still, and Why explains it', async () => {
+  await open('#/kafka/a-late-answer/24');
+  await act(mark(/^ProduceReply/), 'Inspect');
+  await expectSentence('ProduceReply from broker 2 to a client: offset 0');
+  await expectDetails('base offset');
+});
+
+test('Why answers for a broker and the high watermark, and lets the selection go', async () => {
+  await open(`${EXPERIMENT}/refuse`);
+  await act('broker-2', 'Inspect');
+  await expectSentence('Broker 2 is not in the ISR');
+  await expectText('why', '1 > 0');
+  await click(button(/Caused by frame 3/, 'why'));
+  expect(frame()).toBe(3);
+  await press('Escape');
+  await expectSentence('Broker 2 leaves the ISR');
+  await open(`${EXPERIMENT}/append`);
+  await pressOn('high-watermark', 'Enter');
+  await expectSentence('held at 0 by broker 2 (LEO 0)');
+});
+
+test.each([
+  ['kafka/leader-crash', 17],
+  ['minikafka/shrink-recover-fence', 13],
+])('the legend of %s draws each of its marks', async (scenario, count) => {
+  await open(`#/${scenario}/3`);
+  await press('?');
+  const legend = await find('marks');
+  const isDrawn = () =>
+    [...legend.querySelectorAll('li')].map((item) => item.querySelector('svg > *') !== null);
+  await expect.poll(isDrawn).toEqual(Array(count).fill(true));
+});
+
+test('in a run with more frames than pixels, timeline and stage name the same numbers', async () => {
+  const { modelId, config, command: commandAt } = MINIKAFKA_LOAD;
+  const commands = Array.from({ length: 8_000 }, (_, index) => commandAt(index));
+  localStorage.setItem('isrscope.detail', 'internals');
+  await open('#/library');
+  await upload(
+    field('Open a file'),
+    'long.json',
+    JSON.stringify({ title: 'Long', modelId, config, commands }),
+  );
+  await expectText('title', /^Long$/);
+  await idle();
+  await open(location.hash.replace(/\d+$/, '4000'));
+  // A whole round of requests and fetches: the high watermark moves once.
+  for (let step = 0; step < 12; step += 1) {
+    await press('ArrowLeft');
+    const offset = textOf(await find('timeline-watermark')).replace('HW ', '');
+    expect(await find('high-watermark')).toHaveAccessibleName(
+      new RegExp(`^High watermark ${offset}:`),
+    );
+  }
+});

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import {
+  button,
+  cancelDialog,
+  click,
+  command,
+  dialog,
+  emptyProfile,
+  expectText,
+  field,
+  find,
+  link,
+  load,
+  more,
+  open,
+  savedFile,
+  sharedLink,
+  textOf,
+  upload,
+  valueOf,
+} from '../testing/user';
+
+const heading = () => textOf(document.querySelector('h1'));
+
+test('a branch is embedded and compared in an empty profile', async () => {
+  await open('#/minikafka/shrink-recover-fence/refuse');
+  await command('produce', { Records: 'mine', acks: '1' });
+  await click(button('Share'));
+  await expect.poll(() => field('Link to this frame')).toHaveFocus();
+  await click(button(/^Embed/, dialog()));
+  const [, source = ''] = /src="(.*)"/.exec(await valueOf(field('Embed code'))) ?? [];
+  await cancelDialog();
+  await more('Compare with…');
+  await button('Compare', dialog());
+  await click([...(await dialog()).querySelectorAll('button')].at(-1) ?? 'a button');
+  await find('compare');
+  await expect.poll(heading).toContain('Branch 1');
+  const [title, comparison] = [heading(), await sharedLink()];
+
+  await emptyProfile();
+  await load(source.replaceAll('&amp;', '&'));
+  await expectText('stage', 'mine');
+  expect((await link(/^Open in isrscope/)).getAttribute('href')).toMatch(/#\/minikafka\/z1\./);
+  await load(comparison);
+  await expect.poll(heading).toBe(title);
+});
+
+test('a run that is too large for a link is offered as a file', async () => {
+  const commands = Array.from({ length: 60 }, (_, step) => ({
+    type: 'produce',
+    acks: '1',
+    values: Array.from({ length: 100 }, (_value, at) => Math.sin(step * 100 + at).toString(36)),
+  }));
+  await open('#/library');
+  await upload(
+    field('Open a file'),
+    'large.json',
+    JSON.stringify({ modelId: 'minikafka', commands }),
+  );
+  await find('stage');
+  await click(button('Share'));
+  await expectText('message', 'too large for a link');
+  expect(JSON.parse(await savedFile(button('Save as a file', 'message')))).toMatchObject({
+    commands,
+  });
+});

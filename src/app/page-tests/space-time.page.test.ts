@@ -1,0 +1,82 @@
+import { within } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import { metric } from '../testing/metrics';
+import {
+  button,
+  byRole,
+  click,
+  dialog,
+  expectAbsent,
+  expectText,
+  find,
+  frame,
+  lastFrame,
+  more,
+  open,
+  press,
+  reload,
+  tab,
+  textOf,
+} from '../testing/user';
+
+const VIEW = '?view=space-time';
+const WORDS = 'space-time-words';
+
+test('a key and a button switch the view, and the URL carries it', async () => {
+  await open('#/kafka/leader-crash/21');
+  await more('Space-time view');
+  await find(WORDS);
+  await press('s');
+  await expectAbsent(WORDS);
+  await press('s');
+  expect(location.hash).toBe(`#/kafka/leader-crash/21${VIEW}`);
+  await reload();
+  await find(WORDS);
+  expect(frame()).toBe(21);
+  await click(button(/^Stage/));
+  await expectAbsent(WORDS);
+  expect(location.hash).toBe('#/kafka/leader-crash/21');
+  await press('?');
+  await expectText(dialog(), 'Switch between the stage and the space-time view');
+});
+
+test.each(['leader-crash', 'slow-follower'])(
+  'the view agrees with the Metrics panel in %s',
+  async (scenario) => {
+    await open(`#/kafka/${scenario}/0${VIEW}`);
+    await tab('Metrics');
+    let at = 7;
+    for (let time = 0; time < 5; time += 1) {
+      at = (at * 31 + 17) % (lastFrame() + 1);
+      await open(`#/kafka/${scenario}/${at}${VIEW}`);
+      await expectText(WORDS, `Frame ${at}, `);
+      const lines = [...(await find(WORDS)).querySelectorAll('li')].map(textOf);
+      const line = lines.find((text) => text.startsWith(`Frame ${at}, `)) ?? '';
+      expect(line).toContain(`Leader ${metric('leader')},`);
+      expect(line).toContain(`high watermark ${metric('high watermark')}.`);
+      expect(/ISR \{([^}]*)\}/.exec(line)?.[1]?.split(', ')).toHaveLength(
+        Number(metric('ISR size')),
+      );
+    }
+  },
+);
+
+test('an open prediction leaves what comes blank, in the view and on the timeline', async () => {
+  await open(`#/kafka/slow-follower/before${VIEW}`);
+  const asked = frame();
+  await expectText(WORDS, `Frame ${asked},`);
+  expect(textOf(await find(WORDS))).not.toMatch(new RegExp(`Frame ${asked + 1},|AlterPartition`));
+  const marks = async () => within(await byRole('group', 'Tracks')).getAllByRole('img').length;
+  const whileAsked = await marks();
+  await click(button('3', 'caption'));
+  await expectText(WORDS, `Frame ${asked + 1},`);
+  await expectText(WORDS, 'AlterPartition');
+  expect(await marks()).toBeGreaterThan(whileAsked);
+});
+
+test('a model without messages shows its events', async () => {
+  await open(`#/minikafka/shrink-recover-fence/10${VIEW}`);
+  await expectText('space-time', 'there are no messages to draw');
+  await button(/^High watermark 1/, 'space-time');
+  await expectText(WORDS, 'ISR {1}');
+});

@@ -1,0 +1,76 @@
+// Loads the whole page into happy-dom. This file and inline-worker.ts are all that page tests know of its internals.
+import { setTimeout as nextTask } from 'node:timers/promises';
+import { IDBFactory } from 'fake-indexeddb';
+import { mount, tick, unmount } from 'svelte';
+import { vi } from 'vitest';
+import { editing } from '../features/editor/editing.svelte';
+import { parseEmbedUrl } from '../features/embed/url';
+import { logs } from '../features/incident/logs.svelte';
+import { playlistStore } from '../features/playlists/store.svelte';
+import App from '../shell/App.svelte';
+import Embed from '../shell/embed/Embed.svelte';
+import { InlineWorker } from './inline-worker';
+import { clearTimers, trackTimers } from './timers';
+
+let mounted: object | null = null;
+
+/** Loads a URL as a new document, such as `#/kafka/slow-follower/5` or `?embed=1#/kafka/slow-follower`. */
+export async function load(url: string): Promise<void> {
+  await close();
+  history.replaceState(null, '', url.replace(/^(?=[#?]|$)/, '/'));
+  // The new page must not hear the events of the old one.
+  await nextTask();
+  trackTimers();
+  playlistStore.read();
+  const { search, hash } = location;
+  const target = document.body.appendChild(document.createElement('div'));
+  mounted = search.includes('embed=1')
+    ? mount(Embed, { target, props: { given: parseEmbedUrl(search, hash) } })
+    : mount(App, { target });
+  await idle();
+}
+
+export const reload = (): Promise<void> => load(location.href);
+
+/** Opens a URL hash in the open page, or else loads the page. */
+export async function open(hash: string): Promise<void> {
+  if (mounted === null) {
+    await load(hash);
+    return;
+  }
+  if (location.hash === hash) return;
+  await new Promise((resolve) => {
+    addEventListener('hashchange', resolve, { once: true });
+    location.hash = hash;
+  });
+  await idle();
+}
+
+/** Waits until nothing is loading or animating. */
+export async function idle(): Promise<void> {
+  await nextTask();
+  await tick();
+  await vi.waitUntil(() => document.querySelector('[data-idle="true"]'), {
+    interval: 5,
+    timeout: 60_000,
+  });
+}
+
+/** Closes the page and deletes what it has stored. The next visit is that of another person. */
+export async function emptyProfile(): Promise<void> {
+  await close();
+  editing.close();
+  localStorage.clear();
+  sessionStorage.clear();
+  globalThis.indexedDB = new IDBFactory();
+}
+
+async function close(): Promise<void> {
+  if (mounted !== null) await unmount(mounted);
+  mounted = null;
+  for (const worker of InlineWorker.running) worker.terminate();
+  clearTimers();
+  logs.clear();
+  logs.draft = '';
+  document.body.replaceChildren();
+}
