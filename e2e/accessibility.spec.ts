@@ -4,58 +4,85 @@ import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test.describe('axe', () => {
+const INSPECTOR = { within: '[data-testid="inspector"]' };
+const STAGE = { within: '[data-testid="stage"]' };
+const DIALOG = { within: 'dialog' };
+
+test('axe finds nothing at a question, on the stage, on any tab or in the dialogs', async ({
+  simulator,
+  page,
+}) => {
   test.slow();
-
-  test('finds nothing at an open question', async ({ simulator }) => {
-    await simulator.open();
-    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
-  });
-
-  test('finds nothing on any tab, in the dialogs and while presenting', async ({ simulator }) => {
-    await simulator.open(`${EXPERIMENT}/fence`);
-    await simulator.tab('Why');
-    expect(await violationsInBothThemes(simulator.page), 'Why').toEqual([]);
-    for (const tab of ['Events', 'Metrics', 'Client', 'Config', 'Invariants', 'Notes']) {
+  await simulator.open(`${EXPERIMENT}/refuse`);
+  await simulator.tab('Why');
+  expect(await violationsInBothThemes(page), 'question').toEqual([]);
+  await simulator.tab('Config');
+  expect(await violationsInBothThemes(page, INSPECTOR), 'Config').toEqual([]);
+  await page.getByTestId('more').click();
+  expect(await violationsInBothThemes(page, { within: 'header' }), 'menu').toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('/');
+  await page.getByRole('dialog').getByRole('button', { name: 'produce', exact: true }).click();
+  expect(await violationsInBothThemes(page, DIALOG), 'command').toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await simulator.tab('Events');
+  expect(await violationsInBothThemes(page, INSPECTOR), 'Events').toEqual([]);
+  for (const [place, tabs] of [
+    [`${EXPERIMENT}/fence`, ['Invariants', 'Notes']],
+    ['#/kafka/leader-crash/36', ['Metrics', 'Client']],
+  ] as const) {
+    await simulator.open(place);
+    for (const tab of tabs) {
       await simulator.tab(tab);
-      expect(
-        await violationsInBothThemes(simulator.page, { within: '[data-testid="inspector"]' }),
-        tab,
-      ).toEqual([]);
+      expect(await violationsInBothThemes(page, INSPECTOR), tab).toEqual([]);
     }
-    await simulator.page.getByTestId('more').click();
-    expect(await violationsInBothThemes(simulator.page, { within: 'header' }), 'menu').toEqual([]);
-    await simulator.more('Keyboard shortcuts');
-    await expect(simulator.page.getByRole('dialog')).toBeVisible();
-    expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'keys').toEqual([]);
-    await simulator.page.keyboard.press('Escape');
-    await expect(simulator.page.getByRole('dialog')).toBeHidden();
-    await simulator.page.keyboard.press('/');
-    const commands = simulator.page.getByRole('dialog');
-    await commands.getByRole('button', { name: 'produce', exact: true }).click();
-    expect(await violationsInBothThemes(simulator.page, { within: 'dialog' }), 'command').toEqual(
-      [],
-    );
-    await simulator.page.keyboard.press('Escape');
-    await expect(simulator.page.getByRole('dialog')).toBeHidden();
-    await simulator.page.keyboard.press('p');
-    await expect(simulator.page.getByRole('button', { name: 'Exit' })).toBeVisible();
-    expect(await violationsInBothThemes(simulator.page), 'present').toEqual([]);
-  });
+  }
+  await simulator.open('#/kafka/planned-move/20');
+  expect(await violationsInBothThemes(page, STAGE), 'a rejection').toEqual([]);
+  await simulator.open('#/kafka/leader-crash/20');
+  await simulator.showDetail('Internals');
+  expect(await violationsInBothThemes(page, STAGE), 'Internals').toEqual([]);
+  await simulator.more('Keyboard shortcuts');
+  await expect(page.getByTestId('marks')).toBeVisible();
+  expect(await violationsInBothThemes(page, DIALOG), 'keys and legend').toEqual([]);
+});
 
-  test('finds nothing in the library', async ({ simulator }) => {
-    await simulator.open('#/library');
-    await simulator.library();
-    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
-  });
+test('axe finds nothing in a branch or in the sandbox’s menu and form', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.stayPausedAfterActions();
+  await simulator.open('#/kafka/frozen-leader/25');
+  await simulator.press('b');
+  await simulator.press('r');
+  await simulator.press('End');
+  await expect(page.getByTestId('said')).toContainText('Last command:');
+  await simulator.tab('Upcoming');
+  expect(await violationsInBothThemes(page), 'branch').toEqual([]);
+  await page.getByRole('button', { name: 'Run until', exact: true }).click();
+  expect(await violationsInBothThemes(page, DIALOG), 'menu').toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('u');
+  await expect(page.getByRole('dialog')).toContainText('What will happen');
+  expect(await violationsInBothThemes(page, DIALOG), 'run until').toEqual([]);
+});
 
-  test('finds nothing on a phone and on a broken invariant', async ({ simulator }) => {
-    await simulator.page.setViewportSize({ width: 390, height: 844 });
-    await simulator.open('#/minikafka/acked-and-lost');
-    await simulator.press('End');
-    await expect(simulator.page.getByTestId('caption-alert')).toBeVisible();
-    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
-  });
+test('axe finds nothing on a phone, at a violated invariant or in the inspector', async ({
+  simulator,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open('#/minikafka/acked-and-lost');
+  await simulator.press('End');
+  await expect(page.getByTestId('caption-alert')).toBeVisible();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await simulator.open('#/kafka/leader-crash/36');
+  for (const tab of ['Metrics', 'Client']) {
+    await simulator.tab(tab);
+    expect(await violations(page, INSPECTOR), tab).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), tab).toBe(390);
+  }
 });
 
 test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
@@ -112,114 +139,113 @@ test('a whole scenario can be learned with the keyboard alone', async ({ simulat
   await expect(simulator.title).toContainText('Branch');
 });
 
-test('the sentence of a frame is announced once the animation ends', async ({ simulator }) => {
-  await simulator.enableAnimation();
-  await simulator.open(`${EXPERIMENT}/0`);
-  const spoken = simulator.page.getByTestId('spoken');
-  await expect(spoken).toHaveAttribute('aria-live', 'polite');
-  await simulator.press('ArrowRight');
-  await expect(spoken).toContainText('Frame 1. Broker 1 appends “one”');
+test('animation changes neither what is announced nor what is shown', async ({ simulator }) => {
+  await test.step('the sentence of a frame is announced once the animation ends', async () => {
+    await simulator.enableAnimation();
+    await simulator.open(`${EXPERIMENT}/0`);
+    const spoken = simulator.page.getByTestId('spoken');
+    await expect(spoken).toHaveAttribute('aria-live', 'polite');
+    await simulator.press('ArrowRight');
+    await expect(spoken).toContainText('Frame 1. Broker 1 appends “one”');
+  });
+
+  await test.step('reduced motion shows the same frames without transitions', async () => {
+    await simulator.open(`${EXPERIMENT}/6`);
+    const moved = await simulator.stageContents();
+    await setAnimation(simulator.page, false);
+    await simulator.press('ArrowLeft');
+    await simulator.page.keyboard.press('ArrowRight');
+    await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');
+    await simulator.idle();
+    expect(await simulator.stageContents()).toEqual(moved);
+  });
 });
 
-test('reduced motion shows the same frames without transitions', async ({ simulator }) => {
-  await simulator.enableAnimation();
-  await simulator.open(`${EXPERIMENT}/6`);
-  const moved = await simulator.stageContents();
-  await setAnimation(simulator.page, false);
-  await simulator.press('ArrowLeft');
-  await simulator.page.keyboard.press('ArrowRight');
-  await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');
-  await simulator.idle();
-  expect(await simulator.stageContents()).toEqual(moved);
-});
+test('small screens cut nothing off, and their targets are large enough', async ({ simulator }) => {
+  await test.step('at 200 % zoom and on a phone nothing is cut off sideways', async () => {
+    for (const viewport of [
+      { width: 640, height: 360 },
+      { width: 390, height: 844 },
+    ]) {
+      await simulator.page.setViewportSize(viewport);
+      await simulator.open(`${EXPERIMENT}/refuse`);
+      const overflow = await simulator.page.evaluate(
+        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+      );
+      expect(overflow, `at ${viewport.width}`).toBeLessThanOrEqual(0);
+      await simulator.caption.getByRole('button', { name: 'Next' }).scrollIntoViewIfNeeded();
+      await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport();
+    }
+  });
 
-test('at 200 % zoom and on a phone nothing is cut off sideways', async ({ simulator }) => {
-  for (const viewport of [
-    { width: 640, height: 360 },
-    { width: 390, height: 844 },
-  ]) {
-    await simulator.page.setViewportSize(viewport);
+  await test.step('on a phone every control is at least 44 px high', async () => {
     await simulator.open(`${EXPERIMENT}/refuse`);
-    const overflow = await simulator.page.evaluate(
-      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    const small = await simulator.page.locator('button:visible').evaluateAll((buttons) =>
+      buttons
+        .map((button) => ({ box: button.getBoundingClientRect(), text: button.textContent.trim() }))
+        .filter(({ box }) => box.height < 43.5)
+        .map(({ box, text }) => `${text} ${box.height}`),
     );
-    expect(overflow, `at ${viewport.width}`).toBeLessThanOrEqual(0);
-    await simulator.caption.getByRole('button', { name: 'Next' }).scrollIntoViewIfNeeded();
-    await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport();
-  }
-});
-
-test('on a phone every control is at least 44 px high', async ({ simulator }) => {
-  await simulator.page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open(`${EXPERIMENT}/refuse`);
-  const small = await simulator.page.locator('button:visible').evaluateAll((buttons) =>
-    buttons
-      .map((button) => ({ box: button.getBoundingClientRect(), text: button.textContent.trim() }))
-      .filter(({ box }) => box.height < 43.5)
-      .map(({ box, text }) => `${text} ${box.height}`),
-  );
-  expect(small).toEqual([]);
-});
-
-test('on a phone the marks of the stage are large enough for a finger', async ({ simulator }) => {
-  await simulator.page.setViewportSize({ width: 390, height: 844 });
-  for (const place of [`${EXPERIMENT}/refuse`, '#/kafka/slow-follower/38']) {
-    await simulator.open(place);
-    const marks = await simulator.stage.getByRole('button').evaluateAll((found) =>
-      found.map((mark) => {
-        const touch = [...mark.querySelectorAll('rect')];
-        const sizes = touch.map((rect) => rect.getBoundingClientRect());
-        return {
-          name: mark.getAttribute('aria-label') ?? '',
-          size: Math.max(...sizes.map(({ width, height }) => Math.min(width, height))),
-        };
-      }),
-    );
-    expect(marks.length).toBeGreaterThan(5);
-    // The touch target of a message is limited by the space between its neighbours.
-    const small = marks.filter(({ name, size }) => size < 43.9 && !/ from broker/.test(name));
     expect(small).toEqual([]);
-  }
-  // Click just above the high watermark's flag.
-  const flag = simulator.stage.getByRole('button', { name: /^High watermark/ });
-  const box = await flag.boundingBox();
-  await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + 18);
-  await expect(flag).toHaveAttribute('aria-pressed', 'true');
+  });
+
+  await test.step('on a phone the marks of the stage are large enough for a finger', async () => {
+    for (const place of [`${EXPERIMENT}/refuse`, '#/kafka/slow-follower/38']) {
+      await simulator.open(place);
+      const marks = await simulator.stage.getByRole('button').evaluateAll((found) =>
+        found.map((mark) => {
+          const touch = [...mark.querySelectorAll('rect')];
+          const sizes = touch.map((rect) => rect.getBoundingClientRect());
+          return {
+            name: mark.getAttribute('aria-label') ?? '',
+            size: Math.max(...sizes.map(({ width, height }) => Math.min(width, height))),
+          };
+        }),
+      );
+      expect(marks.length).toBeGreaterThan(5);
+      // The touch target of a message is limited by the space between its neighbours.
+      const small = marks.filter(({ name, size }) => size < 43.9 && !/ from broker/.test(name));
+      expect(small).toEqual([]);
+    }
+    // Click just above the high watermark's flag.
+    const flag = simulator.stage.getByRole('button', { name: /^High watermark/ });
+    const box = await flag.boundingBox();
+    await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + 18);
+    await expect(flag).toHaveAttribute('aria-pressed', 'true');
+  });
 });
 
-test('forced colours keep the stage readable', async ({ simulator }) => {
-  await simulator.page.emulateMedia({ forcedColors: 'active' });
-  await simulator.open(`${EXPERIMENT}/fence`);
-  await expect(simulator.stage).toContainText('High watermark 1');
-  expect(await violations(simulator.page)).toEqual([]);
-});
+test('forced colours keep the page usable', async ({ simulator, page }) => {
+  await test.step('forced colours keep the stage readable', async () => {
+    await simulator.page.emulateMedia({ forcedColors: 'active' });
+    await simulator.open(`${EXPERIMENT}/fence`);
+    await expect(simulator.stage).toContainText('High watermark 1');
+    expect(await violations(simulator.page)).toEqual([]);
+  });
 
-test('forced colours tell the open tab, the detail level and the labels apart', async ({
-  simulator,
-}) => {
-  const { page } = simulator;
-  await page.emulateMedia({ forcedColors: 'active' });
-  await simulator.open('#/kafka/slow-follower/38');
-  await simulator.tab('Why');
-  await page.mouse.move(0, 0);
-  const levels = await page
-    .getByRole('group', { name: 'Level of detail' })
-    .getByRole('button')
-    .evaluateAll((buttons) => buttons.map((button) => getComputedStyle(button).backgroundColor));
-  expect(new Set(levels).size).toBe(2);
-  const underline = (open: boolean) =>
-    page
-      .getByRole('tab', { selected: open })
-      .evaluateAll((tabs) => tabs.map((tab) => getComputedStyle(tab).borderBottomColor));
-  const [shown] = await underline(true);
-  expect(shown).not.toBe('rgba(0, 0, 0, 0)');
-  expect(new Set(await underline(false))).toEqual(new Set(['rgba(0, 0, 0, 0)']));
-  // No line is seen through a label: its fill is opaque.
-  const fills = await simulator.stage
-    .locator('rect[fill="var(--accent)"]')
-    .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));
-  expect(fills.length).toBeGreaterThan(0);
-  expect(fills.filter((fill) => /rgba|\/ 0/.test(fill))).toEqual([]);
-  const half = (await simulator.library()).locator('[aria-current] svg.begun path');
-  await expect(half).not.toHaveCSS('fill', 'none');
+  await test.step('forced colours tell the open tab, the detail level and the labels apart', async () => {
+    await simulator.open('#/kafka/slow-follower/38');
+    await simulator.tab('Why');
+    await page.mouse.move(0, 0);
+    const levels = await page
+      .getByRole('group', { name: 'Level of detail' })
+      .getByRole('button')
+      .evaluateAll((buttons) => buttons.map((button) => getComputedStyle(button).backgroundColor));
+    expect(new Set(levels).size).toBe(2);
+    const underline = (open: boolean) =>
+      page
+        .getByRole('tab', { selected: open })
+        .evaluateAll((tabs) => tabs.map((tab) => getComputedStyle(tab).borderBottomColor));
+    const [shown] = await underline(true);
+    expect(shown).not.toBe('rgba(0, 0, 0, 0)');
+    expect(new Set(await underline(false))).toEqual(new Set(['rgba(0, 0, 0, 0)']));
+    // No line is seen through a label: its fill is opaque.
+    const fills = await simulator.stage
+      .locator('rect[fill="var(--accent)"]')
+      .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));
+    expect(fills.length).toBeGreaterThan(0);
+    expect(fills.filter((fill) => /rgba|\/ 0/.test(fill))).toEqual([]);
+    const half = (await simulator.library()).locator('[aria-current] svg.begun path');
+    await expect(half).not.toHaveCSS('fill', 'none');
+  });
 });

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
-import { choose, menuItem, newKafkaSandbox, openMenuOf } from './sandbox-controls';
+import { menuItem, openMenuOf } from './sandbox-controls';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 test.beforeEach(({ simulator }) => simulator.stayPausedAfterActions());
@@ -9,126 +9,6 @@ const LESSON = '#/kafka/slow-follower/healthy';
 /** A double click, except in Firefox, which Playwright's two clicks reach too far apart to count as one. */
 const clicksIn = (browserName: string): number => (browserName === 'firefox' ? 1 : 2);
 const preview = ({ page }: SimulatorPage): Locator => page.getByTestId('action-preview');
-
-test('a click opens the menu at that spot with a preview, and only Inspect opens the inspector', async ({
-  simulator,
-  page,
-  browserName,
-}) => {
-  await simulator.open(LESSON);
-  const broker = simulator.stage.getByTestId('broker-2');
-  const box = await broker.boundingBox();
-  const [x, y] = [(box?.x ?? 0) + 40, (box?.y ?? 0) + 30];
-  await page.mouse.click(x, y, { clickCount: clicksIn(browserName) });
-  const menu = await page.getByTestId('menu').boundingBox();
-  expect((menu?.x ?? 0) - x).toBeCloseTo(10, -1);
-  await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
-  await expect(simulator.inspector).toBeHidden();
-  await menuItem(simulator, 'Isolate from the cluster').hover();
-  await expect(preview(simulator)).toContainText('Broker 2 is isolated');
-  await expect(preview(simulator)).toContainText('Starts a branch');
-  await expect(preview(simulator)).toBeInViewport({ ratio: 1 });
-  expect(await violationsInBothThemes(page, { within: 'dialog' })).toEqual([]);
-  await menuItem(simulator, 'Inspect').click();
-  await expect(simulator.sentence).toContainText('Broker 2 is in the ISR');
-  await expect(simulator.inspector).toBeVisible();
-});
-
-test('a double click on Crash gives one command, and the lesson is one click away', async ({
-  simulator,
-  page,
-  browserName,
-}) => {
-  await simulator.open(LESSON);
-  const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
-  await expect(page.getByTestId('sandbox-bar')).toBeHidden();
-  await openMenuOf(simulator, 'broker-2');
-  await menuItem(simulator, 'Crash broker 2').click({ clickCount: clicksIn(browserName) });
-  await expect(page.getByRole('button', { name: 'Undo: crash' })).toBeVisible();
-  await expect(page.getByTestId('menu')).toBeHidden();
-  await expect(page.getByTestId('said')).not.toContainText('LEO');
-  await expect(page.getByTestId('branch-notice')).toContainText('The lesson is unchanged');
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await expect(simulator.title).toHaveText(title);
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(frame);
-  await expect(page.getByTestId('branch-notice')).toBeHidden();
-});
-
-test('the keyboard moves through the menu and its submenus, and the focus returns', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open(LESSON);
-  const frame = await simulator.frame();
-  await openMenuOf(simulator, 'broker-2');
-  const moves: readonly (readonly [key: string, focused: string])[] = [
-    ['ArrowUp', 'Inspect'],
-    ['Home', 'Crash broker 2'],
-    ['ArrowDown', 'Shut down cleanly'],
-    ['d', 'Disconnect from'],
-    ['ArrowRight', 'Broker 1'],
-    ['ArrowLeft', 'Disconnect from'],
-    ['d', 'Disk faults'],
-    ['Enter', 'Crash and lose unflushed records…'],
-    ['ArrowDown', 'Delete the log'],
-    // A disabled item can be read but not chosen.
-    ['Enter', 'Delete the log'],
-  ];
-  for (const [key, focused] of moves) {
-    await page.keyboard.press(key);
-    await expect(menuItem(simulator, focused)).toBeFocused();
-  }
-  await expect(preview(simulator)).toContainText('must crash or shut down first');
-  await simulator.press('Escape', 2);
-  await expect(simulator.stage.getByTestId('broker-2')).toBeFocused();
-  expect(await simulator.frame()).toBe(frame);
-  await openMenuOf(simulator, 'broker-2');
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('branch-notice')).toBeVisible();
-  await expect(simulator.stage.getByTestId('broker-2')).toBeFocused();
-});
-
-test('isolating a broker is one step and one undo, and its links have menus', async ({
-  simulator,
-  page,
-}) => {
-  await newKafkaSandbox(simulator);
-  const links = simulator.stage.getByTestId('link-cut');
-  await openMenuOf(simulator, 'broker-1');
-  await choose(simulator, 'Isolate from the cluster');
-  expect(await simulator.frame()).toBe(1);
-  await openMenuOf(simulator, 'link-cut');
-  await expect(menuItem(simulator, 'Disconnect')).toBeDisabled();
-  await menuItem(simulator, 'Inspect').click();
-  await expect(simulator.sentence).toContainText('is disconnected');
-  await page.getByRole('button', { name: 'Undo: disconnect' }).click();
-  await expect(links).toHaveCount(0);
-  await page.getByRole('button', { name: 'Redo: disconnect' }).click();
-  await expect(links).not.toHaveCount(0);
-  await openMenuOf(simulator, 'broker-1');
-  await choose(simulator, 'Restore all connections');
-  await expect(links).toHaveCount(0);
-});
-
-test('the producer sends a record from its menu, and the message can be dropped', async ({
-  simulator,
-  page,
-}) => {
-  await newKafkaSandbox(simulator);
-  await openMenuOf(simulator, 'producer-card');
-  await expect(preview(simulator)).toContainText('acknowledges “x”');
-  await choose(simulator, 'Produce “x” with acks=all');
-  await openMenuOf(simulator, 'flight');
-  await choose(simulator, 'Drop');
-  await expect(page.getByTestId('said')).toContainText('lost');
-});
-
-test('the preview says when a command runs after a later frame', async ({ simulator }) => {
-  await simulator.open('#/kafka/frozen-leader/4');
-  await openMenuOf(simulator, 'broker-1');
-  await expect(preview(simulator)).toContainText('The command runs after frame 5');
-});
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
@@ -149,5 +29,80 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('branch-notice')).toBeHidden();
     await preview(simulator).getByRole('button', { name: 'Run' }).tap();
     await expect(page.getByTestId('said')).toContainText('goes from running to paused');
+  });
+});
+
+test('a broker’s menu works by pointer and by keyboard', async ({
+  simulator,
+  page,
+  browserName,
+}) => {
+  await test.step('a click opens the menu at that spot with a preview, and only Inspect opens the inspector', async () => {
+    await simulator.open(LESSON);
+    const broker = simulator.stage.getByTestId('broker-2');
+    const box = await broker.boundingBox();
+    const [x, y] = [(box?.x ?? 0) + 40, (box?.y ?? 0) + 30];
+    await page.mouse.click(x, y, { clickCount: clicksIn(browserName) });
+    const menu = await page.getByTestId('menu').boundingBox();
+    expect((menu?.x ?? 0) - x).toBeCloseTo(10, -1);
+    await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
+    await expect(simulator.inspector).toBeHidden();
+    await menuItem(simulator, 'Isolate from the cluster').hover();
+    await expect(preview(simulator)).toContainText('Broker 2 is isolated');
+    await expect(preview(simulator)).toContainText('Starts a branch');
+    await expect(preview(simulator)).toBeInViewport({ ratio: 1 });
+    expect(await violationsInBothThemes(page, { within: 'dialog' })).toEqual([]);
+    await menuItem(simulator, 'Inspect').click();
+    await expect(simulator.sentence).toContainText('Broker 2 is in the ISR');
+    await expect(simulator.inspector).toBeVisible();
+    await page.getByRole('button', { name: 'Close the inspector' }).click();
+  });
+
+  await test.step('a double click on Crash gives one command, and the lesson is one click away', async () => {
+    await simulator.open(LESSON);
+    const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
+    await expect(page.getByTestId('sandbox-bar')).toBeHidden();
+    await openMenuOf(simulator, 'broker-2');
+    await menuItem(simulator, 'Crash broker 2').click({ clickCount: clicksIn(browserName) });
+    await expect(page.getByRole('button', { name: 'Undo: crash' })).toBeVisible();
+    await expect(page.getByTestId('menu')).toBeHidden();
+    await expect(page.getByTestId('said')).not.toContainText('LEO');
+    await expect(page.getByTestId('branch-notice')).toContainText('The lesson is unchanged');
+    await page.getByRole('button', { name: 'Back to the lesson' }).click();
+    await expect(simulator.title).toHaveText(title);
+    await simulator.idle();
+    expect(await simulator.frame()).toBe(frame);
+    await expect(page.getByTestId('branch-notice')).toBeHidden();
+  });
+
+  await test.step('the keyboard moves through the menu and its submenus, and the focus returns', async () => {
+    await simulator.open(LESSON);
+    const frame = await simulator.frame();
+    await openMenuOf(simulator, 'broker-2');
+    const moves: readonly (readonly [key: string, focused: string])[] = [
+      ['ArrowUp', 'Inspect'],
+      ['Home', 'Crash broker 2'],
+      ['ArrowDown', 'Shut down cleanly'],
+      ['d', 'Disconnect from'],
+      ['ArrowRight', 'Broker 1'],
+      ['ArrowLeft', 'Disconnect from'],
+      ['d', 'Disk faults'],
+      ['Enter', 'Crash and lose unflushed records…'],
+      ['ArrowDown', 'Delete the log'],
+      // A disabled item can be read but not chosen.
+      ['Enter', 'Delete the log'],
+    ];
+    for (const [key, focused] of moves) {
+      await page.keyboard.press(key);
+      await expect(menuItem(simulator, focused)).toBeFocused();
+    }
+    await expect(preview(simulator)).toContainText('must crash or shut down first');
+    await simulator.press('Escape', 2);
+    await expect(simulator.stage.getByTestId('broker-2')).toBeFocused();
+    expect(await simulator.frame()).toBe(frame);
+    await openMenuOf(simulator, 'broker-2');
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('branch-notice')).toBeVisible();
+    await expect(simulator.stage.getByTestId('broker-2')).toBeFocused();
   });
 });

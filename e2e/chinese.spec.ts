@@ -10,114 +10,9 @@ async function open(simulator: SimulatorPage, hash: string): Promise<void> {
   await expect(simulator.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
 }
 
-test('MiniKafka: the stage, the timeline, every tab, the space-time view, the menu and the library', async ({
-  simulator,
-}) => {
-  const { page } = simulator;
-  await open(simulator, '#/minikafka/shrink-recover-fence/5');
-  const words = (): Promise<readonly string[]> => untranslatedTexts(page);
-  expect(await words(), 'first').toEqual([]);
-  for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '备注']) {
-    await simulator.tab(tab);
-    expect(await words(), tab).toEqual([]);
-  }
-  await simulator.press('s');
-  await expect(page.getByTestId('space-time')).toBeVisible();
-  expect(await words(), 'space-time').toEqual([]);
-  await page.getByTestId('more').click();
-  expect(await words(), 'menu').toEqual([]);
-  await simulator.library();
-  expect(await words(), 'library').toEqual([]);
-});
-
-test('the first five scenarios, with their notes', async ({ simulator }) => {
-  const { page } = simulator;
-  const ids = [
-    'shrink-recover-fence',
-    'three-predicates',
-    'two-ways-acks-all-fails',
-    'captured-set',
-    'min-insync',
-  ];
-  for (const id of ids) {
-    await open(simulator, `#/minikafka/${id}/0`);
-    await simulator.tab('备注');
-    await simulator.press('End');
-    expect(await untranslatedTexts(page), id).toEqual([]);
-    await expect(page.getByTestId('title')).toContainText(/\p{Script=Han}/u);
-  }
-});
-
-test('the dialogs for keys, commands and video export', async ({ simulator }) => {
-  const { page } = simulator;
-  await open(simulator, '#/minikafka/shrink-recover-fence/5');
-  const dialog = page.getByRole('dialog');
-  const words = (): Promise<readonly string[]> => untranslatedTexts(page, { within: 'dialog' });
-  await page.keyboard.press('?');
-  await expect(dialog).toBeVisible();
-  expect(await words(), 'keys').toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await page.keyboard.press('/');
-  expect(await words(), 'commands').toEqual([]);
-  await dialog.getByRole('button', { name: '写入', exact: true }).click();
-  expect(await words(), 'produce').toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await page.keyboard.press('v');
-  await expect(dialog.getByTestId('export-plan')).toBeVisible();
-  expect(await words(), 'video').toEqual([]);
-});
-
-test('the audience view and the presenter window', async ({ simulator, context }) => {
-  const { page } = simulator;
-  await open(simulator, '#/minikafka/shrink-recover-fence/shrink');
-  await page.keyboard.press('p');
-  await expect(page.getByRole('button', { name: '退出' })).toBeVisible();
-  expect(await untranslatedTexts(page), 'room').toEqual([]);
-  const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
-  await expect(presenter.getByTestId('notes')).toContainText('ISR 刷新移除了');
-  expect(await untranslatedTexts(presenter), 'presenter').toEqual([]);
-});
-
 test('the check reports a quoted sentence, but not a quoted value', async ({ page }) => {
   await page.setContent('<p>broker 1 追加“zz”，按“Step forward”继续</p><p>broker 1 追加“zz”</p>');
   expect(await untranslatedTexts(page)).toEqual(['broker 1 追加“zz”，按“Step forward”继续']);
-});
-
-test('the reference pages', async ({ simulator }) => {
-  const { page } = simulator;
-  await open(simulator, '#/minikafka/shrink-recover-fence/5');
-  for (const name of [
-    'playlists',
-    'transcript',
-    'glossary',
-    'questions',
-    'kips',
-    'fidelity',
-    'rules',
-  ]) {
-    await page.evaluate((place) => (location.hash = `#/${place}`), name);
-    await expect(page.getByTestId(name).getByRole('heading').first()).toBeVisible();
-    await expect(page.getByTestId(name)).not.toContainText('正在加载');
-    // Glossary terms appear in both languages. Untranslated scenarios and comparisons keep their English titles.
-    const except = '.shown, dt, option, optgroup';
-    expect(await untranslatedTexts(page, { except }), name).toEqual([]);
-  }
-});
-
-test('Kafka’s stage, tabs and commands', async ({ simulator }) => {
-  const { page } = simulator;
-  await open(simulator, '#/kafka/slow-follower/38');
-  const stage = { within: '[data-testid="stage"]' };
-  expect(await untranslatedTexts(page, stage), 'stage').toEqual([]);
-  for (const tab of ['接下来', '配置', '客户端']) {
-    await simulator.tab(tab);
-    expect(await untranslatedTexts(page, { within: '[role="tabpanel"]' }), tab).toEqual([]);
-  }
-  await page.keyboard.press('/');
-  await expect(page.getByRole('dialog')).toBeVisible();
-  expect(await untranslatedTexts(page, { within: 'dialog' }), 'commands').toEqual([]);
 });
 
 for (const [size, details] of [
@@ -139,13 +34,114 @@ for (const [size, details] of [
   );
 }
 
-test('a reference page has a language switch', async ({ simulator }) => {
-  const { page } = simulator;
-  await simulator.page.goto('./#/playlists');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
-  await page.getByRole('button', { name: /ZH/ }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/\p{Script=Han}/u);
-  await page.getByRole('button', { name: /EN/ }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
+test('no English is left in the main layout or its dialogs', async ({ simulator, page }) => {
+  await test.step('the dialogs for keys, commands and video export', async () => {
+    await open(simulator, '#/minikafka/shrink-recover-fence/5');
+    const dialog = page.getByRole('dialog');
+    const words = (): Promise<readonly string[]> => untranslatedTexts(page, { within: 'dialog' });
+    await page.keyboard.press('?');
+    await expect(dialog).toBeVisible();
+    expect(await words(), 'keys').toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await page.keyboard.press('/');
+    expect(await words(), 'commands').toEqual([]);
+    await dialog.getByRole('button', { name: '写入', exact: true }).click();
+    expect(await words(), 'produce').toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await page.keyboard.press('v');
+    await expect(dialog.getByTestId('export-plan')).toBeVisible();
+    expect(await words(), 'video').toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
+
+  await test.step('the first five scenarios, with their notes', async () => {
+    const ids = [
+      'shrink-recover-fence',
+      'three-predicates',
+      'two-ways-acks-all-fails',
+      'captured-set',
+      'min-insync',
+    ];
+    for (const id of ids) {
+      await open(simulator, `#/minikafka/${id}/0`);
+      await simulator.tab('备注');
+      await simulator.press('End');
+      expect(await untranslatedTexts(page), id).toEqual([]);
+      await expect(page.getByTestId('title')).toContainText(/\p{Script=Han}/u);
+    }
+  });
+
+  await test.step('Kafka’s stage, tabs and commands', async () => {
+    await open(simulator, '#/kafka/slow-follower/38');
+    const stage = { within: '[data-testid="stage"]' };
+    expect(await untranslatedTexts(page, stage), 'stage').toEqual([]);
+    for (const tab of ['接下来', '配置', '客户端']) {
+      await simulator.tab(tab);
+      expect(await untranslatedTexts(page, { within: '[role="tabpanel"]' }), tab).toEqual([]);
+    }
+    await page.keyboard.press('/');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    expect(await untranslatedTexts(page, { within: 'dialog' }), 'commands').toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
+
+  await test.step('MiniKafka: the stage, the timeline, every tab, the space-time view, the menu and the library', async () => {
+    await open(simulator, '#/minikafka/shrink-recover-fence/5');
+    const words = (): Promise<readonly string[]> => untranslatedTexts(page);
+    expect(await words(), 'first').toEqual([]);
+    for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '备注']) {
+      await simulator.tab(tab);
+      expect(await words(), tab).toEqual([]);
+    }
+    await simulator.press('s');
+    await expect(page.getByTestId('space-time')).toBeVisible();
+    expect(await words(), 'space-time').toEqual([]);
+    await page.getByTestId('more').click();
+    expect(await words(), 'menu').toEqual([]);
+    await simulator.library();
+    expect(await words(), 'library').toEqual([]);
+  });
+});
+
+test('no English is left in a presentation or on the reference pages', async ({
+  simulator,
+  page,
+  context,
+}) => {
+  await test.step('the audience view and the presenter window', async () => {
+    await open(simulator, '#/minikafka/shrink-recover-fence/shrink');
+    await page.keyboard.press('p');
+    await expect(page.getByRole('button', { name: '退出' })).toBeVisible();
+    expect(await untranslatedTexts(page), 'room').toEqual([]);
+    const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
+    await expect(presenter.getByTestId('notes')).toContainText('ISR 刷新移除了');
+    expect(await untranslatedTexts(presenter), 'presenter').toEqual([]);
+    await presenter.close();
+    await page.keyboard.press('p');
+    await expect(simulator.title).toBeVisible();
+  });
+
+  await test.step('the reference pages', async () => {
+    await open(simulator, '#/minikafka/shrink-recover-fence/5');
+    for (const name of [
+      'playlists',
+      'transcript',
+      'glossary',
+      'questions',
+      'kips',
+      'fidelity',
+      'rules',
+    ]) {
+      await page.evaluate((place) => (location.hash = `#/${place}`), name);
+      await expect(page.getByTestId(name).getByRole('heading').first()).toBeVisible();
+      await expect(page.getByTestId(name)).not.toContainText('正在加载');
+      // Glossary terms appear in both languages. Untranslated scenarios and comparisons keep their English titles.
+      const except = '.shown, dt, option, optgroup';
+      expect(await untranslatedTexts(page, { except }), name).toEqual([]);
+    }
+  });
 });

@@ -1,5 +1,5 @@
-// These tests use Playwright's own `test`, because a failed request logs a console error.
-import { expect, test } from '@playwright/test';
+// These tests do not use the `simulator` fixture, because a failed request logs a console error.
+import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
 
@@ -25,3 +25,11 @@ for (const [chunk, url] of [
     await expect(page.getByText('could not be loaded')).toBeVisible();
   });
 }
+
+test('a browser that is too old is told so', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
+  await page.goto(`./${LESSON}`);
+  await expect(page.locator('#app')).toHaveText(
+    /^This browser is too old for isrscope\. Use Chrome[^…]*version\.$/,
+  );
+});

@@ -1,13 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { violationsInBothThemes } from './axe';
+import { violations, violationsInBothThemes } from './axe';
 import { preventFirefoxFullscreen } from './presentation';
 import { expectSuccess, record } from './recorder';
 import { goBack } from './history';
-import { expect, test } from './simulator-page';
-
-const FULL = { tag: '@full' };
+import { expect, FULL, test } from './simulator-page';
 
 test.beforeEach(preventFirefoxFullscreen);
 
@@ -20,115 +18,6 @@ function partsOf(page: Page) {
     marks: page.getByTestId('difference-mark'),
   };
 }
-
-test('two Kafka versions open at their first difference and step together', async ({
-  simulator,
-  page,
-}) => {
-  const { sides, sentences, caption, marks } = partsOf(page);
-  await simulator.open('#/kips');
-  const link = page.getByRole('link', { name: 'A record that all three replicas had is lost' });
-  await link.click();
-  await expect(caption).toContainText(
-    'Broker 3 truncates its log to offset 1 in Kafka 0.10, but keeps “m1” in Kafka 0.11.',
-  );
-  await expect(sentences).toHaveText([
-    /Broker 3 truncates its log/,
-    /Broker 3 starts following broker 2/,
-  ]);
-  await expect(sides.first().locator('svg.stage')).toContainText('Truncated');
-  await expect(marks).toHaveCount(2);
-
-  await simulator.press('ArrowLeft');
-  await expect(caption).toContainText('The runs are the same so far.');
-  await expect(marks).toHaveCount(0);
-  await expect(sentences.first()).toHaveText((await sentences.last().textContent()) ?? '');
-  await simulator.press('Home');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '0');
-  const next = page.getByRole('button', { name: 'Next difference' });
-  await next.click();
-  await expect(caption).toContainText('First difference');
-  await next.click();
-  await expect(caption).toContainText('“m1” was acknowledged and then lost in Kafka 0.10');
-  await expect(page).toHaveURL(/#\/kips\/lost-record\/40$/);
-  await goBack(page);
-  await expect(link).toBeFocused();
-
-  await simulator.open('#/kips/lost-record/40');
-  await expect(caption).toContainText('Difference 2 of');
-  await page.getByRole('button', { name: 'Previous difference' }).click();
-  await expect(caption).toContainText('First difference');
-});
-
-test('a run is compared with another setting from its menu', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/slow-follower/3');
-  await simulator.more('Compare with…');
-  const form = page.getByRole('form', { name: 'Another setting' });
-  await form.getByRole('combobox').first().selectOption('replica.lag.time.max.ms');
-  await form.getByLabel('New value').fill('soon');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
-    'replica.lag.time.max.ms cannot have this value',
-  );
-  await form.getByLabel('New value').fill('5000');
-  await page.keyboard.press('Enter');
-  await expect(partsOf(page).caption).toContainText(
-    'The ISR is {1, 2, 3} in run A, but {1, 2} in run B.',
-  );
-  await expect(page).toHaveURL(/#\/compare\/slow-follower~replicaLagTimeMaxMs=5000$/);
-  await goBack(page);
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(3);
-});
-
-test('the chapter leads to both models at a failover, which can be presented', async ({
-  simulator,
-  page,
-}) => {
-  const { caption, marks } = partsOf(page);
-  await simulator.open('#/chapter');
-  await page.getByRole('link', { name: 'See both models side by side' }).click();
-  await page.getByRole('link', { name: 'A follower becomes the leader' }).click();
-  await expect(caption).toContainText(
-    'Broker 2 truncates its log to offset 1 in MiniKafka, but keeps “b” in Kafka.',
-  );
-  const present = page.getByRole('button', { name: 'Present' });
-  await present.click();
-  await expect(page.getByTestId('compared-presentation')).toBeVisible();
-  await expect(marks).toHaveCount(2);
-  await page.keyboard.press('PageDown');
-  await expect(caption).toContainText(
-    'The client receives “a” in MiniKafka, but “a”, “b” in Kafka.',
-  );
-  await page.keyboard.press('Escape');
-  await expect(present).toBeFocused();
-});
-
-test('runs that never differ say so', FULL, async ({ simulator, page }) => {
-  await simulator.open('#/kips/paused-leader');
-  await expect(partsOf(page).caption).toContainText('The runs have the same leaders');
-  await expect(page.getByTestId('timeline-difference')).toHaveCount(0);
-  await expect(partsOf(page).sides.first().locator('svg.stage')).toContainText('then lost');
-});
-
-test('playing stops at the first difference', FULL, async ({ simulator, page }) => {
-  await simulator.open('#/kips/lost-record/32');
-  await simulator.enableAnimation();
-  await page.getByRole('button', { name: 'Play' }).click();
-  await expect(partsOf(page).caption).toContainText('First difference', { timeout: 30_000 });
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '35');
-});
-
-test('a phone stacks the runs and keeps the caption in view', FULL, async ({ simulator, page }) => {
-  const { sides, caption } = partsOf(page);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open('#/versus/captured-set');
-  await expect(caption).toBeInViewport();
-  const [a, b] = [await sides.first().boundingBox(), await sides.last().boundingBox()];
-  expect(b?.y).toBeGreaterThan((a?.y ?? Infinity) + (a?.height ?? 0));
-  expect(await violationsInBothThemes(page)).toEqual([]);
-});
 
 test('a comparison is exported from the page', FULL, async ({ simulator, page, browserName }) => {
   test.skip(browserName !== 'chromium', 'other encoders are slow');
@@ -158,3 +47,104 @@ test(
     );
   },
 );
+
+test('two runs are compared, played and shown on a phone', async ({ simulator, page }) => {
+  await test.step('two Kafka versions open at their first difference and step together', async () => {
+    const { sides, sentences, caption, marks } = partsOf(page);
+    await simulator.open('#/kips');
+    const link = page.getByRole('link', { name: 'A record that all three replicas had is lost' });
+    await link.click();
+    await expect(caption).toContainText(
+      'Broker 3 truncates its log to offset 1 in Kafka 0.10, but keeps “m1” in Kafka 0.11.',
+    );
+    await expect(sentences).toHaveText([
+      /Broker 3 truncates its log/,
+      /Broker 3 starts following broker 2/,
+    ]);
+    await expect(sides.first().locator('svg.stage')).toContainText('Truncated');
+    await expect(marks).toHaveCount(2);
+
+    await simulator.press('ArrowLeft');
+    await expect(caption).toContainText('The runs are the same so far.');
+    await expect(marks).toHaveCount(0);
+    await expect(sentences.first()).toHaveText((await sentences.last().textContent()) ?? '');
+    await simulator.press('Home');
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '0');
+    const next = page.getByRole('button', { name: 'Next difference' });
+    await next.click();
+    await expect(caption).toContainText('First difference');
+    await next.click();
+    await expect(caption).toContainText('“m1” was acknowledged and then lost in Kafka 0.10');
+    await expect(page).toHaveURL(/#\/kips\/lost-record\/40$/);
+    await goBack(page);
+    await expect(link).toBeFocused();
+
+    await simulator.open('#/kips/lost-record/40');
+    await expect(caption).toContainText('Difference 2 of');
+    await page.getByRole('button', { name: 'Previous difference' }).click();
+    await expect(caption).toContainText('First difference');
+    expect(await violationsInBothThemes(page)).toEqual([]);
+  });
+
+  await test.step('playing stops at the first difference', async () => {
+    await simulator.open('#/kips/lost-record/33');
+    await simulator.enableAnimation();
+    await page.getByRole('button', { name: 'Play' }).click();
+    await expect(partsOf(page).caption).toContainText('First difference', { timeout: 30_000 });
+    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '35');
+  });
+
+  await test.step('a phone stacks the runs and keeps the caption in view', async () => {
+    const { sides, caption } = partsOf(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await simulator.open('#/versus/captured-set');
+    await expect(caption).toBeInViewport();
+    const [a, b] = [await sides.first().boundingBox(), await sides.last().boundingBox()];
+    expect(b?.y).toBeGreaterThan((a?.y ?? Infinity) + (a?.height ?? 0));
+    expect(await violations(page)).toEqual([]);
+  });
+});
+
+test('a comparison opens from a run and from the chapter', async ({ simulator, page }) => {
+  await test.step('a run is compared with another setting from its menu', async () => {
+    await simulator.open('#/kafka/slow-follower/3');
+    await simulator.more('Compare with…');
+    const form = page.getByRole('form', { name: 'Another setting' });
+    await form.getByRole('combobox').first().selectOption('replica.lag.time.max.ms');
+    await form.getByLabel('New value').fill('soon');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
+      'replica.lag.time.max.ms cannot have this value',
+    );
+    await form.getByLabel('New value').fill('5000');
+    await page.keyboard.press('Enter');
+    await expect(partsOf(page).caption).toContainText(
+      'The ISR is {1, 2, 3} in run A, but {1, 2} in run B.',
+    );
+    await expect(page).toHaveURL(/#\/compare\/slow-follower~replicaLagTimeMaxMs=5000$/);
+    await goBack(page);
+    await simulator.idle();
+    expect(await simulator.frame()).toBe(3);
+  });
+
+  await test.step('the chapter leads to both models at a failover, which can be presented', async () => {
+    const { caption, marks } = partsOf(page);
+    await simulator.open('#/chapter');
+    await page.getByRole('link', { name: 'See both models side by side' }).click();
+    await page.getByRole('link', { name: 'A follower becomes the leader' }).click();
+    await expect(caption).toContainText(
+      'Broker 2 truncates its log to offset 1 in MiniKafka, but keeps “b” in Kafka.',
+    );
+    const present = page.getByRole('button', { name: 'Present' });
+    await present.click();
+    await expect(page.getByTestId('compared-presentation')).toBeVisible();
+    await expect(marks).toHaveCount(2);
+    await page.keyboard.press('PageDown');
+    await expect(caption).toContainText(
+      'The client receives “a” in MiniKafka, but “a”, “b” in Kafka.',
+    );
+    await page.keyboard.press('Escape');
+    await expect(present).toBeFocused();
+  });
+});

@@ -41,7 +41,16 @@ test('no script of the build uses eval or new Function', () => {
 test('inline script, inline style, eval and other origins are blocked', async ({ page }) => {
   // The browser logs violations as console errors, so this test does not use the `simulator` fixture.
   await page.goto('./');
-  const refused = await page.evaluate(async () => {
+  const directives = [
+    'script-src-elem',
+    'style-src-attr',
+    'style-src-elem',
+    'img-src',
+    'connect-src',
+    'frame-src',
+    'script-src',
+  ];
+  const refused = await page.evaluate(async (expected) => {
     const found: string[] = [];
     document.addEventListener('securitypolicyviolation', ({ effectiveDirective }) => {
       found.push(effectiveDirective);
@@ -74,64 +83,22 @@ test('inline script, inline style, eval and other origins are blocked', async ({
         } catch {
           resolve(false);
         }
-      }, 50);
+      });
     });
-    // Violations are reported a moment later.
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    // Violations are reported in later tasks.
+    while (!expected.every((directive) => found.includes(directive)))
+      await new Promise((resolve) => {
+        document.addEventListener('securitypolicyviolation', resolve, { once: true });
+      });
     return {
       directives: [...new Set(found)].sort(),
       ran: [flags.inline ?? false, fetched, evaluated],
       styled: getComputedStyle(styled).position,
       outline: getComputedStyle(document.body).outlineWidth,
     };
-  });
+  }, directives);
   expect(refused.ran).toEqual([false, false, false]);
   expect(refused.styled).toBe('static');
   expect(refused.outline).not.toBe('7px');
-  for (const directive of ['script-src-elem', 'style-src-attr', 'style-src-elem', 'img-src']) {
-    expect(refused.directives).toContain(directive);
-  }
-  for (const directive of ['connect-src', 'frame-src', 'script-src']) {
-    expect(refused.directives).toContain(directive);
-  }
-});
-
-test('the policy blocks nothing that the page itself does', async ({ simulator }) => {
-  const { page } = simulator;
-  await page.addInitScript(() => {
-    document.addEventListener('securitypolicyviolation', (event) => {
-      console.error(`refused: ${event.effectiveDirective} ${event.blockedURI}`);
-    });
-  });
-  // The test fails by itself for any console error.
-  for (const hash of [
-    '#/minikafka/shrink-recover-fence/refuse',
-    '#/kafka/slow-follower/38',
-    '#/kips/lost-record',
-    '#/library',
-    '#/questions',
-    '#/fidelity',
-    '#/rules/HW-2',
-  ]) {
-    await simulator.open(hash);
-  }
-  await simulator.open('#/kafka/slow-follower/38');
-  for (const tab of [
-    'Why',
-    'Upcoming',
-    'Invariants',
-    'Events',
-    'Metrics',
-    'Client',
-    'Config',
-    'Notes',
-  ]) {
-    await simulator.tab(tab);
-  }
-  await simulator.press('s');
-  await simulator.press('s');
-  await page.keyboard.press('?');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('p');
-  await expect(page.getByTestId('room-sentence')).toBeVisible();
+  expect(refused.directives).toEqual(expect.arrayContaining(directives));
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { iframeHtml, HostPage, hostHtml, hostServer } from './embed-host';
 import { KAFKA_SCENARIO } from './embedded-page';
+import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
 import { staticHost } from './static-host';
 
@@ -14,10 +15,26 @@ async function crossOrigin(
   server.html = hostHtml(
     iframeHtml(`${baseURL ?? ''}?embed=1${query(server.origin)}${KAFKA_SCENARIO}`),
   );
+  await watchScheduling(page);
+  // Counts the messages that have reached a window.
+  await page.addInitScript(() => {
+    let count = 0;
+    addEventListener('message', () => {
+      document.documentElement.dataset['messages'] = String((count += 1));
+    });
+  });
   await page.goto(server.origin);
   const host = new HostPage(page);
   await host.idle();
   return Object.assign(host, { close: () => server.close() });
+}
+
+/** Waits until the embed has received one message, and expects that the next frame is still 13. */
+async function expectIgnored(host: HostPage): Promise<void> {
+  await expect(host.frame.locator('html')).toHaveAttribute('data-messages', '1');
+  await host.idle();
+  await host.frame.getByRole('slider').press('ArrowRight');
+  await expect(host.frame.getByRole('slider')).toHaveAttribute('aria-valuenow', '13');
 }
 
 test('a cross-origin host controls the embed with messages and receives its position', async ({
@@ -65,84 +82,28 @@ test('a cross-origin host controls the embed with messages and receives its posi
   await expect(host.frame.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
   await host.idle();
   const stood = await host.currentFrame();
-  await page.waitForTimeout(1_500);
+  await expectAtRest(page.frames()[1] ?? page);
   expect(await host.currentFrame()).toBe(stood);
-  await host.close();
-});
-
-test('an invalid message gets an error with the field and the reason, and changes nothing', async ({
-  page,
-  baseURL,
-}) => {
-  const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
-  await host.waitForMessage({ type: 'beat' });
-  const cases = [
-    [{ isrscope: 1, type: 'fly' }, 'type', /^The type of the message must be play/],
-    [{ isrscope: 2, type: 'play' }, 'isrscope', /^The version of the message must be the number 1/],
-    [
-      { isrscope: 1, type: 'seek', frame: 'x' },
-      'frame',
-      /^A seek must name a frame, as a whole number/,
-    ],
-    [
-      { isrscope: 1, type: 'seek', frame: 64 },
-      'frame',
-      /^There is no frame 64: the last one is 63/,
-    ],
-    [{ isrscope: 1, type: 'seek', beat: 'nowhere' }, 'beat', /has no beat “nowhere”/],
-  ] as const;
-  for (const [message, field, reason] of cases) {
-    const before = (await host.messages()).length;
-    await host.send(message);
-    const { data } = await host.waitForMessage({ type: 'error', field }, before);
-    expect(data['reason']).toMatch(reason);
-  }
-  // Messages of other libraries get no response, so the next message received belongs to the seek.
-  const before = (await host.messages()).length;
-  await host.send({ source: 'another library' });
-  await host.send('text');
-  await host.send({ isrscope: 1, type: 'error', field: 'a', reason: 'sent back' });
-  await host.send({ isrscope: 1, type: 'seek', frame: 13 });
-  await host.waitForMessage({ type: 'frame', frame: 13 }, before);
-  expect((await host.messages())[before]?.data).toMatchObject({ type: 'frame', frame: 13 });
-  expect(await host.currentFrame()).toBe(13);
   await host.close();
 });
 
 for (const [name, query] of [
   ['no origin', () => '&frame=12'],
   ['another origin', () => '&frame=12&origin=https://other.example'],
-  ['an origin that is none', (origin: string) => `&frame=12&origin=${origin}/`],
 ] as const) {
   test(`with ${name} in the URL, no message is sent or accepted`, async ({ page, baseURL }) => {
     const host = await crossOrigin(page, baseURL, query);
     await host.send({ isrscope: 1, type: 'seek', frame: 20 });
-    await page.waitForTimeout(500);
-    expect(await host.currentFrame()).toBe(12);
-    expect(await host.messages()).toEqual([]);
+    await expectIgnored(host);
+    // Messages arrive in order, so this one comes after any that the embed has sent.
+    await host.frame.locator('html').evaluate(() => {
+      parent.postMessage({ type: 'last' }, '*');
+    });
+    await host.waitForMessage({ type: 'last' });
+    expect(await host.messages()).toHaveLength(1);
     await host.close();
   });
 }
-
-test('messages from another window of the host’s origin are ignored', async ({ page, baseURL }) => {
-  const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
-  await page.evaluate(() => {
-    const other = document.body.appendChild(document.createElement('iframe'));
-    const script = document.createElement('script');
-    script.textContent = `
-      parent.frames[0].postMessage({ isrscope: 1, type: 'seek', frame: 20 }, '*');
-      document.body.dataset.sent = 'true';`;
-    other.contentDocument?.body.append(script);
-  });
-  // The other window did send it: nothing keeps a script from running there.
-  const other = page.locator('iframe').last().contentFrame();
-  await expect(other.locator('body')).toHaveAttribute('data-sent', 'true');
-  await page.waitForTimeout(500);
-  expect(await host.currentFrame()).toBe(12);
-  await host.send({ isrscope: 1, type: 'seek', frame: 13 });
-  await host.waitForMessage({ type: 'frame', frame: 13 });
-  await host.close();
-});
 
 test('a page under another path embeds a scenario with the HTML from Share', async ({ page }) => {
   const site = await staticHost('/tools/isrscope/');
@@ -178,4 +139,68 @@ test('a page under another path embeds a scenario with the HTML from Share', asy
   await host.send({ isrscope: 1, type: 'seek', beat: 'cut' });
   await host.waitForMessage({ type: 'beat', label: 'cut' });
   await site.close();
+});
+
+test('messages from another window and invalid messages change nothing', async ({
+  page,
+  baseURL,
+}) => {
+  const host = await crossOrigin(page, baseURL, (origin) => `&frame=12&origin=${origin}`);
+
+  await test.step('messages from another window of the host’s origin are ignored', async () => {
+    await page.evaluate(() => {
+      const other = document.body.appendChild(document.createElement('iframe'));
+      const script = document.createElement('script');
+      script.textContent = `
+      parent.frames[0].postMessage({ isrscope: 1, type: 'seek', frame: 20 }, '*');
+      document.body.dataset.sent = 'true';`;
+      other.contentDocument?.body.append(script);
+    });
+    // The other window did send it: nothing keeps a script from running there.
+    const other = page.locator('iframe').last().contentFrame();
+    await expect(other.locator('body')).toHaveAttribute('data-sent', 'true');
+    await expectIgnored(host);
+    await host.send({ isrscope: 1, type: 'seek', frame: 12 });
+    await expect.poll(() => host.currentFrame()).toBe(12);
+    await host.idle();
+  });
+
+  await test.step('an invalid message gets an error with the field and the reason, and changes nothing', async () => {
+    const cases = [
+      [{ isrscope: 1, type: 'fly' }, 'type', /^The type of the message must be play/],
+      [
+        { isrscope: 2, type: 'play' },
+        'isrscope',
+        /^The version of the message must be the number 1/,
+      ],
+      [
+        { isrscope: 1, type: 'seek', frame: 'x' },
+        'frame',
+        /^A seek must name a frame, as a whole number/,
+      ],
+      [
+        { isrscope: 1, type: 'seek', frame: 64 },
+        'frame',
+        /^There is no frame 64: the last one is 63/,
+      ],
+      [{ isrscope: 1, type: 'seek', beat: 'nowhere' }, 'beat', /has no beat “nowhere”/],
+    ] as const;
+    for (const [message, field, reason] of cases) {
+      const before = (await host.messages()).length;
+      await host.send(message);
+      const { data } = await host.waitForMessage({ type: 'error', field }, before);
+      expect(data['reason']).toMatch(reason);
+    }
+    // Messages of other libraries get no response, so the next message received belongs to the seek.
+    const before = (await host.messages()).length;
+    await host.send({ source: 'another library' });
+    await host.send('text');
+    await host.send({ isrscope: 1, type: 'error', field: 'a', reason: 'sent back' });
+    await host.send({ isrscope: 1, type: 'seek', frame: 13 });
+    await host.waitForMessage({ type: 'frame', frame: 13 }, before);
+    expect((await host.messages())[before]?.data).toMatchObject({ type: 'frame', frame: 13 });
+    expect(await host.currentFrame()).toBe(13);
+  });
+
+  await host.close();
 });

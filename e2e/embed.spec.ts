@@ -1,51 +1,12 @@
 import { violationsInBothThemes } from './axe';
 import { MINIKAFKA_SCENARIO, currentFrame, openEmbed, KAFKA_SCENARIO } from './embedded-page';
+import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, FULL, test } from './simulator-page';
-
-test('an invalid parameter is reported by name, and the scenario opens at its start', async ({
-  page,
-}) => {
-  await openEmbed(page, '&frame=999&theme=blue&parts=stage,timeline,words&x=1');
-  const problems = page.getByRole('alert').getByRole('listitem');
-  await expect(problems).toHaveText([
-    'Check “x” in the embed URL. Embedded pages have no such parameter.',
-    'Check “parts” in the embed URL. “words” is not supported. Use one of: stage, sentence, timeline, panel.',
-    'Check “theme” in the embed URL. “blue” is not supported. Use one of: system, light, dark.',
-    /^Check “frame” in the embed URL\. The scenario starts from the beginning instead \(999 .*63\)\.$/,
-  ]);
-  expect(await currentFrame(page)).toBe(0);
-  await openEmbed(page, '&beat=nowhere');
-  await expect(problems).toHaveText([/^Check “beat” in the embed URL\. .*has no step “nowhere”/]);
-  expect(await currentFrame(page)).toBe(0);
-  await openEmbed(page, '', '#/kafka/no-such-scenario');
-  await expect(problems).toHaveText([/^Check “scenario” in the embed URL\. .*“no-such-scenario”/]);
-  await expect(page.getByText('The URL does not name a scenario that can be shown.')).toBeVisible();
-  await openEmbed(page, '', '#/kips');
-  await expect(problems).toHaveText([
-    'Check “address” in the embed URL. This URL names no scenario. To embed a run of your own, use the link from Share.',
-  ]);
-});
-
-test('only the chosen parts are there', async ({ page }) => {
-  const PARTS = {
-    stage: page.getByTestId('stage'),
-    sentence: page.getByTestId('sentence'),
-    timeline: page.getByRole('slider'),
-    panel: page.getByTestId('why'),
-  };
-  for (const chosen of ['stage', 'sentence', 'timeline', 'panel', 'stage,panel']) {
-    await openEmbed(page, `&frame=12&parts=${chosen}`);
-    for (const [name, part] of Object.entries(PARTS)) {
-      await expect(part, `${name} of ${chosen}`).toHaveCount(
-        chosen.split(',').includes(name) ? 1 : 0,
-      );
-    }
-  }
-});
 
 test('keys work as in the page, and a link opens it in a new tab at the same frame', async ({
   page,
 }) => {
+  await watchScheduling(page);
   await openEmbed(page, '&frame=12&parts=stage,sentence,timeline,panel');
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-idle="true"]')).toBeVisible();
@@ -69,9 +30,14 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
   const last = await page.getByRole('slider').getAttribute('aria-valuemax');
   const here = await link.getAttribute('href');
   for (const key of ['b', 'r', 'e', '/', 'p', 'v']) await page.keyboard.press(key);
-  // Longer than a dialog takes to be loaded, or a branch to be opened.
-  await page.waitForTimeout(500);
+  // The worker answers in order, so a branch would have opened before these two steps end.
+  for (const key of ['ArrowRight', 'ArrowLeft']) {
+    const frame = await currentFrame(page);
+    await page.keyboard.press(key);
+    await expect.poll(() => currentFrame(page)).not.toBe(frame);
+  }
   await expect(idle).toBeVisible();
+  await expectAtRest(page);
   expect(await page.getByRole('dialog').count()).toBe(0);
   expect(await page.getByRole('slider').getAttribute('aria-valuemax')).toBe(last);
   expect(await link.getAttribute('href')).toBe(here);
@@ -87,6 +53,7 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
 
 test('autoplay needs autoplay=1 and respects reduced motion', async ({ page, browserName }) => {
   test.skip(browserName === 'firefox', 'its media cannot be emulated');
+  await watchScheduling(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openEmbed(page, '&frame=12');
   await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeVisible();
@@ -94,7 +61,7 @@ test('autoplay needs autoplay=1 and respects reduced motion', async ({ page, bro
   await page.getByRole('button', { name: 'Pause (Space)' }).click();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openEmbed(page, '&frame=12&autoplay=1');
-  await page.waitForTimeout(1_500);
+  await expectAtRest(page);
   expect(await currentFrame(page)).toBe(12);
 });
 
@@ -102,7 +69,7 @@ for (const [width, height, details] of [
   [320, 240, {}],
   [390, 844, FULL],
   [700, 500, FULL],
-  [1280, 720, {}],
+  [1280, 720, FULL],
 ] as const) {
   test(
     `at ${width}x${height} nothing is cut off, and the stage stays where it is`,
@@ -141,7 +108,6 @@ for (const [width, height, details] of [
 }
 
 test('axe finds nothing in an embed or in the embed dialog', async ({ page }) => {
-  test.setTimeout(120_000);
   await openEmbed(page, '&frame=38&parts=stage,sentence,timeline,panel');
   expect(await violationsInBothThemes(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 844 });
@@ -158,5 +124,5 @@ test('axe finds nothing in an embed or in the embed dialog', async ({ page }) =>
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Embed' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
-  expect(await violationsInBothThemes(page)).toEqual([]);
+  expect(await violationsInBothThemes(page, { within: 'dialog' })).toEqual([]);
 });

@@ -32,46 +32,6 @@ async function locksHeld(page: Page): Promise<readonly boolean[]> {
   });
 }
 
-test('presenting enters and leaves full screen', async ({ simulator }) => {
-  const { page } = simulator;
-  await present(simulator, PLACE);
-  await expect.poll(() => isFull(page)).toBe(true);
-  // Leave full screen and enter it again during the presentation.
-  await page.keyboard.press('f');
-  await expect.poll(() => isFull(page)).toBe(false);
-  await expect(currentStep(page)).toHaveText('The leader appends “one”');
-  await page.keyboard.press('f');
-  await expect.poll(() => isFull(page)).toBe(true);
-  await page.keyboard.press('p');
-  await expect.poll(() => isFull(page)).toBe(false);
-  await expect(simulator.title).toBeVisible();
-});
-
-test('full screen stays on after a presentation if it was on before', async ({ simulator }) => {
-  const { page } = simulator;
-  await simulator.open(PLACE);
-  // Full screen needs a user's action, and Firefox does not count a modifier key as one.
-  await page.keyboard.press('x');
-  await page.evaluate(() => document.documentElement.requestFullscreen());
-  await page.keyboard.press('p');
-  await expect(currentStep(page)).toBeVisible();
-  await page.keyboard.press('p');
-  await expect(simulator.title).toBeVisible();
-  await simulator.idle();
-  expect(await isFull(page)).toBe(true);
-});
-
-test('the presentation continues if the browser denies full screen', async ({ simulator }) => {
-  const { page } = simulator;
-  await page.addInitScript(() => {
-    Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('refused'));
-  });
-  await present(simulator, PLACE);
-  expect(await isFull(page)).toBe(false);
-  await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('room-question')).toBeVisible();
-});
-
 test('the screen stays awake during a presentation', async ({
   simulator,
   context,
@@ -94,13 +54,46 @@ test('the screen stays awake during a presentation', async ({
   await expect.poll(() => locksHeld(page)).toEqual([false, false]);
 });
 
-test('the presentation continues without the wake lock API', async ({ simulator }) => {
+test('the presentation continues without full screen and the wake lock API', async ({
+  simulator,
+}) => {
   const { page } = simulator;
   await page.addInitScript(() => {
+    Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('refused'));
     Reflect.deleteProperty(Navigator.prototype, 'wakeLock');
   });
   await present(simulator, PLACE);
   expect(await page.evaluate(() => 'wakeLock' in navigator)).toBe(false);
+  expect(await isFull(page)).toBe(false);
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
+});
+
+test('a presentation leaves full screen as it found it', async ({ simulator, page }) => {
+  await test.step('presenting enters and leaves full screen', async () => {
+    await present(simulator, PLACE);
+    await expect.poll(() => isFull(page)).toBe(true);
+    // Leave full screen and enter it again during the presentation.
+    await page.keyboard.press('f');
+    await expect.poll(() => isFull(page)).toBe(false);
+    await expect(currentStep(page)).toHaveText('The leader appends “one”');
+    await page.keyboard.press('f');
+    await expect.poll(() => isFull(page)).toBe(true);
+    await page.keyboard.press('p');
+    await expect.poll(() => isFull(page)).toBe(false);
+    await expect(simulator.title).toBeVisible();
+  });
+
+  await test.step('full screen stays on after a presentation if it was on before', async () => {
+    await simulator.open(PLACE);
+    // Full screen needs a user's action, and Firefox does not count a modifier key as one.
+    await page.keyboard.press('x');
+    await page.evaluate(() => document.documentElement.requestFullscreen());
+    await page.keyboard.press('p');
+    await expect(currentStep(page)).toBeVisible();
+    await page.keyboard.press('p');
+    await expect(simulator.title).toBeVisible();
+    await simulator.idle();
+    expect(await isFull(page)).toBe(true);
+  });
 });

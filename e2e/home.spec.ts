@@ -1,11 +1,12 @@
 import { violations, violationsInBothThemes } from './axe';
+import { BLANK_PAGE } from './blank-page';
 import { goBack, goForward } from './history';
-import { expect, FULL, SimulatorPage, test } from './simulator-page';
+import { expectAtRest, watchScheduling } from './scheduling';
+import { expect, test } from './simulator-page';
 
 test('a newcomer starts the course, and is offered the same step on the next visit', async ({
   simulator,
   page,
-  context,
 }) => {
   const scenarioChunks: string[] = [];
   page.on('request', (request) => {
@@ -21,6 +22,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
 
   // Neither the cluster on the home page nor a look at the library counts as a visit.
   await simulator.library();
+  expect(await violationsInBothThemes(page), 'library').toEqual([]);
   await goBack(page);
   await page.reload();
   await simulator.idle();
@@ -37,11 +39,12 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await goForward(page);
   await expect(simulator.title).toContainText('Leader and followers');
 
-  const later = new SimulatorPage(await context.newPage());
-  await later.open('');
-  await expect(later.page.getByTestId('resume')).toContainText('Step 2 of');
-  await later.resume();
-  expect(await later.frame()).toBe(frame);
+  await simulator.idle();
+  await page.goto(`./${BLANK_PAGE}`);
+  await simulator.open('');
+  await expect(page.getByTestId('resume')).toContainText('Step 2 of');
+  await simulator.resume();
+  expect(await simulator.frame()).toBe(frame);
 });
 
 test('a search is kept in the URL, and Back returns to its results', async ({
@@ -65,50 +68,35 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(results.first()).toBeFocused();
 });
 
-test('a ready-made talk is presented in one click, and its copy can be edited', async ({
+test('the home page plays its cluster, and leads to the chapter and the sandbox', async ({
   simulator,
   page,
 }) => {
-  await simulator.open('');
-  await page.getByRole('link', { name: /^Ready-made talks/ }).click();
-  await page.getByRole('button', { name: 'Present the 5-minute talk' }).click();
-  await expect(page).toHaveURL(/#\/kafka\/how-a-record-is-committed\/0$/);
-  await simulator.idle();
-  await simulator.press('n');
-  await expect(page.getByText(/^Open with a question/)).toBeVisible();
+  await watchScheduling(page);
+  await test.step('the chapter page leads to the experiment', async () => {
+    await simulator.open('');
+    await page.getByRole('link', { name: /^Chapter 6/ }).click();
+    await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
+    await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
+    expect(await violationsInBothThemes(page)).toEqual([]);
+    await page.getByRole('link', { name: /^A write with acks=all is rejected/ }).click();
+    await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
+  });
 
-  await simulator.open('#/playlists/talk-15');
-  await page.reload();
-  await page.getByRole('button', { name: 'Copy and edit' }).click();
-  await page.getByRole('textbox', { name: /^Note for 1,/ }).fill('My own opening');
-  await page.reload();
-  await expect(page.getByLabel('Title')).toHaveValue(/\(copy\)$/);
-  await expect(page.getByRole('textbox', { name: /^Note for 1,/ })).toHaveValue('My own opening');
-});
-
-test('the cluster on the home page plays until it is paused', FULL, async ({ simulator, page }) => {
-  await simulator.enableAnimation();
-  await simulator.open('');
-  const stage = page.getByTestId('home-cluster').locator('svg.stage');
-  const start = await stage.innerHTML();
-  await expect.poll(() => stage.innerHTML()).not.toBe(start);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  const paused = await stage.innerHTML();
-  expect(await violations(page)).toEqual([]);
-  expect(await stage.innerHTML()).toBe(paused);
-  await page.getByRole('button', { name: 'Play' }).click();
-  await expect.poll(() => stage.innerHTML()).not.toBe(paused);
-  await page.getByRole('button', { name: 'Open the sandbox' }).click();
-  await expect(page.getByTestId('sandbox-bar')).toBeVisible();
-});
-
-test('the chapter page leads to the experiment', FULL, async ({ simulator, page }) => {
-  await simulator.open('');
-  await page.getByRole('link', { name: /^Chapter 6/ }).click();
-  await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
-  await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
-  expect(await violationsInBothThemes(page)).toEqual([]);
-  await page.getByRole('link', { name: /^A write with acks=all is rejected/ }).click();
-  await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
+  await test.step('the cluster on the home page plays until it is paused', async () => {
+    await simulator.enableAnimation();
+    await simulator.open('');
+    const stage = page.getByTestId('home-cluster').locator('svg.stage');
+    const start = await stage.innerHTML();
+    await expect.poll(() => stage.innerHTML()).not.toBe(start);
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+    const paused = await stage.innerHTML();
+    await expectAtRest(page);
+    expect(await stage.innerHTML()).toBe(paused);
+    await page.getByRole('button', { name: 'Play' }).click();
+    await expect.poll(() => stage.innerHTML()).not.toBe(paused);
+    await page.getByRole('button', { name: 'Open the sandbox' }).click();
+    await expect(page.getByTestId('sandbox-bar')).toBeVisible();
+  });
 });

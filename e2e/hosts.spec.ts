@@ -29,18 +29,22 @@ async function expectToOpenOffline(simulator: SimulatorPage): Promise<void> {
   expect(await simulator.frame()).toBe(5);
 }
 
-test('behind redirects and altered HTML, the page updates and opens offline', async ({ page }) => {
-  host = await staticHost('/some/path/', { redirectsIndex: true, altersHtml: true });
-  const simulator = await firstVisit(page);
-  host.release('release-two');
-  await page.reload();
-  await page.getByTestId('update').getByRole('button').click();
-  await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
-  await simulator.idle();
-  await expectToOpenOffline(simulator);
-});
+test(
+  'behind redirects and altered HTML, the page updates and opens offline',
+  FULL,
+  async ({ page }) => {
+    host = await staticHost('/some/path/', { redirectsIndex: true, altersHtml: true });
+    const simulator = await firstVisit(page);
+    host.release('release-two');
+    await page.reload();
+    await page.getByTestId('update').getByRole('button').click();
+    await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
+    await simulator.idle();
+    await expectToOpenOffline(simulator);
+  },
+);
 
-test.describe('a visitor whom release 0.1.0 locked out', FULL, () => {
+test.describe('a visitor whom release 0.1.0 locked out', () => {
   test.skip(
     ({ browserName }) => browserName === 'firefox',
     'that release does not lock Firefox out',
@@ -53,18 +57,19 @@ test.describe('a visitor whom release 0.1.0 locked out', FULL, () => {
   });
 
   for (const hasOldTab of [true, false]) {
-    test(`gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`, async ({
-      page,
-      context,
-    }) => {
-      const second = await context.newPage();
-      if (!hasOldTab) await page.close();
-      await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
-      host.release('release-two');
-      await expect(() => second.goto(host.url + LESSON)).toPass();
-      if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
-      await expect(second.getByTestId('stage')).toBeVisible();
-    });
+    test(
+      `gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`,
+      hasOldTab ? {} : FULL,
+      async ({ page, context }) => {
+        const second = await context.newPage();
+        if (!hasOldTab) await page.close();
+        await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
+        host.release('release-two');
+        await expect(() => second.goto(host.url + LESSON)).toPass();
+        if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
+        await expect(second.getByTestId('stage')).toBeVisible();
+      },
+    );
   }
 });
 
@@ -115,17 +120,19 @@ test.describe('on plain HTTP', () => {
     host = await staticHost('/');
   });
 
-  test('a playlist can be created, and survives a reload', FULL, async ({ page }) => {
-    await insecure(page).open('#/playlists');
+  test('playlists are stored, links are copied, and a second tab’s command becomes a branch', async ({
+    page,
+    context,
+  }) => {
+    test.slow();
+    const first = insecure(page);
+    await first.open('#/playlists');
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     await page.getByRole('button', { name: 'New playlist' }).click();
     await expect(page.getByLabel('Title')).toBeVisible();
     await page.reload();
     await expect(page.getByLabel('Title')).toBeVisible();
-  });
 
-  test('a second tab’s command becomes a stored branch', async ({ page, context }) => {
-    const first = insecure(page);
     await branchWith(first, 'a');
     expect(await page.evaluate(() => 'locks' in navigator)).toBe(false);
     const second = insecure(await context.newPage());
@@ -142,35 +149,14 @@ test.describe('on plain HTTP', () => {
     await second.press('End');
     await expect(second.stage.locator('[aria-label^="Record second at"]').first()).toBeVisible();
     await expect(second.page.getByTestId('storage')).toBeHidden();
+
+    const frame = await second.frame();
+    await second.page.getByRole('button', { name: 'Share' }).click();
+    await expect(second.page.getByTestId('message')).toContainText('was copied');
+    await second.open('#/kafka/slow-follower');
+    await second.page.keyboard.press('ControlOrMeta+v');
+    await expect(second.title).toContainText('Branch 2');
+    await second.idle();
+    expect(await second.frame()).toBe(frame);
   });
 });
-
-test('a browser that is too old is told so', FULL, async ({ page }) => {
-  host = await staticHost('/project/');
-  await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
-  await page.goto(host.url + LESSON);
-  await expect(page.locator('#app')).toHaveText(
-    /^This browser is too old for isrscope\. Use Chrome[^…]*version\.$/,
-  );
-});
-
-test(
-  'persistent storage is requested for the user’s first run, not for a lesson',
-  FULL,
-  async ({ page }) => {
-    host = await staticHost('/');
-    await page.addInitScript(() => {
-      if (!isSecureContext) return;
-      navigator.storage.persist = () => {
-        document.body.dataset['persistRequests'] =
-          `${document.body.dataset['persistRequests'] ?? ''}x`;
-        return Promise.resolve(false);
-      };
-    });
-    const simulator = await firstVisit(page);
-    await expect(page.locator('body')).not.toHaveAttribute('data-persist-requests');
-    await branchWith(simulator, 'a');
-    await simulator.command('produce', { Records: 'b', acks: '1' });
-    await expect(page.locator('body')).toHaveAttribute('data-persist-requests', 'x');
-  },
-);

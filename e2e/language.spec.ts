@@ -1,29 +1,41 @@
 import { expect, test } from './simulator-page';
 
-test('the language changes in the middle of a run: run and frame stay, a reload keeps it', async ({
+test('the language is chosen by the menu, a reference page or the URL', async ({
   simulator,
   page,
 }) => {
-  await simulator.open('#/minikafka/shrink-recover-fence/5');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await simulator.tab('Why');
-  await simulator.more('中文');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByRole('tab', { name: '原因' })).toHaveAttribute('aria-selected', 'true');
-  await expect(simulator.captionText).toContainText(/\p{Script=Han}/u);
-  expect(await simulator.frame()).toBe(5);
-  await expect(page).toHaveURL(/#\/minikafka\/shrink-recover-fence\/5$/);
+  await test.step('the language changes in the middle of a run: run and frame stay, a reload keeps it', async () => {
+    await simulator.open('#/minikafka/shrink-recover-fence/5');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+    await simulator.tab('Why');
+    await simulator.more('中文');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(page.getByRole('tab', { name: '原因' })).toHaveAttribute('aria-selected', 'true');
+    await expect(simulator.captionText).toContainText(/\p{Script=Han}/u);
+    expect(await simulator.frame()).toBe(5);
+    await expect(page).toHaveURL(/#\/minikafka\/shrink-recover-fence\/5$/);
 
-  await page.reload();
-  await expect(page.getByRole('tab', { name: '事件' })).toBeVisible();
-  expect(await simulator.frame()).toBe(5);
-  await simulator.more('English');
-  await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
-});
+    await page.reload();
+    await expect(page.getByRole('tab', { name: '事件' })).toBeVisible();
+    expect(await simulator.frame()).toBe(5);
+    await simulator.more('English');
+    await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
+  });
 
-test('the URL can select the language', async ({ simulator, page }) => {
-  await simulator.open('?lang=zh#/kafka/slow-follower/38');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(simulator.caption.getByRole('button', { name: '下一步' })).toBeVisible();
-  expect(await simulator.frame()).toBe(38);
+  await test.step('a reference page has a language switch', async () => {
+    await simulator.open('#/playlists');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
+    await page.getByRole('button', { name: /ZH/ }).click();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/\p{Script=Han}/u);
+    await page.getByRole('button', { name: /EN/ }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
+  });
+
+  await test.step('the URL can select the language', async () => {
+    await simulator.open('?lang=zh#/kafka/slow-follower/38');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(simulator.caption.getByRole('button', { name: '下一步' })).toBeVisible();
+    expect(await simulator.frame()).toBe(38);
+  });
 });

@@ -9,79 +9,75 @@ import { expect, FULL, SimulatorPage, test } from './simulator-page';
 
 const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 
-test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async ({
-  simulator,
-  browser,
-}) => {
-  test.slow();
-  const { page } = simulator;
-  const editor = page.getByTestId('editor');
-  const button = (name: string) => editor.getByRole('button', { name, exact: true });
-  await simulator.open('#/kafka/leader-failover/0');
-  await simulator.more('Edit a copy');
-  const steps = editor.getByTestId('editor-steps').locator('> li');
-  await expect(editor.getByLabel('Caption')).toBeVisible();
-  const count = await steps.count();
-  for (let event = 0; event < 3; event += 1) {
-    await button('Next event').click();
+test(
+  'a lesson is written, reloaded, shared, presented and carried by a playlist link',
+  FULL,
+  async ({ simulator, browser }) => {
+    test.slow();
+    const { page } = simulator;
+    const editor = page.getByTestId('editor');
+    const button = (name: string) => editor.getByRole('button', { name, exact: true });
+    await simulator.open('#/kafka/leader-failover/0');
+    await simulator.more('Edit a copy');
+    const steps = editor.getByTestId('editor-steps').locator('> li');
+    await expect(editor.getByLabel('Caption')).toBeVisible();
+    const count = await steps.count();
+    for (let event = 0; event < 3; event += 1) {
+      await button('Next event').click();
+      await simulator.idle();
+    }
+    await button('Mark a step here').click();
+    await expect(steps).toHaveCount(count + 1);
+    await expect(editor.getByLabel('Caption')).toBeFocused();
+    await page.keyboard.type(CAPTION);
+    await expect(simulator.captionText).toContainText(CAPTION);
+    await button('Add a prediction').click();
+    await editor.getByLabel('Ask about').selectOption('The high watermark');
+    await button('Add').click();
+    const question = editor.getByTestId('editor-question');
+    await expect(question).toContainText('Right, according to the model');
+    await button('Undo').click();
+    await expect(question).toBeHidden();
+    await button('Redo').click();
+    await expect(question).toBeVisible();
     await simulator.idle();
-  }
-  await button('Mark a step here').click();
-  await expect(steps).toHaveCount(count + 1);
-  await expect(editor.getByLabel('Caption')).toBeFocused();
-  await page.keyboard.type(CAPTION);
-  await expect(simulator.captionText).toContainText(CAPTION);
-  await button('Add a prediction').click();
-  await editor.getByLabel('Ask about').selectOption('The high watermark');
-  await button('Add').click();
-  const question = editor.getByTestId('editor-question');
-  await expect(question).toContainText('Right, according to the model');
-  await button('Undo').click();
-  await expect(question).toBeHidden();
-  await button('Redo').click();
-  await expect(question).toBeVisible();
-  await simulator.idle();
-  // A step that is half under the sticky footer would count as a target that is too small.
-  await steps.last().evaluate((step) => {
-    step.scrollIntoView({ block: 'start' });
-  });
-  expect(await violationsInBothThemes(page)).toEqual([]);
 
-  await page.reload();
-  await expect(editor.getByLabel('Caption')).toHaveValue(CAPTION);
-  await button('Details').click();
-  await editor.getByLabel('Title').fill('My failover');
-  const file = await savedFile(page, () => button('Download as a file').click());
-  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
-  await button('Done').click();
+    await page.reload();
+    await expect(editor.getByLabel('Caption')).toHaveValue(CAPTION);
+    await button('Details').click();
+    await editor.getByLabel('Title').fill('My failover');
+    const file = await savedFile(page, () => button('Download as a file').click());
+    expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/1', title: 'My failover' });
+    await button('Done').click();
 
-  const student = new SimulatorPage(await browser.newPage());
-  await student.page.goto(await sharedLink(page));
-  await expect(student.title).toHaveText('My failover');
-  await expect(student.captionText).toContainText(CAPTION);
-  expect(await student.frame()).toBe(await simulator.frame());
-  await student.page.keyboard.press('p');
-  await expect(audienceCaption(student.page)).toContainText('<b>leader</b>');
-  await student.page.close();
+    const student = new SimulatorPage(await browser.newPage());
+    await student.page.goto(await sharedLink(page));
+    await expect(student.title).toHaveText('My failover');
+    await expect(student.captionText).toContainText(CAPTION);
+    expect(await student.frame()).toBe(await simulator.frame());
+    await student.page.keyboard.press('p');
+    await expect(audienceCaption(student.page)).toContainText('<b>leader</b>');
+    await student.page.close();
 
-  const library = await simulator.library();
-  const own = library.getByTestId('my-lessons');
-  await expect(own).toContainText('My failover');
-  await simulator.open('#/playlists');
-  await page.getByRole('button', { name: 'New playlist' }).click();
-  await page.getByRole('checkbox').first().check();
-  await page.getByRole('button', { name: 'Add selected steps' }).click();
-  await page.evaluate(() => {
-    navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
-  });
-  await page.getByRole('button', { name: /^Copy (the )?link/ }).click();
-  const link = await page.getByLabel(/^Link (of|to) this playlist/).inputValue();
+    const library = await simulator.library();
+    const own = library.getByTestId('my-lessons');
+    await expect(own).toContainText('My failover');
+    await simulator.open('#/playlists');
+    await page.getByRole('button', { name: 'New playlist' }).click();
+    await page.getByRole('checkbox').first().check();
+    await page.getByRole('button', { name: 'Add selected steps' }).click();
+    await page.evaluate(() => {
+      navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+    });
+    await page.getByRole('button', { name: /^Copy (the )?link/ }).click();
+    const link = await page.getByLabel(/^Link (of|to) this playlist/).inputValue();
 
-  const recipient = new SimulatorPage(await browser.newPage());
-  await recipient.page.goto(link);
-  await expect(recipient.page.getByTestId('playlist-items')).toContainText('My failover');
-  await recipient.page.close();
-});
+    const recipient = new SimulatorPage(await browser.newPage());
+    await recipient.page.goto(link);
+    await expect(recipient.page.getByTestId('playlist-items')).toContainText('My failover');
+    await recipient.page.close();
+  },
+);
 
 test(
   'the text of a lesson file stays text in the page, the captions and the gallery',
@@ -164,3 +160,30 @@ test(
     );
   },
 );
+
+test('the editor is accessible, and stays open over a reload', async ({ simulator, page }) => {
+  const editor = page.getByTestId('editor');
+  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  await simulator.open('#/kafka/leader-failover/3');
+  await simulator.more('Edit a copy');
+  await button('Mark a step here').click();
+  await expect(editor.getByLabel('Caption')).toBeFocused();
+  await page.keyboard.type('Mine.');
+  await expect(simulator.captionText).toContainText('Mine.');
+  await button('Add a prediction').click();
+  await editor.getByLabel('Ask about').selectOption('The high watermark');
+  await button('Add').click();
+  await expect(editor.getByTestId('editor-question')).toBeVisible();
+  await simulator.idle();
+  // A step that is half under the sticky footer would count as a target that is too small.
+  await editor
+    .getByTestId('editor-steps')
+    .locator('> li')
+    .last()
+    .evaluate((step) => {
+      step.scrollIntoView({ block: 'start' });
+    });
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.reload();
+  await expect(editor.getByLabel('Caption')).toHaveValue('Mine.');
+});

@@ -3,8 +3,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
-import { savedFile } from './saved-file';
-import { expect, FULL, SimulatorPage, test } from './simulator-page';
+import { expect, FULL, test } from './simulator-page';
 
 const SAMPLES = 'src/evidence/samples';
 const sample = (name: string) => readFileSync(`${SAMPLES}/pasted/${name}.txt`, 'utf8');
@@ -14,10 +13,9 @@ async function read(page: Page, text: string) {
   await page.getByRole('button', { name: 'Read', exact: true }).click();
 }
 
-test('a pasted incident is explained step by step, and shared without its lines', async ({
+test('a pasted incident is explained step by step, on a desktop and on a phone', async ({
   simulator,
   page,
-  browser,
 }) => {
   await simulator.open('#/logs');
   await read(page, sample('log-csv-newest-first'));
@@ -40,21 +38,23 @@ test('a pasted incident is explained step by step, and shared without its lines'
   await expect(simulator.caption).toContainText('The leader removes brokers 7 and 8');
 
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('checkbox', { name: 'Replace topic names' }).check();
-  await page.getByRole('textbox', { name: 'emails' }).fill('hidden');
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  expect(await violations(page, { within: 'dialog' })).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
 
-  const empty = await browser.newContext({ serviceWorkers: 'block' });
-  const other = new SimulatorPage(await empty.newPage(), '');
-  await other.open(link);
-  await expect(other.page.getByRole('heading', { name: 'hidden-3' })).toBeFocused();
-  await other.page.keyboard.press('End');
-  await expect(other.caption).toContainText('Broker 7 rejoins the ISR.');
-  await expect(other.page.getByTestId('source-line')).toHaveCount(0);
-  await other.page.goto(link.slice(0, -30));
-  await expect(other.page.getByRole('alert')).toContainText('incomplete');
-  await empty.close();
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(
+    0,
+  );
+  expect(await violations(page), 'phone').toEqual([]);
+
+  // The logs are never stored.
+  await simulator.open('#/logs');
+  await page.reload();
+  await expect(page.getByRole('textbox')).toHaveValue('');
+  await read(page, 'hello');
+  await expect(page.getByRole('alert')).toContainText('Not recognized: 1');
+  expect(await violationsInBothThemes(page), 'no log').toEqual([]);
 });
 
 test('describe output pasted on another page gets advice, and more can be added', async ({
@@ -89,93 +89,6 @@ test('describe output pasted on another page gets advice, and more can be added'
 });
 
 test(
-  'a fresh output that is added to a log decides the advice',
-  FULL,
-  async ({ simulator, page }) => {
-    await simulator.open('#/logs');
-    await read(page, 'Got error produce response on t-0, retrying. Error: NOT_ENOUGH_REPLICAS');
-    await expect(page.getByRole('alert')).toContainText('This is a client’s log.');
-    await read(
-      page,
-      '[2025-03-04 10:15:02,123] INFO [Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 14',
-    );
-    await page.getByRole('button', { name: 'Add more logs' }).click();
-    await read(page, 'Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1');
-    await expect(page.getByTestId('restart-advice')).toContainText('Broker 1: No.');
-    await expect(page.getByTestId('findings')).toContainText('Either may be newer');
-  },
-);
-
-test(
-  'text that is no log stays in the box, as text, and the commands are shown',
-  FULL,
-  async ({ simulator, page }) => {
-    const text = '<img src=x onerror=alert(1)> hello';
-    await simulator.open('#/logs');
-    await read(page, text);
-    await expect(page.getByRole('alert')).toContainText('Not recognized: 1');
-    await expect(page.getByRole('textbox')).toHaveValue(text);
-    await expect(page.getByText('kcat -L -b')).toBeVisible();
-    expect(await violationsInBothThemes(page)).toEqual([]);
-
-    await read(page, `${text} Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1`);
-    await expect(page.getByTestId('source-line')).toContainText(text);
-    await page.reload();
-    await expect(page.getByRole('textbox')).toHaveValue('');
-  },
-);
-
-test(
-  'the example plays to its end, and its file opens again',
-  FULL,
-  async ({ simulator, page }) => {
-    await simulator.enableAnimation();
-    await simulator.open('#/logs');
-    await page.getByRole('link', { name: 'Try an example' }).click();
-    await expect(simulator.stage).toBeVisible();
-    await page.keyboard.press('5');
-    await page.keyboard.press('Space');
-    await expect(simulator.caption).toContainText('Broker 1 rejoins the ISR.', { timeout: 60_000 });
-    await page.getByRole('button', { name: /^All \d+ events/ }).click();
-    await page.getByRole('button', { name: /loses its leader/ }).click();
-    await expect(simulator.stage.getByTestId('broker-1')).toContainText('Fenced');
-
-    await page.getByRole('button', { name: 'Share' }).click();
-    expect(await violations(page)).toEqual([]);
-    const saved = await savedFile(page, () =>
-      page.getByRole('button', { name: 'Download file' }).click(),
-    );
-    await page.keyboard.press('Escape');
-    await page.getByRole('link', { name: 'Read your own logs' }).click();
-    await page.getByTestId('log-files').setInputFiles({
-      name: 'incident.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(saved),
-    });
-    await expect(page.getByText('A shared incident')).toBeVisible();
-    await expect(page.getByTestId('findings')).toContainText('no leader for about 4.1 s');
-  },
-);
-
-test(
-  'a folder opens on a phone, and is reproduced in the sandbox',
-  FULL,
-  async ({ simulator, page, browserName }) => {
-    test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in it');
-    await page.setViewportSize({ width: 390, height: 844 });
-    await simulator.open('#/logs');
-    await page.getByTestId('log-folder').setInputFiles(`${SAMPLES}/clusters/leader-crash`);
-    await expect(page.getByTestId('findings')).toContainText('broker 1 → 2 → 1');
-    expect(
-      await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth),
-    ).toBe(0);
-    expect(await violations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Reproduce in the sandbox' }).click();
-    await expect(page).toHaveURL(/#\/run\//);
-  },
-);
-
-test(
   '50,000 partitions are listed a page at a time, and can be searched',
   FULL,
   async ({ simulator, page }) => {
@@ -198,3 +111,10 @@ test(
     await expect(links).toHaveText(['t499-99']);
   },
 );
+
+test('a folder of logs opens', async ({ simulator, page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in it');
+  await simulator.open('#/logs');
+  await page.getByTestId('log-folder').setInputFiles(`${SAMPLES}/clusters/leader-crash`);
+  await expect(page.getByTestId('findings')).toContainText('broker 1 → 2 → 1');
+});

@@ -30,172 +30,75 @@ async function smallTexts(page: Page): Promise<readonly string[]> {
   return texts.filter(({ size }) => size < 12.99).map(({ text, size }) => `${size} px: ${text}`);
 }
 
-test('a lesson has few controls, few words, readable type and a large stage', async ({
-  simulator,
-  page,
-}) => {
-  // The step at which the lesson opens, its start, a question, and an AlterPartition in flight.
-  for (const place of ['', '/0', '/before', '/proposed']) {
-    await simulator.open(`${LESSON}${place}`);
-    const controls = await page
-      .locator('a[href], button, input, select, summary, [role="button"], [role="slider"]')
-      .filter({ visible: true })
-      .evaluateAll((all) => all.filter((control) => control.closest('svg') === null).length);
-    const words = (await visibleTexts(page))
-      .flatMap(({ text }) => text.split(/\s+/))
-      .filter((word) => /\p{L}/u.test(word)).length;
+test('a lesson is calm and readable', async ({ simulator, page }) => {
+  await test.step('a lesson has few controls, few words, readable type and a large stage', async () => {
+    // The step at which the lesson opens, its start, a question, and an AlterPartition in flight.
+    for (const place of ['', '/0', '/before', '/proposed']) {
+      await simulator.open(`${LESSON}${place}`);
+      const controls = await page
+        .locator('a[href], button, input, select, summary, [role="button"], [role="slider"]')
+        .filter({ visible: true })
+        .evaluateAll((all) => all.filter((control) => control.closest('svg') === null).length);
+      const words = (await visibleTexts(page))
+        .flatMap(({ text }) => text.split(/\s+/))
+        .filter((word) => /\p{L}/u.test(word)).length;
+      const stage = await simulator.stage.boundingBox();
+      const share = ((stage?.width ?? 0) * (stage?.height ?? 0)) / (WINDOW.width * WINDOW.height);
+      const description = `${controls} controls, ${words} words, stage ${share.toFixed(2)}`;
+      test.info().annotations.push({ type: `${LESSON}${place}`, description });
+      expect.soft(controls, place).toBeLessThanOrEqual(25);
+      expect.soft(words, place).toBeLessThanOrEqual(170);
+      expect.soft(await smallTexts(page), place).toEqual([]);
+      expect.soft(share, place).toBeGreaterThanOrEqual(0.6);
+    }
+  });
+
+  await test.step('every caption of a lesson is whole, and the stage never moves', async () => {
+    await simulator.open(`${LESSON}/0`);
     const stage = await simulator.stage.boundingBox();
-    const share = ((stage?.width ?? 0) * (stage?.height ?? 0)) / (WINDOW.width * WINDOW.height);
-    const description = `${controls} controls, ${words} words, stage ${share.toFixed(2)}`;
-    test.info().annotations.push({ type: `${LESSON}${place}`, description });
-    expect.soft(controls, place).toBeLessThanOrEqual(25);
-    expect.soft(words, place).toBeLessThanOrEqual(170);
-    expect.soft(await smallTexts(page), place).toEqual([]);
-    expect.soft(share, place).toBeGreaterThanOrEqual(0.6);
-  }
-});
+    const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
+    while ((await simulator.frame()) < last) {
+      await simulator.press('PageDown');
+      const hidden = await simulator.caption
+        .locator('.text')
+        .evaluate((text) => text.scrollHeight - text.clientHeight);
+      expect(hidden, await simulator.captionText.innerText()).toBeLessThanOrEqual(1);
+      expect(await simulator.stage.boundingBox()).toEqual(stage);
+    }
+  });
 
-test('no panel, view or page has type under 13 px', async ({ simulator, page }) => {
-  await simulator.open(`${LESSON}/38`);
-  await simulator.showDetail('Internals');
-  await simulator.tab('Why');
-  for (const name of await page.getByRole('tab').allInnerTexts()) {
-    await simulator.tab(name);
-    expect.soft(await smallTexts(page), name).toEqual([]);
-  }
-  for (const [hash, part] of [
-    [`${LESSON}/38?view=space-time`, 'svg.space-time'],
-    ['#/library', 'main h2'],
-    ['#/kips', 'main a'],
-    ['#/questions', 'main a'],
-    ['#/fidelity', 'main a'],
-    ['#/rules', 'main h2'],
-  ] as const) {
-    await simulator.open(hash);
-    await expect(page.locator(part).first()).toBeVisible();
-    expect.soft(await smallTexts(page), hash).toEqual([]);
-  }
-});
+  await test.step('Back returns from the library to the same frame, also after another scenario', async () => {
+    await simulator.open(`${LESSON}/38`);
+    await simulator.press('ArrowRight');
+    const library = await simulator.library();
+    await (await simulator.libraryRow('dead-follower')).click();
+    await expect(simulator.title).toContainText('removes a crashed follower');
+    await goBack(page);
+    await expect(library).toBeVisible();
+    await goBack(page);
+    await expect(simulator.title).toContainText('A lagging follower is removed');
+    await expect.poll(() => simulator.frame()).toBe(39);
+  });
 
-test('every caption of a lesson is whole, and the stage never moves', async ({ simulator }) => {
-  await simulator.open(`${LESSON}/0`);
-  const stage = await simulator.stage.boundingBox();
-  const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
-  while ((await simulator.frame()) < last) {
-    await simulator.press('PageDown');
-    const hidden = await simulator.caption
-      .locator('.text')
-      .evaluate((text) => text.scrollHeight - text.clientHeight);
-    expect(hidden, await simulator.captionText.innerText()).toBeLessThanOrEqual(1);
-    expect(await simulator.stage.boundingBox()).toEqual(stage);
-  }
-});
-
-test('Next is the one primary button, and plays the lesson instead of leaving it', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open(`${LESSON}/healthy`);
-  const from = await simulator.frame();
-  await expect(page.getByTestId('sandbox-bar')).toBeHidden();
-  await expect(page.locator('button.primary')).toHaveText(/^Next/);
-  await page.locator('button.primary').click();
-  await expect(simulator.captionText).toContainText('from broker 3 to the leader');
-  await expect(page).toHaveURL(/slow-follower\/\d+$/);
-  await simulator.caption.getByRole('button', { name: 'Back' }).click();
-  await expect.poll(() => simulator.frame()).toBe(from);
-});
-
-test('the inspector and the detail level stay as the user left them', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open(`${LESSON}/38`);
-  await expect(simulator.inspector).toBeHidden();
-  await expect(simulator.stage).not.toContainText('(ELR)');
-  await simulator.showDetail('Internals');
-  await simulator.tab('Why');
-  await page.reload();
-  await expect(simulator.why).toBeVisible();
-  await expect(simulator.stage).toContainText('(ELR)');
-  await expect(page.getByTestId('timeline-watermark')).toBeVisible();
-  await page.getByRole('button', { name: 'Close the inspector' }).click();
-  await page.reload();
-  await simulator.idle();
-  await expect(simulator.inspector).toBeHidden();
-});
-
-test('a lost record announces itself, and nothing says that all invariants hold', async ({
-  simulator,
-  page,
-}) => {
-  const alert = page.getByTestId('caption-alert');
-  await simulator.open('#/kafka/leader-crash/0');
-  await expect(alert).toBeHidden();
-  await expect(page.locator('body')).not.toContainText(/invariant/i);
-  await simulator.press('End');
-  await expect(alert).toHaveText('Acknowledged, then lost: “c”');
-  await alert.click();
-  await expect(page.getByTestId('invariants')).toContainText(
-    /Acknowledged, then lost: “c”\s*This loss violates no invariant/,
-  );
-});
-
-test('a violated invariant announces itself, and leads to its frame', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open('#/minikafka/acked-and-lost');
-  await simulator.press('End');
-  await simulator.caption.getByRole('button', { name: /invariants? violated/ }).click();
-  await page.getByRole('button', { name: 'Go to frame' }).first().click();
-  await expect(simulator.caption).toContainText('Invariant violated: ');
-});
-
-test('Back returns from the library to the same frame, also after another scenario', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open(`${LESSON}/38`);
-  await simulator.press('ArrowRight');
-  const library = await simulator.library();
-  await (await simulator.libraryRow('dead-follower')).click();
-  await expect(simulator.title).toContainText('removes a crashed follower');
-  await goBack(page);
-  await expect(library).toBeVisible();
-  await goBack(page);
-  await expect(simulator.title).toContainText('A lagging follower is removed');
-  await expect.poll(() => simulator.frame()).toBe(39);
-});
-
-test('a run that was started in the sandbox reopens at its URL', async ({ simulator, page }) => {
-  await simulator.stayPausedAfterActions();
-  await simulator.open(LESSON);
-  await simulator.sandbox();
-  await simulator.command('produce', { Records: 'mine', acks: '1' });
-  await expect(page).toHaveURL(new RegExp(`/${await simulator.frame()}$`));
-  const address = page.url();
-  await simulator.open(LESSON);
-  await simulator.open(new URL(address).hash);
-  await expect(page).toHaveURL(address);
-  await expect(simulator.stage).toContainText('mine');
-});
-
-test('an exercise’s task takes the caption’s place until it is left', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open('#/library');
-  await page.getByRole('link', { name: /^Open the chapter/ }).click();
-  await page.getByRole('button', { name: 'not solved yet' }).first().click();
-  await page.getByRole('button', { name: 'Open the scenario' }).click();
-  await expect(simulator.stage).toBeVisible();
-  await simulator.idle();
-  await simulator.press('End');
-  const task = simulator.caption.getByTestId('task');
-  await task.getByRole('button', { name: 'Hint and answer' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Hint');
-  await simulator.press('Escape');
-  await task.getByRole('button', { name: 'Leave the exercise' }).click();
-  await expect(task).toBeHidden();
+  await test.step('no panel, view or page has type under 13 px', async () => {
+    await simulator.open(`${LESSON}/38`);
+    await simulator.showDetail('Internals');
+    await simulator.tab('Why');
+    for (const name of await page.getByRole('tab').allInnerTexts()) {
+      await simulator.tab(name);
+      expect.soft(await smallTexts(page), name).toEqual([]);
+    }
+    for (const [hash, part] of [
+      [`${LESSON}/38?view=space-time`, 'svg.space-time'],
+      ['#/library', 'main h2'],
+      ['#/kips', 'main a'],
+      ['#/questions', 'main a'],
+      ['#/fidelity', 'main a'],
+      ['#/rules', 'main h2'],
+    ] as const) {
+      await simulator.open(hash);
+      await expect(page.locator(part).first()).toBeVisible();
+      expect.soft(await smallTexts(page), hash).toEqual([]);
+    }
+  });
 });

@@ -5,41 +5,6 @@ import { savedFile } from './saved-file';
 import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
-test('a frame becomes an SVG file, with or without its caption', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/dead-follower/0');
-  await simulator.command('produce', { Records: '<b>&x', acks: '1' });
-  await simulator.press('End');
-  await simulator.press('r');
-  await simulator.press('End');
-  const caption = await page.getByTestId('caption-text').locator('h2').innerText();
-  await page.getByRole('button', { name: 'Picture' }).click();
-  const dialog = page.getByRole('dialog');
-  const download = async () => {
-    const source = await savedFile(page, () =>
-      dialog.getByRole('button', { name: 'Download SVG' }).click(),
-    );
-    expect(source).not.toMatch(/var\(|foreignObject|class=/);
-    // The page's content security policy would report the file's embedded fonts.
-    return await page.evaluate(
-      (text) => {
-        const file = new DOMParser().parseFromString(text, 'image/svg+xml');
-        return [...file.querySelectorAll('text')].map(({ textContent }) => textContent);
-      },
-      source.replace(/<style>.*<\/style>/s, ''),
-    );
-  };
-
-  const texts = await download();
-  expect(texts).toContain('<b>&x');
-  expect(texts.join(' ')).toContain(caption);
-  expect(await violations(page, { within: 'dialog' })).toEqual([]);
-
-  await dialog.getByLabel('Caption').uncheck();
-  const bare = await download();
-  expect(bare).toContain('<b>&x');
-  expect(bare.join(' ')).not.toContain(caption);
-});
-
 test('a frame is downloaded and copied as PNG', async ({ simulator, page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright sees neither its downloads nor its clipboard.');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -62,27 +27,66 @@ test('a frame is downloaded and copied as PNG', async ({ simulator, page, browse
   expect(types).toEqual(['image/png']);
 });
 
-test('a handout has one figure for each step of the lesson', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/dead-follower/0');
-  await page.goto('./#/transcript');
-  await expect(page.getByTestId('lines')).toHaveAttribute('aria-busy', 'false');
-  const steps = await page.getByTestId('lines').locator('h2').allInnerTexts();
-  expect(steps.length).toBeGreaterThan(2);
-  await goBack(page);
-  await expect(simulator.stage).toBeVisible();
-  await simulator.press('i');
-  await page.getByRole('link', { name: 'Print all steps as a handout' }).click();
+test('frames become SVG files and a handout', async ({ simulator, page }) => {
+  await test.step('a frame becomes an SVG file, with or without its caption', async () => {
+    await simulator.open('#/kafka/dead-follower/0');
+    await simulator.command('produce', { Records: '<b>&x', acks: '1' });
+    await simulator.press('End');
+    await simulator.press('r');
+    await simulator.press('End');
+    const caption = await page.getByTestId('caption-text').locator('h2').innerText();
+    await page.getByRole('button', { name: 'Picture' }).click();
+    const dialog = page.getByRole('dialog');
+    const download = async () => {
+      const source = await savedFile(page, () =>
+        dialog.getByRole('button', { name: 'Download SVG' }).click(),
+      );
+      expect(source).not.toMatch(/var\(|foreignObject|class=/);
+      // The page's content security policy would report the file's embedded fonts.
+      return await page.evaluate(
+        (text) => {
+          const file = new DOMParser().parseFromString(text, 'image/svg+xml');
+          return [...file.querySelectorAll('text')].map(({ textContent }) => textContent);
+        },
+        source.replace(/<style>.*<\/style>/s, ''),
+      );
+    };
 
-  await expect(page.locator('figure h3')).toHaveText(
-    steps.map((name, index) => `${index + 1}. ${name}`),
-  );
-  const drawings = await page.locator('figure svg.stage').allTextContents();
-  expect(drawings).toHaveLength(steps.length);
-  expect(drawings.at(-1)).not.toBe(drawings[0]);
-  expect(await violations(page, { within: 'main' })).toEqual([]);
+    const texts = await download();
+    expect(texts).toContain('<b>&x');
+    expect(texts.join(' ')).toContain(caption);
+    expect(await violations(page, { within: 'dialog' })).toEqual([]);
 
-  await expect(page.locator('figcaption b')).not.toHaveCount(0);
-  await page.getByLabel('Include the answers').uncheck();
-  await expect(page.locator('figcaption b')).toHaveCount(0);
-  await expect(page.locator('figure')).toHaveCount(steps.length);
+    await dialog.getByLabel('Caption').uncheck();
+    const bare = await download();
+    expect(bare).toContain('<b>&x');
+    expect(bare.join(' ')).not.toContain(caption);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
+
+  await test.step('a handout has one figure for each step of the lesson', async () => {
+    await simulator.open('#/kafka/dead-follower/0');
+    await simulator.open('#/transcript');
+    await expect(page.getByTestId('lines')).toHaveAttribute('aria-busy', 'false');
+    const steps = await page.getByTestId('lines').locator('h2').allInnerTexts();
+    expect(steps.length).toBeGreaterThan(2);
+    await goBack(page);
+    await expect(simulator.stage).toBeVisible();
+    await simulator.press('i');
+    await page.getByRole('link', { name: 'Print all steps as a handout' }).click();
+
+    await expect(page.locator('figure h3')).toHaveText(
+      steps.map((name, index) => `${index + 1}. ${name}`),
+    );
+    const drawings = await page.locator('figure svg.stage').allTextContents();
+    expect(drawings).toHaveLength(steps.length);
+    expect(drawings.at(-1)).not.toBe(drawings[0]);
+    expect(await violations(page, { within: 'main' })).toEqual([]);
+
+    await expect(page.locator('figcaption b')).not.toHaveCount(0);
+    await page.getByLabel('Include the answers').uncheck();
+    await expect(page.locator('figcaption b')).toHaveCount(0);
+    await expect(page.locator('figure')).toHaveCount(steps.length);
+  });
 });

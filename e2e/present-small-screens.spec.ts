@@ -2,12 +2,7 @@ import { violations } from './axe';
 import { scenariosOfPart } from './scenario-files';
 import { expect, FULL, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
-import {
-  currentStep,
-  preventFirefoxFullscreen,
-  present,
-  openPresenterWindow,
-} from './presentation';
+import { preventFirefoxFullscreen, present } from './presentation';
 
 test.beforeEach(preventFirefoxFullscreen);
 
@@ -54,67 +49,58 @@ for (const size of SIZES) {
   );
 }
 
-test('at 200 % the presenter’s window is one column that scrolls', async ({ simulator }) => {
-  await present(simulator, '#/minikafka/shrink-recover-fence/append');
-  const { page } = await openPresenterWindow(simulator);
-  await page.setViewportSize({ width: 640, height: 360 });
-  await expect(page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
-  const main = page.getByTestId('presenter');
-  const sizes = await main.evaluate((node) => [node.scrollWidth, node.clientWidth]);
-  expect(sizes[0]).toBe(sizes[1]);
-  // No pane cuts off what it says.
-  const cut = await main.evaluate((node) =>
-    [...node.querySelectorAll('section, .body, button, small')]
-      .filter(
-        (part) => part.scrollWidth > part.clientWidth || part.scrollHeight > part.clientHeight,
-      )
-      .filter((part) => getComputedStyle(part).display !== 'inline')
-      .map((part) => part.textContent.trim().slice(0, 40)),
-  );
-  expect(cut).toEqual([]);
-  await page.getByRole('button', { name: 'Promote broker 2' }).click();
-  await expect(currentStep(simulator.page)).toHaveText('promote');
-});
-
-test('the laser pointer and the zoom account for a scrolled stage', async ({ simulator }) => {
-  const { page } = simulator;
-  await page.setViewportSize({ width: 640, height: 360 });
-  await present(simulator, '#/kafka/slow-follower/38');
-  const part = simulator.stage.locator('.part');
-  await part.evaluate((node) => {
-    node.scrollTop = 80;
+test('a presentation works on small screens', async ({ simulator, page }) => {
+  await test.step('the laser pointer and the zoom account for a scrolled stage', async () => {
+    await page.setViewportSize({ width: 640, height: 360 });
+    await present(simulator, '#/kafka/slow-follower/38');
+    const part = simulator.stage.locator('.part');
+    await part.evaluate((node) => {
+      node.scrollTop = 80;
+    });
+    expect(await part.evaluate((node) => node.scrollTop)).toBe(80);
+    await page.mouse.move(150, 150);
+    await page.keyboard.down('l');
+    await page.mouse.move(200, 160);
+    const laser = await page.getByTestId('laser').boundingBox();
+    expect((laser?.x ?? 0) + (laser?.width ?? 0) / 2).toBeCloseTo(200, 0);
+    expect((laser?.y ?? 0) + (laser?.height ?? 0) / 2).toBeCloseTo(160, 0);
+    await page.keyboard.up('l');
+    await page.keyboard.press('3');
+    await simulator.idle();
+    const seen = await simulator.stage.boundingBox();
+    await expect
+      .poll(async () => {
+        const lane = await page.getByRole('button', { name: /^Broker 3,/ }).boundingBox();
+        if (lane === null || seen === null) return 'no lane';
+        const fits = lane.y >= seen.y - 1 && lane.y + lane.height <= seen.y + seen.height + 1;
+        return fits ? 'seen' : `${lane.y} + ${lane.height}`;
+      })
+      .toBe('seen');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('p');
+    await expect(simulator.title).toBeVisible();
   });
-  expect(await part.evaluate((node) => node.scrollTop)).toBe(80);
-  await page.mouse.move(150, 150);
-  await page.keyboard.down('l');
-  await page.mouse.move(200, 160);
-  const laser = await page.getByTestId('laser').boundingBox();
-  expect((laser?.x ?? 0) + (laser?.width ?? 0) / 2).toBeCloseTo(200, 0);
-  expect((laser?.y ?? 0) + (laser?.height ?? 0) / 2).toBeCloseTo(160, 0);
-  await page.keyboard.up('l');
-  await page.keyboard.press('3');
-  await simulator.idle();
-  const seen = await simulator.stage.boundingBox();
-  await expect
-    .poll(async () => {
-      const lane = await page.getByRole('button', { name: /^Broker 3,/ }).boundingBox();
-      if (lane === null || seen === null) return 'no lane';
-      const fits = lane.y >= seen.y - 1 && lane.y + lane.height <= seen.y + seen.height + 1;
-      return fits ? 'seen' : `${lane.y} + ${lane.height}`;
-    })
-    .toBe('seen');
-});
 
-test('on a phone the presentation buttons are large enough for a thumb', async ({ simulator }) => {
-  const { page } = simulator;
-  await page.setViewportSize({ width: 390, height: 844 });
-  await present(simulator, '#/minikafka/shrink-recover-fence/append');
-  const buttons = page.getByRole('toolbar', { name: 'Presenting' }).getByRole('button');
-  expect(await buttons.count()).toBe(6);
-  for (const button of await buttons.all()) {
-    const box = await button.boundingBox();
-    expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
-  }
-  await page.getByRole('button', { name: 'Next' }).click();
-  await expect(page.getByTestId('room-question')).toBeVisible();
+  await test.step('on a phone the presentation buttons are large enough for a thumb', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await present(simulator, '#/minikafka/shrink-recover-fence/append');
+    const buttons = page.getByRole('toolbar', { name: 'Presenting' }).getByRole('button');
+    expect(await buttons.count()).toBe(6);
+    for (const button of await buttons.all()) {
+      const box = await button.boundingBox();
+      expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
+    }
+    await page.getByRole('button', { name: 'Next' }).click();
+    await expect(page.getByTestId('room-question')).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+
+  await test.step('every step and question is readable', async () => {
+    await page.keyboard.press('p');
+    await expect(simulator.title).toBeVisible();
+    const sample = (await scenariosOfPart(1)).slice(-1);
+    expect(
+      await presentationProblems(simulator, sample, { minFontPx: MIN_FONT_PX, small: true }),
+    ).toEqual([]);
+  });
 });

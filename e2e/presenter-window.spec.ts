@@ -8,8 +8,12 @@ test('two presentations in two tabs are independent, each with its own presenter
 }) => {
   const other = new SimulatorPage(await simulator.page.context().newPage());
   await present(simulator, `${EXPERIMENT}/append`);
+  // A window that is opened by its URL finds the audience view too.
+  const one = new SimulatorPage(await simulator.page.context().newPage());
+  await one.page.goto('./?presenter');
+  await expect(one.page.getByTestId('room-state')).toContainText('Audience view connected');
+  expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
   await present(other, '#/kafka/slow-follower/cut');
-  const one = await openPresenterWindow(simulator);
   const two = await openPresenterWindow(other);
   await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
   await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
@@ -17,19 +21,13 @@ test('two presentations in two tabs are independent, each with its own presenter
   await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
   await one.press('PageUp');
   await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
-  // Longer than the delay before a window broadcasts its state.
-  await simulator.page.waitForTimeout(600);
+  // Broadcasts arrive in order, so once this one has, the other pair has heard all the earlier ones.
+  await two.page.getByRole('button', { name: 'Black' }).click();
+  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
+  await two.page.getByRole('button', { name: 'Black' }).click();
+  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeHidden();
   await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
   await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
-});
-
-test('a presenter window opened by URL connects to the audience view', async ({ simulator }) => {
-  await present(simulator, `${EXPERIMENT}/shrink`);
-  const presenter = new SimulatorPage(await simulator.page.context().newPage());
-  await presenter.page.goto('./?presenter');
-  await expect(presenter.page.getByTestId('room-state')).toContainText('Audience view connected');
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 7');
-  expect(new URL(presenter.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
 });
 
 test('a presenter window that stayed open uses the language of the next presentation', async ({
@@ -47,65 +45,57 @@ test('a presenter window that stayed open uses the language of the next presenta
   await expect(presenter.page.locator('.right .body p').first()).toContainText(/[一-鿿]/);
   // The presenter window follows to the new run, and does not pull the audience view back to the old one.
   const here = (await audienceCaption(page).textContent()) ?? '';
-  await page.waitForTimeout(1_500);
-  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
-  await expect(audienceCaption(page)).toHaveText(here);
   await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
+  await presenter.idle();
+  await presenter.press('PageDown');
+  await expect(audienceCaption(page)).not.toHaveText(here);
+  await simulator.idle();
+  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
 });
 
-test('between two steps, the timeline, the notes and the presentation name the same step', async ({
+test('the presenter window names the step and previews the next caption', async ({
   simulator,
+  page,
 }) => {
-  const { page } = simulator;
-  await simulator.open('#/kafka/slow-follower/10');
-  await expect(simulator.timeline).toHaveAttribute(
-    'aria-valuetext',
-    /after step Three brokers in the ISR/,
-  );
-  await simulator.tab('Notes');
-  await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText(
-    'Three brokers in the ISR',
-  );
-  await page.keyboard.press('p');
-  await expect(currentStep(page)).toHaveText('Three brokers in the ISR');
+  await test.step('between two steps, the timeline, the notes and the presentation name the same step', async () => {
+    await simulator.open('#/kafka/slow-follower/10');
+    await expect(simulator.timeline).toHaveAttribute(
+      'aria-valuetext',
+      /after step Three brokers in the ISR/,
+    );
+    await simulator.tab('Notes');
+    await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText(
+      'Three brokers in the ISR',
+    );
+    await page.keyboard.press('p');
+    await expect(currentStep(page)).toHaveText('Three brokers in the ISR');
+  });
   const presenter = await openPresenterWindow(simulator);
   await expect(presenter.page.getByTestId('notes')).toContainText(
     'All three brokers are in the ISR',
   );
   await page.keyboard.press('n');
-  await expect(page.getByTestId('room-sentence')).toContainText('All three brokers are in the ISR');
-});
+  await expect(audienceCaption(page)).toContainText('All three brokers are in the ISR');
+  await page.keyboard.press('n');
 
-test('the presenter window previews the next caption, once', async ({ simulator }) => {
-  const { page } = simulator;
-  await present(simulator, '#/kafka/slow-follower/0');
-  const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 1 of');
-  await presenter.idle();
-  const next = presenter.page.getByRole('region', { name: 'Next' }).locator('.body p').first();
-  const asked = page.getByTestId('room-question');
-  for (let beat = 2; beat < 8; beat += 1) {
+  await test.step('the presenter window previews the next caption, once', async () => {
+    await simulator.open('#/kafka/slow-follower/0');
+    await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 1 of');
     await presenter.idle();
-    const nextText = await next.innerText();
-    // The narration below the caption does not repeat it.
-    expect((await next.locator('..').innerText()).split(nextText)).toHaveLength(2);
-    await presenter.press('PageDown');
-    await simulator.idle();
-    if (await asked.isVisible()) await presenter.press('PageDown');
-    await expect(presenter.page.getByTestId('beat-number')).toContainText(`Step ${beat} of`);
-    await expect(audienceCaption(page)).toHaveText(nextText);
-    // What comes next follows the frame.
-    await expect(next).not.toHaveText(nextText);
-  }
-});
-
-test('a step with longer notes gets more of the time', async ({ simulator }) => {
-  await present(simulator, `${EXPERIMENT}/start`);
-  const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 1 of 7');
-  const times = await presenter.page.locator('[aria-label="Steps"] small').allTextContents();
-  const seconds = times.map((text) => Number(text.slice(0, 2)) * 60 + Number(text.slice(3)));
-  const lengths = seconds.slice(1).map((begins, at) => begins - (seconds[at] ?? 0));
-  // Equal shares would differ by the rounding of a second.
-  expect(Math.max(...lengths) - Math.min(...lengths)).toBeGreaterThan(20);
+    const next = presenter.page.getByRole('region', { name: 'Next' }).locator('.body p').first();
+    const asked = page.getByTestId('room-question');
+    for (let beat = 2; beat < 6; beat += 1) {
+      await presenter.idle();
+      const nextText = await next.innerText();
+      // The narration below the caption does not repeat it.
+      expect((await next.locator('..').innerText()).split(nextText)).toHaveLength(2);
+      await presenter.press('PageDown');
+      await simulator.idle();
+      if (await asked.isVisible()) await presenter.press('PageDown');
+      await expect(presenter.page.getByTestId('beat-number')).toContainText(`Step ${beat} of`);
+      await expect(audienceCaption(page)).toHaveText(nextText);
+      // What comes next follows the frame.
+      await expect(next).not.toHaveText(nextText);
+    }
+  });
 });

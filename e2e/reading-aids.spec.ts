@@ -5,39 +5,6 @@ import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('the transcript has the sentence of every frame, in order, grouped by step', async ({
-  simulator,
-}) => {
-  const { page } = simulator;
-  await simulator.open(`${EXPERIMENT}/0`);
-  await simulator.tab('Why');
-  const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
-  const sentences: string[] = [];
-  for (let frame = 0; frame <= last; frame += 1) {
-    sentences.push(await simulator.sentence.innerText());
-    await simulator.press('ArrowRight');
-  }
-  await simulator.tab('Events');
-  await page.getByRole('link', { name: 'Full transcript' }).click();
-  const lines = page.getByTestId('lines');
-  await expect(lines.locator('li .sentence')).toHaveText(sentences);
-  await expect(lines.getByRole('heading')).toHaveText([
-    'Both replicas are in sync',
-    'The leader appends “one”',
-    'Broker 2 leaves the ISR',
-    'acks=all is rejected',
-    'Broker 2 rejoins the ISR',
-    'Broker 2 becomes the leader',
-    'A stale request is fenced',
-  ]);
-  // A line leads to its frame.
-  await lines.getByRole('link', { name: 'Frame 5', exact: true }).click();
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(5);
-  await simulator.tab('Why');
-  await expect(simulator.sentence).toHaveText(sentences[5] ?? '');
-});
-
 test('the transcript can be copied as a text', async ({ simulator, browserName }) => {
   test.skip(browserName === 'firefox', 'its clipboard cannot be read by a test');
   const { page } = simulator;
@@ -52,53 +19,51 @@ test('the transcript can be copied as a text', async ({ simulator, browserName }
   expect(text).toContain(`5. 0 ms: ${sentence}`);
 });
 
-test('a term opens its glossary entry in place, and returns the focus', async ({ simulator }) => {
-  const { page } = simulator;
-  await simulator.open(`${EXPERIMENT}/refuse`);
-  await simulator.tab('Why');
-  const term = simulator.why.getByRole('link', { name: 'ISR', exact: true }).first();
-  await term.press('Enter');
-  const entry = page.getByTestId('term');
-  await expect(entry).toBeFocused();
-  await expect(entry).toContainText('The set of in-sync replicas');
-  await page.keyboard.press('Escape');
-  await expect(entry).toBeHidden();
-  await expect(term).toBeFocused();
-  // The whole glossary is a page, on which each entry has a URL.
-  await term.press('Enter');
-  await entry.getByRole('link', { name: 'Glossary' }).click();
-  await expect(page.getByTestId('glossary').locator('#isr')).toBeFocused();
-  await goBack(page);
-  await simulator.idle();
-  await expect(simulator.why).toBeVisible();
-});
+test('the tour and the glossary keep the focus', async ({ simulator, page }) => {
+  await test.step('the tour starts only on request, has five stops and ends with Escape', async () => {
+    await simulator.open();
+    const tour = page.getByTestId('tour');
+    await expect(tour).toBeHidden();
+    await simulator.more('Tour of the page');
+    await expect(tour).toBeFocused();
+    for (let stop = 1; stop <= 5; stop += 1) {
+      await expect(tour).toContainText(`${stop} of 5`);
+      await expect(tour).toBeInViewport({ ratio: 1 });
+      await tour.getByRole('button', { name: stop < 5 ? 'Next' : 'Done' }).press('Enter');
+    }
+    await expect(tour).toBeHidden();
+    expect(await page.evaluate(() => document.activeElement === document.body)).toBe(false);
+    // The tour does not restart by itself but can be restarted, and the page keeps working beside it.
+    await page.reload();
+    await simulator.idle();
+    await expect(tour).toBeHidden();
+    await page.keyboard.press('?');
+    await page.getByRole('dialog').getByRole('button', { name: 'Tour of the page' }).click();
+    await expect(tour).toBeFocused();
+    const frame = await simulator.frame();
+    await simulator.press('ArrowRight');
+    expect(await simulator.frame()).toBe(frame + 1);
+    await page.keyboard.press('Escape');
+    await expect(tour).toBeHidden();
+  });
 
-test('the tour starts only on request, has five stops and ends with Escape', async ({
-  simulator,
-}) => {
-  const { page } = simulator;
-  await simulator.open();
-  const tour = page.getByTestId('tour');
-  await expect(tour).toBeHidden();
-  await simulator.more('Tour of the page');
-  await expect(tour).toBeFocused();
-  for (let stop = 1; stop <= 5; stop += 1) {
-    await expect(tour).toContainText(`${stop} of 5`);
-    await expect(tour).toBeInViewport({ ratio: 1 });
-    await tour.getByRole('button', { name: stop < 5 ? 'Next' : 'Done' }).press('Enter');
-  }
-  await expect(tour).toBeHidden();
-  expect(await page.evaluate(() => document.activeElement === document.body)).toBe(false);
-  // The tour does not restart by itself but can be restarted, and the page keeps working beside it.
-  await page.reload();
-  await simulator.idle();
-  await expect(tour).toBeHidden();
-  await page.keyboard.press('?');
-  await page.getByRole('dialog').getByRole('button', { name: 'Tour of the page' }).click();
-  await expect(tour).toBeFocused();
-  const frame = await simulator.frame();
-  await simulator.press('ArrowRight');
-  expect(await simulator.frame()).toBe(frame + 1);
-  await page.keyboard.press('Escape');
-  await expect(tour).toBeHidden();
+  await test.step('a term opens its glossary entry in place, and returns the focus', async () => {
+    await simulator.open(`${EXPERIMENT}/refuse`);
+    await simulator.tab('Why');
+    const term = simulator.why.getByRole('link', { name: 'ISR', exact: true }).first();
+    await term.press('Enter');
+    const entry = page.getByTestId('term');
+    await expect(entry).toBeFocused();
+    await expect(entry).toContainText('The set of in-sync replicas');
+    await page.keyboard.press('Escape');
+    await expect(entry).toBeHidden();
+    await expect(term).toBeFocused();
+    // The whole glossary is a page, on which each entry has a URL.
+    await term.press('Enter');
+    await entry.getByRole('link', { name: 'Glossary' }).click();
+    await expect(page.getByTestId('glossary').locator('#isr')).toBeFocused();
+    await goBack(page);
+    await simulator.idle();
+    await expect(simulator.why).toBeVisible();
+  });
 });

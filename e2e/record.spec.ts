@@ -208,22 +208,53 @@ test('the stage matches its reference screenshots', async () => {
   expectSuccess(await record(['--check']));
 });
 
-test('--update adds a reference for a scenario that has none, and a difference is reported', async () => {
-  const list = join(folder, 'references.json');
-  const args = ['two-clocks', '--check', '--pictures', folder];
-  writeFileSync(list, '[]');
-  const missing = await record(args);
-  expect(missing.code).toBe(1);
-  expect(missing.text).toContain('two-clocks has no reference screenshot');
+test(
+  '--update adds a reference for a scenario that has none, and a difference is reported',
+  FULL,
+  async () => {
+    const list = join(folder, 'references.json');
+    const args = ['two-clocks', '--check', '--pictures', folder];
+    writeFileSync(list, '[]');
+    const missing = await record(args);
+    expect(missing.code).toBe(1);
+    expect(missing.text).toContain('two-clocks has no reference screenshot');
 
-  expectSuccess(await record([...args, '--update']));
-  expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
-  expectSuccess(await record(args));
+    expectSuccess(await record([...args, '--update']));
+    expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
+    expectSuccess(await record(args));
 
-  writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
-  const { code, text } = await record(args);
-  expect(code).toBe(1);
-  expect(text).toContain('Screenshots compared: 1, different: 1');
-  const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
-  expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
+    writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
+    const { code, text } = await record(args);
+    expect(code).toBe(1);
+    expect(text).toContain('Screenshots compared: 1, different: 1');
+    const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
+    expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
+  },
+);
+
+test('a comparison and a lesson file are recorded, and the lesson’s text stays text', async () => {
+  const markup = '<u>x</u>';
+  const file = join(folder, 'markup.lesson.json');
+  const beat = { name: markup, text: `${markup} --> & more.` };
+  const steps = [
+    {
+      command: { type: 'produce', acks: '1', values: [markup] },
+      beat: { label: 'write', ...beat },
+    },
+  ];
+  const start = { label: 'start', ...beat };
+  writeFileSync(
+    file,
+    JSON.stringify({ title: markup, summary: markup, modelId: 'minikafka', start, steps }),
+  );
+  const small = ['--size', '320x180', '--fps', '1', '--pace', '10', '--format', 'mp4'];
+  expectSuccess(await record(['versus/retry', file, ...small]));
+  const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+  expect(read('versus-retry.mp4')).toContain('ftyp');
+  expect(read('versus-retry.vtt')).toContain(
+    'The write of “a” is acknowledged in MiniKafka, but is still waiting in Kafka.',
+  );
+  expect(read('markup.lesson.vtt')).toContain('&lt;u&gt;x&lt;/u&gt; --&gt; &amp; more.');
+  expect(read('index.html')).toContain('&lt;u&gt;x&lt;/u&gt;');
+  expect(read('index.html') + read('markup.lesson.vtt')).not.toContain('<u>');
 });

@@ -18,29 +18,34 @@ async function read(simulator: SimulatorPage, hash: string): Promise<void> {
   await simulator.idle();
 }
 
-test.describe('reference pages', () => {
+test('each reference page opens by URL and by link, is accessible, and Back returns to the frame', async ({
+  simulator,
+  page,
+}) => {
+  test.slow();
+  const heading = page.getByRole('heading', { level: 1 });
   for (const [hash, title] of PAGES) {
-    test(`${title} opens by URL and by link, and Back returns to the frame`, async ({
-      simulator,
-    }) => {
-      await read(simulator, hash);
-      await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(title);
-      await expect(simulator.page).toHaveTitle(`${title} · isrscope`);
-
-      await simulator.open('#/kafka/slow-follower/proposed');
-      const frame = await simulator.frame();
-      await simulator.more(title);
-      await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(title);
-      await expect(simulator.page.getByRole('heading', { level: 1 })).toBeFocused();
-      expect(new URL(simulator.page.url()).hash).toBe(hash);
-      await goBack(simulator.page);
-      await simulator.idle();
-      await expect(simulator.title).toContainText('A lagging follower is removed');
-      expect(await simulator.frame()).toBe(frame);
-    });
+    await read(simulator, hash);
+    await expect(heading).toHaveText(title);
+    await expect(page).toHaveTitle(`${title} · isrscope`);
+    expect(await violationsInBothThemes(page), hash).toEqual([]);
   }
+  await simulator.open('#/kafka/slow-follower/proposed');
+  const frame = await simulator.frame();
+  for (const [hash, title] of PAGES) {
+    await simulator.more(title);
+    await expect(heading).toHaveText(title);
+    await expect(heading).toBeFocused();
+    expect(new URL(page.url()).hash).toBe(hash);
+    await goBack(page);
+    await expect(simulator.title).toContainText('A lagging follower is removed');
+    await simulator.idle();
+    expect(await simulator.frame()).toBe(frame);
+  }
+});
 
-  test('c opens the comparisons, and Back returns', async ({ simulator }) => {
+test('reference pages lead to runs and back', async ({ simulator, page }) => {
+  await test.step('c opens the comparisons, and Back returns', async () => {
     await simulator.open('#/kafka/slow-follower/proposed');
     await simulator.page.keyboard.press('c');
     await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(
@@ -51,7 +56,7 @@ test.describe('reference pages', () => {
     await expect(simulator.title).toContainText('A lagging follower is removed');
   });
 
-  test('arrow keys do not move the run behind them', async ({ simulator }) => {
+  await test.step('arrow keys do not move the run behind them', async () => {
     await simulator.open('#/kafka/slow-follower/proposed');
     const frame = await simulator.frame();
     await simulator.page.evaluate(() => {
@@ -67,68 +72,48 @@ test.describe('reference pages', () => {
     expect(await simulator.frame()).toBe(frame);
   });
 
-  test('an unknown comparison in the URL is explained', async ({ simulator }) => {
-    await simulator.open('#/kips/nothing');
-    await expect(simulator.page.getByRole('alert')).toContainText(
-      'There is no comparison “nothing”',
-    );
-    await simulator.page.getByRole('link', { name: 'All changes' }).click();
-    await expect(simulator.page.getByTestId('kips')).toContainText('Observed on real clusters');
+  await test.step('a question’s link opens its step, and Back returns to the question', async () => {
+    await read(simulator, '#/questions');
+    const article = page
+      .getByRole('article')
+      .filter({ hasText: 'How do the brokers find out about the change?' });
+    const link = article.getByRole('link', {
+      name: 'A lagging follower is removed from the ISR, step “High watermark jumps to 3”',
+    });
+    await link.click();
+    await simulator.idle();
+    await expect(simulator.title).toContainText('A lagging follower is removed');
+    await expect(simulator.captionText).toContainText('The controller’s response arrives');
+    await goBack(page);
+    await expect(link).toBeFocused();
+    await expect(link).toBeInViewport();
   });
-});
 
-test('a question’s link opens its step, and Back returns to the question', async ({
-  simulator,
-}) => {
-  const { page } = simulator;
-  await read(simulator, '#/questions');
-  const article = page
-    .getByRole('article')
-    .filter({ hasText: 'How do the brokers find out about the change?' });
-  const link = article.getByRole('link', {
-    name: 'A lagging follower is removed from the ISR, step “High watermark jumps to 3”',
+  await test.step('a section of a page has a URL', async () => {
+    await simulator.open('#/fidelity/left-out');
+    const heading = simulator.page.getByRole('heading', { name: 'Left out' });
+    await expect(heading).toBeFocused();
+    await expect(heading).toBeInViewport();
   });
-  await link.click();
-  await simulator.idle();
-  await expect(simulator.title).toContainText('A lagging follower is removed');
-  await expect(simulator.captionText).toContainText('The controller’s response arrives');
-  await goBack(page);
-  await expect(link).toBeFocused();
-  await expect(link).toBeInViewport();
-});
 
-test('a section of a page has a URL', async ({ simulator }) => {
-  await simulator.open('#/fidelity/left-out');
-  const heading = simulator.page.getByRole('heading', { name: 'Left out' });
-  await expect(heading).toBeFocused();
-  await expect(heading).toBeInViewport();
-});
-
-for (const hash of URLS) {
-  test(`axe finds nothing on ${hash}`, async ({ simulator }) => {
-    await read(simulator, hash);
-    expect(await violationsInBothThemes(simulator.page)).toEqual([]);
+  await test.step('on a phone nothing is cut off sideways, and both stages are there', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    for (const hash of URLS) {
+      await read(simulator, hash);
+      const overflow = await page
+        .locator('main')
+        .evaluate((main) => main.scrollWidth - main.clientWidth);
+      expect(overflow, hash).toBeLessThanOrEqual(0);
+      const small = await page
+        .locator('button:visible')
+        .evaluateAll((buttons) =>
+          buttons.filter((button) => button.getBoundingClientRect().height < 43.5).map(String),
+        );
+      expect(small, hash).toEqual([]);
+    }
+    await expect(page.getByTestId('compared')).toHaveCount(2);
+    await simulator.open('#/kafka/slow-follower/proposed');
+    await simulator.more('Questions');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');
   });
-}
-
-test('on a phone nothing is cut off sideways, and both stages are there', async ({ simulator }) => {
-  const { page } = simulator;
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const hash of URLS) {
-    await read(simulator, hash);
-    const overflow = await page
-      .locator('main')
-      .evaluate((main) => main.scrollWidth - main.clientWidth);
-    expect(overflow, hash).toBeLessThanOrEqual(0);
-    const small = await page
-      .locator('button:visible')
-      .evaluateAll((buttons) =>
-        buttons.filter((button) => button.getBoundingClientRect().height < 43.5).map(String),
-      );
-    expect(small, hash).toEqual([]);
-  }
-  await expect(page.getByTestId('compared')).toHaveCount(2);
-  await simulator.open('#/kafka/slow-follower/proposed');
-  await simulator.more('Questions');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');
 });

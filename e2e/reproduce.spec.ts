@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
-import { expect, FULL, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
 function button(page: Page, name: string) {
   return page.getByRole('button', { name, exact: true });
@@ -16,17 +16,25 @@ async function reproduceRows(page: Page, rows: readonly (readonly [number, strin
   await button(page, 'Reproduce in the sandbox').click();
 }
 
-test('the example is reproduced in the sandbox, where an event shows its log line', async ({
+test('the example plays, and is reproduced in the sandbox, where an event shows its log line', async ({
   simulator,
   page,
 }) => {
+  test.slow();
   await simulator.open('#/logs');
   await page.getByText('Try an example').click();
+  await expect(simulator.stage).toBeVisible();
+  await page.keyboard.press('5');
+  await page.keyboard.press('Space');
+  await expect(simulator.caption).toContainText('Broker 1 rejoins the ISR.', { timeout: 60_000 });
   await button(page, 'Reproduce in the sandbox').click();
 
   const notice = page.getByTestId('reproduction-notice');
   await notice.getByText('One possible history.').click({ timeout: 60_000 });
   await expect(notice).toContainText('passes through all 7 states');
+  expect(
+    await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),
+  ).toEqual([]);
   await expect(button(page, 'Replay with…')).toBeVisible();
 
   await simulator.tab('Events');
@@ -42,31 +50,7 @@ test('the example is reproduced in the sandbox, where an event shows its log lin
   await expect(log).toContainText(/Setting new leader for .* to 2 using ELR/);
 });
 
-test(
-  'without a history, the change is named and the part before it opens',
-  FULL,
-  async ({ simulator, page }) => {
-    await simulator.open('#/logs');
-    await reproduceRows(page, [
-      [1, '1,2,3'],
-      [1, '1,2'],
-      [3, '1,2'],
-    ]);
-    await expect(page.getByTestId('reproduce').getByRole('alert')).toContainText('state 3 of 3');
-    await button(page, 'Reproduce the 2 states before it').click();
-
-    const notice = page.getByTestId('reproduction-notice');
-    await expect(notice.getByText('the first 2 of the 3 states')).toBeVisible();
-    await expect(page.locator('body')).not.toContainText('secret');
-    expect(
-      await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),
-    ).toEqual([]);
-    await notice.getByRole('link', { name: 'Back to your logs' }).click();
-    await expect(page.getByRole('heading', { name: 'secret-0' })).toBeVisible();
-  },
-);
-
-test('a long search can be cancelled', FULL, async ({ simulator, page }) => {
+test('a long search can be cancelled', async ({ simulator, page }) => {
   await simulator.open('#/logs');
   await reproduceRows(
     page,

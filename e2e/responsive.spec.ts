@@ -33,67 +33,68 @@ for (const [width, details] of [
   );
 }
 
-test('on a phone the menu has the top bar’s actions, and rows are high enough for a thumb', async ({
-  simulator,
-  page,
-}) => {
+test('on a phone the stage, the menu and the branches fit', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open('#/kafka/slow-follower/38');
-  await page.getByRole('button', { name: 'More actions' }).click();
-  for (const name of ['Share', 'Present', 'Sandbox']) {
-    const item = page.getByTestId('more-menu').getByRole('button', { name });
-    await expect(item).toBeInViewport({ ratio: 1 });
-    expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);
-  }
-  const row = await simulator.libraryRow('dead-follower');
-  expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
-  await row.click();
-  await expect(simulator.title).toContainText('removes a crashed follower');
+
+  await test.step('a phone keeps the pins, the lag ring and the controller', async () => {
+    await simulator.open('#/kafka/slow-follower/38');
+    for (const testId of ['pin-2', 'pin-3', 'lag', 'min-isr'])
+      await expect(simulator.stage.getByTestId(testId)).toBeInViewport();
+    await simulator.inspect(simulator.stage.getByTestId('controller-card'));
+    await expect(simulator.why.getByLabel('Details')).toContainText('record 3');
+    await page.getByRole('button', { name: 'Close the inspector' }).click();
+  });
+
+  await test.step('on a phone the menu has the top bar’s actions, and rows are high enough for a thumb', async () => {
+    await simulator.open('#/kafka/slow-follower/38');
+    await page.getByRole('button', { name: 'More actions' }).click();
+    for (const name of ['Share', 'Present', 'Sandbox']) {
+      const item = page.getByTestId('more-menu').getByRole('button', { name });
+      await expect(item).toBeInViewport({ ratio: 1 });
+      expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);
+    }
+    const row = await simulator.libraryRow('dead-follower');
+    expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
+    await row.click();
+    await expect(simulator.title).toContainText('removes a crashed follower');
+  });
+
+  await test.step('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async () => {
+    await simulator.open('#/minikafka/shrink-recover-fence/4');
+    await simulator.press('b');
+    const runs = page.getByLabel('Branches of this run');
+    await runs.scrollIntoViewIfNeeded();
+    await expect(runs).toBeInViewport({ ratio: 1 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  });
 });
 
-test('on a portrait tablet the stage, the caption and the timeline are all in view', async ({
-  simulator,
-  page,
-}) => {
-  await page.setViewportSize({ width: 768, height: 1024 });
-  await simulator.open('#/kafka/slow-follower/38');
-  for (const part of [
-    simulator.stage,
-    simulator.captionText,
-    page.getByRole('button', { name: 'Play (Space)' }),
-  ])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  await expect(simulator.timeline).toBeInViewport();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(768);
-});
+test('a tablet and a narrow panel show everything whole', async ({ simulator, page }) => {
+  await test.step('on a portrait tablet the stage, the caption and the timeline are all in view', async () => {
+    await page.setViewportSize({ width: 768, height: 1024 });
+    await simulator.open('#/kafka/slow-follower/38');
+    for (const part of [
+      simulator.stage,
+      simulator.captionText,
+      page.getByRole('button', { name: 'Play (Space)' }),
+    ])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    await expect(simulator.timeline).toBeInViewport();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(768);
+  });
 
-test('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async ({
-  simulator,
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open('#/minikafka/shrink-recover-fence/4');
-  await simulator.press('b');
-  const runs = page.getByLabel('Branches of this run');
-  await runs.scrollIntoViewIfNeeded();
-  await expect(runs).toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-});
-
-test('what was compared for several brokers is seen whole in the narrow panel', async ({
-  simulator,
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await simulator.open('#/minikafka/min-insync/18');
-  await simulator.tab('Why');
-  const table = page.getByRole('table', { name: /^Values compared by/ });
-  await expect(table.getByRole('columnheader')).toHaveText(['broker 2', 'broker 3']);
-  await expect(table.getByRole('cell')).toHaveCount(6);
-  const panel = await page.getByRole('tabpanel').boundingBox();
-  const box = await table.boundingBox();
-  expect(box?.width ?? 0).toBeGreaterThan(0);
-  expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(
-    (panel?.x ?? 0) + (panel?.width ?? 0),
-  );
+  await test.step('what was compared for several brokers is seen whole in the narrow panel', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await simulator.open('#/minikafka/min-insync/18');
+    await simulator.tab('Why');
+    const table = page.getByRole('table', { name: /^Values compared by/ });
+    await expect(table.getByRole('columnheader')).toHaveText(['broker 2', 'broker 3']);
+    await expect(table.getByRole('cell')).toHaveCount(6);
+    const panel = await page.getByRole('tabpanel').boundingBox();
+    const box = await table.boundingBox();
+    expect(box?.width ?? 0).toBeGreaterThan(0);
+    expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(
+      (panel?.x ?? 0) + (panel?.width ?? 0),
+    );
+  });
 });

@@ -12,7 +12,7 @@ export async function openMenuOf(simulator: SimulatorPage, testId: string): Prom
 }
 
 /** Chooses an item of the open menu, and goes to the last frame of its command. */
-export async function choose(simulator: SimulatorPage, name: string): Promise<void> {
+async function choose(simulator: SimulatorPage, name: string): Promise<void> {
   await menuItem(simulator, name).click();
   await simulator.idle();
   await simulator.press('End');

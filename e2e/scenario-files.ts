@@ -19,12 +19,11 @@ async function allScenarios(): Promise<readonly Scenario[]> {
 }
 
 /** The scenarios are dealt into parts, one test each, so that a long pass keeps both workers busy. */
-export const PARTS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
+export const PARTS = Array.from({ length: 16 }, (_, index) => index + 1);
 
-/** Every eighth scenario. Each part has scenarios of both models. */
+/** Every sixteenth scenario. The first part has scenarios of both models. */
 export async function scenariosOfPart(part: number): Promise<readonly Scenario[]> {
   const scenarios = (await allScenarios()).filter((_, index) => index % PARTS.length === part - 1);
-  if (scenarios.length < 10)
-    throw new Error(`Part ${part} has only ${scenarios.length} scenarios.`);
+  if (scenarios.length < 5) throw new Error(`Part ${part} has only ${scenarios.length} scenarios.`);
   return scenarios;
 }

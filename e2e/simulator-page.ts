@@ -266,6 +266,12 @@ export const test = base.extend<
     await use(context.pages()[0] ?? (await context.newPage()));
   },
   simulator: async ({ page }, use) => {
+    // Not every browser logs a violation as an error.
+    await page.addInitScript(() => {
+      document.addEventListener('securitypolicyviolation', (event) => {
+        console.error(`refused: ${event.effectiveDirective} ${event.blockedURI}`);
+      });
+    });
     await use(new SimulatorPage(page));
   },
   noProblems: [

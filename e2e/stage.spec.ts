@@ -67,7 +67,8 @@ for (const [width, height, details] of [
   for (const part of PARTS) {
     test(
       `at ${width}x${height} the stage shows the expected state and no text overlaps, part ${part}`,
-      details,
+      // `npm test` checks a sample here. Unit and page tests check the layout and the state of every scenario.
+      part === 1 ? details : FULL,
       async ({ simulator, browserName }) => {
         await simulator.page.setViewportSize({ width, height });
         await simulator.page.emulateMedia({ reducedMotion: 'reduce' });

@@ -1,6 +1,6 @@
 import { chromium, type BrowserContext, type LaunchOptions, type Page } from '@playwright/test';
 import { savedFile } from './saved-file';
-import { branchWith, expect, SimulatorPage, test } from './simulator-page';
+import { branchWith, expect, SimulatorPage, FULL, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
@@ -16,37 +16,37 @@ function startProfile(
   });
 }
 
-test('a reload gives back run, branch and playhead', async ({ simulator }) => {
+test('a run comes back after a reload, a closed tab and a crashed tab', async ({
+  simulator,
+  context,
+  browserName,
+}) => {
   await branchWith(simulator, 'kept');
   const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
+  const expectRun = async (shown: SimulatorPage): Promise<void> => {
+    await expect(shown.title).toHaveText(title);
+    expect(await shown.frame()).toBe(frame);
+  };
+  const resume = async (): Promise<SimulatorPage> => {
+    const again = new SimulatorPage(await context.newPage());
+    await again.resume();
+    await expectRun(again);
+    return again;
+  };
   await simulator.page.reload();
   await simulator.idle();
-  await expect(simulator.title).toHaveText(title);
-  expect(await simulator.frame()).toBe(frame);
-});
+  await expectRun(simulator);
 
-test('a closed tab comes back without an address', async ({ simulator, context }) => {
-  await branchWith(simulator, 'kept');
-  const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
   await simulator.page.close();
-  const again = new SimulatorPage(await context.newPage());
-  await again.resume();
-  await expect(again.title).toHaveText(title);
-  expect(await again.frame()).toBe(frame);
-});
+  const { page } = await resume();
 
-test('a crashed tab comes back', async ({ simulator, context, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium can be made to crash a tab');
-  await branchWith(simulator, 'kept');
-  const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
-  const crashed = simulator.page.waitForEvent('crash');
-  const cdp = await context.newCDPSession(simulator.page);
+  // Only Chromium can be made to crash a tab.
+  if (browserName !== 'chromium') return;
+  const crashed = page.waitForEvent('crash');
+  const cdp = await context.newCDPSession(page);
   void cdp.send('Page.crash').catch(() => undefined);
   await crashed;
-  const again = new SimulatorPage(await context.newPage());
-  await again.resume();
-  await expect(again.title).toHaveText(title);
-  expect(await again.frame()).toBe(frame);
+  await resume();
 });
 
 test('a second tab follows the first and takes over when it closes', async ({
@@ -119,7 +119,8 @@ async function tamper(page: Page, ending: string, change: string): Promise<void>
   );
 }
 
-test.describe('stored runs that cannot be used', () => {
+// src/app/page-tests/storage.page.test.ts checks the same without a browser.
+test.describe('stored runs that cannot be used', FULL, () => {
   for (const [kind, change, words] of [
     ['a run whose stored logs differ from the replay', 'different', '“other”'],
     ['a run of a newer version', 'newer', 'newer'],
@@ -150,7 +151,7 @@ test.describe('stored runs that cannot be used', () => {
   }
 });
 
-test.describe('storage that does not work', () => {
+test.describe('storage that does not work', FULL, () => {
   test('denied: the page says so and the run continues in memory', async ({ simulator }) => {
     await simulator.page.route(/simulator.*\.js/, async (route) => {
       const response = await route.fetch();
@@ -202,4 +203,23 @@ test.describe('storage that does not work', () => {
       await expect(simulator.page.getByTestId('events')).not.toContainText('“unsaved”');
     });
   });
+});
+
+test('persistent storage is requested for the user’s first run, not for a lesson', async ({
+  simulator,
+  page,
+}) => {
+  await page.addInitScript(() => {
+    if (!isSecureContext) return;
+    navigator.storage.persist = () => {
+      document.body.dataset['persistRequests'] =
+        `${document.body.dataset['persistRequests'] ?? ''}x`;
+      return Promise.resolve(false);
+    };
+  });
+  await simulator.open('#/kafka/slow-follower/5');
+  await expect(page.locator('body')).not.toHaveAttribute('data-persist-requests');
+  await branchWith(simulator, 'a');
+  await simulator.command('produce', { Records: 'b', acks: '1' });
+  await expect(page.locator('body')).toHaveAttribute('data-persist-requests', 'x');
 });

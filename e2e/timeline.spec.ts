@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test';
-import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
 const timelineOf = (page: Page): Locator => page.locator('[data-timeline]');
@@ -36,126 +35,6 @@ async function unreadableLabels(page: Page): Promise<string[]> {
   });
 }
 
-test('the timeline is slim and has three controls and few words', async ({ simulator, page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await simulator.open('#/kafka/slow-follower/0');
-  const timeline = timelineOf(page);
-  await expect(page.getByTestId('clock')).toHaveText('0.000 s');
-  for (const key of ['Home', 'End']) {
-    await simulator.press(key);
-    expect((await boxOf(timeline)).height).toBeLessThanOrEqual(105);
-    await expect(timeline.locator('button, select, [tabindex]')).toHaveCount(3);
-    expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(45);
-  }
-  await expect(page.getByTestId('clock')).toHaveText('33.060 s');
-});
-
-test('every label is whole and readable, from a desktop to a phone', async ({
-  simulator,
-  page,
-}) => {
-  for (const scenario of ['slow-follower', 'frozen-leader']) {
-    await simulator.open(`#/kafka/${scenario}/0`);
-    await simulator.press('End');
-    for (const width of [1366, 768, 390]) {
-      await page.setViewportSize({ width, height: 768 });
-      await expect.poll(() => unreadableLabels(page)).toEqual([]);
-    }
-  }
-});
-
-test('nothing beyond an unanswered question is shown, from frame 0 on', async ({
-  simulator,
-  page,
-}) => {
-  // Wide enough for the names of two neighbouring steps.
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  await simulator.open('#/minikafka/shrink-recover-fence/0');
-  const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
-  const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Broker 2 leaves the ISR' });
-  await expect(page.getByTestId('timeline-hidden')).toBeVisible();
-  await expect(outOfSync.or(shrink)).toHaveCount(0);
-  await simulator.press('Shift+ArrowRight');
-  await expect(outOfSync.or(shrink)).toHaveCount(0);
-  await page.locator('.choices').getByRole('button').first().click();
-  await expect(shrink).toBeVisible();
-  await simulator.press('Home');
-  await expect(outOfSync).toBeVisible();
-});
-
-test('an embed without questions shows the whole run', async ({ page }) => {
-  await page.goto('./?embed=1&frame=0#/kafka/slow-follower');
-  await expect(timelineOf(page).getByText('out of sync')).toBeVisible();
-  await expect(page.getByTestId('timeline-hidden')).toHaveCount(0);
-});
-
-test('a step is reached by its label, or by its tick if the label has no room', async ({
-  simulator,
-  page,
-}) => {
-  const { timeline } = simulator;
-  await simulator.open('#/kafka/slow-follower/granted');
-  const frame = await simulator.frame();
-  await expect(timeline).toHaveAttribute('aria-valuetext', /, step Controller shrinks the ISR$/);
-  await simulator.press('End');
-  const steps = page.getByTestId('timeline-step');
-  await expect(steps.filter({ hasText: 'Controller shrinks the ISR' })).toHaveCount(0);
-  const box = await boxOf(timeline);
-  const x = box.x + (box.width * (frame + 0.5)) / ((await simulator.frame()) + 1);
-  await page.mouse.move(x, box.bottom - 31);
-  await expect(page.getByTestId('timeline-tooltip')).toHaveText(
-    `Controller shrinks the ISR (frame ${frame})`,
-  );
-  await page.mouse.click(x, box.bottom - 31);
-  await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
-  const label = await boxOf(steps.filter({ hasText: 'Leader appends “b”' }));
-  await page.mouse.click(label.x + 50, label.y + 8);
-  await expect(timeline).toHaveAttribute('aria-valuetext', /, step Leader appends “b”$/);
-});
-
-test('the speed list follows the keys, and the clock names the pace while playing', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.enableAnimation();
-  await simulator.open('#/kafka/slow-follower/0');
-  const speed = timelineOf(page).getByLabel('Speed');
-  await simulator.press('3');
-  await expect(speed).toHaveValue('3');
-  await speed.selectOption({ label: '0.5×' });
-  await page.getByRole('button', { name: 'Play (Space)' }).click();
-  await expect(page.getByTestId('pace')).toHaveText(/slow motion|fast-forward/);
-  await page.getByRole('button', { name: 'Pause (Space)' }).click();
-  await expect(page.getByTestId('pace')).toBeEmpty();
-});
-
-test('branch controls appear with the first branch and switch between the runs', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open('#/kafka/frozen-leader/25');
-  const list = page.getByLabel('Branches of this run');
-  await expect(list).toHaveCount(0);
-  await simulator.press('b');
-  await expect(simulator.title).toContainText('Branch 1');
-  expect(await violationsInBothThemes(page)).toEqual([]);
-  const original = page.getByRole('button', { name: /^Open “Original run”/ });
-  const divergesAfter = /\d+$/.exec((await original.getAttribute('aria-label')) ?? '')?.[0] ?? '';
-  await original.click();
-  await expect(simulator.title).not.toContainText('Branch 1');
-  await list.selectOption({ index: 1 });
-  await expect(simulator.title).toContainText('Branch 1');
-  await expect(simulator.timeline).toHaveAttribute('aria-valuenow', divergesAfter);
-});
-
-test('a violated invariant has a button that goes to its frame', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/two-rounds/76');
-  const violation = page.getByRole('button', { name: /^Frame \d+ violates/ }).first();
-  const frame = /\d+/.exec((await violation.getAttribute('aria-label')) ?? '')?.[0] ?? '';
-  await violation.click();
-  await expect(simulator.timeline).toHaveAttribute('aria-valuenow', frame);
-});
-
 test('the playhead and the focus ring cross no words', async ({ simulator, page, browserName }) => {
   test.skip(
     browserName === 'firefox',
@@ -175,4 +54,68 @@ test('the playhead and the focus ring cross no words', async ({ simulator, page,
     await simulator.timeline.blur();
     expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
   }
+});
+
+test('the timeline is readable and leads to every step', async ({ simulator, page }) => {
+  await test.step('a step is reached by its label, or by its tick if the label has no room', async () => {
+    const { timeline } = simulator;
+    await simulator.open('#/kafka/slow-follower/granted');
+    const frame = await simulator.frame();
+    await expect(timeline).toHaveAttribute('aria-valuetext', /, step Controller shrinks the ISR$/);
+    await simulator.press('End');
+    const steps = page.getByTestId('timeline-step');
+    await expect(steps.filter({ hasText: 'Controller shrinks the ISR' })).toHaveCount(0);
+    const box = await boxOf(timeline);
+    const x = box.x + (box.width * (frame + 0.5)) / ((await simulator.frame()) + 1);
+    await page.mouse.move(x, box.bottom - 31);
+    await expect(page.getByTestId('timeline-tooltip')).toHaveText(
+      `Controller shrinks the ISR (frame ${frame})`,
+    );
+    await page.mouse.click(x, box.bottom - 31);
+    await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
+    const label = await boxOf(steps.filter({ hasText: 'Leader appends “b”' }));
+    await page.mouse.click(label.x + 50, label.y + 8);
+    await expect(timeline).toHaveAttribute('aria-valuetext', /, step Leader appends “b”$/);
+  });
+
+  await test.step('the timeline is slim and has three controls and few words', async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await simulator.open('#/kafka/slow-follower/0');
+    const timeline = timelineOf(page);
+    await expect(page.getByTestId('clock')).toHaveText('0.000 s');
+    for (const key of ['Home', 'End']) {
+      await simulator.press(key);
+      expect((await boxOf(timeline)).height).toBeLessThanOrEqual(105);
+      await expect(timeline.locator('button, select, [tabindex]')).toHaveCount(3);
+      expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(45);
+    }
+    await expect(page.getByTestId('clock')).toHaveText('33.060 s');
+  });
+
+  await test.step('every label is whole and readable, from a desktop to a phone', async () => {
+    for (const scenario of ['slow-follower', 'frozen-leader']) {
+      await simulator.open(`#/kafka/${scenario}/0`);
+      await simulator.press('End');
+      for (const width of [1366, 768, 390]) {
+        await page.setViewportSize({ width, height: 768 });
+        await expect.poll(() => unreadableLabels(page)).toEqual([]);
+      }
+    }
+  });
+
+  await test.step('nothing beyond an unanswered question is shown, from frame 0 on', async () => {
+    // Wide enough for the names of two neighbouring steps.
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await simulator.open('#/minikafka/shrink-recover-fence/0');
+    const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
+    const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Broker 2 leaves the ISR' });
+    await expect(page.getByTestId('timeline-hidden')).toBeVisible();
+    await expect(outOfSync.or(shrink)).toHaveCount(0);
+    await simulator.press('Shift+ArrowRight');
+    await expect(outOfSync.or(shrink)).toHaveCount(0);
+    await page.locator('.choices').getByRole('button').first().click();
+    await expect(shrink).toBeVisible();
+    await simulator.press('Home');
+    await expect(outOfSync).toBeVisible();
+  });
 });

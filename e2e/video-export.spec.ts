@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { violations } from './axe';
+import { expectProgressOfEncodedFrames, watchProgress } from './export-progress';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
 test.skip(
@@ -139,6 +140,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   simulator,
   page,
 }) => {
+  await watchProgress(page);
   const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
   await expect(dialog.getByTestId('export-plan')).toContainText(/about \d/);
   await choose(dialog, '720', 8, 9);
@@ -149,6 +151,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   await dialog.getByRole('button', { name: 'Export' }).click();
   const save = dialog.getByRole('link', { name: 'Save video' });
   await expect(save).toBeFocused({ timeout: 40_000 });
+  await expectProgressOfEncodedFrames(page);
   const at = 1.9;
   const { size, duration, png } = await played(page, at);
   const cues = await captions(page);
@@ -177,30 +180,16 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   expect(await differing(page, png, other)).toBeGreaterThan(0.006);
 });
 
-test('a cancelled export leaves nothing behind', async ({ simulator, page }) => {
-  const dialog = await dialogAt(simulator, '#/kafka/slow-follower/20');
-  await dialog.getByLabel('Size').selectOption('360');
-  const before = await page.evaluate(() => document.body.childElementCount);
-  await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.getByRole('progressbar')).toBeVisible();
-  await expect(dialog.getByText(/^Frame [1-9]\d* of/)).toBeVisible();
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(dialog.getByRole('button', { name: 'Export' })).toBeFocused();
-  await expect.poll(() => page.evaluate(() => document.body.childElementCount)).toBe(before);
-  await expect.poll(() => page.workers().length).toBe(1);
-  // The page goes on where it was, and what was chosen is kept.
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  expect(await simulator.frame()).toBe(20);
-  await page.keyboard.press('v');
-  await expect(dialog.getByLabel('Size')).toHaveValue('360');
-});
-
-test('a browser without an encoder says so, and makes a GIF', async ({ simulator, page }) => {
+test('a browser without an encoder says so, and makes a GIF of a comparison', async ({
+  simulator,
+  page,
+}) => {
   await page.addInitScript(() => {
     Reflect.deleteProperty(globalThis, 'VideoEncoder');
   });
-  const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
+  await simulator.open('#/versus/retry');
+  await page.getByRole('button', { name: 'Export video' }).click();
+  const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('radio', { name: 'WebM' })).toBeDisabled();
   await expect(dialog.getByTestId('export-plan')).toContainText('cannot encode video');
   await expect(dialog.getByRole('button', { name: 'Export' })).toBeDisabled();
@@ -218,13 +207,40 @@ test('a browser without an encoder says so, and makes a GIF', async ({ simulator
   expect(gif).toEqual([640, 360]);
 });
 
-test('an invalid export is rejected with the reason', async ({ simulator, page }) => {
-  const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
-  await choose(dialog, '360', 9, 3);
-  await expect(dialog.getByTestId('export-plan')).toContainText('the smaller one first');
-  await expect(dialog.getByRole('button', { name: 'Export' })).toBeDisabled();
-  await dialog.getByRole('radio', { name: 'GIF' }).check();
-  await dialog.getByRole('radio', { name: 'Whole run' }).check();
-  await expect(dialog.getByTestId('export-plan')).toContainText('A GIF can be at most 1 min');
-  expect(await violations(page)).toEqual([]);
+test('an invalid export is rejected, and a cancelled one leaves nothing behind', async ({
+  simulator,
+  page,
+}) => {
+  await test.step('an invalid export is rejected with the reason', async () => {
+    const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
+    await choose(dialog, '360', 9, 3);
+    await expect(dialog.getByTestId('export-plan')).toContainText('the smaller one first');
+    await expect(dialog.getByRole('button', { name: 'Export' })).toBeDisabled();
+    await dialog.getByRole('radio', { name: 'GIF' }).check();
+    await dialog.getByRole('radio', { name: 'Whole run' }).check();
+    await expect(dialog.getByTestId('export-plan')).toContainText('A GIF can be at most 1 min');
+    expect(await violations(page, { within: 'dialog' })).toEqual([]);
+    await dialog.getByRole('radio', { name: 'WebM' }).check();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
+
+  await test.step('a cancelled export leaves nothing behind', async () => {
+    const dialog = await dialogAt(simulator, '#/kafka/slow-follower/20');
+    await dialog.getByLabel('Size').selectOption('360');
+    const before = await page.evaluate(() => document.body.childElementCount);
+    await dialog.getByRole('button', { name: 'Export' }).click();
+    await expect(dialog.getByRole('progressbar')).toBeVisible();
+    await expect(dialog.getByText(/^Frame [1-9]\d* of/)).toBeVisible();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await expect(dialog.getByRole('button', { name: 'Export' })).toBeFocused();
+    await expect.poll(() => page.evaluate(() => document.body.childElementCount)).toBe(before);
+    await expect.poll(() => page.workers().length).toBe(1);
+    // The page goes on where it was, and what was chosen is kept.
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    expect(await simulator.frame()).toBe(20);
+    await page.keyboard.press('v');
+    await expect(dialog.getByLabel('Size')).toHaveValue('360');
+  });
 });

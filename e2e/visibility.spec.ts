@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { violations } from './axe';
-import { expect, test } from './simulator-page';
+import { expect, FULL, test } from './simulator-page';
 
 const ASKED = '#/kafka/frozen-leader/resume';
 
@@ -13,164 +13,152 @@ async function cutOff(part: Locator): Promise<number> {
   return await part.evaluate((node) => node.scrollWidth - node.clientWidth);
 }
 
-for (const height of [844, 664]) {
-  test(`on a phone ${height} px high, the stage stays in view through a question`, async ({
-    simulator,
-    page,
-  }) => {
-    await page.setViewportSize({ width: 390, height });
-    await simulator.open(ASKED);
-    await expect(page.getByTestId('spoken')).toContainText(
-      /Broker 1 resumes.*How will broker 1 respond/s,
-    );
-    await expect(simulator.captionText).toContainText('Broker 1 resumes');
-    const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
-    await expect(choice).toBeInViewport({ ratio: 1 });
-    const stage = await boxOf(simulator.stage);
-    expect(stage.top).toBeGreaterThan(0);
-    const asked = await simulator.frame();
-    await choice.click();
-    await simulator.caption.getByRole('button', { name: 'Next' }).click();
-    await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
-    expect(await boxOf(simulator.stage)).toEqual(stage);
-    await expect(simulator.captionText).toBeInViewport();
-  });
+for (const [height, details] of [
+  [664, {}],
+  [844, FULL],
+] as const) {
+  test(
+    `on a phone ${height} px high, the stage stays in view through a question`,
+    details,
+    async ({ simulator, page }) => {
+      await page.setViewportSize({ width: 390, height });
+      await simulator.open(ASKED);
+      await expect(page.getByTestId('spoken')).toContainText(
+        /Broker 1 resumes.*How will broker 1 respond/s,
+      );
+      await expect(simulator.captionText).toContainText('Broker 1 resumes');
+      const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
+      await expect(choice).toBeInViewport({ ratio: 1 });
+      const stage = await boxOf(simulator.stage);
+      expect(stage.top).toBeGreaterThan(0);
+      const asked = await simulator.frame();
+      await choice.click();
+      await simulator.caption.getByRole('button', { name: 'Next' }).click();
+      await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
+      expect(await boxOf(simulator.stage)).toEqual(stage);
+      await expect(simulator.captionText).toBeInViewport();
+    },
+  );
 }
 
-test('on a phone the inspector is a sheet between the stage and the buttons', async ({
-  simulator,
-  page,
-}) => {
+test('on a phone nothing covers the stage or leaves the screen', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open(ASKED);
-  await simulator.tab('Events');
-  await expect(simulator.inspector).toBeInViewport({ ratio: 1 });
-  await expect(simulator.stage).toBeInViewport({ ratio: 0.7 });
-  await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport({
-    ratio: 1,
+
+  await test.step('on a phone the inspector is a sheet between the stage and the buttons', async () => {
+    await simulator.open(ASKED);
+    await simulator.tab('Events');
+    await expect(simulator.inspector).toBeInViewport({ ratio: 1 });
+    await expect(simulator.stage).toBeInViewport({ ratio: 0.7 });
+    await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport({
+      ratio: 1,
+    });
+    expect(await violations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Close the inspector' }).click();
+    await expect(page.locator('.choices')).toBeVisible();
   });
-  expect(await violations(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Close the inspector' }).click();
-  await expect(page.locator('.choices')).toBeVisible();
-});
 
-test('the experiment opens with its choices in view', async ({ simulator, page }) => {
-  await simulator.open();
-  await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
-});
-
-test('the library shows the position in the open scenario', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/leader-crash/elected');
-  await simulator.library();
-  await expect(page.getByTestId('current-step')).toHaveText('Open at step 9 of 19');
-  await expect(page.getByTestId('current-step')).toBeVisible();
-});
-
-test('the next event is revealed only after the prediction', async ({ simulator, page }) => {
-  await simulator.open(ASKED);
-  await simulator.showDetail('Internals');
-  await simulator.tab('Upcoming');
-  await expect(page.getByTestId('next')).toContainText('Answer the question');
-  await expect(page.getByTestId('timeline-area')).not.toContainText('arrives at');
-  await page.getByRole('button', { name: 'acknowledged', exact: true }).click();
-  await expect(page.getByTestId('timeline-area')).toContainText('arrives at');
-});
-
-test('the sandbox bar takes one row, and the branches stay in view', async ({
-  simulator,
-  page,
-}) => {
-  await simulator.open(ASKED);
-  for (const number of [1, 2, 3]) {
+  await test.step('on a phone a message covers neither stage nor timeline', async () => {
+    await simulator.open(ASKED);
     await simulator.press('b');
-    await expect(simulator.title).toContainText(`Branch ${number}`);
-  }
-  await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
-  expect((await boxOf(page.getByTestId('sandbox-bar'))).height).toBeLessThan(48);
-  expect(await cutOff(page.getByTestId('sandbox-bar'))).toBe(0);
+    const message = await boxOf(
+      page.locator('[role="status"][data-testid="message"]').locator('div'),
+    );
+    expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
+  });
+
+  await test.step('on a phone the ring of every message is whole', async () => {
+    await simulator.open('#/kafka/a-late-answer/24');
+    const messages = simulator.stage.locator('[role="button"][data-testid="flight"]');
+    await expect(messages).not.toHaveCount(0);
+    for (const message of await messages.all()) {
+      await message.focus();
+      const { left, right } = await boxOf(message.locator('.ring'));
+      expect(left).toBeGreaterThanOrEqual(0);
+      expect(right).toBeLessThanOrEqual(390);
+    }
+  });
+
+  await test.step('on a phone the links to the reference pages form two even rows', async () => {
+    await simulator.open('#/questions');
+    const links = page.getByRole('navigation', { name: 'Reference pages' }).getByRole('link');
+    await expect(links).toHaveCount(8);
+    const tops = await links.evaluateAll((all) =>
+      all.map((link) => link.getBoundingClientRect().top),
+    );
+    expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(4);
+  });
 });
 
-test('a click outside a message dismisses it', async ({ simulator, page }) => {
-  await simulator.open(ASKED);
-  await simulator.more('Branch here');
-  const message = page.locator('[role="status"][data-testid="message"]');
-  await message.getByText('Started a branch').click();
-  await expect(message).not.toBeEmpty();
-  await simulator.tab('Notes');
-  await expect(message).toBeEmpty();
+test('bars and messages leave the stage and the branches in view', async ({ simulator, page }) => {
+  await test.step('the experiment opens with its choices in view', async () => {
+    await simulator.open();
+    await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
+  });
+
+  await test.step('the sandbox bar takes one row, and the branches stay in view', async () => {
+    await simulator.open(ASKED);
+    for (const number of [1, 2, 3]) {
+      await simulator.press('b');
+      await expect(simulator.title).toContainText(`Branch ${number}`);
+    }
+    await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
+    expect((await boxOf(page.getByTestId('sandbox-bar'))).height).toBeLessThan(48);
+    expect(await cutOff(page.getByTestId('sandbox-bar'))).toBe(0);
+  });
+
+  await test.step('a message leaves the stage in sight', async () => {
+    await simulator.open(ASKED);
+    await simulator.more('Branch here');
+    const message = page.locator('[role="status"][data-testid="message"]').locator('div');
+    for (const width of [1280, 1024]) {
+      await page.setViewportSize({ width, height: 720 });
+      await expect
+        .poll(async () => (await boxOf(simulator.stage)).top - (await boxOf(message)).bottom)
+        .toBeGreaterThanOrEqual(0);
+    }
+  });
+
+  await test.step('a click outside a message dismisses it', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await simulator.open(ASKED);
+    await simulator.more('Branch here');
+    const message = page.locator('[role="status"][data-testid="message"]');
+    await message.getByText('Started a branch').click();
+    await expect(message).not.toBeEmpty();
+    await simulator.tab('Notes');
+    await expect(message).toBeEmpty();
+  });
 });
 
-test('a message leaves the stage in sight', async ({ simulator, page }) => {
-  await simulator.open(ASKED);
-  await simulator.more('Branch here');
-  const message = page.locator('[role="status"][data-testid="message"]').locator('div');
-  for (const width of [1280, 1024]) {
-    await page.setViewportSize({ width, height: 720 });
-    await expect
-      .poll(async () => (await boxOf(simulator.stage)).top - (await boxOf(message)).bottom)
-      .toBeGreaterThanOrEqual(0);
-  }
-});
+test('long texts fit the top bar and the inspector', async ({ simulator, page }) => {
+  await test.step('the top bar has room for the whole title', async () => {
+    await simulator.open('#/kafka/two-rounds/76');
+    for (const width of [1366, 1280, 1200, 1024]) {
+      await page.setViewportSize({ width, height: 720 });
+      await expect.poll(() => cutOff(simulator.title)).toBe(0);
+    }
+  });
 
-test('on a phone the links to the reference pages form two even rows', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('#/questions');
-  const links = page.getByRole('navigation', { name: 'Reference pages' }).getByRole('link');
-  await expect(links).toHaveCount(8);
-  const tops = await links.evaluateAll((all) =>
-    all.map((link) => link.getBoundingClientRect().top),
-  );
-  expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(4);
-});
+  await page.setViewportSize({ width: 1280, height: 720 });
 
-test('describe has two lines, which scroll or wrap in the panel', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/two-rounds/76');
-  await simulator.tab('Client');
-  const lines = page.getByTestId('describe');
-  expect(await cutOff(lines)).toBe(0);
-  await page.getByLabel('Wrap lines').uncheck();
-  expect(await lines.evaluate((node) => node.clientHeight)).toBeLessThan(60);
-  expect(await cutOff(page.getByRole('tabpanel'))).toBe(0);
-  await lines.press('ArrowLeft');
-  await page.getByLabel('Wrap lines').check();
-  expect(await cutOff(lines)).toBe(0);
-  expect(await simulator.frame()).toBe(76);
-});
+  await test.step('describe has two lines, which scroll or wrap in the panel', async () => {
+    await simulator.open('#/kafka/two-rounds/76');
+    await simulator.tab('Client');
+    const lines = page.getByTestId('describe');
+    expect(await cutOff(lines)).toBe(0);
+    await page.getByLabel('Wrap lines').uncheck();
+    expect(await lines.evaluate((node) => node.clientHeight)).toBeLessThan(60);
+    expect(await cutOff(page.getByRole('tabpanel'))).toBe(0);
+    await lines.press('ArrowLeft');
+    await page.getByLabel('Wrap lines').check();
+    expect(await cutOff(lines)).toBe(0);
+    expect(await simulator.frame()).toBe(76);
+  });
 
-test('the top bar has room for the whole title', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/two-rounds/76');
-  for (const width of [1366, 1280, 1200, 1024]) {
-    await page.setViewportSize({ width, height: 720 });
-    await expect.poll(() => cutOff(simulator.title)).toBe(0);
-  }
-});
-
-test('the notes keep the current step in view', async ({ page, simulator }) => {
-  await simulator.open('#/kafka/frozen-leader/0');
-  await simulator.tab('Notes');
-  await simulator.press('End');
-  await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
-});
-
-test('on a phone a message covers neither stage nor timeline', async ({ simulator, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open(ASKED);
-  await simulator.press('b');
-  const message = await boxOf(
-    page.locator('[role="status"][data-testid="message"]').locator('div'),
-  );
-  expect(message.bottom).toBeLessThanOrEqual((await boxOf(simulator.stage)).top);
-});
-
-test('on a phone the ring of every message is whole', async ({ simulator, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await simulator.open('#/kafka/a-late-answer/24');
-  const messages = simulator.stage.locator('[role="button"][data-testid="flight"]');
-  await expect(messages).not.toHaveCount(0);
-  for (const message of await messages.all()) {
-    await message.focus();
-    const { left, right } = await boxOf(message.locator('.ring'));
-    expect(left).toBeGreaterThanOrEqual(0);
-    expect(right).toBeLessThanOrEqual(390);
-  }
+  await test.step('the notes keep the current step in view', async () => {
+    await simulator.open('#/kafka/frozen-leader/0');
+    await simulator.tab('Notes');
+    await simulator.press('End');
+    await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
+  });
 });
