@@ -108,7 +108,7 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
   const sentence = track.sentenceOf(event, before.view, after.view);
   const timeMs = after.view.nowMs;
   if (isJson) {
-    const worded =
+    const printed =
       event.type === 'CommandNotApplicable' ? { ...event, reason: textOf(event.reason) } : event;
     return JSON.stringify({
       frame: index,
@@ -116,7 +116,7 @@ function eventLine(track: TrackHandle, frame: Frame, isJson: boolean): string {
       timeMs,
       type: event.type,
       sentence,
-      event: worded,
+      event: printed,
     });
   }
   const clock = `${((timeMs - startMsOf(track)) / 1_000).toFixed(3)} s`;

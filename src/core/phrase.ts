@@ -1,10 +1,10 @@
 /**
- * A message that has not been put into words yet: plain data, the same in every language. What a run keeps holds
- * phrases instead of text, so that it outlives a change of language. i18n/phrases.ts makes and words them.
+ * The name of a message with its parameters: plain data, the same in every language. A run holds phrases instead of
+ * text, so that it outlives a change of language. i18n/phrases.ts creates and formats them.
  */
 export interface Phrase {
   readonly area: string;
   readonly name: string;
-  /** The values for the message's places. Any of them can be a phrase itself. */
+  /** The message's parameters. Any of them can be a phrase itself. */
   readonly values: readonly unknown[];
 }

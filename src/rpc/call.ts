@@ -12,7 +12,7 @@ export interface Notice {
   readonly type: string;
 }
 
-/** Only a call and its one response have an `id`. By that, scripts/record/live/watch.mjs knows what a worker owes. */
+/** Only a call and its one response have an `id`. By that, scripts/record/live/watch.mjs counts the pending calls. */
 export type ToWorker =
   | { readonly id: number; readonly name: string; readonly params: unknown }
   | { readonly abort: number }
@@ -21,6 +21,9 @@ export type ToWorker =
 
 export type FromWorker =
   | { readonly id: number; readonly result: unknown }
-  | { readonly id: number; readonly error: string }
+  | {
+      readonly id: number;
+      readonly error: Pick<Error, 'message'> & { readonly stack: string | undefined };
+    }
   | { readonly progressOf: number; readonly progress: unknown }
   | Notice;

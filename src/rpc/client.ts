@@ -90,7 +90,8 @@ export class WorkerClient<Table extends Calls<Table>, Sent extends Notice = neve
   private receive(message: FromWorker): void {
     if ('progressOf' in message) void this.report(message.progressOf, message.progress);
     else if ('type' in message) this.options.onNotice?.(message as Sent);
-    else if ('error' in message) this.pending.get(message.id)?.reject(new Error(message.error));
+    else if ('error' in message)
+      this.pending.get(message.id)?.reject(Object.assign(new Error(), message.error));
     else this.pending.get(message.id)?.resolve(message.result);
   }
 

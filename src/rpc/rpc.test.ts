@@ -107,3 +107,10 @@ test.each([
 ])('a thread that runs %s fails its call', async (code, message) => {
   await expect(inThread(code).call('count', 1)).rejects.toThrow(message);
 });
+
+test('the error of a handler keeps the stack that it had in the worker', async () => {
+  const error: unknown = await connected()
+    .client.call('fail', 'broken')
+    .catch((thrown: unknown) => thrown);
+  expect((error as Error).stack).toMatch(/^Error: broken\n\s+at (Object\.)?fail /);
+});

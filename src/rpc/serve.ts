@@ -55,7 +55,8 @@ export function serve<Table extends Calls<Table>>(scope: Scope, handlers: Handle
       const result = await handlers[name as keyof Table](params, call);
       scope.postMessage({ id, result }, parts as never[]);
     } catch (error) {
-      scope.postMessage({ id, error: error instanceof Error ? error.message : String(error) }, []);
+      const { message, stack } = error instanceof Error ? error : new Error(String(error));
+      scope.postMessage({ id, error: { message, stack } }, []);
     } finally {
       running.delete(id);
     }

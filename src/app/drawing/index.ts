@@ -1,4 +1,4 @@
-// The components that features draw with. Pure code cannot import Svelte, and uses layout.ts.
+// The components that features draw with. Pure code cannot import Svelte, and uses layout.ts and parts.ts.
 export { default as Caption } from './caption/Caption.svelte';
 export type { CaptionButton } from './caption/caption-button';
 export { default as MarkList } from './stage/MarkList.svelte';

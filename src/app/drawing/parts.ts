@@ -1,4 +1,4 @@
-// The shapes that a drawing is built from, for a picture of something other than a run.
+// The shapes that a drawing is built from, for drawing something other than a run.
 export { listCard, stripCard, type Card, type Row } from './stage/layout/cards';
 export { plainRow } from './stage/layout/clients';
 export { enclosureCorners, enclosurePadding, roundedPath } from './stage/layout/enclosure';

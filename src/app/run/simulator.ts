@@ -41,6 +41,5 @@ export async function sendRequest<Type extends RequestType>(
 ): Promise<ResponseTo<Type>> {
   const response = await simulator.ask(request);
   if (response.type === 'failed') throw new RejectedRequest(response.failure);
-  // The worker responds with the result of this request's handler.
   return response;
 }

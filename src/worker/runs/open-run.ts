@@ -65,7 +65,7 @@ export interface ActiveRun {
   open: OpenRun;
   readonly lock: RunLock;
   role: Role;
-  /** This tab has got the lock, and has yet to reload the run as its writer. */
+  /** This tab holds the lock, and has yet to reload the run as its writer. */
   isPromoted: boolean;
   /** How many `opened` responses the page has not yet released with `closeRun`. */
   references: number;

@@ -6,6 +6,7 @@ import {
   type SearchProgress,
 } from '../../../check/result';
 import type { CheckSettings } from '../../../check/settings';
+import { WorkerFailure } from '../../../rpc/ports';
 import { WorkerClient } from '../../../rpc/client';
 import type { WorkerPort } from '../../../rpc/ports';
 import type { CheckCalls, LostCopies } from '../../../worker/protocol/check';
@@ -130,7 +131,11 @@ export class CheckSearch {
     };
     const found = await worker
       .call(kind, { id, settings: this.settings }, { onProgress })
-      .catch(() => null);
+      .catch((error: unknown) => {
+        // Unless the worker was ended or broke down, the search has a bug.
+        if (this.slots.has(slot) && !(error instanceof WorkerFailure)) console.error(error);
+        return null;
+      });
     // The slot was released, and its row may be with another worker by now.
     if (!this.slots.has(slot)) return;
     if (found === null) {

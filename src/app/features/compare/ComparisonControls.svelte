@@ -18,7 +18,7 @@
   const { comparison, info, moment, caption }: Props = $props();
   const index = $derived(moment.index);
   const last = $derived(info.instants - 1);
-  const differences = $derived(info.differences.map(({ at }) => at));
+  const differences = $derived(comparison.holds);
   const time = $derived(timeText(info, index, moment.elapsedMs));
   const { player } = $derived(comparison);
   const isPlaying = $derived(player.playing);

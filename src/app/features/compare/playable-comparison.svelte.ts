@@ -106,6 +106,7 @@ export class PlayableComparison implements Playable {
     } catch (error) {
       if (!(error instanceof RejectedRequest)) throw error;
       this.problem = error.failure.reason;
+      this.player.pause();
       return null;
     }
   }

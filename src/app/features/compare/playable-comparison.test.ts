@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
 import { Session } from '../../run/session.svelte';
+import { RejectedRequest } from '../../run/simulator';
 import { fakeClock, PAINT_MS, pass, stubPaints } from '../../run/testing/paints';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { PlayableComparison } from './playable-comparison.svelte';
@@ -20,7 +21,7 @@ async function open({ reducedMotion = false } = {}) {
   const [first, second] = comparison.info?.differences.map(({ at }) => at) ?? [];
   if (first === undefined || second === undefined) throw new Error('too few differences');
   fakeClock();
-  return { comparison, player: comparison.player, onseek, first, second };
+  return { session, comparison, player: comparison.player, onseek, first, second };
 }
 
 test('Play pauses at each difference, and reports the instant', async () => {
@@ -74,4 +75,16 @@ test('an instant in the URL ends playback, unless playback has put it there', as
   comparison.follow(second);
   await vi.runAllTimersAsync();
   expect([player.position, player.playing]).toEqual([second, false]);
+});
+
+test('Play stops at the first instant that cannot be loaded, also with reduced motion', async () => {
+  const { session, comparison, player } = await open({ reducedMotion: true });
+  const failure = { kind: 'bug', field: null, reason: 'It broke.', advice: '' } as const;
+  vi.spyOn(session, 'request').mockRejectedValue(new RejectedRequest(failure));
+  player.toggle();
+  // Another width needs other frames than those that are loaded.
+  comparison.fit(5);
+  await pass(PAINT_MS);
+  expect(comparison.problem).toBe('It broke.');
+  expect(player.playing).toBe(false);
 });

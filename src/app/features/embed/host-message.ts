@@ -55,7 +55,7 @@ const hostMessage = v.variant('type', [
 /**
  * Reads what came from the host’s origin. Answers the message, what is wrong with it, or null for what is none of
  * ours (it has no field `isrscope`) and for errors: a host that sends back all that it hears must not go on for ever.
- * The reason is a sentence in English, whatever the language of the page is (embed-reasons.ts).
+ * The reason is a sentence in English, whatever the language of the page is (error-reasons.ts).
  */
 export function readHostMessage(data: unknown): HostMessage | { readonly problem: Problem } | null {
   if (typeof data !== 'object' || data === null || !('isrscope' in data)) return null;

@@ -2,6 +2,7 @@
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
+  import { scenarioHash } from '../../ui/routes/route';
   import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
@@ -30,7 +31,7 @@
   /** A lesson that was left in the middle goes on from there. */
   const nextHash = $derived(
     visit?.scenarioId === next && !visit.isOwn
-      ? `#/kafka/${next}/${visit.frame}`
+      ? scenarioHash({ modelId: 'kafka', scenarioId: next, at: visit.frame })
       : startHash({ modelId: 'kafka', id: next }),
   );
   const nextNumber = $derived(COURSE.indexOf(next) + 1);

@@ -27,9 +27,9 @@ export function observeEstablishedLeader(
 }
 
 /**
- * The produce requests with what an event of a cluster loses or brings back. A new leader keeps its log, so that decides when it
- * becomes leader, and not before: until then its fetches go on. An acknowledgement that arrives when the leader lacks
- * its record (from one who was deposed, or very late) is lost at once.
+ * Marks the produce requests that an event loses or brings back. A new leader's log decides that when the broker becomes
+ * leader, and not before, since its fetches go on until then. A request is lost at once if its acknowledgement arrives
+ * while the leader lacks the record, as one from a deposed leader can.
  */
 export function observeLosses(
   produceRequests: ProduceRequests,

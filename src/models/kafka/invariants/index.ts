@@ -22,7 +22,7 @@ import {
 } from './logs';
 
 /**
- * The invariants that are evaluated on Kafka, what it promises first. The comment of each says when it may break.
+ * Kafka's invariants, starting with its guarantees to clients. The comment of each says when it may break.
  */
 export const INVARIANTS: readonly KafkaInvariant[] = [
   noCommittedLoss,

@@ -5,20 +5,20 @@ import type { Encoded, EncoderCalls, VideoOptions, Writer } from './protocol';
 declare const self: DedicatedWorkerGlobalScope;
 
 let writer: Writer | null = null;
-/** A writer takes one picture at a time, but calls may overlap. */
-let lastTurn: Promise<unknown> = Promise.resolve();
+/** A writer takes one frame at a time, but calls may overlap. */
+let queue: Promise<unknown> = Promise.resolve();
 
 serve<EncoderCalls>(self, {
   begin: (options) =>
-    inTurn(async () => {
+    enqueue(async () => {
       writer = await begin(options);
     }),
   add: ({ picture, count }) =>
-    inTurn(async () => {
+    enqueue(async () => {
       await writer?.add(picture, count);
     }),
   finish: (_params, { transfer }) =>
-    inTurn(async () => {
+    enqueue(async () => {
       const bytes = (await writer?.finish()) ?? new ArrayBuffer(0);
       transfer(bytes);
       return bytes;
@@ -26,9 +26,9 @@ serve<EncoderCalls>(self, {
 });
 
 /** After a failure, all later calls fail too, since the file would have a gap. */
-function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-  const result = lastTurn.then(work);
-  lastTurn = result;
+function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = queue.then(work);
+  queue = result;
   return result;
 }
 

@@ -23,7 +23,7 @@ export interface EncoderCalls {
   finish: Call<null, ArrayBuffer>;
 }
 
-/** The encoder has finished `frames` more frames. A codec does so on its own time, also between calls. */
+/** The encoder has finished `frames` more frames. A codec works in the background, so this can come between calls. */
 export interface Encoded {
   readonly type: 'encoded';
   readonly frames: number;
