@@ -5,8 +5,7 @@ import { expect, FULL, test, type SimulatorPage } from './simulator-page';
 // The Chinese interface contains no English, except for the terms that Chinese texts on Kafka keep.
 
 async function open(simulator: SimulatorPage, hash: string): Promise<void> {
-  await simulator.page.goto(`./?lang=zh${hash}`);
-  await simulator.idle();
+  await simulator.open(`?lang=zh${hash}`);
   await expect(simulator.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
 }
 

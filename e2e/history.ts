@@ -7,7 +7,9 @@ export const goForward = (page: Page): Promise<void> => go(page, 1);
 
 /** Opens a URL. In Firefox, `page.goto` sometimes never returns if only the hash changes. */
 export async function goTo(page: Page, url: string): Promise<void> {
-  const isSameDocument = url.startsWith('./#') && /^http:[/][/]127[.\d]+:\d+[/]#/.test(page.url());
+  const here = page.url();
+  const target = here.startsWith('http:') ? new URL(url, here) : null;
+  const isSameDocument = url.includes('#') && target?.href.split('#')[0] === here.split('#')[0];
   if (!isFirefox(page) || !isSameDocument) {
     await page.goto(url);
     return;
@@ -18,7 +20,7 @@ export async function goTo(page: Page, url: string): Promise<void> {
       addEventListener('hashchange', resolve, { once: true });
       location.hash = hash;
     });
-  }, url.slice(2));
+  }, target?.hash ?? '');
 }
 
 function isFirefox(page: Page): boolean {

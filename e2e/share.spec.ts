@@ -1,5 +1,6 @@
 import { violationsInBothThemes } from './axe';
 import { emptyProfile } from './blank-page';
+import { goTo } from './history';
 import { sharedLink } from './shared-link';
 import { expect, test } from './simulator-page';
 
@@ -24,7 +25,7 @@ test('a sandbox run opens from its link in an empty profile, paused at the same 
 
   await emptyProfile(page);
   for (let visit = 0; visit < 2; visit += 1) {
-    await page.goto(link);
+    await goTo(page, link);
     await expect(page).toHaveURL(/#\/run\/[\w-]+\/\d+$/);
     await simulator.idle();
     expect(await simulator.frame()).toBe(frame);
@@ -34,6 +35,6 @@ test('a sandbox run opens from its link in an empty profile, paused at the same 
   await expect((await simulator.library()).getByRole('button', { name: /^Delete / })).toHaveCount(
     1,
   );
-  await page.goto(link.slice(0, -30));
+  await goTo(page, link.slice(0, -30));
   await expect(page.getByTestId('failure')).toContainText('This link is incomplete');
 });

@@ -156,8 +156,11 @@ test.describe('storage that does not work', FULL, () => {
     await simulator.page.route(/simulator.*\.js/, async (route) => {
       const response = await route.fetch();
       const refuse =
-        "Object.defineProperty(self,'indexedDB',{get(){throw new DOMException('denied','SecurityError')}});\n";
-      await route.fulfill({ response, body: refuse + (await response.text()) });
+        "Object.defineProperty(self,'indexedDB',{configurable:true,get(){throw new DOMException('denied','SecurityError')}});\n";
+      await route.fulfill({
+        contentType: 'text/javascript',
+        body: refuse + (await response.text()),
+      });
     });
     await simulator.open(EXPERIMENT);
     await expect(simulator.page.getByTestId('storage')).toContainText(
