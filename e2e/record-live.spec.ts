@@ -89,15 +89,33 @@ const EVERY_METHOD = `export default {
     const acks = dialog.getByLabel('acks');
     await tour.select(acks, await acks.locator('[value="0"]').textContent(), 'acks');
     check('select', await acks.inputValue(), '0');
+    await tour.type(dialog.getByLabel('Records'), '', 'Records');
+    check('type nothing', await dialog.getByLabel('Records').inputValue(), '');
     await tour.keepPoster();
+    // A pending request finishes before the next video frame.
+    await page.page().route('**/?late', async (route) => {
+      await new Promise((done) => setTimeout(done, 1500));
+      await route.continue();
+    });
+    await page.evaluate(() => {
+      void fetch('./?late').then((answer) => answer.text()).then(() => (document.body.dataset.late = 'here'));
+    });
     await tour.pause(1);
+    check('pause', await page.locator('body[data-late]').count(), 1);
   },
 };
 `;
 
-test('a script can use every released method of `tour`', async () => {
-  const args = [...scriptOf('methods.mjs', EVERY_METHOD), '--fps', '1', '--pace', '20'];
-  expectSuccess(await record(folder, args));
+test('a script can use every released method of `tour`, and a failure names its step', async () => {
+  const failing = scriptOf(
+    'failing.mjs',
+    actScript(`await tour.say('A caption.'); throw new Error('on purpose');`),
+  );
+  const args = [...scriptOf('methods.mjs', EVERY_METHOD), ...failing, '--fps', '1', '--pace', '20'];
+  const { code, text } = await record(folder, args);
+  expect(text).toMatch(/record: failing, step 1 \(.*\), video frame \d+: on purpose/);
+  expect(code).toBe(1);
+  expect(readdirSync(folder).filter((name) => name.startsWith('failing'))).toEqual(['failing.mjs']);
   const transcript = readFileSync(join(folder, 'methods.md'), 'utf8');
   expect(transcript).toMatch(/## Keyboard[^]*A caption\.[^]*## Pointer/);
   expect(transcript.match(/^- \w+/gm)).toEqual([
@@ -107,6 +125,7 @@ test('a script can use every released method of `tour`', async () => {
     '- Click',
     '- Type',
     '- Choose',
+    expect.any(String),
   ]);
   expect(readdirSync(folder)).toEqual(expect.arrayContaining(['methods.webm', 'methods.png']));
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-// Node gives the script the package's CommonJS build, and Vite its ES module.
+// Node gives the script the package's CommonJS build, and Vite its ES module. The query below makes a copy that sees this.
 vi.mock('gifenc', async (original) => ({ default: await original() }));
 
 // The scripts have no type declarations.
@@ -15,7 +15,7 @@ const { addToGallery } = (await load('gallery.mjs')) as {
 const { checkCaption } = (await load('live/tour.mjs')) as {
   checkCaption: (name: string, text: string) => void;
 };
-const { openGif } = (await load('gif.mjs')) as {
+const { openGif } = (await load('gif.mjs?mocked')) as {
   openGif: (options: object) => Promise<{
     add: (base64: string, count: number) => Promise<void>;
     finish: () => Promise<number>;
