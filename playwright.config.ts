@@ -52,6 +52,10 @@ export default defineConfig({
           args: [
             '--disable-gpu',
             '--disable-quic',
+            // Fewer processes and threads pass fewer messages. The first feature is Playwright's own choice.
+            '--in-process-gpu',
+            '--num-raster-threads=1',
+            '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2',
             // A page lives for seconds, so optimizing its code or collecting its garbage early costs more than it saves.
             `--js-flags=${V8_FLAGS.join(' ')}`,
             // With slight hinting, the headless shell measures text as the full browser does.

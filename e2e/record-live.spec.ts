@@ -125,7 +125,7 @@ test('a script can use every released method of `tour`, and a failure names its 
     '- Click',
     '- Type',
     '- Choose',
-    expect.any(String),
+    '- Type',
   ]);
   expect(readdirSync(folder)).toEqual(expect.arrayContaining(['methods.webm', 'methods.png']));
 });
