@@ -4,6 +4,7 @@ test('the sandbox loses a record with acks=1, and none when it is replayed with 
   simulator,
   page,
 }) => {
+  test.slow();
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const choose = async (menu: string, item: string): Promise<void> => {
     await button(menu).click();
@@ -19,6 +20,11 @@ test('the sandbox loses a record with acks=1, and none when it is replayed with 
   await choose('acks=all', 'acks=1');
   await expect(button('acks=1')).toBeVisible();
   await expect(page).toHaveURL(/#\/run\//);
+  // The crash hits the next append, which must not be a request that was still sent with acks=all.
+  const acknowledged = async (): Promise<number> =>
+    Number(/\d+/.exec(await score(/^Acknowledged/).innerText())?.[0]);
+  const before = await acknowledged();
+  await expect.poll(acknowledged, { timeout: 40_000 }).toBeGreaterThan(before + 1);
   await choose('Experiments', 'Crash at the worst moment');
   await score(/^Lost 1$/).click({ timeout: 60_000 });
   await page.getByRole('dialog').getByRole('listitem').getByRole('button').click();
