@@ -6,9 +6,8 @@ import {
   type SearchProgress,
 } from '../../../check/result';
 import type { CheckSettings } from '../../../check/settings';
-import { WorkerFailure } from '../../../rpc/ports';
 import { WorkerClient } from '../../../rpc/client';
-import type { WorkerPort } from '../../../rpc/ports';
+import { WorkerFailure, type WorkerPort } from '../../../rpc/ports';
 import type { CheckCalls, LostCopies } from '../../../worker/protocol/check';
 
 type SearchWorker = WorkerClient<CheckCalls>;
