@@ -18,8 +18,11 @@ export class AddressBar {
   write(hash: string): void {
     clearTimeout(this.timer);
     const isSameRun = withoutFrame(hash) === withoutFrame(this.written);
+    const before = location.hash;
     this.timer = window.setTimeout(
       () => {
+        // A link was followed in the meantime, and its `hashchange` event has yet to arrive.
+        if (location.hash !== before && location.hash !== hash) return;
         if (orHome(location.hash) !== hash) history.replaceState(history.state, '', hash);
         this.written = hash;
       },
