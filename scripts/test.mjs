@@ -4,6 +4,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { findFirefox } from './browsers.mjs';
 import { freePort } from './tests/free-port.mjs';
@@ -24,12 +25,12 @@ const env = {
 const failures = [];
 const durations = [];
 
-// Two cores stay busy: the browser tests start while the last unit tests still run.
-const unitTests = runInOrder('unit');
-await runInOrder('build', 'size', 'check', 'lint');
-if (isFull) await Promise.all([unitTests, runInOrder('test:package')]);
+// Vitest would leave one core free, which would then be idle once the lint has ended.
+await Promise.all([
+  runScript('unit', { args: [`--maxWorkers=${Math.min(4, availableParallelism())}`] }),
+  runInOrder('build', 'size', 'check', 'lint', ...(isFull ? ['test:package'] : [])),
+]);
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
-await unitTests;
 
 for (const command of failures) console.error(`\nFailed, see above. To run it alone: ${command}`);
 for (const title of flaky()) console.log(`\nPassed only on the second try: ${title}`);

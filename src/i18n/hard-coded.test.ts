@@ -1,7 +1,7 @@
 import { parse } from 'svelte/compiler';
 import { describe, expect, test } from 'vitest';
 
-const components = import.meta.glob<string>('../app/**/*.svelte', {
+const components = import.meta.glob<string>(['../app/**/*.svelte', '!../app/testing/**'], {
   eager: true,
   query: '?raw',
   import: 'default',

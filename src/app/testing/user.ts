@@ -147,7 +147,7 @@ export async function tab(name: string): Promise<void> {
   await click(byRole('tab', new RegExp(`^${name}`), 'inspector'));
 }
 
-/** Presses a button or follows a link in the top bar's ⋯ menu. */
+/** Presses a button or follows a link in the top bar's menu. */
 export async function more(name: string): Promise<void> {
   await click('more');
   await click(within(await find('more-menu')).findByText(name));
