@@ -13,7 +13,7 @@ export class AddressBar {
     () => this.router.hash === null || this.router.hash === this.written,
   );
 
-  constructor(private readonly router: Router) {}
+  constructor(private readonly router: Pick<Router, 'hash' | 'follow'>) {}
 
   write(hash: string): void {
     clearTimeout(this.timer);

@@ -1,6 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { AddressBar } from './address-bar.svelte';
-import type { Router } from './router.svelte';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -15,7 +14,7 @@ function writing() {
   vi.stubGlobal('location', location);
   vi.stubGlobal('history', { replaceState });
   vi.stubGlobal('window', globalThis);
-  new AddressBar({ hash: '#/library' } as Router).write('#/library');
+  new AddressBar({ hash: '#/library', follow: () => Promise.resolve() }).write('#/library');
   return location;
 }
 
