@@ -3,6 +3,7 @@ import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
+import { typeImports } from './scripts/lint/type-imports.mjs';
 import svelteConfig from './svelte.config.js';
 
 // Without this hook, TypeScript rebuilds its program for every component, which doubles the time that ESLint takes.
@@ -80,6 +81,11 @@ export default defineConfig(
     languageOptions: { parserOptions: { parser: ts.parser, svelteConfig } },
     // Maps and URLs here are replaced, never changed: $state.raw holds them.
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
+  },
+  {
+    files: ['src/**/*.svelte'],
+    plugins: { layers: { rules: { 'type-imports': typeImports } } },
+    rules: { 'layers/type-imports': 'error' },
   },
   {
     files: ['**/*.ts', '**/*.svelte'],
