@@ -3,6 +3,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
+import { plainExports } from './vite/plain-exports.ts';
 import { ruleNames } from './vite/rule-names.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
@@ -20,6 +21,7 @@ export default defineConfig({
     projects: [
       {
         ...page,
+        plugins: [page.plugins, plainExports()],
         test: {
           ...SHARED,
           name: 'node',
@@ -39,6 +41,7 @@ export default defineConfig({
           documents(),
           ruleNames(),
           workerScopes(),
+          plainExports(),
         ],
         resolve: {
           conditions: ['browser'],
