@@ -16,14 +16,14 @@ const deterministic = ['core', 'engine', 'models', 'lessons', 'content', 'eviden
   (folder) => `src/${folder}/**/*.ts`,
 );
 
-// Oxlint applies the rules that need types to .ts files, in a tenth of the time. It cannot read the types of a
+// Oxlint applies the slow rules, mostly those that need types, to .ts files. It cannot read the types of a
 // component, so ESLint keeps those. A rule that needs types and is missing from Oxlint's list stops ESLint.
 const { rules: oxlintRules } = JSON.parse(
   readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'),
 );
 const leftToOxlint = Object.fromEntries(
   Object.keys(oxlintRules).map((rule) => [
-    rule.replace('typescript/', '@typescript-eslint/'),
+    `@typescript-eslint/${rule.replace('typescript/', '')}`,
     'off',
   ]),
 );

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './simulator-page';
 
 const ROWS = [
   'Playback frame, Kafka with 3 brokers',
