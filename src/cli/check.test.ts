@@ -1,27 +1,12 @@
-import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { ROW_IDS } from '../check/result';
 import { resultOf, searchRow } from '../check/search-row';
 import { DEFAULT_SETTINGS } from '../check/settings';
 import { verdictCode } from './check';
 import { fixLine, jsonOf, tableLines } from './check-output';
-import { runCli } from './main';
+import { cli } from './testing/terminal';
 
-async function check(args: string, stdin = '') {
-  const output = { stdout: '', stderr: '', statuses: [] as string[] };
-  const unused = () => Promise.reject(new Error('not used'));
-  const code = await runCli(['check', ...args.split(' ')], {
-    installation: { version: '1.2.3', pageFolder: unused, loadRecorder: unused },
-    print(line) {
-      output.stdout += `${line}\n`;
-      return Promise.resolve();
-    },
-    warn: (line) => (output.stderr += `${line}\n`),
-    showStatus: (line) => output.statuses.push(line),
-    stdin: Readable.from([Buffer.from(stdin)]),
-  });
-  return { code, ...output };
-}
+const check = (args: string, stdin = '') => cli(['check', ...args.split(' ')], stdin);
 
 test('prints every row as JSON, and its progress as a status', async () => {
   const { code, stdout, stderr, statuses } = await check('--replicas 1 --json');

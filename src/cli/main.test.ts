@@ -1,17 +1,15 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { afterAll, describe, expect, test } from 'vitest';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '../files/testing/samples';
 import { writeLesson } from '../files/lesson-format';
 import { scenarios } from '../content/catalogue';
 import { scenario } from '../content/library/minikafka/01-shrink-recover-fence';
 import { openTab } from '../worker/testing/worlds';
-import { runCli } from './main';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
-import type { Context } from './subcommand';
+import { cli as cliIn, terminal } from './testing/terminal';
 import { busyRunFile, TEN_MINUTES } from '../worker/testing/long-runs';
 
 const folder = mkdtempSync(join(tmpdir(), 'isrscope-cli-'));
@@ -27,35 +25,21 @@ function file(name: string, text: string) {
   return join(folder, name);
 }
 
-function terminal(stdin = '') {
-  const output = { stdout: '', stderr: '' };
-  const context: Context = {
-    installation: {
-      version: '1.2.3',
-      pageFolder: () => Promise.resolve(page),
-      loadRecorder: () =>
-        Promise.resolve({
-          OPTIONS_HELP: '  --fps N',
-          async record(args, resolveNames) {
-            output.stdout = JSON.stringify(await resolveNames(args));
-            return 0;
-          },
-        }),
-    },
-    print(line) {
-      output.stdout += `${line}\n`;
-      return Promise.resolve();
-    },
-    warn: (line) => (output.stderr += `${line}\n`),
-    stdin: Readable.from([Buffer.from(stdin)]),
-  };
-  return { output, context };
-}
-
+/** Its recorder prints what it was asked to record. */
 async function cli(args: string[], stdin = '') {
-  const { output, context } = terminal(stdin);
-  const code = await runCli(args, context);
-  return { code, ...output, lines: output.stdout.trimEnd().split('\n') };
+  let recorded: string | undefined;
+  const result = await cliIn(args, stdin, {
+    pageFolder: () => Promise.resolve(page),
+    loadRecorder: () =>
+      Promise.resolve({
+        OPTIONS_HELP: '  --fps N',
+        async record(names, resolveNames) {
+          recorded = JSON.stringify(await resolveNames(names));
+          return 0;
+        },
+      }),
+  });
+  return { ...result, stdout: recorded ?? result.stdout };
 }
 
 test('prints its version, and help for every subcommand', async () => {

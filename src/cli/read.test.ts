@@ -1,32 +1,18 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { expectedOfSample, pathOfSample, SAMPLE_NAMES } from '../evidence/testing/sample-files';
 import { at, row } from '../evidence/testing/short-states';
-import { runCli } from './main';
+import { cli } from './testing/terminal';
 
 const folder = mkdtempSync(join(tmpdir(), 'isrscope-read-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function read(args: string[], stdin: string | Buffer = '') {
-  const output = { stdout: '', stderr: '' };
-  const unused = () => Promise.reject(new Error('unused'));
-  const code = await runCli(['read', ...args], {
-    installation: { version: '1', pageFolder: unused, loadRecorder: unused },
-    print(line) {
-      output.stdout += `${line}\n`;
-      return Promise.resolve();
-    },
-    warn: (line) => (output.stderr += `${line}\n`),
-    stdin: Readable.from([Buffer.from(stdin)]),
-  });
-  return { code, ...output };
-}
+const read = (args: string[], stdin: string | Buffer = '') => cli(['read', ...args], stdin);
 
 test.each(SAMPLE_NAMES)('--json prints the expected states of %s', async (name) => {
   const { code, stdout } = await read([pathOfSample(name), '--json']);
