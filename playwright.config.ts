@@ -2,6 +2,7 @@ import { defineConfig, devices } from '@playwright/test';
 import { INSECURE_HOST } from './e2e/insecure-host';
 import { SLOW_MS } from './e2e/slow';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
+import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
 
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
@@ -11,12 +12,6 @@ const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const slowly = SLOW_MS > 0;
 const WEBKIT_TESTS = 'webkit/*.spec.ts';
-const V8_FLAGS = [
-  '--invocation-count-for-maglev=10000',
-  '--invocation-count-for-turbofan=100000',
-  '--min-semi-space-size=16',
-  '--single-threaded-gc',
-];
 const viewport = { width: 1280, height: 720 };
 
 export default defineConfig({
@@ -50,14 +45,7 @@ export default defineConfig({
         launchOptions: {
           ...(chromiumPath ? { executablePath: chromiumPath } : {}),
           args: [
-            '--disable-gpu',
-            '--disable-quic',
-            // Fewer processes and threads pass fewer messages. The first feature is Playwright's own choice.
-            '--in-process-gpu',
-            '--num-raster-threads=1',
-            '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2',
-            // A page lives for seconds, so optimizing its code or collecting its garbage early costs more than it saves.
-            `--js-flags=${V8_FLAGS.join(' ')}`,
+            ...FRUGAL_CHROMIUM,
             // With slight hinting, the headless shell measures text as the full browser does.
             '--font-render-hinting=slight',
             `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`,

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { FRUGAL_NODE } from './scripts/tests/frugal.mjs';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
@@ -12,6 +13,7 @@ const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import
 const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
+  execArgv: [...FRUGAL_NODE],
   // Random walks differ much in length, and no test is about time.
   testTimeout: 120_000,
 };

@@ -20,6 +20,7 @@ import { Sampler } from './bench/sampler.mjs';
 import { FULL_SIZE, TINY_SIZE } from './bench/sizes.mjs';
 import { measureExport, measureRecorder } from './bench/video.mjs';
 import { buildPage } from './package/build.mjs';
+import { FRUGAL_CHROMIUM } from './tests/frugal.mjs';
 
 const USAGE = `npm run bench -- [options]
 
@@ -167,6 +168,7 @@ async function serve(name, outDir) {
 async function launch() {
   const launched = await chromium.launchPersistentContext(join(workDir, 'profile'), {
     executablePath: requireChromium({ headlessShell: options.tiny }),
+    args: options.tiny ? FRUGAL_CHROMIUM : [],
     viewport: { width: 1280, height: 720 },
     locale: 'en-US',
   });

@@ -1,0 +1,24 @@
+// Runs the linters one after the other, until one fails.
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { FRUGAL_NODE } from './tests/frugal.mjs';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const LINTERS = [
+  ['eslint', 'eslint', '.', '--max-warnings', '0'],
+  ['oxlint', 'oxlint', '--type-aware'],
+  ['prettier', 'prettier', '--check', '.'],
+  ['dependency-cruiser', 'depcruise', 'src', '--config', '.dependency-cruiser.cjs'],
+];
+
+for (const [name, command, ...args] of LINTERS) {
+  const folder = `${root}node_modules/${name}/`;
+  const { bin } = JSON.parse(readFileSync(`${folder}package.json`, 'utf8'));
+  const program = folder + (bin[command] ?? bin);
+  const { status } = spawnSync(process.execPath, [...FRUGAL_NODE, program, ...args], {
+    cwd: root,
+    stdio: 'inherit',
+  });
+  if (status !== 0) process.exit(status ?? 1);
+}

@@ -1,0 +1,2 @@
+export const FRUGAL_CHROMIUM: readonly string[];
+export const FRUGAL_NODE: readonly string[];
