@@ -6,6 +6,7 @@ import type { Internal } from '../core/internals';
 import type { RecordValue } from '../core/log';
 import type { ClusterConfig } from '../core/model';
 import type { ScoreCount } from '../core/scoreboard';
+import type { NamedSubject, WithheldTopic } from '../core/subject';
 import type { ProduceStatus } from '../core/view';
 import type { MisconceptionId } from './misconception-ids';
 import type { Situation } from './situations';
@@ -64,6 +65,8 @@ export interface Scenario<Label extends string = string> {
   readonly sources?: readonly Source[];
   /** The internals that its texts mention. The stage shows them at the Basic level too. */
   readonly internals?: readonly Internal[];
+  /** The marks that stay off the stage until a step names them in its subject. */
+  readonly withholds?: readonly WithheldTopic[];
   /** The situations that it demonstrates. */
   readonly covers?: readonly Situation[];
   readonly config: ClusterConfig;
@@ -127,6 +130,8 @@ export interface LessonStep<Label extends string = string> {
   readonly name?: string;
   /** The caption: a headline sentence of at most 16 words, then at most 30 words of explanation. */
   readonly text: string;
+  /** What its picture is about. Absent: that follows from its events. */
+  readonly subject?: NamedSubject;
 }
 
 /** One command. A question is asked before it runs and answered by what it does. */

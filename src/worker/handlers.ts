@@ -27,6 +27,8 @@ import type { RunContext } from './runs/run-context';
 import type { RunManagement } from './runs/run-management';
 import { runExperiment, scoreMoments } from './runs/sandbox-requests';
 import type { Caller } from './tasks/long-task';
+import { scriptOf } from './frames/subject/script';
+import { sharedSteps } from './scenarios/lesson';
 import type { RequestQueue } from './tasks/request-queue';
 import { checkFrame } from './validation/check-frame';
 
@@ -145,7 +147,12 @@ export const handlers: Handlers = {
   lessonCut: queued(lessons.lessonCut),
   lessonAwaited: queued(lessons.lessonAwaited),
   lessonAnswers: queued(lessons.lessonAnswers),
-  frames: query(framesResponse),
+  frames: queued(({ runs, scenarios }, params) => {
+    const { run, track } = runs.get(params.runId).open;
+    const scenario = scenarios.cached(run.scenarioId);
+    const script = scriptOf(scenario, track, sharedSteps(scenario, track));
+    return framesResponse(track, params, script);
+  }),
   notableFrames: query(notableFramesResponse),
   overview: query(overviewResponse),
   spaceTime: query(spaceTimeResponse),

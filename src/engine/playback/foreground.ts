@@ -52,7 +52,8 @@ export function foregroundOf(
   return shown;
 }
 
-function isRoutine({ kind, summary, background }: MessageView): boolean {
+/** Whether a message is of the kind that processes repeat while nothing happens. */
+export function isRoutine({ kind, summary, background }: MessageView): boolean {
   if (background === true) return true;
   const hasNews = summary.says === 'diverging' || (summary.says === 'reply' && summary.count > 0);
   return ROUTINE.test(kind) && !hasNews;

@@ -8,6 +8,9 @@ import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '../../engine/window';
 import type { Answer, FrameData, FrameSentence } from '../protocol';
+import { metricTiles } from './subject/metric-tiles';
+import { NO_SCRIPT, type Script } from './subject/script';
+import { subjectOf } from './subject/subject';
 
 /** The frame in one sentence. */
 function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
@@ -19,6 +22,13 @@ export function errorOf(event: SimulationEvent): string | null {
   return 'error' in event ? event.error : null;
 }
 
+interface FrameOptions {
+  readonly columns: number;
+  readonly heldAt?: Offset | undefined;
+  readonly script?: Script;
+  readonly pinnedMetrics?: readonly string[];
+}
+
 /**
  * A frame as the page draws it, with logs cut to the last `columns` offsets (Kafka: at least `CLUSTER_COLUMNS`), or to
  * those from `heldAt` on.
@@ -26,12 +36,14 @@ export function errorOf(event: SimulationEvent): string | null {
 export function frameData(
   track: TrackHandle,
   frame: Frame,
-  { columns: asked, heldAt }: { columns: number; heldAt?: Offset | undefined },
+  { columns: asked, heldAt, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
 ): FrameData {
   const { view, history } = frame.after;
   const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
   const { from, view: windowed } = windowOf(view, columns, heldAt);
   const answer = frameAnswer(track, frame);
+  const step = script.stepEndingAt(frame.index);
+  const subject = subjectOf(track, frame, step);
   return {
     index: frame.index,
     step: frame.step,
@@ -50,6 +62,9 @@ export function frameData(
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
     transition: transitionTo(track, frame),
+    subject: { ...subject, events: subject.events.map(lightEvent) },
+    staging: script.stagingAt(frame.index),
+    tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
   };
 }
 

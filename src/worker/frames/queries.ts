@@ -9,6 +9,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { explainSelection } from './explain-selection';
 import { frameData, frameSentence } from './frame-data';
+import type { Script } from './subject/script';
 import { checkFrame } from '../validation/check-frame';
 import { wrongInput } from '../validation/rejection';
 
@@ -22,12 +23,12 @@ const SENTENCES_MAX = 1_000;
 const COLUMNS_MAX = 8_000;
 
 /** At most {@link FRAMES_MAX} frames. */
-export function framesResponse(track: TrackHandle, params: FramesParams) {
-  const { heldAt } = params;
+export function framesResponse(track: TrackHandle, params: FramesParams, script: Script) {
+  const { heldAt, pinnedMetrics = [] } = params;
   if (heldAt !== undefined && !Number.isInteger(heldAt)) {
     throw wrongInput('heldAt', (t) => t.notWhole(String(heldAt)));
   }
-  const window = { columns: columnsOf(params.columns), heldAt };
+  const window = { columns: columnsOf(params.columns), heldAt, pinnedMetrics, script };
   const frames = track.frames(rangeOf(params, FRAMES_MAX));
   return {
     type: 'frames',

@@ -16,7 +16,7 @@ export type * from './runs';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 7;
+export const PROTOCOL_VERSION = 8;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';
@@ -99,3 +99,4 @@ export interface Promoted {
 
 /** A message that the worker sends without a request. */
 export type Notice = RunChanged | Crashed | Promoted;
+export type * from './subject';

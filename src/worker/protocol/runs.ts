@@ -13,6 +13,7 @@ import type { Language } from '../../i18n/messages';
 import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
 import type { Failure } from './failure';
+import type { MetricTile, Staging, Subject } from './subject';
 
 export type { ComparisonSummary } from '../../lessons/comparison';
 export type { Source } from '../../lessons/scenario';
@@ -34,6 +35,8 @@ export interface FramesParams extends FrameRange {
   readonly columns: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
+  /** The JMX names of the metrics that the user has pinned to the stage. */
+  readonly pinnedMetrics?: readonly string[];
 }
 
 /** Describes a new run: an empty one, or the commands of a scenario or of an open run with another configuration. */
@@ -328,6 +331,9 @@ export interface FrameData {
   readonly startMs: Ms;
   /** How playback reaches this frame from the one before. */
   readonly transition: Transition;
+  readonly subject: Subject;
+  readonly staging: Staging;
+  readonly tiles: readonly MetricTile[];
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */

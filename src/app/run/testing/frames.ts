@@ -112,6 +112,9 @@ function frameFrom(picture: StageSnapshot): FrameData {
     lastRead: null,
     pausedAtMs: {},
     startMs: 0,
+    subject: { topics: [], brokers: ids, events: [], arrivals: [] },
+    staging: { isScripted: false, named: [], withheld: [], unusedCards: [] },
+    tiles: [],
     transition: { durationMs: 0, phases: [], flights: [] },
   };
 }

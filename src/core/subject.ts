@@ -1,0 +1,79 @@
+import type { BrokerId } from './ids';
+
+/** What a picture can be about. Each topic stands for some marks and kinds of message. */
+export const TOPICS = [
+  /** Produce requests and their responses, with the producer's card. */
+  'produce',
+  /** A follower's fetch requests, and their rejection. */
+  'fetch',
+  'fetchResponse',
+  /** A consumer's requests and their responses, with the consumer's card. */
+  'read',
+  'alterPartition',
+  /** The controller's metadata log, and its way to the brokers. */
+  'metadata',
+  /** Heartbeats and broker sessions. */
+  'heartbeats',
+  /** An operator's requests, such as an election or a reassignment. */
+  'operator',
+  /** The three cards, without their messages. */
+  'producer',
+  'consumer',
+  'controller',
+  'isr',
+  'minIsr',
+  /** The flag and the followers' pins. */
+  'highWatermark',
+  /** The hatching of records above the high watermark. */
+  'uncommitted',
+  /** The empty slot at the end of each log. */
+  'logEndOffset',
+  'lag',
+  /** Leader epochs and elections. */
+  'leaderEpoch',
+  /** Disconnected, held and delayed links. */
+  'network',
+  /** Logs that diverge or are truncated, and the records lost with them. */
+  'truncation',
+  /** Producer ids and sequence numbers. */
+  'sequenceNumbers',
+  /** Which records are flushed to disk. */
+  'disk',
+] as const;
+
+export type Topic = (typeof TOPICS)[number];
+
+/** The marks that a lesson can keep off the stage until it has introduced them. */
+export type WithheldTopic = Extract<Topic, 'isr' | 'minIsr' | 'highWatermark' | 'uncommitted'>;
+
+/** More tiles than this do not fit beside the brokers. */
+export const METRIC_TILES_MAX = 3;
+
+/** What an author says that a step is about. */
+export interface NamedSubject {
+  /** Absent: they follow from the step's events. */
+  readonly topics?: readonly Topic[];
+  /** Absent: all of them if `topics` is given, and otherwise those of the step's events. */
+  readonly brokers?: readonly BrokerId[];
+  /** JMX names, such as `UnderReplicatedPartitions`. Absent: those that the caption mentions. */
+  readonly metrics?: readonly string[];
+}
+
+const TOPIC_OF_REQUEST: Readonly<Record<string, Topic>> = {
+  Produce: 'produce',
+  Fetch: 'fetch',
+  ListOffsets: 'fetch',
+  Client: 'read',
+  ClientRequest: 'read',
+  ClientMetadata: 'read',
+  AlterPartition: 'alterPartition',
+  Metadata: 'metadata',
+  Heartbeat: 'heartbeats',
+  BrokerRegistration: 'heartbeats',
+};
+
+/** The topic of a kind of message. */
+export function topicOfMessage(kind: string): Topic {
+  if (kind === 'FetchReply') return 'fetchResponse';
+  return TOPIC_OF_REQUEST[kind.replace(/Reply$/, '')] ?? 'operator';
+}

@@ -1,0 +1,87 @@
+/** What a run's scenario says about the picture of each frame. */
+import type { EventType } from '../../../core/event';
+import type { FrameIndex } from '../../../core/ids';
+import type { NamedSubject, Topic } from '../../../core/subject';
+import type { TrackHandle } from '../../../engine/track-handle';
+import type { Scenario } from '../../../lessons/scenario';
+import type { CardName, Staging } from '../../protocol';
+import { metricNamesIn } from './metric-tiles';
+import type { EndingStep } from './subject';
+
+export interface Script {
+  stagingAt(frame: FrameIndex): Staging;
+  stepEndingAt(frame: FrameIndex): EndingStep | undefined;
+}
+
+const UNSTAGED: Staging = { isScripted: false, named: [], withheld: [], unusedCards: [] };
+
+/** The script of a run without a scenario. */
+export const NO_SCRIPT: Script = { stagingAt: () => UNSTAGED, stepEndingAt: () => undefined };
+
+/** `shared`: how many of the run's leading commands are the scenario's. */
+export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
+  if (scenario === null || shared === 0) return NO_SCRIPT;
+  const isScripted = shared === track.commands.length && shared === scenario.steps.length;
+  // The challenge of a lesson is played on the lesson's own stage.
+  const keepsStage = isScripted || scenario.conclusion !== undefined;
+  let firstFrame = 0;
+  const steps = [
+    scenario.start,
+    ...scenario.steps.slice(0, shared).map(({ beat }) => beat),
+  ].flatMap((beat, step) => {
+    if (beat === undefined) return [];
+    const named: NamedSubject = { metrics: metricNamesIn(beat.text), ...beat.subject };
+    const found = { firstFrame, frame: track.lastFrameOf(step), named };
+    firstFrame = found.frame + 1;
+    return found;
+  });
+  const topicsUpTo = (frame: FrameIndex): readonly Topic[] =>
+    steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));
+  const unusedCards = keepsStage ? unusedCardsOf(scenario, track, topicsUpTo(Infinity)) : [];
+  return {
+    stagingAt: (frame) => ({
+      isScripted,
+      named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
+      withheld: scenario.withholds?.filter((topic) => !topicsUpTo(frame).includes(topic)) ?? [],
+      unusedCards,
+    }),
+    stepEndingAt: (frame) => steps.find((step) => step.frame === frame),
+  };
+}
+
+const CONTROLLER_EVENTS: readonly EventType[] = [
+  'IsrChangeProposed',
+  'PartitionChanged',
+  'BrokerRegistrationChanged',
+  'RegistrationRefused',
+  'ConfigChanged',
+  'ElectionAnswered',
+  'ReassignmentAnswered',
+  'QuorumChanged',
+];
+
+function unusedCardsOf(
+  { internals = [] }: Scenario,
+  { rows, commands, end }: TrackHandle,
+  named: readonly Topic[],
+): readonly CardName[] {
+  const { clients, quorum } = end.view;
+  const names = (...topics: Topic[]): boolean => topics.some((topic) => named.includes(topic));
+  const isUsed: Record<CardName, boolean> = {
+    producer:
+      names('producer') ||
+      end.history.produceRequests.promises.size + (clients?.producers.length ?? 0) > 0,
+    consumer:
+      names('consumer') ||
+      (clients?.consumers.length ?? 0) > 0 ||
+      rows.marks.includes('read') ||
+      commands.some(({ type }) => type === 'read'),
+    controller:
+      names('controller', 'heartbeats', 'metadata') ||
+      internals.length > 0 ||
+      quorum !== undefined ||
+      CONTROLLER_EVENTS.some((type) => rows.kinds.includes(type)) ||
+      commands.some((command) => Object.values(command).includes('controller')),
+  };
+  return (['producer', 'consumer', 'controller'] as const).filter((card) => !isUsed[card]);
+}

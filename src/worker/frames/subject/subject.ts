@@ -1,0 +1,135 @@
+/**
+ * Finds the subject of a frame's still. A frame in the middle of a command is about its own event. The last frame of a
+ * command, and one that only moves the clock, are about the most telling event that led to them.
+ */
+import { isLive } from '../../../core/command';
+import type { SimulationEvent } from '../../../core/event';
+import { firstIndex } from '../../../core/first-index';
+import { rejectionOf } from '../../../core/flight';
+import type { FrameIndex } from '../../../core/ids';
+import type { NamedSubject, Topic } from '../../../core/subject';
+import type { MessageView } from '../../../core/view';
+import type { Frame } from '../../../engine/frame';
+import { MARKS, type Mark } from '../../../engine/mark';
+import { isRoutine } from '../../../engine/playback/foreground';
+import type { TrackHandle } from '../../../engine/track-handle';
+import type { Subject } from '../../protocol';
+import { brokersOf, topicsOf } from './event-subject';
+
+/** Looking further back would replay more than a jump may cost. */
+const FRAMES_BACK_MAX = 60;
+/** In live play, an event stays the subject for this much cluster time. */
+const LIVE_NEWS_MS = 1_000;
+
+/** A failed fetch or a link's fault matters less than what the cluster makes of it. */
+const DEMOTED: readonly Mark[] = ['fetchFailed', 'link'];
+const RANKING = MARKS.filter((mark) => !DEMOTED.includes(mark)).flatMap((mark) =>
+  mark === 'proposed' ? [mark, ...DEMOTED] : mark,
+);
+
+function isIdle(mark: Mark | undefined): boolean {
+  return mark === 'clock' || mark === 'routine';
+}
+
+/** A step of a lesson that ends at the frame: its first frame, and what its author has named. */
+export interface EndingStep {
+  readonly firstFrame: FrameIndex;
+  readonly named: NamedSubject;
+}
+
+export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): Subject {
+  const { index, after } = frame;
+  const isNamed = step?.named.topics !== undefined;
+  const from = Math.max(
+    index - FRAMES_BACK_MAX,
+    isNamed ? step.firstFrame : firstRelevant(track, frame, step),
+  );
+  const frames = from === index ? [frame] : track.frames({ from, to: index + 1 });
+  const rankOf = (each: Frame): number => {
+    const mark = track.rows.marks[each.index] ?? 'routine';
+    return isIdle(mark) ? RANKING.length : RANKING.indexOf(mark);
+  };
+  const main = frames.reduce((best, each) => (rankOf(each) <= rankOf(best) ? each : best));
+  const { marks, kinds, nowMs, subjects } = track.rows;
+  // What happens at once, such as the responses to two followers, is one subject.
+  let first = main.index;
+  while (first > 0 && nowMs[first - 1] === nowMs[main.index] && index - first < FRAMES_BACK_MAX)
+    first -= 1;
+  const alike = kinds
+    .slice(Math.min(first, from), index + 1)
+    .flatMap((kind, at) => (kind === main.event.type ? subjects[Math.min(first, from) + at] : []));
+  const cause = track.causeOf(main);
+  const involved = [...brokersOf(main.event, after.view), ...alike, subjects[cause ?? -1]];
+  const causeTopics: Topic[] = cause !== null && marks[cause] === 'link' ? ['network'] : [];
+  const all = after.view.brokers.map(({ brokerId }) => brokerId);
+  return {
+    topics: step?.named.topics ?? [...new Set([...topicsOf(main.event), ...causeTopics])],
+    brokers: step?.named.brokers ?? all.filter((id) => isNamed || involved.includes(id)),
+    events: latestOfEach(frames, ({ index: at }) => `${kinds[at]} ${subjects[at]} ${marks[at]}`)
+      .map(({ event }) => event)
+      .filter(isNews),
+    arrivals: latestOfEach(arrivalsIn(track, from, index), (message) =>
+      [message.kind, message.from, message.to].join(),
+    ),
+  };
+}
+
+/** The first frame that can have something to do with this one's still. */
+function firstRelevant(track: TrackHandle, frame: Frame, step: EndingStep | undefined): FrameIndex {
+  const { index } = frame;
+  const { marks, nowMs } = track.rows;
+  if (step === undefined && !isIdle(marks[index])) return index;
+  const start = track.stepStarts[frame.step] ?? 0;
+  if (isLive(track.commands[frame.step - 1])) {
+    const sinceMs = frame.after.view.nowMs - LIVE_NEWS_MS;
+    return firstIndex(start, index, (at) => (nowMs[at] ?? 0) >= sinceMs);
+  }
+  return step !== undefined && start === index && isIdle(marks[index]) ? step.firstFrame : start;
+}
+
+/** The events that the stage words in a note or draws as a rejection. */
+function isNews(event: SimulationEvent): boolean {
+  return (
+    ('error' in event && event.error !== null) ||
+    /^(Isr|Partition)Changed|IsrCommitted|LeaderElected|LogTruncated|HighWatermarkAdvanced|Became/.test(
+      event.type,
+    )
+  );
+}
+
+function latestOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
+  const latest = new Map<string, Item>();
+  for (const item of items) {
+    const key = keyOf(item);
+    latest.delete(key);
+    latest.set(key, item);
+  }
+  return [...latest.values()];
+}
+
+/** The messages with news that arrived on the way to frames `from` to `to`, both inclusive. */
+function arrivalsIn(track: TrackHandle, from: FrameIndex, to: FrameIndex): readonly MessageView[] {
+  if (to === 0) return [];
+  if (!track.rows.capabilities.network) {
+    return track
+      .impliedMessages(to)
+      .filter(({ landsAt }) => landsAt >= from && landsAt <= to)
+      .map(({ message }) => message);
+  }
+  const { travels, effects } = track.traffic({ from, to: to + 1 });
+  const firstAt = (wanted: FrameIndex): number =>
+    firstIndex(0, travels.length, (at) => (travels[at]?.frame ?? 0) >= wanted);
+  return travels
+    .slice(firstAt(from), firstAt(to + 1))
+    .flatMap(({ change, message }) =>
+      change === 'arrived' &&
+      (!isRoutine(message) || rejectionOf(message) !== null || hasEffect(message))
+        ? message
+        : [],
+    );
+
+  /** An empty response that only brings the high watermark must not replace the one with the records. */
+  function hasEffect({ id, kind }: MessageView): boolean {
+    return effects.get(id) === true && (from === to || kind !== 'FetchReply');
+  }
+}

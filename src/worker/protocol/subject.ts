@@ -1,0 +1,42 @@
+import type { SimulationEvent } from '../../core/event';
+import type { BrokerId } from '../../core/ids';
+import type { MetricKind, MetricValue } from '../../core/metric';
+import type { Topic } from '../../core/subject';
+import type { MessageView } from '../../core/view';
+
+/** What the still of a frame is about. */
+export interface Subject {
+  readonly topics: readonly Topic[];
+  readonly brokers: readonly BrokerId[];
+  /** What has just happened, oldest first: the frame's event, or at the end of a step the latest of each kind. */
+  readonly events: readonly SimulationEvent[];
+  /** The messages that arrived meanwhile, oldest first: the latest of each kind on each path. */
+  readonly arrivals: readonly MessageView[];
+}
+
+export type CardName = 'producer' | 'consumer' | 'controller';
+
+/** What a scenario adds to the stage or keeps off it. It stays the same on the way to one of its steps. */
+export interface Staging {
+  /** False in a run that its user acts on, where every message and link stays within reach. */
+  readonly isScripted: boolean;
+  /** The topics that the step names. */
+  readonly named: readonly Topic[];
+  /** The marks that have not been introduced yet. */
+  readonly withheld: readonly Topic[];
+  readonly unusedCards: readonly CardName[];
+}
+
+/** A metric on the stage. */
+export interface MetricTile {
+  /** Its JMX name. */
+  readonly name: string;
+  readonly kind: MetricKind;
+  /** Who reports it; null for the controller. */
+  readonly broker: BrokerId | null;
+  readonly value: MetricValue;
+  /** The value before its latest change; null if it had none. */
+  readonly former: MetricValue;
+  /** Pinned by the user, and not named by the step. */
+  readonly isPinned: boolean;
+}
