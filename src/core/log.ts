@@ -11,6 +11,25 @@ export interface ProducerStamp {
   readonly sequence: number;
 }
 
+/** Which idempotent producer sent a record, and the record's own sequence number. */
+export interface RecordSequence {
+  readonly producerId: number;
+  readonly sequence: number;
+}
+
+/** Sequence numbers wrap around to 0 here. */
+export const SEQUENCE_LIMIT = 2 ** 31;
+
+/** The `producer` field of the record at `position` in a batch; no field without idempotence. */
+export function sequenceFieldOf(
+  stamp: ProducerStamp | null | undefined,
+  position: number,
+): { readonly producer?: RecordSequence } {
+  if (stamp === null || stamp === undefined) return {};
+  const sequence = (stamp.sequence + position) % SEQUENCE_LIMIT;
+  return { producer: { producerId: stamp.producerId, sequence } };
+}
+
 /** A batch as stored: copied and cut whole, never split. `nextOffset` is exclusive. */
 export interface Batch {
   readonly baseOffset: Offset;

@@ -2,7 +2,7 @@ import type { ClientsView } from './clients-view';
 import type { ControllerView, Registration } from './controller-view';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from './ids';
 import type { MessageSummary } from './message-summary';
-import type { Batch, Log, LogRecord, RecordValue } from './log';
+import type { Batch, Log, LogRecord, RecordSequence, RecordValue } from './log';
 import type { Capabilities } from './capabilities';
 import type { QuorumView, ZoneView } from './zone-view';
 
@@ -129,6 +129,11 @@ export interface BrokerView<L = Log> {
   readonly internals: BrokerInternals | null;
   /** The first offset that can be read; absent until it first moves. `log` still holds the deleted records below it. */
   readonly logStartOffset?: number;
+  /**
+   * The records below it are known to be on disk, after a clean shutdown or because they survived a power failure. No
+   * flush has covered the others. Absent means 0.
+   */
+  readonly flushedOffset?: Offset;
 }
 
 /** What a broker holds beside its log, in a model with a controller. */
@@ -227,6 +232,8 @@ export interface CarriedRecord {
   readonly value: RecordValue;
   readonly offset: Offset | null;
   readonly leaderEpoch: LeaderEpoch | null;
+  /** Absent without idempotence, and on the way to a consumer. */
+  readonly producer?: RecordSequence;
 }
 
 /** A running timer; only with the `network` capability. */
@@ -255,10 +262,16 @@ export interface ProducerView {
   readonly lastSequence: number | null;
 }
 
+/** A record in a window of a log. */
+export interface WindowRecord extends LogRecord {
+  /** Absent without idempotence. */
+  readonly producer?: RecordSequence;
+}
+
 /** The part of a log that a page asked for: as many records as fit from `from` on, and the log's exclusive end. */
 export interface LogWindow {
   readonly from: Offset;
-  readonly records: readonly LogRecord[];
+  readonly records: readonly WindowRecord[];
   readonly endOffset: Offset;
   /** Exclusive ends of the batches inside the window, ascending. */
   readonly batchEnds: readonly Offset[];

@@ -1,3 +1,4 @@
+import type { Command } from '../core/command';
 import type { ClusterConfig } from '../core/config';
 import type { SimulationEvent } from '../core/event';
 import type { ImpliedMessage } from '../core/flight';
@@ -21,7 +22,10 @@ export interface TimelineModel<
   readonly causeOf: (rows: Rows, effect: Effect) => FrameIndex | null;
   readonly explainer: Explainer<State>;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
-  readonly impliedMessages?: (step: readonly Frame[]) => readonly ImpliedMessage[];
+  readonly impliedMessages?: (
+    step: readonly Frame[],
+    command: Command | undefined,
+  ) => readonly ImpliedMessage[];
 }
 
 /** A model's answers to Why. */

@@ -131,7 +131,11 @@ function handleOf<State>(model: TimelineModel<State>, track: Track<State>): Trac
       if (implied.from !== range.from) {
         implied = {
           from: range.from,
-          messages: model.impliedMessages?.(cache.between(range)) ?? [],
+          messages:
+            model.impliedMessages?.(
+              cache.between(range),
+              track.commands[stepOf(track, frame) - 1],
+            ) ?? [],
         };
       }
       return implied.messages;

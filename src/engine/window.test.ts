@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../core/command';
+import type { CarriedRecord } from '../core/view';
+import { kafka } from '../models/kafka/model';
+import { configOf } from '../models/kafka/testing/options';
 import { miniKafka } from '../models/minikafka/model';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import { produceWindow, windowOf } from './window';
@@ -101,5 +104,88 @@ describe('a window of the produce requests', () => {
     const track = run([...lost, produce('all', 'open'), { type: 'promote', broker: 2 }, ...later]);
     expect(shown(track).counts).toMatchObject({ lost: 10, unknown: 1, acknowledged: 6 });
     expect(requests(track)).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 17, 18]);
+  });
+});
+
+function runKafka(commands: readonly Command[]): TrackHandle {
+  const track = openTrackOf(kafka, configOf({}));
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
+
+describe('producer ids and sequence numbers', () => {
+  const idempotent = (sequence: number, ...values: string[]): Command => ({
+    type: 'produce',
+    acks: 'all',
+    values,
+    producer: { producerId: 7, producerEpoch: 0, sequence },
+  });
+  // A batch, its retry, a gap in the sequence, and a record without idempotence.
+  const requests = [
+    idempotent(0, 'a', 'b'),
+    idempotent(0, 'a', 'b'),
+    idempotent(5, 'c'),
+    produce('1', 'd'),
+  ];
+  const labelsOf = (records: readonly CarriedRecord[]): string =>
+    records
+      .map(({ value, producer }) =>
+        producer ? `${value} ${producer.producerId}/${producer.sequence}` : value,
+      )
+      .join();
+
+  test.each([
+    ['Kafka', runKafka(requests.flatMap((request) => [request, wait(100)]))],
+    ['MiniKafka', run(requests.flatMap((request) => [request, { type: 'fetchFollowers' }]))],
+  ])('are on the records of logs and messages in %s', (_, track) => {
+    const all = { from: 0, to: track.frameCount };
+    const messages = [
+      ...track.traffic(all).travels,
+      ...track.frames(all).flatMap(({ index }) => track.impliedMessages(index)),
+    ].map(({ message }) => message);
+    const carriedBy = (wanted: string) =>
+      [...new Map(messages.map((message) => [message.id, message])).values()]
+        .filter(({ kind, to, records }) => kind === wanted && to !== 3 && records.length > 0)
+        .map(({ records }) => labelsOf(records));
+    const sent = ['a 7/0,b 7/1', 'a 7/0,b 7/1', 'c 7/5', 'd'];
+    expect(carriedBy('Produce')).toEqual(sent);
+    expect(carriedBy('ProduceReply')).toEqual(sent);
+    expect(carriedBy('FetchReply')).toEqual(['a 7/0,b 7/1', 'd']);
+    const { brokers } = windowOf(track.end.view, 8).view;
+    expect(labelsOf(brokers[1]?.log.records ?? [])).toBe('a 7/0,b 7/1,d');
+  });
+});
+
+describe('the flushed offset', () => {
+  const flushed = ({ end }: TrackHandle) =>
+    windowOf(end.view, 8).view.brokers.map(({ flushedOffset = 0 }) => flushedOffset);
+  const written = [produce('all', 'a'), wait(100), produce('all', 'b', 'c'), wait(100)];
+  const stopped: Command[] = [{ type: 'shutdown', broker: 2 }, wait(5_000)];
+  const restarted: Command[] = [{ type: 'start', node: 2 }, wait(10_000)];
+
+  test.each<[string, Command[], number]>([
+    ['replication', [], 0],
+    ['a clean shutdown', stopped, 3],
+    ['a restart and a later write', [...stopped, ...restarted, ...written], 3],
+    ['a process crash and its log recovery', [{ type: 'crash', node: 2 }, ...restarted], 0],
+    ['a power failure inside a batch', [{ type: 'crash', node: 2, keep: 2 }], 1],
+    ['a power failure that loses nothing', [{ type: 'crash', node: 2, keep: 9 }], 3],
+    ['the loss of a flushed log', [...stopped, { type: 'loseLog', broker: 2 }, ...restarted], 0],
+  ])('in Kafka after %s', (_, commands, offset) => {
+    expect(flushed(runKafka([...written, ...commands]))).toEqual([0, offset, 0]);
+  });
+
+  test('in MiniKafka rises with a clean close only, and falls with a truncation', () => {
+    const restart = (how: 'clean' | 'crash'): Command[] => [
+      produce('1', 'a'),
+      { type: 'restartCluster', how },
+    ];
+    expect(flushed(run(restart('crash')))).toEqual([0, 0]);
+    expect(flushed(run([...restart('clean'), produce('1', 'b')]))).toEqual([1, 0]);
+    expect(
+      flushed(run([...restart('clean'), { type: 'truncateReplica', broker: 1, to: 0 }])),
+    ).toEqual([0, 0]);
   });
 });

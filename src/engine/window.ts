@@ -1,6 +1,6 @@
 import type { ProduceRequests } from '../core/produce-requests';
 import { isClientRequest, type Offset, type StepNumber } from '../core/ids';
-import { batchIndexAbove, sameBatchAt, type Batch, type Log, type LogRecord } from '../core/log';
+import { batchIndexAbove, sameBatchAt, sequenceFieldOf, type Batch, type Log } from '../core/log';
 import { at, search } from '../core/vector';
 import {
   brokerOf,
@@ -8,6 +8,7 @@ import {
   type LogWindow,
   type TrackedProduce,
   type ProduceStatus,
+  type WindowRecord,
 } from '../core/view';
 
 /** Newest lost promises that are always drawn. */
@@ -43,7 +44,7 @@ export function windowOf(view: ClusterView, columns: number, heldAt = Infinity):
 }
 
 function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
-  const records: LogRecord[] = [];
+  const records: WindowRecord[] = [];
   const batchEnds: Offset[] = [];
   for (let index = batchIndexAbove(log, from); index < log.batches.size; index += 1) {
     const batch = at(log.batches, index);
@@ -55,20 +56,21 @@ function cutLog(log: Log, from: Offset, to: Offset): LogWindow {
   return { from, records, endOffset: log.endOffset, batchEnds };
 }
 
-const known = new WeakMap<Batch, readonly LogRecord[]>();
+const known = new WeakMap<Batch, readonly WindowRecord[]>();
 
 /**
  * The records of a batch, the same objects every time: copies of a log and neighbouring frames share them, and a
  * message to the page carries each only once.
  */
-function recordsOf(batch: Batch): readonly LogRecord[] {
+function recordsOf(batch: Batch): readonly WindowRecord[] {
   const made = known.get(batch);
   if (made !== undefined) return made;
-  const { baseOffset, leaderEpoch, values } = batch;
+  const { baseOffset, leaderEpoch, values, producer } = batch;
   const records = values.map((value, index) => ({
     offset: baseOffset + index,
     leaderEpoch,
     value,
+    ...sequenceFieldOf(producer, index),
   }));
   known.set(batch, records);
   return records;

@@ -5,6 +5,7 @@ import { INTERNALS } from '../core/internals';
 import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '../core/limits';
 import type { ClusterConfig } from '../core/model';
 import { SCORE_COUNTS } from '../core/scoreboard';
+import { METRIC_TILES_MAX, TOPICS } from '../core/subject';
 import { brokerId, brokerList, list, recordValue, signed, text, whole } from '../input/schemas';
 import type { Schema } from '../input/validate';
 import { MODELS } from '../models';
@@ -87,7 +88,18 @@ const question = v.strictObject({
   choices: list(v.strictObject({ answer: probeValue, ifOnly: optional(prose) }), CHOICES_MAX),
 });
 
-const beat = v.strictObject({ label, name: optional(text(STEP_NAME_MAX)), text: prose });
+const subject = v.strictObject({
+  topics: optional(many(v.picklist(TOPICS))),
+  brokers: optional(many(brokerId)),
+  metrics: optional(list(name, METRIC_TILES_MAX)),
+});
+
+const beat = v.strictObject({
+  label,
+  name: optional(text(STEP_NAME_MAX)),
+  text: prose,
+  subject: optional(subject),
+});
 
 const expectation = v.strictObject({
   isr: optional(brokerList),
@@ -174,6 +186,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     modelId: v.picklist(MODELS.map(({ id }) => id)),
     sources: optional(many(source)),
     internals: optional(many(v.picklist(INTERNALS))),
+    withholds: optional(many(v.picklist(['isr', 'minIsr', 'highWatermark', 'uncommitted']))),
     covers: optional(many(v.picklist(SITUATIONS))),
     config,
     opensAt: optional(label, 'start'),

@@ -1,4 +1,5 @@
 import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
+import { sequenceFieldOf } from '../../core/log';
 import type { CarriedRecord } from '../../core/view';
 import type { Content } from './protocol';
 
@@ -6,15 +7,25 @@ import type { Content } from './protocol';
 export function recordsOf(content: Content): readonly CarriedRecord[] {
   if (content.kind === 'Produce' || content.kind === 'ProduceReply') {
     const shown = content.values.slice(0, MESSAGE_RECORDS_SHOWN);
-    return shown.map((value) => ({ value, offset: null, leaderEpoch: null }));
+    return shown.map((value, index) => ({
+      value,
+      offset: null,
+      leaderEpoch: null,
+      ...sequenceFieldOf(content.producer, index),
+    }));
   }
   if (content.kind === 'ClientReply') return content.records.slice(0, MESSAGE_RECORDS_SHOWN);
   const records: CarriedRecord[] = [];
   if (content.kind !== 'FetchReply') return records;
-  for (const { baseOffset, leaderEpoch, values } of content.reply.batches) {
+  for (const { baseOffset, leaderEpoch, values, producer } of content.reply.batches) {
     for (const [index, value] of values.entries()) {
       if (records.length === MESSAGE_RECORDS_SHOWN) return records;
-      records.push({ value, offset: baseOffset + index, leaderEpoch });
+      records.push({
+        value,
+        offset: baseOffset + index,
+        leaderEpoch,
+        ...sequenceFieldOf(producer, index),
+      });
     }
   }
   return records;

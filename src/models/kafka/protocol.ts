@@ -141,6 +141,8 @@ export interface ProduceResponseContent {
   readonly broker: BrokerId;
   readonly acks: string;
   readonly values: readonly RecordValue[];
+  /** The request's. Kafka does not send it back; it is only shown. */
+  readonly producer?: ProducerStamp | null;
   readonly error: ErrorCode | null;
   /** Null where nothing was appended, and with acks=0. */
   readonly baseOffset: Offset | null;

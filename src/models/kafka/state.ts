@@ -1,6 +1,6 @@
 import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId, LeaderEpoch, Ms, Offset, StepNumber } from '../../core/ids';
-import type { Batch, Log, RecordValue } from '../../core/log';
+import type { Batch, Log, ProducerStamp, RecordValue } from '../../core/log';
 import type { ControllerMeters, MetadataRecord } from '../../core/controller-view';
 import type { BrokerMeters, LinkView } from '../../core/view';
 import type { ClientsState } from './clients/state';
@@ -104,6 +104,11 @@ export interface Disk {
   readonly logStart?: LogStart | undefined;
   /** When a record was last appended, which decides whether the segment has expired (LS-7). */
   readonly lastAppendMs?: Ms;
+  /**
+   * The records below it are known to be flushed; absent means 0. No rule reads it. A restart does not raise it, just as
+   * LogLoader.recoverLog does not advance the recovery point after a crash.
+   */
+  readonly flushedOffset?: Offset;
 }
 
 /** Where a replica's log starts (LS-1), and the two values from which a restart recovers that (LS-8). */
@@ -196,6 +201,7 @@ export interface Waiter {
   readonly duplicate: boolean;
   /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
   readonly original?: Batch | undefined;
+  readonly producer?: ProducerStamp | null;
   /** The simulated producer that sent it. */
   readonly client?: string | undefined;
 }

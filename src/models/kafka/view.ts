@@ -104,6 +104,7 @@ function brokerView(
     state: process,
     log: disk.log,
     ...(disk.logStart === undefined ? {} : { logStartOffset: disk.logStart.offset }),
+    ...(disk.flushedOffset === undefined ? {} : { flushedOffset: disk.flushedOffset }),
     highWatermark,
     believes: leaderEpoch < 0 ? null : { leader, leaderEpoch },
     lastFetchMs: remote === undefined || remote.lastFetchMs === 0 ? null : remote.lastFetchMs,

@@ -22,6 +22,7 @@ export function create(config: MiniKafkaConfig): MiniKafkaState {
         brokerId,
         log: emptyLog(),
         stampEpoch: 0,
+        flushedOffset: 0,
         lastFetchMs: config.startMs,
       })),
     waiters: EMPTY_LIST,

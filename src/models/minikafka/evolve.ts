@@ -13,7 +13,7 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
     case 'ClusterOpened':
       return opened(state, event);
     case 'ClusterClosed':
-      return { ...state, open: false };
+      return closed(state, event.how);
     case 'RecordsAppended':
       return {
         ...state,
@@ -22,6 +22,7 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
           log: appendBatch(replica.log, event.batch),
           stampEpoch: replica.stampEpoch,
           lastFetchMs: replica.lastFetchMs,
+          flushedOffset: replica.flushedOffset,
         })),
         producers: recordBatch(state.producers, event.batch),
       };
@@ -47,6 +48,7 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
         ...withReplica(state, event.broker, (replica) => ({
           ...replica,
           log: truncateTo(replica.log, event.to),
+          flushedOffset: Math.min(replica.flushedOffset, event.to),
         })),
         tampered: state.tampered || event.cause === 'byHand',
       };
@@ -87,6 +89,16 @@ export function evolve(state: MiniKafkaState, event: SimulationEvent): MiniKafka
       event.type satisfies Exclude<EventType, (SharedEvent | MiniKafkaEvent)['type']>;
       return state;
   }
+}
+
+/** BrokerCluster.close calls fsync on every log, and BrokerCluster.crash only closes the files. */
+function closed(state: MiniKafkaState, how: 'clean' | 'crash'): MiniKafkaState {
+  if (how === 'crash') return { ...state, open: false };
+  const replicas = state.replicas.map((replica) => ({
+    ...replica,
+    flushedOffset: replica.log.endOffset,
+  }));
+  return { ...state, open: false, replicas };
 }
 
 function opened(state: MiniKafkaState, event: ClusterOpened): MiniKafkaState {

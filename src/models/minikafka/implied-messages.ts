@@ -1,10 +1,11 @@
+import type { Command } from '../../core/command';
 import type { EventOf, SimulationEvent } from '../../core/event';
 import type { ImpliedMessage } from '../../core/flight';
 import type { BrokerId, EndPoint, LeaderEpoch } from '../../core/ids';
 import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
-import type { RecordValue } from '../../core/log';
+import { batchAt, sequenceFieldOf, type ProducerStamp, type RecordValue } from '../../core/log';
 import type { MessageSummary } from '../../core/message-summary';
-import type { CarriedRecord, MessageView } from '../../core/view';
+import { brokerOf, type CarriedRecord, type ClusterView, type MessageView } from '../../core/view';
 import type { Frame } from '../../engine/frame';
 
 type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'summary' | 'requestLeaderEpoch'> & {
@@ -15,12 +16,20 @@ type Content = Pick<MessageView, 'kind' | 'from' | 'to' | 'summary' | 'requestLe
  * The requests and responses that MiniKafka's method calls stand for, for the frames of one step. The followers of a
  * round fetch one after the other, but in no time, so their messages travel together. So do the responses to producers.
  */
-export function impliedMessages(step: readonly Frame[]): readonly ImpliedMessage[] {
+export function impliedMessages(
+  step: readonly Frame[],
+  command: Command | undefined,
+): readonly ImpliedMessage[] {
   const implied: ImpliedMessage[] = [];
   let group = { name: '', first: 0 };
   for (const [place, { index, event, before }] of step.entries()) {
     const { nowMs, partition } = before.view;
-    const contents = contentsOf(event, partition.leaderEpoch, place === 0);
+    const stamp = stampOf(event, before.view, command);
+    const contents = contentsOf(event, {
+      leaderEpoch: partition.leaderEpoch,
+      startsStep: place === 0,
+      stamp,
+    });
     const name = contents.map(({ kind }) => kind).join();
     if (name !== group.name) group = { name, first: index };
     for (const [leg, content] of contents.entries()) {
@@ -33,21 +42,41 @@ export function impliedMessages(step: readonly Frame[]): readonly ImpliedMessage
   return implied;
 }
 
+/** The producer id and sequence number of the produce request that an event is about. */
+function stampOf(
+  event: SimulationEvent,
+  view: ClusterView,
+  command: Command | undefined,
+): ProducerStamp | null {
+  if (event.type === 'RecordsAppended') return event.batch.producer;
+  if (event.type === 'ProduceAcknowledged' && !event.duplicate) {
+    // It may have waited since an earlier command.
+    const log = brokerOf(view, event.broker)?.log;
+    return (log && batchAt(log, event.nextOffset - 1)?.producer) ?? null;
+  }
+  return command?.type === 'produce' ? (command.producer ?? null) : null;
+}
+
+interface EventContext {
+  readonly leaderEpoch: LeaderEpoch;
+  readonly startsStep: boolean;
+  readonly stamp: ProducerStamp | null;
+}
+
 /** A request, a response, or a request and its response. */
 function contentsOf(
   event: SimulationEvent,
-  leaderEpoch: LeaderEpoch,
-  startsStep: boolean,
+  { leaderEpoch, startsStep, stamp }: EventContext,
 ): readonly Content[] {
   if (event.type === 'RecordsAppended') {
-    return [produce(event, event.batch.values, event.requestLeaderEpoch)];
+    return [produce(event, event.batch.values, stamp, event.requestLeaderEpoch)];
   }
   if (event.type === 'ProduceAcknowledged') {
     const summary = { says: 'appended', offset: event.baseOffset } as const;
-    const records = unstored(event.values);
+    const records = unstored(event.values, stamp);
     return [
       // A duplicate is acknowledged without an append.
-      ...(startsStep && event.duplicate ? [produce(event, event.values, null)] : []),
+      ...(startsStep && event.duplicate ? [produce(event, event.values, stamp, null)] : []),
       ...(event.acks === '0' ? [] : [{ ...toClient('ProduceReply', event, summary), records }]),
     ];
   }
@@ -55,8 +84,8 @@ function contentsOf(
     const { values, requestLeaderEpoch } = event;
     const response = toClient('ProduceReply', event, errorOf(event));
     return [
-      produce(event, values, requestLeaderEpoch),
-      { ...response, records: unstored(values), requestLeaderEpoch },
+      produce(event, values, stamp, requestLeaderEpoch),
+      { ...response, records: unstored(values, stamp), requestLeaderEpoch },
     ];
   }
   if (event.type === 'ProduceFailed') return [toClient('ProduceReply', event, errorOf(event))];
@@ -69,10 +98,11 @@ function contentsOf(
 function produce(
   { broker, acks }: { broker: BrokerId; acks: string },
   values: readonly RecordValue[],
+  stamp: ProducerStamp | null,
   requestLeaderEpoch: LeaderEpoch | null,
 ): Content {
   const summary = { says: 'records', count: values.length, acks } as const;
-  const records = unstored(values);
+  const records = unstored(values, stamp);
   return { kind: 'Produce', from: 'client', to: broker, summary, records, requestLeaderEpoch };
 }
 
@@ -94,6 +124,7 @@ function fetch(
         value,
         offset: batch.baseOffset + place,
         leaderEpoch: batch.leaderEpoch,
+        ...sequenceFieldOf(batch.producer, place),
       })),
     )
     .slice(0, MESSAGE_RECORDS_SHOWN);
@@ -125,8 +156,16 @@ function errorOf({ error }: { error: string }): MessageSummary {
 }
 
 /** A producer's records, which have neither an offset nor an epoch yet. */
-function unstored(values: readonly RecordValue[]): readonly CarriedRecord[] {
+function unstored(
+  values: readonly RecordValue[],
+  stamp: ProducerStamp | null,
+): readonly CarriedRecord[] {
   return values
     .slice(0, MESSAGE_RECORDS_SHOWN)
-    .map((value) => ({ value, offset: null, leaderEpoch: null }));
+    .map((value, place) => ({
+      value,
+      offset: null,
+      leaderEpoch: null,
+      ...sequenceFieldOf(stamp, place),
+    }));
 }

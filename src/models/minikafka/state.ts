@@ -32,6 +32,8 @@ export interface Replica {
   /** Epoch that this log stamps on batches it appends as leader. */
   readonly stampEpoch: LeaderEpoch;
   readonly lastFetchMs: Ms;
+  /** The records below it were flushed by a clean close. No rule reads it. */
+  readonly flushedOffset: Offset;
 }
 
 /** What the partition remembers of one producer id. */

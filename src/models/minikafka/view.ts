@@ -39,6 +39,7 @@ function brokerView(replica: Replica, state: MiniKafkaState): BrokerView {
     brokerId: replica.brokerId,
     state: state.open ? 'running' : 'stopped',
     log: replica.log,
+    ...(replica.flushedOffset === 0 ? {} : { flushedOffset: replica.flushedOffset }),
     highWatermark: state.highWatermark,
     believes: null,
     lastFetchMs: replica.lastFetchMs,

@@ -9,15 +9,19 @@
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 
 import type { Offset } from '../../../core/ids';
-import { batchesAbove, type Batch, type Log, type ProducerStamp } from '../../../core/log';
+import {
+  batchesAbove,
+  SEQUENCE_LIMIT,
+  type Batch,
+  type Log,
+  type ProducerStamp,
+} from '../../../core/log';
 import { because, compare, type Why } from '../../../core/why';
 import { RULES } from '../rule-catalogue';
 import type { ProducerEntry } from '../state';
 
 /** How many batches of a producer are remembered (ID-2). */
 const BATCHES_REMEMBERED = 5;
-/** Sequences wrap here (ID-5). */
-const SEQUENCE_LIMIT = 2 ** 31;
 
 type Producers = readonly ProducerEntry[];
 

@@ -11,7 +11,7 @@
 
 import type { CommandOf } from '../../../core/command';
 import { isClientRequest, type BrokerId, type NodeId, type Offset } from '../../../core/ids';
-import { emptyLog } from '../../../core/log';
+import { boundaryAt, emptyLog } from '../../../core/log';
 import type { ControllerMeters } from '../../../core/controller-view';
 import type { BrokerMeters } from '../../../core/view';
 import { because } from '../../../core/why';
@@ -134,7 +134,10 @@ export function crash(sim: Sim, node: NodeId, keep: Offset | null): void {
   }
   const waiters = itemsOf(sim.broker(node).leading?.waiters ?? EMPTY_LIST);
   sim.updateBroker(node, down(sim.broker(node), 'crashed'));
-  const lostFrom = keep !== null && keep < sim.broker(node).disk.log.endOffset ? keep : null;
+  const { log } = sim.broker(node).disk;
+  const lostFrom = keep !== null && keep < log.endOffset ? keep : null;
+  // What survives a power failure was on disk.
+  if (keep !== null) sim.updateDisk(node, { flushedOffset: boundaryAt(log, keep) });
   sim.emit({ type: 'NodeChanged', node, change: 'crashed', lostFrom }, because(RULES.crashLog));
   if (lostFrom !== null) {
     truncateReplica(sim, node, {
@@ -157,10 +160,11 @@ function abandon(sim: Sim, waiters: readonly { request: number }[]): void {
 
 /** CS-8: the end of a controlled shutdown: logs, checkpoint and the clean-shutdown file are written. */
 export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
-  const { replica, brokerEpoch, leading } = sim.broker(brokerId);
+  const { disk, replica, brokerEpoch, leading } = sim.broker(brokerId);
   sim.updateDisk(brokerId, {
     checkpointedHighWatermark: replica.highWatermark,
     cleanShutdown: brokerEpoch,
+    flushedOffset: disk.log.endOffset,
   });
   checkpointLogStart(sim, brokerId);
   sim.updateBroker(brokerId, down(sim.broker(brokerId), 'stopped'));

@@ -120,6 +120,7 @@ function refuse(
     broker: brokerId,
     acks: acksWord,
     values,
+    producer: content.producer,
     error,
     baseOffset: null,
     nextOffset: null,
@@ -224,6 +225,7 @@ function answer(
       broker: brokerId,
       acks: acksWord,
       values,
+      producer: content.producer,
       error: null,
       baseOffset,
       nextOffset,
@@ -242,7 +244,7 @@ function answer(
 function wait(
   sim: Sim,
   brokerId: BrokerId,
-  { request, values, timeoutMs, client }: ProduceContent,
+  { request, values, timeoutMs, client, producer }: ProduceContent,
   stored: Stored,
 ): void {
   const { leading, replica } = sim.broker(brokerId);
@@ -251,7 +253,9 @@ function wait(
   const deadlineMs = sim.nowMs + timeoutMs;
   const requiredOffset = nextOffset;
   const waiter = { request, values, baseOffset, requiredOffset, deadlineMs, duplicate, original };
-  sim.updateLeading(brokerId, { waiters: withWaiting(leading.waiters, { ...waiter, client }) });
+  sim.updateLeading(brokerId, {
+    waiters: withWaiting(leading.waiters, { ...waiter, client, producer }),
+  });
   const reached = compare('HW', replica.highWatermark, '>=', 'end of the batch', nextOffset);
   if (!reached.holds) {
     sim.emit(

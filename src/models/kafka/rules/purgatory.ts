@@ -60,6 +60,7 @@ function reply(
     broker: brokerId,
     acks: 'all',
     values: waiter.values,
+    producer: waiter.producer ?? null,
     error,
     baseOffset: waiter.baseOffset,
     nextOffset: waiter.requiredOffset,
