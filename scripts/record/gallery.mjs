@@ -90,7 +90,7 @@ function chapterOf({ seconds, label }) {
 
 function html(text) {
   const entities = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-  return String(text).replace(/[&<>"]/g, (letter) => entities[letter]);
+  return String(text).replace(/[&<>"\p{Cc}]/gu, (letter) => entities[letter] ?? '\ufffd');
 }
 
 const SCRIPT = `

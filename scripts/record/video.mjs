@@ -141,13 +141,16 @@ async function filmOne({ site, stage, script, plan, options, out, signal, id, na
     file: `${id}.${options.format}`,
     id,
     number: scenario.number,
-    title: scenario.title,
-    summary: scenario.summary,
-    modelTitle,
+    title: plan.printable(scenario.title),
+    summary: plan.printable(scenario.summary),
+    modelTitle: plan.printable(modelTitle),
     width: options.width,
     height: options.height,
     length: plan.clock(plan.videoMs(shots)),
-    chapters: chapters.map(({ fromMs, text }) => ({ seconds: fromMs / 1_000, label: text })),
+    chapters: chapters.map(({ fromMs, text }) => ({
+      seconds: fromMs / 1_000,
+      label: plan.printable(text),
+    })),
   };
   return { entry, work };
 }

@@ -94,7 +94,7 @@ async function filmOne({ site, plan, options, out, signal, id, script }) {
   writeFileSync(`${out}/${id}.chapters.vtt`, plan.vttOf(chapters));
   writeFileSync(
     `${out}/${id}.md`,
-    transcriptOfTour(script, tour.log, (frame) => plan.clock(msOf(reel, frame))),
+    transcriptOfTour(script, tour.log, (frame) => plan.clock(msOf(reel, frame)), plan.asMarkdown),
   );
   return {
     file: `${id}.${options.format}`,

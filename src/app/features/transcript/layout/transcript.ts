@@ -1,3 +1,4 @@
+import { oneLine } from '../../../../i18n/user-text';
 import { milliseconds } from '../../../../i18n/words';
 import type { StepInfo, FrameSentence } from '../../../../worker/protocol';
 
@@ -43,7 +44,9 @@ export function transcriptText(title: string, parts: readonly TranscriptPart[]):
       ...(name === null ? [] : [name]),
       ...lines.map(({ index, nowMs, sentence }) => `${index}. ${milliseconds(nowMs)}: ${sentence}`),
       ...(text === null ? [] : [text]),
-    ].join('\n'),
+    ]
+      .map(oneLine)
+      .join('\n'),
   );
-  return `${[title, ...blocks].join('\n\n')}\n`;
+  return `${[oneLine(title), ...blocks].join('\n\n')}\n`;
 }

@@ -4,32 +4,34 @@ import { isolate, oneLine } from '../../../../i18n/user-text';
 import { milliseconds } from '../../../../i18n/words';
 import type { QuestionInfo } from '../../../../worker/protocol';
 import { chaptersOf } from './captions';
+import { asMarkdown } from './file-text';
 import { lastFrameOf } from './frames';
 import { letterOf, type VideoScript, type Shot } from './script';
 
 /**
  * The transcript in Markdown: each step with its time, frame sentences, narration and questions. For a shortened
- * video, it covers only what is shown.
+ * video, it covers only what is shown. With `startMs`, it is a section of a joined video's transcript, and its times
+ * count from that video's start.
  */
-export function transcriptOf(script: VideoScript, shots: readonly Shot[]): string {
+export function transcriptOf(script: VideoScript, shots: readonly Shot[], startMs?: Ms): string {
   const { scenario, modelTitle, beats, questions } = script;
   const frames = script.frames.slice(0, lastFrameOf(shots) + 1);
   const chapters = chaptersOf(shots);
+  const title = `${scenario.number} ${asMarkdown(isolate(scenario.title))}`.trim();
+  const stepHeading = startMs === undefined ? '##' : '###';
   const lines = [
-    `# ${scenario.number} ${asMarkdown(isolate(scenario.title))}`,
+    startMs === undefined ? `# ${title}` : `## ${title} (${clock(startMs)})`,
     '',
-    t().transcriptSummary(modelTitle, scenario.summary),
+    t().transcriptSummary(asMarkdown(modelTitle), asMarkdown(scenario.summary)),
   ];
   const shownTexts = new Set(shots.map(({ words }) => (words.kind === 'text' ? words.text : null)));
   const answers = new Set(
-    shots.map(({ words, frame }) =>
-      words.kind === 'text' && words.letter !== null ? frame : null,
-    ),
+    shots.map(({ words }) => (words.kind === 'text' && words.letter !== null ? words.at : null)),
   );
   const asks = new Set(shots.map(({ words }) => (words.kind === 'question' ? words.at : null)));
   let next = 0;
   const narrate = (text: string | null): void => {
-    if (text !== null && shownTexts.has(text)) lines.push('', text);
+    if (text !== null && shownTexts.has(text)) lines.push('', asMarkdown(text));
   };
   /** Writes the frames up to `to` and the narration; a question comes after everything else about its frame. */
   const tell = (to: number, text: string | null): void => {
@@ -37,7 +39,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
     next = Math.max(next, to + 1);
     lines.push('');
     for (const { index, nowMs, sentence } of rows) {
-      lines.push(`- ${t().frame(index, milliseconds(nowMs), asMarkdown(sentence))}`);
+      lines.push(`- ${t().frame(index, milliseconds(nowMs), asMarkdown(oneLine(sentence)))}`);
       const answered = questions.find(({ answeredAt }) => answeredAt === index);
       if (answered !== undefined && answers.has(index)) lines.push('', answerOf(answered));
       if (index === to) narrate(text);
@@ -45,33 +47,35 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[]): strin
       if (asked !== undefined) lines.push('', ...questionOf(asked), '');
     }
     // The video ends before the step does, but its narration is already on screen.
-    if (to >= frames.length) narrate(text);
+    if (to < frames.length) return;
+    const answered = questions.find(({ answeredAt }) => answeredAt >= frames.length);
+    if (answered !== undefined && answered.answeredAt <= to && answers.has(answered.answeredAt))
+      lines.push('', answerOf(answered));
+    narrate(text);
   };
   for (const { name, frame, text } of beats) {
     const chapter = chapters.find((cue) => cue.text === name);
     if (chapter === undefined) break;
-    lines.push('', `## ${name} (${clock(chapter.fromMs)})`);
+    lines.push(
+      '',
+      `${stepHeading} ${asMarkdown(isolate(name))} (${clock((startMs ?? 0) + chapter.fromMs)})`,
+    );
     tell(frame, text);
   }
   if (next < frames.length) {
-    lines.push('', `## ${t().end}`);
+    lines.push('', `${stepHeading} ${t().end}`);
     tell(frames.length - 1, null);
   }
   return `${lines.join('\n').replace(/\n{3,}/g, '\n\n')}\n`;
 }
 
-/** A text that may quote a user's values, as one line of Markdown without any markup. */
-function asMarkdown(text: string): string {
-  return oneLine(text).replace(/[\\`*~[\]]|<(?=\S)|&(?=#?\w+;)|\b_|_\b/g, '\\$&');
-}
-
 function questionOf({ ask, choices }: QuestionInfo): readonly string[] {
-  const list = choices.map(({ label }, at) => `- ${letterOf(at)}: ${label}`);
-  return [t().question(ask), '', ...list];
+  const list = choices.map(({ label }, at) => `- ${letterOf(at)}: ${asMarkdown(label)}`);
+  return [t().question(asMarkdown(ask)), '', ...list];
 }
 
 function answerOf({ right, choices }: QuestionInfo): string {
-  return t().transcriptAnswer(letterOf(right), choices[right]?.label ?? '');
+  return t().transcriptAnswer(letterOf(right), asMarkdown(choices[right]?.label ?? ''));
 }
 
 /** A video time in minutes and seconds. */
