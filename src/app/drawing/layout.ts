@@ -10,5 +10,6 @@ export {
   type StageLayout,
   type StageSize,
 } from './stage/layout/layout';
+export { showsCountdown } from './stage/layout/shows-countdown';
 export { clockText } from './timeline/layout/clock';
 export { timeline as timelineMessages } from './timeline/messages/timeline';

@@ -1,10 +1,13 @@
 import { FAULT_MARKS, type VideoScript } from './layout/script';
+import { spansOf } from './layout/spans';
 import { lessonEnding } from '../../ui/messages/lesson-ending';
 import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 
 /** More columns than any scenario has frames: nothing of the overview is thinned. */
 const EVERY_FRAME = 100_000;
+/** Finding what moves takes whole frames, so the later frames of a very long run play as on the page. */
+const SPREAD_FRAMES_MAX = 2_000;
 
 /** The video script of the open run; null if no run is open. Throws if the worker rejects a request. */
 export async function scriptOfRun(session: Session): Promise<VideoScript | null> {
@@ -21,6 +24,10 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     run.frames,
     async (range) => (await session.request({ type: 'durations', ...range })).durations,
   );
+  const frames = await allPages(
+    Math.min(run.frames, SPREAD_FRAMES_MAX),
+    async (range) => (await session.request({ type: 'frames', ...range, columns: 1 })).frames,
+  );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   const takeaway = run.isOwn ? undefined : run.conclusion?.takeaway;
   return {
@@ -29,6 +36,7 @@ export async function scriptOfRun(session: Session): Promise<VideoScript | null>
     modelTitle: run.modelTitle,
     frames: sentences,
     durations,
+    spans: frames.map((frame, index) => spansOf(frames[index - 1] ?? frame, frame)),
     beats: run.beats,
     questions: run.questions,
     faults: overview.marks.filter(({ mark }) => FAULT_MARKS.has(mark)).map(({ frame }) => frame),

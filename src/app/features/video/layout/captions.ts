@@ -1,5 +1,6 @@
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Ms } from '../../../../core/ids';
+import { withoutHtml } from './file-text';
 import { questionText } from './pacing';
 import type { VideoScript, Shot, Caption } from './script';
 
@@ -39,8 +40,6 @@ function stretches(shots: readonly Shot[], textOf: (shot: Shot) => string | null
 
 function captionOf(script: VideoScript, words: Caption): string | null {
   switch (words.kind) {
-    case 'silent':
-      return null;
     case 'title':
       return `${script.scenario.number} ${script.scenario.title}`;
     case 'text':
@@ -58,17 +57,10 @@ function captionOf(script: VideoScript, words: Caption): string | null {
 export function vttOf(cues: readonly Cue[]): string {
   const blocks = cues
     .filter(({ fromMs, toMs }) => Math.round(toMs) > Math.round(fromMs))
-    .map(({ fromMs, toMs, text }) => `${vttTime(fromMs)} --> ${vttTime(toMs)}\n${vttText(text)}\n`);
+    .map(
+      ({ fromMs, toMs, text }) => `${vttTime(fromMs)} --> ${vttTime(toMs)}\n${withoutHtml(text)}\n`,
+    );
   return ['WEBVTT\n', ...blocks].join('\n');
-}
-
-/** Letters that mean something in a cue, and line ends, which would end it. */
-function vttText(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replace(/\s+/g, ' ');
 }
 
 function vttTime(ms: Ms): string {

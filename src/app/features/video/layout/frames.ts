@@ -22,13 +22,17 @@ export function videoMs(shots: readonly Shot[]): Ms {
   return shots.reduce((sum, { ms }) => sum + ms, 0);
 }
 
-/** The shots in the first `ms` of a video, with the last one shortened to fit. */
+/** The shots in the first `ms` of a video, with the last one cut off. */
 export function beginningOf(shots: readonly Shot[], ms: Ms): readonly Shot[] {
   let left = ms;
   return shots.flatMap((shot) => {
     const taken = Math.min(left, shot.ms);
     left -= taken;
-    return taken > 0 ? [{ ...shot, ms: taken }] : [];
+    if (taken <= 0) return [];
+    if (taken === shot.ms || !shot.moves) return [{ ...shot, ms: taken }];
+    return [
+      { ...shot, ms: taken, progress: [progressAt(shot, 0), progressAt(shot, taken)] as const },
+    ];
   });
 }
 
@@ -82,9 +86,14 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
 }
 
 /** What a shot shows so many ms after its beginning. */
-function shownIn({ ms, frame, moves, words }: Shot, sinceMs: Ms): VideoFrameState {
+function shownIn(shot: Shot, sinceMs: Ms): VideoFrameState {
+  const { frame, moves, words } = shot;
   // Never quite the frame before: at its place the neighbour's motion would be drawn.
-  const progress = moves ? Math.max(0.001, Math.min(1, sinceMs / ms)) : 1;
+  const progress = moves ? Math.max(0.001, progressAt(shot, sinceMs)) : 1;
   const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;
   return { position, words };
+}
+
+function progressAt({ ms, progress: [from, to] = [0, 1] }: Shot, sinceMs: Ms): number {
+  return from + (to - from) * Math.min(1, sinceMs / ms);
 }

@@ -12,7 +12,7 @@ const near = (value: number): number => Math.round(value);
 
 test('every frame is reached once, in order, and only frame 0 stands from the start', () => {
   const reached = shots.filter(({ moves }) => moves).map(({ frame }) => frame);
-  expect(reached).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  expect([...new Set(reached)]).toEqual([1, 2, 3, 4, 5, 6, 7]);
   for (const [at, { frame }] of shots.entries())
     expect(frame - (shots[at - 1]?.frame ?? 0)).toBeOneOf([0, 1]);
 });
@@ -23,22 +23,47 @@ test('a text stands as long as it takes to read, motion included, and never shor
   expect(near(sum(shotsWith('Sentence of frame 3.')))).toBe(
     near(readingMs('Sentence of frame 3.')),
   );
-  const long = SCRIPT.beats[1]?.text ?? '';
-  expect(near(sum(shotsWith(long)))).toBe(near(readingMs(long)));
 });
 
-test('a frame is reached in the time that the page plays it in', () => {
-  expect(shots.filter(({ moves }) => moves).map(({ ms }) => ms)).toEqual(SCRIPT.durations.slice(1));
+test('a step moves while its caption is read, and then holds its still', () => {
+  const text = 'A record is copied. '.repeat(5);
+  const beats = SCRIPT.beats.map((beat) => (beat.frame === 2 ? { ...beat, text } : beat));
+  const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
+  expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
+  expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
+  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: 2_500 });
+});
+
+test('motion slows down only so far', () => {
+  const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
+  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 400, 2_500]);
+});
+
+test('motion is never faster than on the page, and a wait without a countdown is short', () => {
+  expect(shots.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
+    { ms: 200, progress: [0, 640 / 1_060] },
+    { ms: 400, progress: [640 / 1_060, 1_040 / 1_060] },
+    { ms: 20, progress: [1_040 / 1_060, 1] },
+  ]);
+});
+
+test('without spans, a frame is reached in the time that the page plays it in', () => {
+  const plain = shotsOf({ ...SCRIPT, spans: [] }, 1).filter(({ moves }) => moves);
+  expect(plain.map(({ ms }) => ms)).toEqual(SCRIPT.durations.slice(1));
 });
 
 test('within a step, playback pauses only after a fault', () => {
-  const at = shots.findIndex(({ frame, moves }) => moves && frame === 2);
-  expect(shots[at - 1]).toMatchObject({ frame: 1, moves: true });
-  expect(shots[at + 1]).toMatchObject({ frame: 2, moves: false, ms: 900 });
+  const stills = (faults: readonly number[]): readonly Shot[] =>
+    shotsOf({ ...SCRIPT, faults }, 1).filter(({ frame, moves }) => frame === 1 && !moves);
+  expect(stills([])).toEqual([]);
+  expect(stills([1])).toMatchObject([{ ms: 900 }]);
+  expect(stills([1, 2])).toEqual([]);
 });
 
-test('a transition takes as long in a video as in the page', () => {
-  expect(shots.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([{ ms: 1_060 }]);
+test('frames in which only time passes keep the caption before them', () => {
+  const frames = SCRIPT.frames.map((row) => ({ ...row, kind: 'ClockAdvanced' as const }));
+  const third = shotsOf({ ...SCRIPT, frames }, 1).find(({ frame }) => frame === 3);
+  expect(third?.words).toMatchObject({ text: SCRIPT.beats[1]?.text });
 });
 
 test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {
@@ -55,8 +80,8 @@ test('a question is read, then counted down for five seconds at any pace, then a
     ]);
   }
   const answer = shots.findIndex(({ words }) => words.kind === 'text' && words.letter === 'B');
-  expect(shots[answer]).toMatchObject({ frame: 5, moves: false });
-  expect(shots.slice(answer - 2, answer).every(({ words }) => words.kind === 'silent')).toBe(true);
+  expect(shots[answer]).toMatchObject({ frame: 4, moves: true });
+  expect(shots[answer - 1]?.words).toMatchObject({ kind: 'question', left: 1 });
 });
 
 test('the pace scales everything except the pause, and must be positive', () => {
@@ -76,16 +101,23 @@ test('frames fill the video exactly, and a new one starts only when something ch
     const positions = pictures.map(({ shown }) => shown.position);
     expect(positions).toEqual(positions.toSorted((one, other) => one - other));
   }
-  // Frame 1 is at rest once its 840 ms of motion are over: at 30 frames a second the 26th shows it whole.
+  // Frame 1 is at rest once its 11,760 ms of motion are over, and each video frame until then is new.
   const moving = stillsOf(shots, 30).filter(
     ({ shown }) => shown.position > 0 && shown.position < 1,
   );
-  expect(moving.length).toBeGreaterThanOrEqual(25);
+  expect(moving.length).toBeGreaterThanOrEqual(352);
 });
 
 test('a beginning is as long as asked, or the whole', () => {
   expect(videoMs(beginningOf(shots, 4_321))).toBeCloseTo(4_321);
   expect(beginningOf(shots, Infinity)).toEqual(shots);
+});
+
+test('a beginning that ends during a motion does not speed it up', () => {
+  const ms = sum(shots.filter(({ frame }) => frame === 0)) + 2_000;
+  const cut = stillsOf(beginningOf(shots, ms), 10);
+  expect(cut.at(-1)?.shown.position).toBeGreaterThan(0.1);
+  expect(cut).toEqual(stillsOf(shots, 10).slice(0, cut.length));
 });
 
 test('the poster shows the first answer, else the middle', () => {

@@ -2,11 +2,14 @@ import { firstIndex } from '../../../../core/first-index';
 import type { FrameIndex, Ms } from '../../../../core/ids';
 import type { StepInfo, QuestionInfo } from '../../../../worker/protocol';
 import { charactersOf } from '../../../../i18n/characters';
-import { letterOf, type VideoScript, type Shot, type Caption } from './script';
+import { letterOf, type VideoScript, type Shot, type Caption, type Span } from './script';
+import { spreadOver, totalMs } from './spread';
 
 /** Durations in ms of video at pace 1. */
 const TITLE_MS = 3_000;
-const REST_MS = 350;
+/** The least time for which a step's still stays after its motion, and the same for frames without narration. */
+const HOLD_MS = 2_500;
+const REST_MS = 700;
 const BREATH_MS = 900;
 /** 16 to 17 letters a second, what captions are commonly set to. */
 const READ_MS_PER_LETTER = 60;
@@ -60,9 +63,9 @@ function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
 }
 
 /**
- * The shots of a video in order: the title, each step for as long as its narration takes to read, a pause after each
- * fault, and five seconds for each question before its answer. `pace` 2 is twice as fast. Throws a RangeError if the
- * pace is not positive.
+ * The shots of a video in order: the title, each step's motion for as long as its narration takes to read and then its
+ * still, a pause after each fault, and five seconds for each question before its answer. `pace` 2 is twice as fast.
+ * Throws a RangeError if the pace is not positive.
  */
 export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   if (!(pace > 0)) throw new RangeError(`the pace ${pace} is not positive`);
@@ -75,11 +78,7 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
   add({ ms: TITLE_MS, frame: 0, moves: false, words: { kind: 'title' } });
   for (const part of partsOf(script)) {
     chapter = chapterOf(script, part) ?? chapter;
-    for (const shot of part.beat === null && part.answers === null
-      ? sentenceShots(script, part)
-      : beatShots(script, part)) {
-      add(shot);
-    }
+    for (const shot of partShots(script, part, shots.at(-1)?.words)) add(shot);
     for (const shot of part.asks === null ? [] : questionShots(part.asks, part.to)) add(shot);
   }
   if (script.takeaway !== undefined) {
@@ -88,8 +87,7 @@ export function shotsOf(script: VideoScript, pace: number): readonly Shot[] {
     add({ ms: readingMs(script.takeaway), frame, moves: false, words });
   }
   const end = shots.at(-1);
-  if (end?.moves === true) add({ ms: LAST_MS, frame: end.frame, moves: false, words: end.words });
-  else if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
+  if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
   return shots.map((shot) =>
     shot.words.kind === 'question' && shot.words.left !== null
       ? shot
@@ -104,46 +102,61 @@ function chapterOf({ beats }: VideoScript, { to }: Part): string | null {
 
 type Cut = Omit<Shot, 'chapter'>;
 
-/** Frames that belong to no step play through, and only the last event among them stays until it is read. */
-function sentenceShots(script: VideoScript, { from, to }: Part): readonly Cut[] {
-  const rows = script.frames.slice(from, to + 1);
-  const last = rows.findLast(({ kind }) => kind !== 'ClockAdvanced');
-  return rows.flatMap((row) => {
-    const frame = row.index;
-    if (row !== last) return movesTo(script, frame, { kind: 'silent' });
-    const words: Caption = { kind: 'text', text: row.sentence, at: frame, letter: null };
-    const moves = movesTo(script, frame, words);
-    const left = Math.max(REST_MS, readingMs(row.sentence) - sumOf(moves, words));
-    return [...moves, { ms: left, frame, moves: false, words }];
+/** One caption is shown from a part's first motion to the end of its still. */
+function partShots(script: VideoScript, part: Part, earlier: Caption | undefined): readonly Cut[] {
+  const { to, beat } = part;
+  const own = captionOf(script, part);
+  // Time that passes without an event needs no new caption.
+  const keepsCaption = own === null && earlier?.kind === 'text';
+  const words = own ?? (keepsCaption ? earlier : sentenceAt(script, to));
+  const readMs = keepsCaption ? 0 : readingMs(words.text);
+  const motion = motionShots(script, part, words, readMs);
+  const leastMs = (beat?.text ?? null) === null ? REST_MS : HOLD_MS;
+  const ms = Math.max(leastMs, readMs - motion.reduce((sum, shot) => sum + shot.ms, 0));
+  return [...motion, { ms, frame: to, moves: false, words }];
+}
+
+type TextCaption = Extract<Caption, { kind: 'text' }>;
+
+/** The step's narration, or else the sentence of the part's last event; null if only time passes. */
+function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
+  if (beat === null && answers === null) {
+    const last = script.frames.slice(from, to + 1).findLast(({ kind }) => kind !== 'ClockAdvanced');
+    return last === undefined ? null : sentenceAt(script, last.index);
+  }
+  const sentence = sentenceAt(script, to);
+  const letter = answers === null ? null : letterOf(answers.right);
+  return { ...sentence, text: beat?.text ?? sentence.text, letter };
+}
+
+function sentenceAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
+  return { kind: 'text', text: frames[at]?.sentence ?? '', at, letter: null };
+}
+
+/** The transitions to a part's frames, spread over `targetMs`, with a pause after each fault on the way. */
+function motionShots(script: VideoScript, part: Part, words: Caption, targetMs: Ms): Cut[] {
+  const from = Math.max(1, part.from);
+  const transitions = script.durations
+    .slice(from, part.to + 1)
+    .map((ms, at): readonly Span[] => script.spans?.[from + at] ?? [{ ms, kind: 'unknown' }]);
+  const msOf = spreadOver(transitions.flat(), targetMs);
+  return transitions.flatMap((spans, at) => {
+    const frame = from + at;
+    const wholeMs = totalMs(spans);
+    let doneMs = 0;
+    const shots = spans.map((span): Cut => {
+      const progress = [doneMs / wholeMs, (doneMs + span.ms) / wholeMs] as const;
+      doneMs += span.ms;
+      return { ms: msOf(span), frame, moves: true, progress, words };
+    });
+    // A network partition is several faults in a row, and gets one pause.
+    const pauses = frame < part.to && isFault(script, frame) && !isFault(script, frame + 1);
+    return pauses ? [...shots, { ms: BREATH_MS, frame, moves: false, words }] : shots;
   });
 }
 
-/** A step's narration is shown from the first motion until it has been read. An answer waits for the motion to end. */
-function beatShots(script: VideoScript, { from, to, beat, answers }: Part): readonly Cut[] {
-  const text = beat?.text ?? script.frames[to]?.sentence ?? '';
-  const letter = answers === null ? null : letterOf(answers.right);
-  const narration: Caption = { kind: 'text', text, at: to, letter };
-  const words: Caption = answers === null ? narration : { kind: 'silent' };
-  const shots: Cut[] = [];
-  for (let frame = from; frame <= to; frame += 1) shots.push(...movesTo(script, frame, words));
-  const left = Math.max(REST_MS, readingMs(text) - sumOf(shots, narration));
-  return [...shots, { ms: left, frame: to, moves: false, words: narration }];
-}
-
-/** How a frame is reached: its transition, as long as the page plays it, and a breath after a fault. */
-function movesTo(script: VideoScript, frame: FrameIndex, words: Caption): readonly Cut[] {
-  if (frame === 0) return [];
-  const { durations, faults } = script;
-  const fault = firstIndex(0, faults.length, (place) => (faults[place] ?? 0) >= frame);
-  return [
-    { ms: durations[frame] ?? 0, frame, moves: true, words },
-    { ms: faults[fault] === frame ? BREATH_MS : 0, frame, moves: false, words },
-  ];
-}
-
-/** How long these words are on screen in the shots. */
-function sumOf(shots: readonly Cut[], words: Caption): Ms {
-  return shots.filter((shot) => shot.words === words).reduce((sum, { ms }) => sum + ms, 0);
+function isFault({ faults }: VideoScript, frame: FrameIndex): boolean {
+  return faults[firstIndex(0, faults.length, (at) => (faults[at] ?? 0) >= frame)] === frame;
 }
 
 /** A question: as long as it takes to read, then five seconds that are counted down. */

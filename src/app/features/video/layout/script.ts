@@ -15,6 +15,8 @@ export interface VideoScript {
   readonly frames: readonly FrameSentence[];
   /** For every frame, the playing time of the transition to it, in ms. */
   readonly durations: readonly number[];
+  /** For every frame, what moves on the way to it. A frame that has no entry plays as on the page. */
+  readonly spans?: readonly (readonly Span[])[];
   readonly beats: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Frames at which something breaks, ascending. */
@@ -23,11 +25,20 @@ export interface VideoScript {
   readonly takeaway?: string | undefined;
 }
 
+/** A part of a transition in which the stage does one kind of thing. */
+export interface Span {
+  /** Playing time on the page at normal speed. */
+  readonly ms: Ms;
+  /**
+   * A message flies, a mark slides, a countdown runs, the state changes at once, or nothing is seen to happen. An
+   * `unknown` span plays as on the page.
+   */
+  readonly kind: 'flight' | 'slide' | 'countdown' | 'jump' | 'wait' | 'unknown';
+}
+
 /** What stands below the stage. */
 export type Caption =
   | { readonly kind: 'title' }
-  /** No narration, which would give away an answer. The frame's own sentence is shown. */
-  | { readonly kind: 'silent' }
   /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
       readonly kind: 'text';
@@ -45,12 +56,14 @@ export interface Shot {
   readonly frame: FrameIndex;
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
+  /** The part of the transition that a moving shot plays, from 0 to 1. Absent: all of it. */
+  readonly progress?: readonly [from: number, to: number];
   readonly words: Caption;
   /** The name of the step that this shot belongs to. */
   readonly chapter: string;
 }
 
-/** Kinds of marks that are faults: a breath goes before and after them. */
+/** Kinds of marks that are faults: a pause follows them. */
 export const FAULT_MARKS: ReadonlySet<Mark> = new Set<Mark>([
   'zoneFailed',
   'crashed',

@@ -45,6 +45,26 @@ export const SCRIPT: VideoScript = {
     error: null,
   })),
   durations: [0, 840, 800, 20, 1_060, 1_540, 140, 20],
+  spans: [
+    [],
+    [
+      { ms: 700, kind: 'flight' },
+      { ms: 140, kind: 'slide' },
+    ],
+    [{ ms: 800, kind: 'jump' }],
+    [{ ms: 20, kind: 'jump' }],
+    [
+      { ms: 640, kind: 'wait' },
+      { ms: 400, kind: 'countdown' },
+      { ms: 20, kind: 'jump' },
+    ],
+    [
+      { ms: 1_400, kind: 'flight' },
+      { ms: 140, kind: 'slide' },
+    ],
+    [{ ms: 140, kind: 'slide' }],
+    [{ ms: 20, kind: 'jump' }],
+  ],
   beats: [
     beat('start', 0, 0, 'Three brokers.'),
     beat('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()),

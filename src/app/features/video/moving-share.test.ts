@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { scenarios } from '../../../content/catalogue';
+import { COURSE } from '../../../content/course/order';
+import { Session } from '../../run/session.svelte';
+import { realSimulator } from '../../run/testing/real-simulator';
+import { videoMs } from './layout/frames';
+import { readingMs, shotsOf } from './layout/pacing';
+import type { Shot, VideoScript } from './layout/script';
+import { totalMs } from './layout/spread';
+import { scriptOfRun } from './script-of-run';
+
+async function scriptOf(scenarioId: string): Promise<VideoScript> {
+  const session = new Session(realSimulator(undefined, { scenarios }).simulator);
+  await session.start({ type: 'openScenario', scenarioId, at: 0 });
+  const script = await scriptOfRun(session);
+  if (script === null) throw new Error(`${scenarioId} did not open`);
+  return script;
+}
+
+/** Whether a message, a mark or a countdown moves in the middle of a shot. */
+function isMoving(script: VideoScript, { frame, moves, progress: [from, to] = [0, 1] }: Shot) {
+  let leftMs = ((from + to) / 2) * (script.durations[frame] ?? 0);
+  const span = script.spans?.[frame]?.find(({ ms }) => (leftMs -= ms) < 0);
+  return moves && ['flight', 'slide', 'countdown'].includes(span?.kind ?? '');
+}
+
+test.each(COURSE)('the stage moves for half of the video of %s, outside questions', async (id) => {
+  const script = await scriptOf(id);
+  const shots = shotsOf(script, 1).filter(({ words }) => words.kind !== 'question');
+  const share = videoMs(shots.filter((shot) => isMoving(script, shot))) / videoMs(shots);
+  expect(share).toBeGreaterThanOrEqual(0.5);
+
+  for (const [frame, ms] of script.durations.entries()) {
+    expect(totalMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
+  }
+  for (const { frame, text } of script.beats) {
+    const step = shots.filter(({ words }) => words.kind === 'text' && words.text === text);
+    expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
+    const still = step.find((shot) => shot.frame === frame && !shot.moves);
+    expect(still?.ms).toBeGreaterThanOrEqual(2_500);
+  }
+});
+
+test('a wait counts as motion only while its countdown is on the stage', async () => {
+  const { beats, spans = [] } = await scriptOf('leader-failover');
+  const kindsAt = (wanted: string) =>
+    spans[beats.find(({ label }) => label === wanted)?.frame ?? 0]?.map(({ kind }) => kind);
+  // The controller shows the session only once heartbeats have been missed.
+  expect(kindsAt('unavailable')).toEqual(['wait', 'countdown', 'jump']);
+});
