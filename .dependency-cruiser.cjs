@@ -49,7 +49,7 @@ const FEATURE_EDGES = {
   home: ['library', 'sandbox'],
   library: ['editor', 'playlists'],
   'open-files': ['editor', 'incident', 'playlists'],
-  pictures: ['present'],
+  pictures: ['playlists', 'present'],
   sandbox: ['configuration'],
   share: ['editor'],
   upcoming: ['configuration'],

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '../files/testing/samples';
 import { writeLesson } from '../files/lesson-format';
+import { identify, readAs } from '../files/read-file';
 import { scenarios } from '../content/catalogue';
 import { scenario } from '../content/library/minikafka/01-shrink-recover-fence';
 import { openTab } from '../worker/testing/worlds';
@@ -145,6 +146,20 @@ test('record passes scenarios and files to the recorder, each file under a name 
     { id: 'my-run.run' },
     { id: 'my-run.2.run' },
   ]);
+});
+
+test('run, record and link accept a playlist with slides', async () => {
+  const slide = { slide: 'title', heading: 'Hello' };
+  const { items } = readAs('playlist', { text: PLAYLIST, name: null });
+  const talk = file('slides.json', JSON.stringify({ items: [slide, ...items] }));
+  const link = (await cli(['link', talk])).stdout.trim();
+  expect((await identify(link, null)).text).toContain(JSON.stringify(slide));
+  expect(await cli(['run', link])).toEqual(await cli(['run', 'slow-follower']));
+  expect(JSON.parse((await cli(['record', talk])).stdout)).toEqual(['slow-follower']);
+  expect(await cli(['run', '-'], JSON.stringify({ items: [slide] }))).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('has slides but no steps') as string,
+  });
 });
 
 test('serve gives out the page and nothing beside it, and reports a busy port', async () => {

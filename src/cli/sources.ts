@@ -18,6 +18,7 @@ import {
 import type { RunFile } from '../files/run-format';
 import { readShareCode, type Shared } from '../files/share-code';
 import { SCENARIO_ALIASES, scenarioIdOf } from '../input/scenario-aliases';
+import { isSlide, isStep } from '../lessons/playlist';
 import type { Scenario } from '../lessons/scenario';
 import { scenarioLoaders } from '../content/scenario-loaders';
 import { MODELS } from '../models';
@@ -58,10 +59,12 @@ const PLAYABLES: Record<Kind, (source: Source, label: string) => Promise<readonl
     ),
   async playlist(source, label) {
     const { items, lessons } = readAs('playlist', source);
-    const ids = items.map(({ scenarioId }) => scenarioId);
+    const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
     if (ids.length === 0) throw new InputError('items', 'the playlist has no items');
+    if (!items.some(isStep)) throw new InputError('items', 'the playlist has slides but no steps');
     const playables = [];
     for (const id of new Set(ids)) {
+      if (id === null) continue;
       const lesson = lessons.find((carried) => carried.id === id);
       if (lesson !== undefined) {
         // Lines and columns then refer to the lesson as it would be in a file of its own.

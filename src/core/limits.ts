@@ -36,6 +36,10 @@ export const TITLE_LENGTH_MAX = 120;
 export const PLAYLIST_ITEMS_MAX = 200;
 /** Characters of a note in a playlist. */
 export const PLAYLIST_NOTE_MAX = 2_000;
+/** Characters of a slide's heading and of its text, and the lines of that text. More do not fit a screen. */
+export const SLIDE_HEADING_MAX = 80;
+export const SLIDE_TEXT_MAX = 500;
+export const SLIDE_LINES_MAX = 6;
 /** Bytes of a playlist's text, as a file or unpacked from a link. */
 export const PLAYLIST_BYTES_MAX = 1024 * 1024;
 /** Records of a message that the stage draws. */

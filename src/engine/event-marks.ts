@@ -48,6 +48,23 @@ export function isrMark({ isrMasks }: Rows, at: FrameIndex): Mark | null {
 
 const PRIORITY = new Map<Mark, number>(MARKS.map((mark, index) => [mark, index]));
 
+/** The most important frame from `from` to `to` (exclusive); of equals, the last. Null if there is none. */
+export function mostImportantFrame(
+  marks: readonly Mark[],
+  from: FrameIndex,
+  to: FrameIndex,
+): FrameIndex | null {
+  let best: FrameIndex | null = null;
+  let bestPriority = Infinity;
+  for (let frame = from; frame < Math.min(to, marks.length); frame += 1) {
+    const priority = PRIORITY.get(marks[frame] ?? 'routine') ?? 0;
+    if (priority > bestPriority) continue;
+    best = frame;
+    bestPriority = priority;
+  }
+  return best;
+}
+
 /** The mark of every frame; with more frames than `columns` the most telling one of each column. */
 export function eventMarks(
   marks: readonly Mark[],

@@ -23,7 +23,7 @@ interface KindDefinition {
 export const KINDS = {
   run: { versions: [1], identifiedBy: 'commands', bytesMax: RUN_FILE_BYTES_MAX, read: readRun },
   playlist: {
-    versions: [1, 2],
+    versions: [1, 2, 3],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     read: readPlaylistFields,

@@ -4,6 +4,7 @@ import { InputError } from '../core/model';
 import { list, text } from '../input/schemas';
 import { validate } from '../input/validate';
 import { PLAYLIST_LESSONS_MAX } from '../lessons/lesson-limits';
+import { isSlide } from '../lessons/playlist';
 import type { Scenario } from '../lessons/scenario';
 import { MODELS } from '../models';
 import { isObject, type Fields } from './json';
@@ -18,7 +19,7 @@ import { titleOf } from './title';
 const playlistFile = v.strictObject({
   title: v.exactOptional(text(TITLE_LENGTH_MAX)),
   items: playlistItems,
-  // Version 2 carries the lessons that are not built in.
+  // Versions 2 and 3 carry the lessons that are not built in.
   lessons: v.exactOptional(list(v.unknown(), PLAYLIST_LESSONS_MAX), []),
 });
 
@@ -30,11 +31,15 @@ export function readPlaylistFields(fields: Fields, fileName: string | null) {
   return {
     title: titleOf(title, fileName) ?? t().untitledPlaylist,
     // An item with an unknown model or scenario is kept, and the page marks it.
-    items: items.map((item) => ({
-      ...item,
-      modelId: matchingName(item.modelId, modelIds) ?? item.modelId,
-      scenarioId: item.scenarioId.trim().toLowerCase(),
-    })),
+    items: items.map((item) =>
+      isSlide(item)
+        ? item
+        : {
+            ...item,
+            modelId: matchingName(item.modelId, modelIds) ?? item.modelId,
+            scenarioId: item.scenarioId.trim().toLowerCase(),
+          },
+    ),
     lessons: lessons.map(carriedLesson),
   };
 }

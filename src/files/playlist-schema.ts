@@ -1,16 +1,30 @@
 import * as v from 'valibot';
-import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from '../core/limits';
+import {
+  PLAYLIST_ITEMS_MAX,
+  PLAYLIST_NOTE_MAX,
+  SLIDE_HEADING_MAX,
+  SLIDE_TEXT_MAX,
+} from '../core/limits';
 import { list, text } from '../input/schemas';
+import { SLIDE_KINDS } from '../lessons/playlist';
 
 const name = text(120, 1);
+const note = v.optional(text(PLAYLIST_NOTE_MAX), '');
+
+const step = v.strictObject({ modelId: name, scenarioId: name, beat: name, note });
+
+const slide = v.strictObject({
+  slide: v.picklist(SLIDE_KINDS),
+  heading: text(SLIDE_HEADING_MAX),
+  text: v.optional(text(SLIDE_TEXT_MAX), ''),
+  note,
+});
+
+/** Choosing the schema first makes an error name the field at fault, which a union would not. */
+function schemaOf(item: unknown) {
+  const keys = typeof item === 'object' && item !== null ? Object.keys(item) : [];
+  return keys.some((key) => /^(slide|heading)$/i.test(key)) ? slide : step;
+}
 
 /** The items of a playlist, in a file, in a link and in localStorage. */
-export const playlistItems = list(
-  v.strictObject({
-    modelId: name,
-    scenarioId: name,
-    beat: name,
-    note: v.optional(text(PLAYLIST_NOTE_MAX), ''),
-  }),
-  PLAYLIST_ITEMS_MAX,
-);
+export const playlistItems = list(v.lazy(schemaOf), PLAYLIST_ITEMS_MAX);

@@ -1,13 +1,26 @@
-/** A beat of a scenario in a playlist, with what its maker notes there. An empty note: the scenario's own words. */
-export interface PlaylistItem {
+/** A step of a scenario in a playlist. With an empty note, the speaker gets the step's caption. */
+export interface PlaylistStep {
   readonly modelId: string;
   readonly scenarioId: string;
-  /** Label of the beat. */
+  /** The step's label. */
   readonly beat: string;
   readonly note: string;
 }
 
-/** Beats of scenarios in the order in which somebody tells them. */
+export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
+
+/** A slide of plain text, which takes the place of the stage. */
+export interface PlaylistSlide {
+  readonly slide: (typeof SLIDE_KINDS)[number];
+  readonly heading: string;
+  /** The lines under the heading. A summary lists them as points. */
+  readonly text: string;
+  readonly note: string;
+}
+
+export type PlaylistItem = PlaylistStep | PlaylistSlide;
+
+/** Steps and slides in the order of a talk. */
 export interface Playlist {
   readonly title: string;
   readonly items: readonly PlaylistItem[];
@@ -19,4 +32,20 @@ export interface PlaylistPosition {
   readonly item: number;
   /** The planned duration, if the playlist is written for a time slot. */
   readonly minutes?: number;
+}
+
+export function isSlide(item: PlaylistItem): item is PlaylistSlide {
+  return 'slide' in item;
+}
+
+export function isStep(item: PlaylistItem): item is PlaylistStep {
+  return !isSlide(item);
+}
+
+/** The lines of a slide's text, without the empty ones. */
+export function slideLines({ text }: Pick<PlaylistSlide, 'text'>): readonly string[] {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
 }

@@ -9,6 +9,7 @@ import {
   durationsResponse,
   explainResponse,
   framesResponse,
+  highlightResponse,
   metricChangesResponse,
   notableFramesResponse,
   overviewResponse,
@@ -157,6 +158,7 @@ export const handlers: Handlers = {
   overview: query(overviewResponse),
   spaceTime: query(spaceTimeResponse),
   sentences: query(sentencesResponse),
+  highlight: query(highlightResponse),
   durations: query(durationsResponse),
   explain: query(explainResponse),
   metricChanges: query(metricChangesResponse),
@@ -165,6 +167,9 @@ export const handlers: Handlers = {
   nextEvent: query(nextEventResponse),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
+  comparedHighlights: queued(async (context, params) =>
+    (await context.loadComparisons()).highlights(params),
+  ),
   comparedFrames: queued(async (context, params) =>
     (await context.loadComparisons()).frames(params),
   ),

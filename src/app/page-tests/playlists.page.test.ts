@@ -135,11 +135,40 @@ test('an item that this version does not have is named, and is not presented', a
   expect(await button('Present')).toBeDisabled();
 });
 
+test('slides are added and edited, travel in a link, and stay plain text', async () => {
+  await make();
+  await click(button('Title slide'));
+  expect(await field('Heading of slide 1')).toHaveFocus();
+  await click(button('Summary slide'));
+  await fill(field('Heading of slide 7'), '');
+  await expectText(document.body, 'Slide 7 cannot be presented: heading: is missing');
+  await fill(field('Heading of slide 7'), '<i>Sum</i>');
+  await fill(field('Text of slide 7'), '**One**\n<img src=x>');
+  await click(button('Copy the link'));
+  const address = await valueOf(field('Link to this playlist'));
+  await emptyProfile();
+  await load(address);
+  await expect.poll(stepNames).toEqual([TITLE, ...ORDER, '<i>Sum</i>']);
+  await click(button('Handout'));
+  await expect.poll(() => all('slide').map(textOf).at(-1)).toMatch(/^<i>Sum<\/i>\s*\*\*One/);
+  expect([...document.querySelectorAll('figure h3')].map(textOf)).toEqual(
+    ORDER.map((name, at) => `${at + 1}. ${name}`),
+  );
+  expect(textOf(document.body)).not.toContain(NOTE);
+  await load(address);
+  await click(button(/^Present from 7/));
+  await expectText('slide', /^<i>Sum<\/i>\s*\*\*One\*\*\s*<img src=x>$/);
+});
+
 test('a ready-made talk is presented in one click, and its copy can be edited', async () => {
   await open('');
   await click(link(/^Ready-made talks/));
   await click(button('Present the 5-minute talk'));
   await expect.poll(() => location.hash).toBe('#/kafka/how-a-record-is-committed/0');
+  await expectText('slide', /^Kafka replication in five minutes/);
+  await press('PageDown');
+  await expectText('slide', /^Committing a record/);
+  await press('PageDown');
   await find('room-sentence');
   await press('n');
   await expectText('room-sentence', /^Open with a question/);

@@ -4,6 +4,7 @@ import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
 import { Detail } from './detail.svelte';
 import { Narrative } from './narrative.svelte';
+import { RunCaption } from './run-caption.svelte';
 import { RunPlayer } from './run-player.svelte';
 import { Predictions } from './predictions.svelte';
 import { RunActions } from './run-actions';
@@ -21,6 +22,7 @@ export interface RunContext {
   readonly commands: Commands;
   readonly selector: Selector;
   readonly narrative: Narrative;
+  readonly caption: RunCaption;
   readonly predictions: Predictions;
   readonly view: ViewSetting;
   readonly detail: Detail;
@@ -47,7 +49,9 @@ export interface RunOptions {
 export function createRunContext(options: RunOptions): RunContext {
   const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
   const session = new Session(simulator);
-  const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions });
+  const caption: RunCaption = new RunCaption(session, () => player);
+  const { onplay, ontakeover } = caption;
+  const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions, onplay, ontakeover });
   const narrative = new Narrative(session);
   const clearInputFailure = (): void => {
     const kind = session.failure?.kind;
@@ -62,9 +66,10 @@ export function createRunContext(options: RunOptions): RunContext {
     session,
     player,
     narrative,
+    caption,
     commands: new Commands(session, player, ui, notify),
     selector: new Selector(session, player, onselect),
-    predictions: new Predictions(session, narrative, asksQuestions),
+    predictions: new Predictions(session, asksQuestions),
     view: new ViewSetting(),
     detail: new Detail(() => session.run?.internals ?? []),
     runs: new RunActions(session, player, ui, onopen),

@@ -1,5 +1,7 @@
 /** With reduced motion, the least time for which a frame stays at normal speed. */
 export const STILL_MS = 500;
+/** The least real time for which a caption stays during playback, at any speed. */
+export const CAPTION_MS = 2_000;
 /** A longer time between two paints means that the tab was hidden. Playback does not make up for it. */
 export const PAINT_MAX_MS = 1_000;
 /** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */

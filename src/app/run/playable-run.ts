@@ -1,3 +1,4 @@
+import { CAPTION_MS } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';
 
@@ -7,6 +8,8 @@ const READ_MS_PER_CHARACTER = 28;
 
 /** A session's run. Its stops are the steps and questions of its lesson. */
 export class PlayableRun implements Playable {
+  readonly leastHoldMs = CAPTION_MS;
+
   /** `asks` returns whether playing and stepping through a lesson stop at questions. */
   constructor(
     private readonly session: Session,

@@ -16,6 +16,8 @@ export interface Playable {
   readonly holds: readonly number[];
   /** Whether a pause completes the current transition. Otherwise it leaves messages where they are. */
   readonly pausesOnFrames?: boolean;
+  /** The real time below which no speed shortens a hold. */
+  readonly leastHoldMs?: number;
   /** Shows a position, clamped to the frames. Resolves once it is on screen, or has failed to load. */
   seek(position: number): Promise<void>;
   /** The playing time of the transition to a frame; null if the frame cannot be loaded. */

@@ -7,10 +7,14 @@ const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 /** Number of a speed, as on the keys: 1 to 5. */
 export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
-interface PlayerOptions {
+export interface PlayerOptions {
   readonly reducedMotion: () => boolean;
   /** Called when a move begins, but not as it goes on. */
   readonly onmove?: () => void;
+  /** Called when playing begins. */
+  readonly onplay?: () => void;
+  /** Called when the user pauses, steps or seeks. */
+  readonly ontakeover?: () => void;
 }
 
 /**
@@ -20,6 +24,8 @@ interface PlayerOptions {
  */
 export class Player {
   playing = $state(false);
+  /** Whether the last move was a pause. */
+  isPaused = $state(false);
   speed = $state<SpeedNumber>(2);
   /** Whether a transition is being animated, by playing or by a step. */
   moving = $state(false);
@@ -57,6 +63,7 @@ export class Player {
 
   /** One frame on (with motion) or back (at once). */
   step(direction: -1 | 1): void {
+    this.options.ontakeover?.();
     // A paused transition is resumed, and a running one is completed first.
     if (this.moving) this.stop();
     else this.beginMove();
@@ -72,6 +79,7 @@ export class Player {
     const { destination } = this;
     this.beginMove();
     if (destination !== null) {
+      this.options.ontakeover?.();
       void this.playable.seek(destination);
       return;
     }
@@ -94,18 +102,21 @@ export class Player {
     const { wanted } = this.playable;
     const from = this.moving ? Math.ceil(wanted) : wanted;
     this.stop();
+    this.options.ontakeover?.();
     void this.playable.seek(this.stopFrom(from, direction));
   };
 
   /** To the first or the last frame. */
   readonly end = (which: 'start' | 'end'): void => {
     this.stop();
+    this.options.ontakeover?.();
     void this.playable.seek(which === 'start' ? 0 : this.lastFrame);
   };
 
   /** To a position, at once. A fraction shows the picture that playing shows there. */
   readonly seek = (frame: number): void => {
     this.beginMove();
+    this.options.ontakeover?.();
     if (this.pressSeeks !== null && this.pressSeeks++ > 0) this.dragging = true;
     void this.playable.seek(frame);
   };
@@ -136,6 +147,8 @@ export class Player {
   pause(): void {
     if (this.playable.pausesOnFrames === true) this.stop();
     else this.beginMove();
+    this.isPaused = true;
+    this.options.ontakeover?.();
   }
 
   /** Stops playing and completes the current transition at once, so that the screen shows a frame. */
@@ -155,6 +168,7 @@ export class Player {
     this.request += 1;
     this.generation = this.playable.generation ?? 0;
     this.playing = false;
+    this.isPaused = false;
     this.moving = false;
     this.destination = null;
   }
@@ -172,7 +186,10 @@ export class Player {
   protected async whilePlaying(play: () => Promise<void>): Promise<void> {
     const { request } = this;
     this.playing = true;
-    await play();
+    this.isPaused = false;
+    const playing = play();
+    this.options.onplay?.();
+    await playing;
     if (!this.isCancelled(request)) this.cancel();
   }
 
@@ -248,7 +265,7 @@ export class Player {
   }
 
   private async hold(ms: number): Promise<void> {
-    if (ms > 0) await wait(ms / this.rate);
+    if (ms > 0) await wait(Math.max(ms / this.rate, this.playable.leastHoldMs ?? 0));
   }
 
   private stopFrom(position: number, direction: -1 | 1): number {

@@ -1,16 +1,18 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { QuestionInfo, RunInfo } from '../../worker/protocol';
-import type { Narrative } from './narrative.svelte';
 import type { Session } from './session.svelte';
 
 /** The prediction question at the playhead, and the choices made during this visit. */
 export class Predictions {
   private readonly choices = new SvelteMap<string, number>();
 
-  /** Reads the frame only in a run with questions, because every mark of the timeline depends on this value. */
+  /**
+   * A question waits for its picture to be complete. The position is read only in a run with questions, because every
+   * mark of the timeline depends on this value.
+   */
   readonly question: QuestionInfo | null = $derived.by(
     () =>
-      this.session.run?.questions.find(({ askedAt }) => askedAt === this.narrative.index) ?? null,
+      this.session.run?.questions.find(({ askedAt }) => askedAt === this.session.position) ?? null,
   );
   private readonly key: string | null = $derived.by(() => {
     const { run } = this.session;
@@ -39,7 +41,6 @@ export class Predictions {
 
   constructor(
     private readonly session: Session,
-    private readonly narrative: Narrative,
     private readonly asksQuestions: () => boolean,
   ) {}
 

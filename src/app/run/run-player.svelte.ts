@@ -1,7 +1,7 @@
 import { LivePlayback } from './live-playback';
 import { JUST_STARTED, STILL_MS, wait } from './pacing';
 import { PlayableRun } from './playable-run';
-import { Player } from './player.svelte';
+import { Player, type PlayerOptions } from './player.svelte';
 import type { Session } from './session.svelte';
 
 /** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
@@ -31,7 +31,7 @@ export class RunPlayer extends Player {
   private readonly session: Session;
 
   /** `asks` returns whether playing and stepping through a lesson stop at questions. */
-  constructor(session: Session, world: { reducedMotion: () => boolean; asks: () => boolean }) {
+  constructor(session: Session, world: PlayerOptions & { asks: () => boolean }) {
     super(new PlayableRun(session, world.asks), world);
     this.session = session;
   }

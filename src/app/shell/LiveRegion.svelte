@@ -7,8 +7,12 @@
   const { silent = false }: { silent?: boolean } = $props();
   const { session, player, narrative, predictions } = getRunContext();
   const { run, moment } = $derived(session);
+  /** With reduced motion, playback shows whole frames, too fast to be spoken. */
+  const isBetweenSteps = $derived(
+    player.playing && !player.replaying && narrative.narration === null,
+  );
   const rests = $derived(
-    !player.replayHasFramesLeft && !player.moving && !player.dragging && !silent,
+    !player.replayHasFramesLeft && !isBetweenSteps && !player.moving && !player.dragging && !silent,
   );
 </script>
 

@@ -1,15 +1,31 @@
 import type { COURSE } from '../course/order';
 import { talks as t } from './messages/talks';
-import type { Playlist } from '../../lessons/playlist';
+import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 
 type Text = keyof ReturnType<typeof t>;
+type Lesson = (typeof COURSE)[number];
 
 interface Outline {
   readonly minutes: number;
-  readonly title: Text;
+  /** Starts the names of the texts on its title slide and its summary. */
+  readonly name: 'overview' | 'isr' | 'course';
   /** The speaker note for each step, by lesson and step label, in the order of the talk. */
-  readonly notes: Partial<Record<(typeof COURSE)[number], Readonly<Record<string, Text>>>>;
+  readonly notes: Partial<Record<Lesson, Readonly<Record<string, Text>>>>;
 }
+
+/** Starts the names of the texts on the section slide before each lesson. */
+const SECTIONS = {
+  'leader-and-followers': 'replicas',
+  'how-a-record-is-committed': 'commit',
+  'acks-and-min-isr': 'acks',
+  'follower-leaves-the-isr': 'shrink',
+  'follower-rejoins-the-isr': 'rejoin',
+  'leader-failover': 'failover',
+  'deposed-leader-is-fenced': 'fencing',
+  'log-truncation': 'truncation',
+  'unclean-leader-election': 'unclean',
+  'retries-and-idempotence': 'retries',
+} as const satisfies Record<Lesson, string>;
 
 /** A playlist that comes with the application. */
 export interface Talk {
@@ -23,7 +39,7 @@ export interface Talk {
 const OUTLINES: readonly Outline[] = [
   {
     minutes: 5,
-    title: 'overviewTitle',
+    name: 'overview',
     notes: {
       'how-a-record-is-committed': {
         start: 'opening',
@@ -35,13 +51,12 @@ const OUTLINES: readonly Outline[] = [
       'leader-failover': {
         crash: 'failoverCrash',
         elected: 'failoverElected',
-        write: 'overviewClosing',
       },
     },
   },
   {
     minutes: 15,
-    title: 'isrTitle',
+    name: 'isr',
     notes: {
       'how-a-record-is-committed': {
         start: 'opening',
@@ -73,13 +88,13 @@ const OUTLINES: readonly Outline[] = [
         fenced: 'fencingFenced',
         'steps down': 'fencingStepsDown',
         'stale fetch': 'fencingStaleFetch',
-        recovered: 'isrClosing',
+        recovered: 'fencingRecovered',
       },
     },
   },
   {
     minutes: 45,
-    title: 'courseTitle',
+    name: 'course',
     notes: {
       'leader-and-followers': {
         start: 'replicasStart',
@@ -178,15 +193,36 @@ const OUTLINES: readonly Outline[] = [
 
 /** The ready-made talks in the current language, shortest first. */
 export function readyMadeTalks(): readonly Talk[] {
-  return OUTLINES.map(({ minutes, title, notes }) => {
-    const items = Object.entries(notes).flatMap(([scenarioId, steps]) =>
-      Object.entries(steps).map(([beat, note]) => ({
-        modelId: 'kafka',
-        scenarioId,
-        beat,
-        note: t()[note],
-      })),
-    );
-    return { id: `talk-${minutes}`, minutes, playlist: { title: t()[title], items } };
+  return OUTLINES.map(({ minutes, name, notes }) => {
+    const title = t()[`${name}Title`];
+    const items: PlaylistItem[] = [
+      { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t().welcome },
+      ...Object.entries(notes).flatMap(([scenarioId, steps]) => [
+        sectionSlide(scenarioId as Lesson),
+        ...Object.entries(steps).map(([beat, note]) => ({
+          modelId: 'kafka',
+          scenarioId,
+          beat,
+          note: t()[note],
+        })),
+      ]),
+      {
+        slide: 'summary',
+        heading: t().summaryHeading,
+        text: t()[`${name}Summary`],
+        note: t()[`${name}Closing`],
+      },
+    ];
+    return { id: `talk-${minutes}`, minutes, playlist: { title, items } };
   });
+}
+
+function sectionSlide(lesson: Lesson): PlaylistSlide {
+  const name = SECTIONS[lesson];
+  return {
+    slide: 'section',
+    heading: t()[`${name}Section`],
+    text: t()[`${name}Question`],
+    note: t().newCluster,
+  };
 }

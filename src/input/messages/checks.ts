@@ -23,6 +23,7 @@ export const checks = messages('checks', {
   Object: 'an object',
   valueOfType: (type: Value) => `a value of type ${type}`,
   largerThan: (bytes: Value) => `is larger than ${bytes} bytes`,
+  tooManyLines: (limit: Value) => `has more than ${limit} lines`,
   newerPlaylist: (format: Value, known: Value) =>
     `this version of isrscope reads “${known}”, not “${format}”; open the playlist in a newer version`,
   noScenario: (id: Value) => `this version of isrscope has no scenario “${id}”`,

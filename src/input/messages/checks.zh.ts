@@ -21,6 +21,7 @@ export const checks: Translation<typeof english> = {
   Object: '对象',
   valueOfType: (type) => `类型为 ${type} 的值`,
   largerThan: (bytes) => `大于 ${bytes} 字节`,
+  tooManyLines: (limit) => `超过了 ${limit} 行`,
   newerPlaylist: (format, known) => `“${format}”是与“${known}”不同的版本：请用更新的 isrscope 读取`,
   noScenario: (id) => `这个版本没有场景“${id}”`,
   notItsModel: (model, scenario) => `“${model}”不是“${scenario}”的模型`,

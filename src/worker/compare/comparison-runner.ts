@@ -15,7 +15,7 @@ import type {
   ComparisonSource,
   Requests,
 } from '../protocol';
-import { columnsOf } from '../frames/queries';
+import { columnsOf, highlightResponse } from '../frames/queries';
 import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
@@ -113,6 +113,16 @@ export class ComparisonRunner {
       return track.frames(range).map((frame) => frameData(track, frame, window));
     });
     return { type: 'comparedFrames', instants, frames } as const;
+  }
+
+  async highlights({ source, from, to }: Omit<ComparedFramesParams, 'columns'>) {
+    const { tracks, instants } = (await this.comparisonOf(source)).runs;
+    const sentences = mapPair(tracks, (track, side) => {
+      const after = (instant: number): FrameIndex =>
+        (instants[instant - 1]?.frames[side] ?? -1) + 1;
+      return highlightResponse(track, { from: after(from), to: after(to) }).sentence;
+    });
+    return { type: 'comparedHighlights', sentences } as const;
   }
 
   private async comparisonOf(source: ComparisonSource): Promise<Current> {

@@ -1,6 +1,7 @@
 import type { FrameIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import type { Selection } from '../../core/model';
+import { mostImportantFrame } from '../../engine/event-marks';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { transitionTo } from '../../engine/playback/transition-to';
@@ -53,6 +54,14 @@ export function sentencesResponse(track: TrackHandle, range: FrameRange) {
     type: 'sentences',
     sentences: frames.map((frame) => frameSentence(track, frame)),
   } as const;
+}
+
+/** The sentence of the most important frame in a range; null if the range is empty. */
+export function highlightResponse(track: TrackHandle, range: FrameRange) {
+  const { from, to } = rangeOf(range, track.frameCount);
+  const frame = mostImportantFrame(track.rows.marks, from, to);
+  const sentence = frame === null ? null : frameSentence(track, track.frame(frame)).sentence;
+  return { type: 'highlight', sentence } as const;
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */

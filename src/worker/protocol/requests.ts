@@ -168,6 +168,7 @@ export interface Requests {
   overview: Call<OfRun & { columns: number }, Tagged<'overview', { overview: Overview }>>;
   spaceTime: Call<OfRun & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
   sentences: Call<OfRun & FrameRange, Tagged<'sentences', { sentences: readonly FrameSentence[] }>>;
+  highlight: Call<OfRun & FrameRange, Tagged<'highlight', { sentence: string | null }>>;
   durations: Call<OfRun & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
   explain: Call<
     OfRun & { frame: FrameIndex; selection: Selection },
@@ -197,6 +198,12 @@ export interface Requests {
   openComparison: Call<
     { source: ComparisonSource; reusesRuns?: boolean },
     Tagged<'comparison', { comparison: ComparisonInfo }>
+  >;
+
+  /** The sentence of each run's most important event in a range of instants; null for a run that only waited. */
+  comparedHighlights: Call<
+    Omit<ComparedFramesParams, 'columns'>,
+    Tagged<'comparedHighlights', { sentences: Pair<string | null> }>
   >;
 
   /** Instants of a comparison, with the frames of both runs. */

@@ -24,26 +24,28 @@
     readonly oninvariants: () => void;
   }
   const { prompt, collapsed, back, next, onstep, onwhy, oninvariants }: Props = $props();
-  const { session, player, narrative } = getRunContext();
+  const { session, player, narrative, caption } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
-  const text = $derived(narrative.narration ?? session.moment?.frame.sentence ?? '');
+  const text = $derived(caption.text);
   const { headline, explanation } = $derived(captionText(text));
   const lang = $derived(
-    narrative.narration === null || session.run === null
-      ? undefined
-      : foreign(session.run.language),
+    caption.step === null || session.run === null ? undefined : foreign(session.run.language),
   );
   /** That the clock has advanced tells a learner nothing about the question below it. */
   const isBareClockStep = $derived(
-    narrative.narration === null &&
+    caption.step === null &&
       session.moment?.frame.event.type === 'ClockAdvanced' &&
       session.run?.isOwn === false &&
       session.run.conclusion !== null,
   );
   const atStart = $derived(session.position === 0);
   const atEnd = $derived(session.position >= session.lastFrame);
+  /** During playback, a line that lasts one frame could not be read. The alert stays instead. */
+  const violations = $derived(
+    player.playing && caption.step?.frame !== session.position ? [] : narrative.violations,
+  );
   const { lostValues, violatedSoFar } = $derived(narrative);
 
   /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
@@ -68,7 +70,7 @@
 >
   <!-- The caption's height is fixed, so that the stage never moves. A text that is too long scrolls, also by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="text" tabindex="0" {@attach scrollToTop(narrative.narration)}>
+  <div class="text" tabindex="0" {@attach scrollToTop(caption.step?.text ?? null)}>
     {#if prompt !== undefined}
       {@render prompt(context)}
     {:else if text !== ''}
@@ -77,7 +79,7 @@
         <p class="explanation">{explanation}</p>
       </div>
     {/if}
-    {#each narrative.violations as { id, statement } (id)}
+    {#each violations as { id, statement } (id)}
       <p class="violation">{t().violatedHere(statement)}</p>
     {/each}
   </div>

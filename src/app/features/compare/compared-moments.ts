@@ -10,7 +10,7 @@ export interface ComparedMoment {
   readonly isAtRest: boolean;
   readonly elapsedMs: number | null;
   readonly sides: Pair<Moment>;
-  /** Each run's latest event at that instant. */
+  /** Each run's latest event at the last instant that was reached. */
   readonly sentences: Pair<string>;
 }
 
@@ -41,14 +41,15 @@ export class ComparedMoments {
       this.momentOf(side, between(from.positions[side], end)),
     );
     this.last = sides;
+    const reached = left === 0 ? to : from;
     return {
       index,
       isAtRest: left === 0,
       elapsedMs: to.elapsedMs === null ? null : between(from.elapsedMs ?? 0, to.elapsedMs),
       sides,
       sentences: mapPair(
-        to.positions,
-        (end, side) => to.lastEvents[side] ?? this.frameOf(side, Math.floor(end)).sentence,
+        reached.positions,
+        (end, side) => reached.lastEvents[side] ?? this.frameOf(side, Math.floor(end)).sentence,
       ),
     };
   }

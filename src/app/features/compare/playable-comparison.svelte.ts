@@ -1,4 +1,6 @@
+import { mapPair, type Pair } from '../../../engine/comparison/axis';
 import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
+import { PacedCaption } from '../../run/paced-caption.svelte';
 import { nearestFrame, type Playable } from '../../run/playable';
 import { Player } from '../../run/player.svelte';
 import type { Session } from '../../run/session.svelte';
@@ -10,13 +12,27 @@ import { stopsOf } from './layout/caption';
 /** Two runs on one playhead, whose frames are their shared instants. Play pauses at each difference. */
 export class PlayableComparison implements Playable {
   info = $state.raw<ComparisonInfo | null>(null);
-  moment = $state.raw<ComparedMoment | null>(null);
   /** Why the comparison cannot be shown. */
   problem = $state<string | null>(null);
   readonly player: Player;
   position = $state(0);
   wanted = 0;
   private moments: ComparedMoments;
+  private pictured = $state.raw<ComparedMoment | null>(null);
+  private readonly paced = new PacedCaption<Pair<string>>({
+    isPlaying: () => this.player.playing,
+    reached: () => Math.floor(this.position),
+    generation: () => 0,
+    // At a difference, the sentences must be those of the picture, which the caption compares.
+    narration: () =>
+      this.holds.includes(this.position) ? (this.pictured?.sentences ?? null) : null,
+    highlight: (range) => this.highlight(range),
+  });
+  readonly moment: ComparedMoment | null = $derived.by(() => {
+    const { pictured } = this;
+    const sentences = this.paced.current;
+    return pictured === null || sentences === null ? pictured : { ...pictured, sentences };
+  });
 
   /** `onseek` is called with the instant that is shown or being animated to. */
   constructor(
@@ -25,7 +41,14 @@ export class PlayableComparison implements Playable {
     private readonly world: { reducedMotion: () => boolean; onseek: (instant: number) => void },
   ) {
     this.moments = new ComparedMoments(session, source, 8);
-    this.player = new Player(this, world);
+    this.player = new Player(this, {
+      reducedMotion: world.reducedMotion,
+      onplay: () => {
+        if (this.pictured !== null)
+          this.paced.follow(this.pictured.sentences, Math.floor(this.position));
+      },
+      ontakeover: this.paced.release,
+    });
   }
 
   get lastFrame(): number {
@@ -89,13 +112,23 @@ export class PlayableComparison implements Playable {
     return index === 0 ? 0 : Infinity;
   }
 
+  private async highlight(range: { from: number; to: number }): Promise<Pair<string> | null> {
+    const { source } = this;
+    const response = await this.attempt(() =>
+      this.session.request({ type: 'comparedHighlights', source, ...range }),
+    );
+    const shown = this.moment?.sentences;
+    if (response === null || shown === undefined) return null;
+    return mapPair(response.sentences, (sentence, side) => sentence ?? shown[side]);
+  }
+
   private async show(position: number): Promise<void> {
     const { moments } = this;
     this.wanted = position;
     await this.attempt(async () => {
       const moment = await moments.at(position);
       if (this.wanted !== position || this.moments !== moments) return;
-      this.moment = moment;
+      this.pictured = moment;
       this.position = position;
     });
   }

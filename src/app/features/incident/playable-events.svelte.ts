@@ -1,4 +1,5 @@
 import type { ExplainedEvent } from '../../../evidence/explain/explanation';
+import { CAPTION_MS } from '../../run/pacing';
 import type { Playable } from '../../run/playable';
 import { clamp } from '../../ui/layout/geometry';
 
@@ -13,6 +14,7 @@ export class PlayableEvents implements Playable {
   readonly stops: readonly number[];
   readonly holds: readonly number[];
   readonly pausesOnFrames = true;
+  readonly leastHoldMs = CAPTION_MS;
 
   constructor(events: readonly Pick<ExplainedEvent, 'stateIndex'>[], startsAt: number) {
     this.lastFrame = events.length - 1;

@@ -13,7 +13,8 @@
 
   /** The frame at the playhead as a picture, to download or copy. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
-  const { session, narrative, detail } = getRunContext();
+  const context = getRunContext();
+  const { session, narrative, detail } = context;
   const FORMATS = { PNG: pngFile, SVG: svgFile };
   type Format = keyof typeof FORMATS;
   const CAPTION_SETTING = 'isrscope.picture-caption';
@@ -22,7 +23,7 @@
   const loading = untrack(() =>
     slideMoments(session, run).at(index - 1 + (session.moment?.progress ?? 1)),
   );
-  const caption = narrative.narration ?? session.moment?.frame.sentence ?? '';
+  const caption = context.caption.text;
   let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
   let isDark = $state(getComputedStyle(document.documentElement).colorScheme === 'dark');
   let preview = $state<HTMLElement>();

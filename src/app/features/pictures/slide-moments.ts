@@ -1,8 +1,10 @@
-import type { RunInfo } from '../../../worker/protocol';
+import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
 import { presentationScale, PROJECTOR_STAGE } from '../present/layout/audience-view';
 import { stageColumns } from '../../drawing/layout';
+import type { HandoutFigure } from './layout/handout';
 
 /** A slide's stage is that of a presentation, whatever the size of the window. */
 export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
@@ -10,4 +12,21 @@ export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJEC
 /** The frames of the open run, with as many offsets as a slide shows. */
 export function slideMoments(session: Session, { config }: RunInfo): Moments {
   return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: config.brokers }));
+}
+
+export interface LoadedFigure extends HandoutFigure {
+  readonly moment: Moment;
+  /** The question that the figure answers, and the moment at which it is asked. */
+  readonly question: QuestionInfo | undefined;
+  readonly asked: Moment | null;
+}
+
+export async function loadFigure(
+  moments: Moments,
+  { questions }: RunInfo,
+  figure: HandoutFigure,
+): Promise<LoadedFigure> {
+  const question = questions.find(({ answeredAt }) => answeredAt === figure.frame);
+  const asked = question === undefined ? null : await moments.at(question.askedAt);
+  return { ...figure, moment: await moments.at(figure.frame), question, asked };
 }

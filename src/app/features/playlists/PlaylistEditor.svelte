@@ -1,14 +1,21 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
+  import { tick } from 'svelte';
+  import {
+    SLIDE_KINDS,
+    type Playlist,
+    type PlaylistItem,
+    type PlaylistPosition,
+    type PlaylistSlide,
+  } from '../../../lessons/playlist';
   import { lastingItems, portablePlaylist } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '../../../i18n/file-name';
   import { paragraph } from '../../../i18n/words';
   import type { Catalogue } from '../../../worker/protocol';
   import { copyToClipboard } from '../../ui/clipboard';
-  import { titled, withItems } from './edit';
-  import { lengthText } from './labels';
+  import { titled, withItems, withNewSlide } from './edit';
+  import { lengthText, slideKindName } from './labels';
   import { linkCode, LONG_LINK } from '../../../files/link-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '../../run/run-files';
@@ -39,6 +46,19 @@
   function change(next: Playlist): void {
     link = null;
     playlistStore.put(id, next);
+  }
+
+  let list = $state<HTMLElement>();
+  const isFull = $derived(playlist.items.length >= PLAYLIST_ITEMS_MAX);
+
+  /** The new slide's heading gets the focus, so that one can type over it. */
+  async function addSlide(kind: PlaylistSlide['slide']): Promise<void> {
+    const heading = kind === 'summary' ? t().newSummaryHeading : t().newSectionHeading;
+    change(withNewSlide(playlist, kind, heading));
+    await tick();
+    const input = [...(list?.querySelectorAll('input') ?? [])].at(kind === 'title' ? 0 : -1);
+    input?.focus();
+    input?.select();
   }
 
   async function download(): Promise<void> {
@@ -76,7 +96,7 @@
   </p>
 {/if}
 <p class="actions">
-  <PresentPlaylist {onpresent} {catalogue} {playlist} />
+  <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
   <button type="button" onclick={() => session.attempt(copyLink)}>{t().copyLink}</button>
   <button type="button" onclick={() => session.attempt(download)}>{t().saveAsFile}</button>
   {#if deleting}
@@ -106,7 +126,17 @@
   <p><input class="link" aria-label={t().linkLabel} readonly value={link} /></p>
 {/if}
 <p class="count">{lengthText(catalogue, playlist)}</p>
-{#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
+<div bind:this={list}>
+  {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
+</div>
+<p class="actions slides" role="group" aria-labelledby="add-slide">
+  <b id="add-slide">{t().addSlide}</b>
+  {#each SLIDE_KINDS as kind (kind)}
+    <button type="button" disabled={isFull} onclick={() => void addSlide(kind)}
+      >{slideKindName(kind)}</button
+    >
+  {/each}
+</p>
 <PlaylistAdd
   {catalogue}
   start={run?.scenarioId ?? null}
@@ -143,6 +173,9 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
+  }
+  .slides {
+    align-items: center;
   }
   .link {
     width: 100%;

@@ -1,11 +1,22 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
   import { tick } from 'svelte';
-  import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
-  import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
+  import {
+    isSlide,
+    type Playlist,
+    type PlaylistItem,
+    type PlaylistPosition,
+  } from '../../../lessons/playlist';
+  import {
+    PLAYLIST_ITEMS_MAX,
+    PLAYLIST_NOTE_MAX,
+    SLIDE_HEADING_MAX,
+    SLIDE_LINES_MAX,
+    SLIDE_TEXT_MAX,
+  } from './limits';
   import type { Catalogue } from '../../../worker/protocol';
-  import { inserted, moved, noted, without } from './edit';
-  import { stepName, itemProblem, playlistProblem, scenarioName } from './labels';
+  import { inserted, moved, noted, without, withSlide } from './edit';
+  import { itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
 
   /** The items of a playlist in their order; with `onchange` they can be changed. */
   const {
@@ -62,9 +73,9 @@
 {#snippet undoRow(at: number)}
   {#if lastRemoved !== undefined && undoRowAt === at}
     {@const { item } = lastRemoved}
-    {@const name = stepName(catalogue, item)}
+    {@const name = itemName(catalogue, item)}
     <li class="none">
-      {t().itemRemoved(name)}
+      {isSlide(item) ? t().slideRemoved(name) : t().itemRemoved(name)}
       <button
         type="button"
         class="undo"
@@ -79,14 +90,14 @@
 <ol bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {@const problem = itemProblem(catalogue, item)}
-    {@const beat = stepName(catalogue, item)}
+    {@const beat = itemName(catalogue, item)}
     {@const name = t().item(at + 1, beat)}
     {@render undoRow(at)}
-    <li class="item">
+    <li class="item" class:slide={isSlide(item)}>
       <span class="number">{at + 1}</span>
       <span class="what"
         ><b>{beat}</b>
-        <span>{scenarioName(catalogue, item)}</span>
+        <span>{itemOrigin(catalogue, item)}</span>
         {#if problem !== null}<span class="bad">{problem}</span>{/if}
       </span>
       <span class="tools">
@@ -122,12 +133,36 @@
           }}>▸</button
         >
       </span>
+      {#if isSlide(item) && onchange !== null}
+        <input
+          maxlength={SLIDE_HEADING_MAX}
+          aria-label={t().headingLabel(at + 1)}
+          placeholder={t().headingPlaceholder}
+          value={item.heading}
+          oninput={(event) => {
+            onchange(withSlide(playlist, at, { ...item, heading: event.currentTarget.value }));
+          }}
+        />
+        <textarea
+          rows={item.slide === 'summary' ? 4 : 2}
+          maxlength={SLIDE_TEXT_MAX}
+          aria-label={t().textLabel(at + 1)}
+          placeholder={(item.slide === 'summary' ? t().pointsPlaceholder : t().textPlaceholder)(
+            SLIDE_LINES_MAX,
+          )}
+          value={item.text}
+          oninput={(event) => {
+            onchange(withSlide(playlist, at, { ...item, text: event.currentTarget.value }));
+          }}></textarea>
+      {:else if isSlide(item) && item.text !== ''}
+        <p class="text">{item.text}</p>
+      {/if}
       {#if onchange !== null}
         <textarea
           rows="2"
           maxlength={PLAYLIST_NOTE_MAX}
           aria-label={t().noteLabel(name)}
-          placeholder={t().notePlaceholder}
+          placeholder={isSlide(item) ? t().slideNotePlaceholder : t().notePlaceholder}
           value={item.note}
           oninput={(event) => {
             onchange(noted(playlist, at, event.currentTarget.value));
@@ -159,6 +194,13 @@
     border-radius: 10px;
     background: var(--surface);
   }
+  .slide {
+    border-left: 4px solid var(--accent);
+    padding-left: 11px;
+  }
+  .text {
+    font-weight: 600;
+  }
   .none {
     display: block;
     color: var(--ink2);
@@ -189,12 +231,14 @@
     min-width: 32px;
     padding: 0;
   }
+  input,
   textarea,
   p {
     grid-column: 2 / -1;
     width: 100%;
     margin: 0;
   }
+  input,
   textarea {
     font: inherit;
     font-size: 13px;
@@ -205,12 +249,13 @@
     padding: 4px 8px;
     resize: vertical;
   }
-  textarea::placeholder {
+  ::placeholder {
     color: var(--ink2);
     opacity: 1;
   }
   p {
     white-space: pre-wrap;
+    overflow-wrap: anywhere;
     font-size: 13px;
   }
   @media (width < 1024px) {

@@ -4,13 +4,14 @@
   import type { Catalogue } from '../../../worker/protocol';
   import { playlistProblem } from './labels';
 
-  /** Presents a playlist from its first step. */
-  const {
-    onpresent,
-    catalogue,
-    playlist,
-  }: { onpresent: (from: PlaylistPosition) => void; catalogue: Catalogue; playlist: Playlist } =
-    $props();
+  /** Presents a playlist from its start, and leads to its handout. `id` names the playlist in URLs. */
+  interface Props {
+    readonly onpresent: (from: PlaylistPosition) => void;
+    readonly catalogue: Catalogue;
+    readonly playlist: Playlist;
+    readonly id: string;
+  }
+  const { onpresent, catalogue, playlist, id }: Props = $props();
   const problem = $derived(playlistProblem(catalogue, playlist));
 </script>
 
@@ -22,7 +23,14 @@
     onpresent({ playlist, item: 0 });
   }}>{t().present}</button
 >
-{#if problem !== null}<span>{problem}</span>{/if}
+{#if problem === null}
+  <button
+    type="button"
+    onclick={() => {
+      location.hash = `#/handout/${id}`;
+    }}>{t().handout}</button
+  >
+{:else}<span>{problem}</span>{/if}
 
 <style>
   span {

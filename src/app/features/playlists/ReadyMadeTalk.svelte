@@ -26,7 +26,7 @@
 <h2 {id} tabindex="-1" data-testid="playlist-title">{playlist.title}</h2>
 <p>{lengthText(catalogue, playlist)}</p>
 <p class="actions">
-  <PresentPlaylist onpresent={present} {catalogue} {playlist} />
+  <PresentPlaylist {id} onpresent={present} {catalogue} {playlist} />
   <button
     type="button"
     onclick={() => {

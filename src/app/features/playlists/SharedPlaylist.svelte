@@ -47,7 +47,7 @@
     <p>{lengthText(catalogue, playlist)}</p>
     <p>{t().fromLink}</p>
     <p class="actions">
-      <PresentPlaylist {onpresent} {catalogue} {playlist} />
+      <PresentPlaylist id={code} {onpresent} {catalogue} {playlist} />
       <button type="button" onclick={save}>{t().saveInBrowser}</button>
     </p>
     <PlaylistItems {onpresent} {catalogue} {playlist} />

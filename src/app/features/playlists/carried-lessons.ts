@@ -7,14 +7,14 @@ import { scenarioOf } from '../../run/scenario-of';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { playlist as t } from './messages/playlist';
-import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
+import { isSlide, isStep, type Playlist, type PlaylistItem } from '../../../lessons/playlist';
 import { writePlaylist } from '../../../files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
 
 /** The text of a playlist's file or link. Rejects with RejectedRequest. */
 export async function portablePlaylist(session: Session, playlist: Playlist): Promise<string> {
-  const ids = new Set(playlist.items.map(({ scenarioId }) => scenarioId));
+  const ids = new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId));
   // The item of a deleted lesson stays, and is marked wherever the playlist is opened.
   const carried = [...ids].filter((id) => isUserLessonId(id) && scenarioOf(session.catalogue, id));
   const files = await Promise.all(
@@ -60,7 +60,7 @@ export async function lastingItems(
   items: readonly PlaylistItem[],
 ): Promise<readonly PlaylistItem[]> {
   const ids = new Map<string, string>();
-  for (const { scenarioId: id } of items) {
+  for (const { scenarioId: id } of items.filter(isStep)) {
     if (!id.startsWith(GUEST_PREFIX) || ids.has(id)) continue;
     const { text } = await session.request({ type: 'exportLesson', id });
     ids.set(id, (await session.request({ type: 'addLesson', text, name: null, keep: true })).id);
@@ -75,8 +75,12 @@ async function withIds(
   ids: ReadonlyMap<string, string>,
 ): Promise<readonly PlaylistItem[]> {
   if (ids.size > 0) await session.refreshCatalogue();
-  return items.map((item) => ({
-    ...item,
-    scenarioId: ids.get(item.scenarioId) ?? item.scenarioId,
-  }));
+  return items.map((item) =>
+    isSlide(item)
+      ? item
+      : {
+          ...item,
+          scenarioId: ids.get(item.scenarioId) ?? item.scenarioId,
+        },
+  );
 }

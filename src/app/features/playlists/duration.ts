@@ -1,7 +1,7 @@
 import { charactersOf } from '../../../i18n/characters';
 import type { Catalogue } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
-import type { Playlist } from '../../../lessons/playlist';
+import { isSlide, type Playlist } from '../../../lessons/playlist';
 
 /** About 140 spoken words a minute. */
 const CHARACTERS_PER_SECOND = 14;
@@ -12,7 +12,10 @@ const QUESTION_SECONDS = 30;
 
 /** An estimate of how long it takes to present a playlist, saying every caption and note and asking every question. */
 export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): number {
-  const seconds = items.map(({ scenarioId, beat, note }) => {
+  const seconds = items.map((item) => {
+    if (isSlide(item))
+      return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND;
+    const { scenarioId, beat, note } = item;
     const step = scenarioOf(catalogue, scenarioId)?.beats.find(({ label }) => label === beat);
     const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;
     return speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Playlist } from '../../../lessons/playlist';
+import { isStep, type Playlist } from '../../../lessons/playlist';
 import { inserted, moved, noted, titled, withItems, without } from './edit';
 
 const item = (beat: string) => ({ modelId: 'm', scenarioId: 's', beat, note: '' });
 const list: Playlist = { title: 'T', items: ['a', 'b', 'c'].map(item) };
-const beats = ({ items }: Playlist) => items.map(({ beat }) => beat).join('');
+const beats = ({ items }: Playlist) =>
+  items
+    .filter(isStep)
+    .map(({ beat }) => beat)
+    .join('');
 
 test('items are moved by one place and stay at the ends', () => {
   expect([moved(list, 0, 1), moved(list, 2, -1), moved(list, 1, 1)].map(beats)).toEqual([

@@ -1,5 +1,10 @@
-import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
-import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX, TITLE_LENGTH_MAX } from '../../../core/limits';
+import type { Playlist, PlaylistItem, PlaylistSlide } from '../../../lessons/playlist';
+import {
+  PLAYLIST_ITEMS_MAX,
+  PLAYLIST_NOTE_MAX,
+  SLIDE_HEADING_MAX,
+  TITLE_LENGTH_MAX,
+} from '../../../core/limits';
 
 /** Changes of a playlist; each answers a new one. `at` counts items from 0. */
 
@@ -41,4 +46,20 @@ export function noted(playlist: Playlist, at: number, note: string): Playlist {
     ...playlist,
     items: playlist.items.map((item, place) => (place === at ? { ...item, note: cut } : item)),
   };
+}
+
+/** With a slide in place of the item at a position. */
+export function withSlide(playlist: Playlist, at: number, slide: PlaylistSlide): Playlist {
+  return { ...playlist, items: playlist.items.with(at, slide) };
+}
+
+/** With a new slide. A title slide goes first and is headed by the playlist's title; any other goes last. */
+export function withNewSlide(
+  playlist: Playlist,
+  slide: PlaylistSlide['slide'],
+  heading: string,
+): Playlist {
+  const item = { slide, heading, text: '', note: '' };
+  if (slide !== 'title') return withItems(playlist, [item]);
+  return inserted(playlist, 0, { ...item, heading: playlist.title.slice(0, SLIDE_HEADING_MAX) });
 }

@@ -1,5 +1,11 @@
 import { playlistMinutes } from './duration';
-import type { Playlist, PlaylistItem } from '../../../lessons/playlist';
+import {
+  isSlide,
+  isStep,
+  type Playlist,
+  type PlaylistItem,
+  type PlaylistSlide,
+} from '../../../lessons/playlist';
 import { problemOf } from './playlist-file';
 import { playlist as t } from './messages/playlist';
 import type { Catalogue } from '../../../worker/protocol';
@@ -10,14 +16,22 @@ export function problemText({ field, reason }: { field: string; reason: string }
   return t().problem(field, reason);
 }
 
-/** Number and title of an item's scenario; its id where this version does not have it. */
-export function scenarioName(catalogue: Catalogue, { scenarioId }: PlaylistItem): string {
+export function slideKindName(kind: PlaylistSlide['slide']): string {
+  return t()[`${kind}Slide`];
+}
+
+/** The kind of a slide, or the number and title of a step's scenario (its id if this version does not have it). */
+export function itemOrigin(catalogue: Catalogue, item: PlaylistItem): string {
+  if (isSlide(item)) return slideKindName(item.slide);
+  const { scenarioId } = item;
   const scenario = scenarioOf(catalogue, scenarioId);
   return scenario === null ? scenarioId : `${scenario.number} ${scenario.title}`.trim();
 }
 
-/** What is read of an item's beat; its label where this version does not have it. */
-export function stepName(catalogue: Catalogue, { scenarioId, beat }: PlaylistItem): string {
+/** The heading of a slide, or the name of a step (its label if this version does not have it). */
+export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
+  if (isSlide(item)) return item.heading.trim() || slideKindName(item.slide);
+  const { scenarioId, beat } = item;
   const beats = scenarioOf(catalogue, scenarioId)?.beats ?? [];
   return beats.find(({ label }) => label === beat)?.name ?? beat;
 }
@@ -31,10 +45,11 @@ export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | 
 
 /** Why a playlist cannot be presented, as a sentence; null if it can. */
 export function playlistProblem(catalogue: Catalogue, { items }: Playlist): string | null {
-  if (items.length === 0) return t().addStepFirst;
+  if (!items.some(isStep)) return t().addStepFirst;
   for (const [at, item] of items.entries()) {
     const problem = itemProblem(catalogue, item);
-    if (problem !== null) return t().fixStepFirst(at + 1, problem);
+    if (problem === null) continue;
+    return (isSlide(item) ? t().fixSlideFirst : t().fixStepFirst)(at + 1, problem);
   }
   return null;
 }

@@ -2,7 +2,7 @@ import { InputError } from '../../../core/model';
 import { leadingFormat } from '../../../files/json';
 import { textOfCode } from '../../../files/link-code';
 import { readAs } from '../../../files/read-file';
-import { FORMAT_WITH_LESSONS } from '../../../files/write-playlist';
+import { FORMAT_WITH_LESSONS, FORMAT_WITH_SLIDES } from '../../../files/write-playlist';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { adoptPlaylist } from './carried-lessons';
@@ -17,10 +17,9 @@ export async function linkedPlaylist(
 ): Promise<Pick<SavedPlaylist, 'playlist' | 'problem'>> {
   try {
     const text = await textOfCode(code);
-    const playlist =
-      leadingFormat(text) === FORMAT_WITH_LESSONS
-        ? await adoptPlaylist(session, readAs('playlist', { text, name: null }), options)
-        : readPlaylist(text);
+    const playlist = [FORMAT_WITH_LESSONS, FORMAT_WITH_SLIDES].includes(leadingFormat(text) ?? '')
+      ? await adoptPlaylist(session, readAs('playlist', { text, name: null }), options)
+      : readPlaylist(text);
     return { playlist, problem: null };
   } catch (error) {
     if (error instanceof InputError) return { playlist: null, problem: error };

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { PLAYLIST_ITEMS_MAX } from '../../../core/limits';
-import type { Playlist } from '../../../lessons/playlist';
+import { readAs } from '../../../files/read-file';
+import { isStep, type Playlist } from '../../../lessons/playlist';
 import { problemOf, readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../../files/write-playlist';
 
@@ -58,8 +59,51 @@ describe('a playlist as a text', () => {
   });
 });
 
+describe('slides', () => {
+  const slide = { slide: 'summary', heading: '<b>Sum</b>', text: 'One\nTwo', note: '' } as const;
+  const withSlide = (fields: object): string =>
+    changed((value) => (value['items'] = [{ ...slide, ...fields }]));
+
+  test('need version 3, which no other playlist gets', () => {
+    const talk = { ...playlist, items: [slide, ...playlist.items] };
+    const text = writePlaylist(talk);
+    expect(text).toContain('"isrscope-playlist/3"');
+    expect(writePlaylist(playlist)).toContain('"isrscope-playlist/1"');
+    expect(readPlaylist(text)).toEqual(talk);
+    expect(readAs('playlist', { text, name: null })).toEqual({ ...talk, lessons: [] });
+  });
+
+  test('may be typed in any letter case, without their optional fields', () => {
+    const text = '{"items": [{"Slide": "Title", "HEADING": "Hello"}]}';
+    expect(readAs('playlist', { text, name: null }).items).toEqual([
+      { slide: 'title', heading: 'Hello', text: '', note: '' },
+    ]);
+  });
+
+  test.each([
+    ['items[0].slide', 'You may mean “section”', { slide: 'secton' }],
+    ['items[0].slide', 'is missing', { slide: undefined }],
+    ['items[0].heading', 'is missing', { heading: undefined }],
+    ['items[0].heading', 'more than 80 characters', { heading: 'x'.repeat(81) }],
+    ['items[0].text', 'more than 500 characters', { text: 'x'.repeat(501) }],
+    ['items[0].beat', 'no such field', { beat: 'crash' }],
+  ])('an error names %s: %s', (field, reason, fields) => {
+    expect(() => readAs('playlist', { text: withSlide(fields), name: null })).toThrow(
+      expect.objectContaining({ field, reason: expect.stringContaining(reason) as string }),
+    );
+  });
+
+  test('with a blank heading or too many lines are marked', () => {
+    expect(problemOf({ ...slide, text: 'a\n\n'.repeat(6) }, [])).toBeNull();
+    expect(problemOf({ ...slide, text: 'a\n'.repeat(7) }, [])?.reason).toBe(
+      'has more than 6 lines',
+    );
+    expect(problemOf({ ...slide, heading: ' ' }, [])?.field).toBe('heading');
+  });
+});
+
 function manyItems(): string {
-  const [item] = playlist.items;
+  const [item] = playlist.items.filter(isStep);
   return changed((value) => {
     value['items'] = Array.from({ length: PLAYLIST_ITEMS_MAX + 1 }, () => ({
       modelId: item?.modelId,

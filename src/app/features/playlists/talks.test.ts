@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { choose, ENGLISH } from '../../../i18n/messages';
 import { scenarios } from '../../../content/catalogue';
 import { openTab } from '../../../worker/testing/worlds';
+import { isSlide, isStep } from '../../../lessons/playlist';
 import { playlistMinutes } from './duration';
 import { playlistProblem } from './labels';
 import { readPlaylist } from './playlist-file';
@@ -35,10 +36,20 @@ test('no talk goes backwards within a lesson', () => {
   for (const { playlist } of readyMadeTalks()) {
     for (const { id, start, steps } of scenarios) {
       const used = playlist.items
+        .filter(isStep)
         .filter(({ scenarioId }) => scenarioId === id)
         .map(({ beat }) => beat);
       const labels = [start, ...steps.flatMap(({ beat }) => beat ?? [])].map(({ label }) => label);
       expect(used).toEqual(labels.filter((label) => used.includes(label)));
     }
+  }
+});
+
+test('a talk has a title, a section heading before each new cluster, and a summary', () => {
+  for (const { playlist } of readyMadeTalks()) {
+    const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
+    const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
+    const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];
+    expect(parts).toEqual(['title', ...lessons.flatMap((id) => ['section', id]), 'summary']);
   }
 });

@@ -14,12 +14,13 @@
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationStage from './PresentationStage.svelte';
+  import TextSlide from './TextSlide.svelte';
   import type { WindowProps } from './window-props';
   import { frameHash } from '../../ui/routes/route';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
 
-  /** The audience view: the stage, one sentence and the progress bar. */
+  /** The audience view: the stage and its caption, or a slide, above the progress bar. */
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
@@ -39,6 +40,7 @@
   const { navigation } = presentation;
   const notes = $derived(presentation.notes ? presentation.spoken : null);
   const words = $derived(notes ?? presentation.sentence);
+  const { slide } = $derived(presentation);
   const answered = $derived(notes === null ? navigation.answered : null);
 
   /** Letters keep a least size, and the parts share the window by what they need. */
@@ -94,16 +96,21 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
+  class:slide={slide !== null && notes === null}
   style:--stage-height={`${STAGE_SHARE * 100}%`}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
-    <PresentationStage
-      {presentation}
-      {pointing}
-      phone={small.current}
-      onpoint={presentation.point}
-    />
+    {#if slide === null}
+      <PresentationStage
+        {presentation}
+        {pointing}
+        phone={small.current}
+        onpoint={presentation.point}
+      />
+    {:else}
+      <TextSlide {slide} tag="h1" />
+    {/if}
     <AudienceControls {awake} onact={performKeyAction} onleave={mode.stop} />
   </div>
   <!-- On a small screen a question may scroll, and it contains nothing else that is focusable. -->
@@ -118,14 +125,16 @@
     {#if navigation.question !== null}
       <AudienceQuestion question={navigation.question} />
     {:else}
-      <CaptionBand moment={small.current ? null : session.moment}>
-        <Narration
-          text={words}
-          letter={answered === null ? null : letterOf(answered.right)}
-          lead={answered === null ? null : answerLine(answered)}
-          tag="h1"
-          isQuiet={notes !== null}
-        />
+      <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
+        {#if slide === null || notes !== null}
+          <Narration
+            text={words}
+            letter={answered === null ? null : letterOf(answered.right)}
+            lead={answered === null ? null : answerLine(answered)}
+            tag={slide === null ? 'h1' : 'p'}
+            isQuiet={notes !== null}
+          />
+        {/if}
         {#snippet steps()}<ProgressBar
             beats={navigation.beats}
             at={navigation.at}
@@ -188,6 +197,9 @@
       max-height: none;
       border-left: 1px solid var(--line2);
     }
+  }
+  main.slide {
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .asleep {
     cursor: none;

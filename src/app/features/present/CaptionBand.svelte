@@ -31,7 +31,7 @@
     border-top: 1px solid var(--line2);
   }
   div {
-    padding: calc(2 * var(--u)) 0 calc(6 * var(--u));
+    padding: 0 0 calc(2 * var(--u));
     border-top: 1px solid var(--line);
   }
   .timed {

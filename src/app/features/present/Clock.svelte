@@ -19,7 +19,7 @@
     margin: 0;
     color: var(--ink2);
     font-size: calc(20 * var(--u));
-    line-height: 1.35;
+    line-height: 1.2;
     white-space: nowrap;
   }
   b {

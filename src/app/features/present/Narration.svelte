@@ -19,10 +19,7 @@
   const headline = $derived(title ?? captionText(text).headline);
   const explanation = $derived(title === undefined ? text.slice(headline.length) : ` ${text}`);
   const style = $derived(
-    captionStyle(
-      { headline, explanation },
-      { width: letter === null ? 1216 : 1140, height: lead === null ? 116 : 92 },
-    ),
+    captionStyle({ headline, explanation }, { hasLetter: letter !== null, hasLead: lead !== null }),
   );
 </script>
 
@@ -63,7 +60,7 @@
     margin: 0;
     font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 400;
-    line-height: 1.25;
+    line-height: 1.2;
   }
   span {
     display: block;
@@ -74,6 +71,7 @@
   }
   .headline {
     font-weight: 600;
+    line-height: 1.15;
   }
   .quiet {
     white-space: pre-line;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
+  import { isSlide } from '../../../lessons/playlist';
   import { startSimulator } from '../../run/worker-client';
   import { pageLanguage } from '../../ui/language.svelte';
   import { clockText } from './faults';
@@ -52,7 +53,9 @@
   const ahead = new Lookahead(() => startSimulator(false));
   const foreseen = $derived.by(() => {
     const item = asksElsewhere ? navigation.playlist?.items[at + 1] : undefined;
-    return item === undefined ? null : ahead.questionBefore(item, pageLanguage.current);
+    return item === undefined || isSlide(item)
+      ? null
+      : ahead.questionBefore(item, pageLanguage.current);
   });
 
   onMount(() => {

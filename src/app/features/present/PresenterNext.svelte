@@ -1,8 +1,6 @@
 <script lang="ts">
   import { present as t } from './messages/present';
-  import type { PresentationNavigator } from './navigator.svelte';
-  import { audienceSentenceIn } from './stops';
-  import type { RunInfo } from '../../../worker/protocol';
+  import type { PresentationNavigator, UpcomingStep } from './navigator.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import { getRunContext } from '../../run/context';
 
@@ -10,19 +8,12 @@
   const { navigation }: { navigation: PresentationNavigator } = $props();
   const { session } = getRunContext();
   const { nextStep } = $derived(navigation);
-  const frame = $derived(nextStep?.frame ?? null);
-  const { run } = $derived(session);
-  const sentence = $derived(
-    frame === null || run === null ? t().nextScenario : sentenceAt(run, frame),
-  );
 
-  async function sentenceAt({ beats }: RunInfo, at: number): Promise<string> {
-    await Promise.resolve();
-    const request = { type: 'sentences', from: at, to: at + 1 } as const;
-    const { sentences } = await session.request(request);
-    const [first] = sentences;
-    const narration = beats.find(({ frame: stepFrame }) => stepFrame === at)?.text ?? null;
-    return first === undefined ? '' : audienceSentenceIn(session.run, first, narration);
+  /** A step without a caption shows the sentence of its frame. */
+  async function captionOf({ caption, frame }: UpcomingStep): Promise<string> {
+    if (caption !== null || frame === null) return caption ?? '';
+    const { sentences } = await session.request({ type: 'sentences', from: frame, to: frame + 1 });
+    return sentences[0]?.sentence ?? '';
   }
 </script>
 
@@ -38,16 +29,12 @@
     {#if nextStep === null}
       <p>{t().lastStep}</p>
     {:else}
-      {#await sentence then caption}
-        {@const narration = nextStep.text}
-        <!-- The caption is often the narration's first sentence, or all of it. -->
-        {@const rest = narration.startsWith(caption) ? narration.slice(caption.length) : narration}
+      {#await captionOf(nextStep) then caption}
         <p>{caption}</p>
-        {#if rest !== ''}<p class="second">{rest}</p>{/if}
       {:catch}
         <p>{t().previewUnavailable}</p>
-        <p class="second">{nextStep.text}</p>
       {/await}
+      {#if nextStep.note !== ''}<p class="second">{nextStep.note}</p>{/if}
     {/if}
   </div>
 </PresenterPane>
@@ -55,6 +42,7 @@
 <style>
   p {
     margin: 0 0 6px;
+    white-space: pre-line;
   }
   .second {
     color: var(--ink2);

@@ -4,6 +4,7 @@
   import { PROJECTOR_STAGE } from './layout/audience-view';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationStage from './PresentationStage.svelte';
+  import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
   const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
@@ -38,10 +39,14 @@
       style:height="{height}px"
       style:transform="scale({Math.min(paneWidth / width, paneHeight / height)})"
     >
-      <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
+      {#if presentation.slide === null}
+        <PresentationStage {presentation} {pointing} onpoint={presentation.point} />
+      {:else}
+        <TextSlide slide={presentation.slide} tag="h2" --u="0.8px" />
+      {/if}
     </div>
   </div>
-  <p data-testid="now-sentence">{presentation.sentence}</p>
+  {#if presentation.slide === null}<p data-testid="now-sentence">{presentation.sentence}</p>{/if}
 </PresenterPane>
 
 <style>

@@ -129,7 +129,7 @@
     min-height: 0;
     color: var(--ink2);
     font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
-    line-height: 1.35;
+    line-height: 1.2;
   }
   .beat {
     position: relative;

@@ -1,5 +1,5 @@
 import { present as t } from './messages/present';
-import type { Playlist } from '../../../lessons/playlist';
+import { isSlide, isStep, type Playlist, type PlaylistSlide } from '../../../lessons/playlist';
 import type { Catalogue } from '../../../worker/protocol';
 import { charactersOf } from '../../../i18n/characters';
 import { scenarioOf } from '../../run/scenario-of';
@@ -39,7 +39,10 @@ export function agendaOfPlaylist(
   { items }: Playlist,
   catalogue: Catalogue | null,
 ): readonly AgendaStep[] {
-  return items.map(({ scenarioId, beat, note }, at) => {
+  return items.map((item, at) => {
+    if (isSlide(item)) return agendaStepOfSlide(item, String(at));
+    const { scenarioId, beat, note } = item;
+    const previous = items.slice(0, at).findLast(isStep);
     const scenario = scenarioOf(catalogue, scenarioId);
     const known = scenario?.beats.find(({ label }) => label === beat);
     return {
@@ -47,9 +50,13 @@ export function agendaOfPlaylist(
       name: known?.name ?? beat,
       isAsked: known?.isAsked ?? false,
       letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
-      begins: items[at - 1]?.scenarioId === scenarioId ? null : (scenario?.title ?? scenarioId),
+      begins: previous?.scenarioId === scenarioId ? null : (scenario?.title ?? scenarioId),
     };
   });
+}
+
+export function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string): AgendaStep {
+  return { key, name: heading, isAsked: false, letters: charactersOf(text + note), begins: null };
 }
 
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */

@@ -1,4 +1,4 @@
-import type { PlaylistItem } from '../../../lessons/playlist';
+import type { PlaylistStep } from '../../../lessons/playlist';
 import type { Language } from '../../../i18n/messages';
 import type { QuestionInfo } from '../../../worker/protocol';
 import { sendRequest, type Simulator } from '../../run/simulator';
@@ -28,7 +28,7 @@ export class Lookahead {
    * The question that is asked on the way to the beat of an item, in a language; null: none is. Rejects with Refused
    * where the scenario cannot be opened.
    */
-  questionBefore(item: PlaylistItem, language: Language): Promise<UpcomingQuestion | null> {
+  questionBefore(item: PlaylistStep, language: Language): Promise<UpcomingQuestion | null> {
     // One scenario is open at a time.
     const found = this.turn.then(() => this.look(item, language));
     this.turn = found.catch(() => undefined);
@@ -36,7 +36,7 @@ export class Lookahead {
   }
 
   private async look(
-    { scenarioId, beat }: PlaylistItem,
+    { scenarioId, beat }: PlaylistStep,
     language: Language,
   ): Promise<UpcomingQuestion | null> {
     const simulator = (this.simulator ??= this.start());

@@ -1,9 +1,17 @@
-import type { Playlist, PlaylistItem, PlaylistPosition } from '../../../lessons/playlist';
+import {
+  isSlide,
+  isStep,
+  type Playlist,
+  type PlaylistItem,
+  type PlaylistPosition,
+  type PlaylistSlide,
+  type PlaylistStep,
+} from '../../../lessons/playlist';
 import type { FrameIndex } from '../../../core/ids';
 import { reachedStep } from '../../../engine/reached-step';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import { scenarioOf } from '../../run/scenario-of';
-import { agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
+import { agendaOfPlaylist, agendaOfStops, agendaStepOfSlide, type AgendaStep } from './agenda';
 import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
@@ -13,15 +21,18 @@ import type { Toast } from '../../ui/toast.svelte';
 /** What the presenter is shown about the next step. */
 export interface UpcomingStep {
   readonly name: string;
-  /** Its frame in the open run; null: it is in a scenario that is not open. */
+  /** Its frame in the open run; null for a slide, and in a scenario that is not open. */
   readonly frame: FrameIndex | null;
-  /** Its note or narration; of another scenario what that is about. */
-  readonly text: string;
+  /** What the audience will read; null if that is the sentence of the frame. */
+  readonly caption: string | null;
+  /** The speaker note; of another scenario without one, what that scenario is about. */
+  readonly note: string;
 }
 
 /** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
+  private concluding = $state(false);
   private following = $state.raw<PlaylistPosition | null>(null);
   private asked = $state.raw<readonly string[]>([]);
   /** Runs that are being opened: what is pressed meanwhile comes after them. */
@@ -41,11 +52,25 @@ export class PresentationNavigator {
     asking: this.question !== null,
   }));
   private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
+  /** The slide that follows the last step of a lesson. A playlist has its own summary instead. */
+  private readonly takeaway: PlaylistSlide | null = $derived.by(() => {
+    const { run } = this.context.session;
+    if (this.following !== null || run?.isOwn !== false || run.conclusion === null) return null;
+    return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
+  });
+  /** The slide that takes the place of the stage. */
+  readonly slide: PlaylistSlide | null = $derived.by(() => {
+    if (this.item !== null) return isSlide(this.item) ? this.item : null;
+    return this.concluding ? this.takeaway : null;
+  });
   /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
     const { run } = this.context.session;
     if (this.following === null) return stopsOf(run);
-    return this.item !== null && shows(run, this.item) ? stopsTo(stopsOf(run), this.item.beat) : [];
+    const { item } = this;
+    return item !== null && isStep(item) && shows(run, item)
+      ? stopsTo(stopsOf(run), item.beat)
+      : [];
   });
   private readonly ownStops: readonly Stop[] = $derived.by(() =>
     this.stops.filter(({ asks }) => asks === null),
@@ -55,13 +80,20 @@ export class PresentationNavigator {
   /** The whole presentation, in its order. */
   readonly beats: readonly AgendaStep[] = $derived.by(() =>
     this.following === null
-      ? agendaOfStops(this.stops)
+      ? [
+          ...agendaOfStops(this.stops),
+          ...(this.takeaway === null ? [] : [agendaStepOfSlide(this.takeaway, 'takeaway')]),
+        ]
       : agendaOfPlaylist(this.following.playlist, this.context.session.catalogue),
   );
   /** The index of the current step. */
-  readonly at: number = $derived.by(() =>
-    this.following === null ? (reachedStep(this.ownStops, this.reached) ?? 0) : this.following.item,
-  );
+  readonly at: number = $derived.by(() => {
+    if (this.following !== null) return this.following.item;
+    if (this.slide !== null) return this.ownStops.length;
+    // On the way to a step, the progress bar and the notes go with its caption.
+    const { caption } = this.context;
+    return reachedStep(this.ownStops, Math.max(this.reached, caption.step?.frame ?? 0)) ?? 0;
+  });
   /** The step whose question is on screen, or null. */
   readonly askedFor: number | null = $derived.by(() => {
     if (this.question === null) return null;
@@ -72,26 +104,29 @@ export class PresentationNavigator {
     const { run, catalogue } = this.context.session;
     const name = this.beats[this.at + 1]?.name;
     if (name === undefined) return null;
-    if (this.following === null) {
-      const stop = this.ownStops[this.at + 1];
-      return { name, frame: stop?.frame ?? null, text: stop?.beat?.text ?? '' };
-    }
-    const item = this.following.playlist.items[this.at + 1];
-    if (item === undefined) return null;
+    const stop = this.following === null ? this.ownStops[this.at + 1] : undefined;
+    if (stop !== undefined)
+      return { name, frame: stop.frame, caption: stop.beat?.text ?? null, note: '' };
+    const item = this.following?.playlist.items[this.at + 1] ?? this.takeaway;
+    if (item === null) return null;
+    if (isSlide(item)) return { name, frame: null, caption: item.text, note: item.note };
     const { note, scenarioId } = item;
     if (!shows(run, item)) {
       const { title, summary } = scenarioOf(catalogue, scenarioId) ?? { title: '', summary: '' };
-      return { name, frame: null, text: note || `${title}. ${summary}` };
+      return { name, frame: null, caption: t().nextScenario, note: note || `${title}. ${summary}` };
     }
     const beat = run?.beats.find(({ label }) => label === item.beat);
-    return { name, frame: beat?.frame ?? null, text: note || (beat?.text ?? '') };
+    return { name, frame: beat?.frame ?? null, caption: beat?.text ?? null, note };
   });
   /** The note of the playlist at this item; empty where it has none. */
   readonly note: string = $derived.by(() => this.item?.note ?? '');
-  /** The question that this frame answers, if the audience has seen it. */
+  /** The question that this step answers, if the audience has seen it. Like the caption, it shows on the way there. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
     const { run, position } = this.context.session;
-    const found = run?.questions.find(({ answeredAt }) => answeredAt === position) ?? null;
+    const found =
+      run?.questions.find(
+        ({ askedAt, answeredAt }) => askedAt < position && position <= answeredAt,
+      ) ?? null;
     return found !== null && this.hasSeen(found) && !this.asking ? found : null;
   });
   /** The question that is asked or comes next in the open run; null: none comes. */
@@ -104,7 +139,7 @@ export class PresentationNavigator {
   });
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player'>,
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
     private readonly toast: Toast,
     playlist: PlaylistPosition | null,
   ) {
@@ -132,9 +167,14 @@ export class PresentationNavigator {
 
   /** One stop on or back, at once: the frames may still be on their way when the next press comes. */
   go(direction: -1 | 1): void {
+    if (this.following === null && this.slide !== null) {
+      this.concluding = direction === 1;
+      return;
+    }
     const stop = this.stopFrom(direction);
     if (stop !== null) this.goTo(stop);
     else if (this.following !== null) this.toItem(this.following.item + direction, direction);
+    else if (direction === 1) this.conclude();
   }
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
@@ -145,6 +185,7 @@ export class PresentationNavigator {
 
   goTo(stop: Stop): void {
     this.asking = stop.asks !== null;
+    this.concluding = false;
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
@@ -179,21 +220,35 @@ export class PresentationNavigator {
 
   private jumpInRun(at: number, to: 'beat' | 'question'): void {
     const stop = this.ownStops[at];
+    if (stop === undefined) this.conclude();
     const asks = this.stops.find((one) => one.asks !== null && one.asks === stop?.answers);
     const wanted = to === 'question' ? asks : stop;
     if (wanted !== undefined) this.goTo(wanted);
   }
 
+  private conclude(): void {
+    if (this.takeaway === null) return;
+    this.asking = false;
+    this.concluding = true;
+    this.context.player.end('end');
+  }
+
   /** What the other window has to know of this. */
-  state(): Pick<PresentationState, 'asking' | 'asked' | 'following'> {
-    const { asking, asked, following } = this;
-    return { asking, asked, following };
+  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluding'> {
+    const { asking, asked, following, concluding } = this;
+    return { asking, asked, following, concluding };
   }
 
   /** Takes over what the other window shows; the run comes from elsewhere. */
-  follow({ asking, asked, following }: ReturnType<PresentationNavigator['state']>): void {
+  follow({
+    asking,
+    asked,
+    following,
+    concluding,
+  }: ReturnType<PresentationNavigator['state']>): void {
     this.asking = asking;
     this.asked = asked;
+    this.concluding = concluding;
     this.following = following;
   }
 
@@ -205,8 +260,23 @@ export class PresentationNavigator {
     if (item === null) return;
     this.following = next;
     this.asking = false;
-    if (shows(this.context.session.run, item)) this.arrive(direction);
+    if (isSlide(item)) this.prepare(next);
+    else if (shows(this.context.session.run, item)) this.arrive(direction);
     else void this.hold(() => this.open(item, direction));
+  }
+
+  /** Behind a slide, opens the scenario of the next step (or of the last one), and stops one step short of it. */
+  private prepare({ playlist: { items }, item }: PlaylistPosition): void {
+    const { session, player } = this.context;
+    const step = items.slice(item).find(isStep) ?? items.findLast(isStep);
+    if (step === undefined) return;
+    const beats = scenarioOf(session.catalogue, step.scenarioId)?.beats ?? [];
+    const at = beats[beats.findIndex(({ label }) => label === step.beat) - 1]?.label ?? step.beat;
+    if (shows(session.run, step)) {
+      player.seek(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
+    } else {
+      void this.hold(() => session.open({ type: 'openScenario', scenarioId: step.scenarioId, at }));
+    }
   }
 
   /** Runs something that opens a run; what is pressed meanwhile comes after it. */
@@ -224,7 +294,7 @@ export class PresentationNavigator {
     if (stop !== undefined) this.goTo(stop);
   }
 
-  private async open(item: PlaylistItem, direction: -1 | 1): Promise<void> {
+  private async open(item: PlaylistStep, direction: -1 | 1): Promise<void> {
     const { session } = this.context;
     const { scenarioId, beat } = item;
     const beats = scenarioOf(session.catalogue, scenarioId)?.beats ?? [];
@@ -239,7 +309,7 @@ export class PresentationNavigator {
   /** All stops of the open run that the rest of the playlist stands still at, as long as it stays in this run. */
   private followed(run: RunInfo): readonly Stop[] {
     const { playlist, item } = this.following ?? { playlist: null, item: 0 };
-    const rest = playlist?.items.slice(item) ?? [];
+    const rest = playlist?.items.slice(item).filter(isStep) ?? [];
     const other = rest.findIndex((one) => !shows(run, one));
     const here = other === -1 ? rest : rest.slice(0, other);
     return here.flatMap(({ beat }) => stopsTo(stopsOf(run), beat));
@@ -255,6 +325,6 @@ function itemOf(place: PlaylistPosition | null): PlaylistItem | null {
 }
 
 /** Whether a run is the scenario's own that an item is of. */
-function shows(run: RunInfo | null, item: PlaylistItem): boolean {
+function shows(run: RunInfo | null, item: PlaylistStep): boolean {
   return run !== null && !run.isOwn && run.scenarioId === item.scenarioId;
 }

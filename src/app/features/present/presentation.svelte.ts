@@ -1,6 +1,4 @@
 import type { Command } from '../../../core/command';
-import { captionText } from '../../drawing/layout';
-import { lessonEnding } from '../../ui/messages/lesson-ending';
 import type { Selection } from '../../../core/model';
 import type { Language } from '../../../i18n/messages';
 import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
@@ -11,9 +9,8 @@ import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
-import type { PlaylistPosition } from '../../../lessons/playlist';
+import type { PlaylistPosition, PlaylistSlide } from '../../../lessons/playlist';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
-import { audienceSentenceIn } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
@@ -34,30 +31,23 @@ export class Presentation {
   readonly link: WindowLink;
   readonly navigation: PresentationNavigator;
 
-  /** The sentence in the audience view. */
-  readonly sentence: string = $derived.by(() => {
-    const { narrative, session } = this.context;
-    const beat = narrative.reachedStep;
-    const frame = session.moment?.frame;
-    if (frame === undefined) return '';
-    const { event, sentence, index } = frame;
-    const narration = beat?.frame === index ? beat.text : null;
-    const { run, lastFrame } = session;
-    const takeaway = run?.isOwn === false ? run.conclusion?.takeaway : undefined;
-    if (takeaway !== undefined && index === lastFrame) {
-      return `${captionText(narration ?? sentence).headline} ${lessonEnding().takeaway(takeaway)}`;
-    }
-    return audienceSentenceIn(run, { index, kind: event.type, sentence }, narration);
-  });
-  /** The speaker notes: the playlist's note, or else the narration of the last step reached. */
-  readonly spoken: string = $derived.by(
-    () => this.navigation.note || (this.context.narrative.reachedStep?.text ?? t().noNotes),
+  /** The slide in the audience view. An injected fault uncovers the stage. */
+  readonly slide: PlaylistSlide | null = $derived.by(() =>
+    this.branched ? null : this.navigation.slide,
   );
+  /** The caption in the audience view. */
+  readonly sentence: string = $derived.by(() => this.context.caption.text);
+  /** The speaker notes: the playlist's note, or else the text of the slide or of the step. */
+  readonly spoken: string = $derived.by(() => {
+    const { caption, narrative } = this.context;
+    const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
+    return this.navigation.note || text || t().noNotes;
+  });
   /** Whether an injected fault is on screen. Back then returns to the step where it was injected. */
   readonly branched: boolean = $derived.by(() => this.origin !== null);
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative'>,
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative' | 'caption'>,
     private readonly ui: UiContext,
     role: WindowRole,
     playlist: PlaylistPosition | null = null,

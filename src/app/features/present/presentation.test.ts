@@ -5,6 +5,9 @@ import { realSimulator } from '../../run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
 import { createRunContext } from '../../run/context';
 import { createUiContext } from '../../ui/context';
+import { scenarios } from '../../../content/catalogue';
+import { readyMadeTalks } from '../../../content/talks/talks';
+import { isSlide, type PlaylistPosition } from '../../../lessons/playlist';
 
 const presentations: Presentation[] = [];
 
@@ -141,4 +144,72 @@ test('where another tab keeps its place moves no window of a presentation; after
   for (const one of presentations.splice(0)) one.end();
   notice({ type: 'runChanged', run, frame: 0 });
   await expect.poll(() => context.session.index).toBe(0);
+});
+
+/** A presentation of built-in scenarios, from the last step of lesson 4 unless it follows a playlist. */
+async function course(playlist: PlaylistPosition | null) {
+  const ui = createUiContext();
+  const { simulator } = realSimulator(undefined, { scenarios });
+  const context = createRunContext({
+    simulator,
+    ui,
+    reducedMotion: () => true,
+    asksQuestions: () => false,
+  });
+  const { session } = context;
+  await session.start({
+    type: 'openScenario',
+    scenarioId: 'follower-leaves-the-isr',
+    at: 'metrics',
+  });
+  const presentation = new Presentation(context, ui, 'room', playlist);
+  presentations.push(presentation);
+  const arrived = () =>
+    vi.waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted, {
+      interval: 1,
+    });
+  presentation.begin();
+  await arrived();
+  const go = async (direction: -1 | 1) => {
+    presentation.go(direction);
+    await arrived();
+  };
+  return { session, presentation, go };
+}
+
+test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
+  const playlist = readyMadeTalks()[0]?.playlist ?? { title: '', items: [] };
+  const { session, presentation, go } = await course({ playlist, item: 0 });
+  const { navigation } = presentation;
+  for (const direction of [1, -1] as const) {
+    for (const item of direction === 1 ? playlist.items : playlist.items.toReversed()) {
+      if (navigation.question !== null) await go(direction);
+      if (isSlide(item)) expect(presentation.slide).toBe(item);
+      else {
+        const step = session.run?.beats.find(({ label }) => label === item.beat);
+        expect([presentation.slide, session.run?.scenarioId, presentation.sentence]).toEqual([
+          null,
+          item.scenarioId,
+          step?.text,
+        ]);
+      }
+      expect(presentation.spoken).toBe(item.note);
+      await go(direction);
+    }
+  }
+});
+
+test('a lesson’s takeaway is a slide after its last step, in both windows', async () => {
+  const { session, presentation, go } = await course(null);
+  presentation.jump((session.run?.beats.length ?? 0) - 1);
+  await expect.poll(() => presentation.sentence).toBe(session.run?.beats.at(-1)?.text);
+  const before = presentation.state();
+  await go(1);
+  expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
+  expect(presentation.navigation.nextStep).toBeNull();
+  const concluded = presentation.state();
+  await go(-1);
+  expect([presentation.slide, presentation.state()]).toEqual([null, before]);
+  if (concluded !== null) await presentation.follow(concluded);
+  expect(presentation.slide?.heading).toBe('Takeaway');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StepInfo, QuestionInfo } from '../../../worker/protocol';
-import { letterOf, positionOf, audienceSentence, stopFrom, stopsOf, stopsTo } from './stops';
+import { letterOf, positionOf, stopFrom, stopsOf, stopsTo } from './stops';
 
 const beat = (label: string, firstFrame: number, frame: number): StepInfo => ({
   label,
@@ -59,23 +59,6 @@ test('a playlist step includes the question before it and nothing else', () => {
   expect(names('no such beat')).toEqual([]);
 });
 
-test('when only the clock moved, the audience sees the first sentence of the narration', () => {
-  const clock = { index: 5, kind: 'ClockAdvanced', sentence: 'The clock moves.' } as const;
-  const said = 'Kafka 4.4 waits 1.5 s. Then it answers.';
-  // Numbers with points do not end a sentence.
-  expect(audienceSentence(clock, said)).toBe('Kafka 4.4 waits 1.5 s.');
-  expect(audienceSentence(clock, said, [{ answeredAt: 5 }])).toBe(said);
-  expect(audienceSentence(clock, said, [{ answeredAt: 6 }])).toBe('Kafka 4.4 waits 1.5 s.');
-  expect(audienceSentence(clock, 'One only')).toBe('One only');
-  expect(audienceSentence(clock, null)).toBe('The clock moves.');
-  expect(audienceSentence({ ...clock, kind: 'IsrChanged' }, said)).toBe('The clock moves.');
+test('choices are lettered from A', () => {
   expect([0, 3].map(letterOf)).toEqual(['A', 'D']);
-});
-
-test('the caption of a crash step describes the crash, not who noticed it last', () => {
-  const said = 'Broker 1 dies. The followers lose the connection.';
-  for (const kind of ['FetchFailed', 'ProduceAbandoned'] as const) {
-    expect(audienceSentence({ index: 5, kind, sentence: 'No answer.' }, said)).toBe(said);
-    expect(audienceSentence({ index: 5, kind, sentence: 'No answer.' }, null)).toBe('No answer.');
-  }
 });

@@ -1,8 +1,6 @@
 import type { FrameIndex } from '../../../core/ids';
-import { isUserLessonId } from '../../../lessons/user-lesson';
-import { captionText } from '../../drawing/layout';
 import { present as t } from './messages/present';
-import type { StepInfo, FrameSentence, QuestionInfo, RunInfo } from '../../../worker/protocol';
+import type { StepInfo, QuestionInfo, RunInfo } from '../../../worker/protocol';
 
 /** A place at which a presentation stands still: one press leads from one to the next. */
 export interface Stop {
@@ -86,32 +84,4 @@ export function letterOf(choice: number): string {
 /** The right choice of a question in words: the choices are gone when it is answered. */
 export function answerLine({ choices, right }: QuestionInfo): string {
   return t().rightChoice(choices[right]?.label ?? '');
-}
-
-/**
- * The audience's caption at a frame. The step's narration is used when only the clock moved, or when the frame is
- * about the last process to notice a crash. When one of `questions` is answered, the first sentence alone might
- * support a wrong choice.
- */
-export function audienceSentence(
-  { index, kind, sentence }: Pick<FrameSentence, 'index' | 'kind' | 'sentence'>,
-  narration: string | null,
-  questions: readonly Pick<QuestionInfo, 'answeredAt'>[] = [],
-): string {
-  if (narration === null) return sentence;
-  if (kind === 'FetchFailed' || kind === 'ProduceAbandoned') return narration;
-  if (kind !== 'ClockAdvanced') return sentence;
-  return questions.some(({ answeredAt }) => answeredAt === index)
-    ? narration
-    : captionText(narration).headline;
-}
-
-/** The audience's caption in a run. A user writes captions for the audience, so they are shown whole. */
-export function audienceSentenceIn(
-  run: Pick<RunInfo, 'scenarioId' | 'questions'> | null,
-  frame: Pick<FrameSentence, 'index' | 'kind' | 'sentence'>,
-  narration: string | null,
-): string {
-  if (narration !== null && isUserLessonId(run?.scenarioId ?? '')) return narration;
-  return audienceSentence(frame, narration, run?.questions);
 }

@@ -164,7 +164,7 @@
       </section>
     {/if}
     {#if embedding.has('sentence') && moment !== null}
-      <EmbedSentence {embedding} {run} {moment} />
+      <EmbedSentence {embedding} {run} />
     {/if}
     {#if embedding.has('timeline') && session.overview !== null && width > 0}
       <EmbedTimeline

@@ -2,35 +2,43 @@
   import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
   import { common } from '../../ui/messages/common';
-  import type { Moment } from '../../run/moment';
+  import { captionText } from '../../drawing/layout';
   import type { RunInfo } from '../../../worker/protocol';
   import { longest } from './longest';
   import type { Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
 
   /**
-   * The sentence of the frame and, where no panel says it, the narration of its beat, or why what is selected is as it
-   * is. Room is kept for the longest of the run: nothing else moves from frame to frame.
+   * The caption: a step's headline and explanation, or else an event's sentence. Without a panel, the explanation of a
+   * selection goes below it. Room is kept for the longest texts of the run, so nothing else moves.
    */
-  const { embedding, run, moment }: { embedding: Embedding; run: RunInfo; moment: Moment } =
-    $props();
-  const { session, narrative } = getRunContext();
-  const { step } = $derived(narrative);
-  const narrated = $derived(session.selection.kind === 'frame');
-  const narration = $derived(
-    narrated ? (step?.text ?? '') : (session.selectedAnswer?.sentence ?? ''),
-  );
-  /** The narration tells of the whole step, also under its earlier frames. */
-  const isAhead = $derived(narrated && step !== null && moment.frame.index < step.frame);
+  const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
+  const { session, narrative, caption } = getRunContext();
   const narrates = $derived(!embedding.has('panel'));
-  const sentences = $derived(longest(embedding.sentences.map(({ sentence }) => sentence)));
-  const narrations = $derived(longest(run.beats.map(({ text }) => text ?? '')));
+  const narrated = $derived(session.selection.kind === 'frame');
+  const own = $derived(caption.step === null ? null : captionText(caption.text));
+  /** Under one of a step's earlier events, its narration says where the step leads. */
+  const ahead = $derived(
+    narrative.step !== null && narrative.index < narrative.step.frame ? narrative.step.text : null,
+  );
+  const narration = $derived(
+    narrated ? (own?.explanation ?? ahead ?? '') : (session.selectedAnswer?.sentence ?? ''),
+  );
+  const isAhead = $derived(narrated && own === null && ahead !== null);
+  const texts = $derived(run.beats.map(({ text }) => text ?? ''));
+  const sentences = $derived(
+    longest([
+      ...embedding.sentences.map(({ sentence }) => sentence),
+      ...texts.map((text) => captionText(text).headline),
+    ]),
+  );
+  const narrations = $derived(longest(texts));
 </script>
 
 <section class="sentence" aria-label={t().sentence}>
   <div class="room">
-    <p class="frame" data-testid="sentence">
-      {moment.frame.sentence}
+    <p class="frame" data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
+      {own?.headline ?? caption.text}
     </p>
     {#each sentences as sentence, at (at)}
       <p class="frame ruler" aria-hidden="true">{sentence}</p>
@@ -39,7 +47,7 @@
   {#if narrates}
     <div class="room">
       <p class="narration" data-testid="narration">
-        {#if isAhead && narration !== ''}{common().endOfStepLabel}{/if}
+        {#if isAhead}{common().endOfStepLabel}{/if}
         <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
       </p>
       {#each narrations as text, at (at)}

@@ -3,12 +3,15 @@ import type { EmbedMessage } from '../../features/embed/host-message';
 import { loadLanguage } from '../../../i18n/load';
 import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
 import type { Request } from '../../../worker/protocol';
+import { stubPaints } from '../../run/testing/paints';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { parseEmbedUrl } from '../../features/embed/url';
 import { Embedding } from './embedding.svelte';
 
 const LESSON = '#/minikafka/lesson';
 const LAST = 7;
+
+stubPaints();
 
 afterEach(() => {
   readChosenFrom(() => ENGLISH);

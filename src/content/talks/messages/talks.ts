@@ -1,10 +1,44 @@
 import { messages } from '../../../i18n/messages';
 
-/** The titles and speaker notes of the ready-made talks. */
+/** The slides and speaker notes of the ready-made talks. */
 export const talks = messages('talks', {
   overviewTitle: 'Kafka replication in five minutes',
   isrTitle: 'The ISR: shrinking, rejoining and fencing',
   courseTitle: 'How Kafka keeps your data, and how it can lose it',
+  welcome: 'Say that every picture comes from a running model of Kafka.',
+  newCluster: 'This part starts with a new cluster.',
+  overviewSubtitle: 'When a record is safe, and why it survives a failover',
+  isrSubtitle: 'Who decides which replicas are in sync',
+  courseSubtitle: 'Replication, from the first write to the last retry',
+  summaryHeading: 'What to remember',
+  overviewSummary:
+    'A record is committed when every in-sync replica has it.\nAny in-sync replica can take over without losing a committed record.\nWith acks=all, the producer waits for the commit.',
+  isrSummary:
+    'A record is committed when every member of the ISR has it.\nThe leader proposes ISR changes, and the controller decides.\nA follower rejoins once it has reached the high watermark.\nThe leader epoch keeps a deposed leader from committing anything.',
+  courseSummary:
+    'Keep three replicas, and set min.insync.replicas=2.\nProduce with acks=all. With acks=1, a failover can lose records.\nLeave idempotence on, so that a retry writes no duplicate.\nLeave unclean leader election off, unless you can afford data loss.\nAlert on under-replicated partitions and on those under min ISR.',
+  courseClosing:
+    'Close with the checklist. The audience has now seen the reason for each item. Take questions.',
+  replicasSection: 'Leader and followers',
+  replicasQuestion: 'How does a record reach every replica?',
+  commitSection: 'Committing a record',
+  commitQuestion: 'When is a record safe?',
+  acksSection: 'acks and min.insync.replicas',
+  acksQuestion: 'What does an acknowledgement guarantee?',
+  shrinkSection: 'Leaving the ISR',
+  shrinkQuestion: 'What happens when a follower is stuck?',
+  rejoinSection: 'Rejoining the ISR',
+  rejoinQuestion: 'How does a crashed follower get back in?',
+  failoverSection: 'Leader failover',
+  failoverQuestion: 'Who takes over when the leader crashes?',
+  fencingSection: 'Fencing a deposed leader',
+  fencingQuestion: 'What if two brokers both think they lead?',
+  truncationSection: 'Log truncation',
+  truncationQuestion: 'What happens to records that were never committed?',
+  uncleanSection: 'Unclean leader election',
+  uncleanQuestion: 'What if no in-sync replica is left?',
+  retriesSection: 'Retries and idempotence',
+  retriesQuestion: 'Is it safe to send a record again?',
   opening:
     'Open with a question: what has to happen before a record is safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
   overviewClosing:
@@ -152,5 +186,5 @@ export const talks = messages('talks', {
   retriesRecognized:
     'The producer gets an ordinary success and never learns that this was a duplicate. The application needs no code for it.',
   retriesRead:
-    'Close with the checklist: three replicas, min.insync.replicas=2, acks=all, idempotence on, and unclean election off. The audience has now seen the reason for each. Take questions.',
+    'Compare the two retries in the log. The failure was the same, but only the retry without idempotence left a duplicate.',
 });

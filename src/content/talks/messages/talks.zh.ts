@@ -5,6 +5,39 @@ export const talks: Translation<typeof english> = {
   overviewTitle: '五分钟看懂 Kafka 副本复制',
   isrTitle: 'ISR：收缩、重新加入与隔离',
   courseTitle: 'Kafka 如何保住你的数据，又如何丢掉它',
+  welcome: '告诉大家：每个画面都来自一个正在运行的 Kafka 模型。',
+  newCluster: '这一部分从一个新的集群开始。',
+  overviewSubtitle: '一条记录何时才安全，为什么它能挺过故障转移',
+  isrSubtitle: '由谁来决定哪些副本是同步的',
+  courseSubtitle: '副本复制：从第一次写入到最后一次重试',
+  summaryHeading: '请记住',
+  overviewSummary:
+    '每个同步副本都拥有一条记录时，它才被提交。\n任何同步副本都能接任，且不会丢失已提交的记录。\n使用 acks=all 时，生产者会等到提交完成。',
+  isrSummary:
+    'ISR 的每个成员都拥有一条记录时，它才被提交。\nleader 提议 ISR 变更，由 controller 做决定。\nfollower 追上高水位之后才能重新加入。\nleader epoch 让被替换的 leader 无法提交任何记录。',
+  courseSummary:
+    '保留三个副本，并设置 min.insync.replicas=2。\n用 acks=all 写入。使用 acks=1 时，故障转移可能丢失记录。\n保持幂等性开启，这样重试不会写入重复记录。\n除非能承受数据丢失，否则不要开启 unclean leader 选举。\n对副本不足的分区和低于最小 ISR 的分区设置告警。',
+  courseClosing: '用这份清单收尾。听众已经看到了每一项的理由。然后进入提问。',
+  replicasSection: 'Leader 与 follower',
+  replicasQuestion: '一条记录如何到达每个副本？',
+  commitSection: '提交一条记录',
+  commitQuestion: '一条记录何时才算安全？',
+  acksSection: 'acks 与 min.insync.replicas',
+  acksQuestion: '一次确认到底保证了什么？',
+  shrinkSection: '离开 ISR',
+  shrinkQuestion: 'follower 卡住时会发生什么？',
+  rejoinSection: '重新加入 ISR',
+  rejoinQuestion: '崩溃的 follower 如何回来？',
+  failoverSection: 'Leader 故障转移',
+  failoverQuestion: 'leader 崩溃后由谁接任？',
+  fencingSection: '隔离被替换的 leader',
+  fencingQuestion: '如果两个 broker 都自认为是 leader 呢？',
+  truncationSection: '日志截断',
+  truncationQuestion: '从未提交的记录会怎样？',
+  uncleanSection: 'Unclean leader 选举',
+  uncleanQuestion: '如果一个同步副本都不剩了呢？',
+  retriesSection: '重试与幂等性',
+  retriesQuestion: '再发送一次记录安全吗？',
   opening:
     '用一个问题开场：一条记录要经过什么才算安全？每一行是一个 broker 上的分区副本。戴王冠的是 leader，蓝色轮廓就是 ISR。',
   overviewClosing:
@@ -144,6 +177,5 @@ export const talks: Translation<typeof english> = {
     '故障和刚才完全一样。幂等性不能避免超时，生产者知道的也不比刚才多，它只是让重试变得安全。',
   retriesRecognized:
     '生产者得到的是普通的成功响应，根本不知道这是一次重复。应用不需要为此写任何代码。',
-  retriesRead:
-    '用这份清单收尾：三个副本、min.insync.replicas=2、acks=all、开启幂等性、关闭 unclean 选举。每一项的理由大家都已看到。然后进入提问。',
+  retriesRead: '对比日志里的两次重试：故障完全相同，但只有未开启幂等性的那次留下了重复记录。',
 };

@@ -19,6 +19,23 @@ export const playlist = messages('playlist', {
   addAll: (count: Value) => `Add all ${count}`,
   remainingCapacity: (count: Value) => `The playlist has room for ${count} more.`,
 
+  addSlide: 'Add a slide',
+  titleSlide: 'Title slide',
+  sectionSlide: 'Section slide',
+  summarySlide: 'Summary slide',
+  newSectionHeading: 'New section',
+  newSummaryHeading: 'Summary',
+  headingLabel: (number: Value) => `Heading of slide ${number}`,
+  headingPlaceholder: 'Heading',
+  textLabel: (number: Value) => `Text of slide ${number}`,
+  textPlaceholder: (lines: Value) => `Text under the heading, up to ${lines} lines.`,
+  pointsPlaceholder: (lines: Value) => `Up to ${lines} points, one on each line.`,
+  slideNotePlaceholder: 'Speaker note.',
+  slideRemoved: (heading: Value) => `The slide “${heading}” was removed.`,
+  fixSlideFirst: (number: Value, problem: Value) =>
+    `Slide ${number} cannot be presented: ${problem}.`,
+  handout: 'Handout',
+
   lessonsTooLarge: (count: Value) =>
     `A playlist file or link can carry at most ${count} of your own lessons and 1 MiB.`,
   splitPlaylist: 'Split this playlist into two.',
@@ -55,7 +72,7 @@ export const playlist = messages('playlist', {
     `This browser has no playlist “${id}”. It was deleted, or it was created in another browser.`,
   ownHeading: 'My playlists',
   introduction:
-    'A playlist is a sequence of steps from any scenarios, with your speaker notes. Playlists are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save yours as a file before a talk.',
+    'A playlist is a sequence of steps from any scenarios, with your own slides and speaker notes. Playlists are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save yours as a file before a talk.',
   unreadable: (name: Value, problem: Value) =>
     `${name} cannot be read. ${problem}. It has not been changed.`,
   delete: 'Delete',

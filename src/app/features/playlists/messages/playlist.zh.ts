@@ -18,6 +18,22 @@ export const playlist: Translation<typeof english> = {
   addAll: (count) => `添加全部 ${count} 个`,
   remainingCapacity: (count) => `播放列表还能容纳 ${count} 步。`,
 
+  addSlide: '添加幻灯片',
+  titleSlide: '标题页',
+  sectionSlide: '章节页',
+  summarySlide: '总结页',
+  newSectionHeading: '新章节',
+  newSummaryHeading: '总结',
+  headingLabel: (number) => `第 ${number} 页的标题`,
+  headingPlaceholder: '标题',
+  textLabel: (number) => `第 ${number} 页的正文`,
+  textPlaceholder: (lines) => `标题下方的文字，最多 ${lines} 行。`,
+  pointsPlaceholder: (lines) => `最多 ${lines} 个要点，每行一个。`,
+  slideNotePlaceholder: '讲者备注。',
+  slideRemoved: (heading) => `已移除幻灯片“${heading}”。`,
+  fixSlideFirst: (number, problem) => `第 ${number} 页无法演示：${problem}。`,
+  handout: '讲义',
+
   lessonsTooLarge: (count) =>
     `播放列表的文件或链接最多只能携带 ${count} 节你自己的课程，且不超过 1 MiB。`,
   splitPlaylist: '请把该播放列表拆成两个。',
@@ -52,7 +68,7 @@ export const playlist: Translation<typeof english> = {
   notFound: (id) => `这个浏览器里没有播放列表“${id}”：它已被删除，或是在另一个浏览器里创建的。`,
   ownHeading: '我的播放列表',
   introduction:
-    '播放列表是取自任意场景的一串步骤，附有你的讲者备注。播放列表只保存在这个浏览器里，浏览器可能会删除它们（Safari 会在七天未访问后删除）。演讲前请先存为文件。',
+    '播放列表是取自任意场景的一串步骤，附有你自己的幻灯片和讲者备注。播放列表只保存在这个浏览器里，浏览器可能会删除它们（Safari 会在七天未访问后删除）。演讲前请先存为文件。',
   unreadable: (name, problem) => `无法读取 ${name}。${problem}。它会原样保留。`,
   delete: '删除',
   noPlaylists: '你还没有播放列表。',

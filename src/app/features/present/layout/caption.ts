@@ -9,25 +9,29 @@ export interface CaptionStyle {
   readonly runIn: boolean;
 }
 
-const LINE_HEIGHT = 1.25;
-const STYLES: readonly CaptionStyle[] = [
-  { headline: 32, explanation: 26, runIn: false },
-  { headline: 28, explanation: 24, runIn: false },
-  { headline: 25, explanation: 22, runIn: false },
-  { headline: 22, explanation: 20, runIn: false },
-];
-const DENSEST: CaptionStyle = { headline: 20, explanation: 20, runIn: true };
+/** The style of every built-in caption. Two lines of each part fit under the line that gives an answer. */
+export const CAPTION_STYLE: CaptionStyle = { headline: 26, explanation: 22, runIn: false };
+/** For a user's caption or note that would not fit otherwise. */
+const DENSE_STYLE: CaptionStyle = { headline: 20, explanation: 20, runIn: true };
 
-/** The largest style in which a caption fits an area. */
+const LINE_HEIGHT = { headline: 1.15, explanation: 1.2 };
+const AREA = { width: 1216, height: 138 };
+/** What the letter of an answer takes from the width, and the line above the text from the height. */
+const LETTER_WIDTH = 76;
+const LEAD_HEIGHT = 24;
+/** The share of a line that wrapping fills on average. */
+const WRAPPED = 0.95;
+
 export function captionStyle(
-  { headline, explanation }: CaptionText,
-  area: { width: number; height: number },
+  text: CaptionText,
+  { hasLetter, hasLead }: { hasLetter: boolean; hasLead: boolean },
 ): CaptionStyle {
-  const heightOf = (part: string, size: number, bold: boolean): number =>
-    // textWidth errs on the wide side, which covers what wrapping loses.
-    Math.ceil(textWidth(part, { size, bold }) / area.width) * size * LINE_HEIGHT;
-  const fits = (style: CaptionStyle): boolean =>
-    heightOf(headline, style.headline, true) + heightOf(explanation, style.explanation, false) <=
-    area.height;
-  return STYLES.find(fits) ?? DENSEST;
+  const width = (AREA.width - (hasLetter ? LETTER_WIDTH : 0)) * WRAPPED;
+  const heightOf = (part: keyof CaptionText): number => {
+    const size = CAPTION_STYLE[part];
+    const font = { size, bold: part === 'headline', snug: true };
+    return Math.ceil(textWidth(text[part], font) / width) * size * LINE_HEIGHT[part];
+  };
+  const height = heightOf('headline') + heightOf('explanation') + (hasLead ? LEAD_HEIGHT : 0);
+  return height <= AREA.height ? CAPTION_STYLE : DENSE_STYLE;
 }

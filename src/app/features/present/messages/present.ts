@@ -7,6 +7,7 @@ export const present = messages('present', {
   askQuestion: (number: Value) => `ask question ${number}`,
   revealStep: (step: Value) => `reveal: ${step}`,
   answer: 'answer',
+  takeaway: 'Takeaway',
   stepPosition: (number: Value, total: Value) => `Step ${number} of ${total}`,
   now: 'Now',
   nowHeading: 'NOW',

@@ -7,6 +7,7 @@ export const present: Translation<typeof english> = {
   theEnd: '结束',
   askQuestion: (value) => `提出问题 ${value}`,
   revealStep: (step) => `揭晓：${step}`,
+  takeaway: '要点',
   answer: '答案',
   stepPosition: (value, count) => `步骤 ${value} / ${count}`,
   now: '当前',

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { Internal } from '../../../core/internals';
+  import { foreign } from '../../../i18n/format';
+  import type { Language } from '../../../i18n/messages';
+  import { captionText, clockText } from '../../drawing/layout';
+  import { answerLine } from '../present/stops';
+  import Slide from './Slide.svelte';
+  import type { LoadedFigure } from './slide-moments';
+
+  /** One step or frame of a handout. */
+  interface Props {
+    readonly figure: LoadedFigure;
+    readonly number: number;
+    readonly internals: readonly Internal[];
+    readonly language: Language;
+    readonly showsAnswers: boolean;
+  }
+  const { figure, number, internals, language, showsAnswers }: Props = $props();
+  const { step, question, asked } = $derived(figure);
+  /** A step's name, picture and narration would all give its answer away. */
+  const moment = $derived(showsAnswers ? figure.moment : (asked ?? figure.moment));
+</script>
+
+<figure>
+  <Slide {moment} {internals} caption={null} theme="light" description={moment.frame.sentence} />
+  <figcaption lang={foreign(language)}>
+    {#if question !== undefined && !showsAnswers}
+      <h3>{number}. {question.ask}</h3>
+      <ul>
+        {#each question.choices as { label }, choice (choice)}<li>
+            <span aria-hidden="true">○</span>
+            {label}
+          </li>{/each}
+      </ul>
+    {:else if step === null}
+      {@const { headline, explanation } = captionText(moment.frame.sentence)}
+      <h3>{number}. {headline}</h3>
+      <p>
+        <span class="time">{clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}</span>
+        {explanation}
+      </p>
+    {:else}
+      <h3>{number}. {step.name}</h3>
+      {#if question !== undefined}
+        <p class="question">{question.ask} <b>{answerLine(question)}</b></p>
+      {/if}
+      <p>{step.text ?? moment.frame.sentence}</p>
+    {/if}
+  </figcaption>
+</figure>
+
+<style>
+  figure {
+    margin: 16px 0 28px;
+    break-inside: avoid;
+  }
+  h3 {
+    margin: 8px 0 0;
+    font-size: 16px;
+  }
+  p {
+    margin: 2px 0 0;
+    font-size: 15px;
+    overflow-wrap: anywhere;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 24px;
+    margin: 2px 0 0;
+    padding: 0;
+    font-size: 15px;
+    list-style: none;
+    overflow-wrap: anywhere;
+  }
+  .time {
+    margin-right: 6px;
+  }
+  .time,
+  .question {
+    color: var(--ink2);
+  }
+  @media print {
+    /* Three steps fit a sheet of A4 or Letter. */
+    figure {
+      margin: 8px 0 14px;
+    }
+    figure > :global([role='img']) {
+      max-width: 14cm;
+    }
+    h3,
+    p,
+    ul {
+      margin-top: 2px;
+      font-size: 10pt;
+    }
+  }
+</style>

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import {
+    isSlide,
+    slideLines,
+    type Playlist,
+    type PlaylistSlide,
+  } from '../../../lessons/playlist';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { getRunContext } from '../../run/context';
+  import { Session } from '../../run/session.svelte';
+  import HandoutFigure from './HandoutFigure.svelte';
+  import HandoutHeader from './HandoutHeader.svelte';
+  import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
+
+  /** A playlist for printing: its slides as headings and its steps as figures. Speaker notes stay out. */
+  const { playlist }: { playlist: Playlist } = $props();
+  const page = getRunContext();
+  /** Opens the scenarios, so that the page keeps its run. */
+  const session = new Session(page.simulator);
+
+  type Part = PlaylistSlide | { readonly figure: LoadedFigure; readonly run: RunInfo };
+  let parts = $state.raw<readonly Part[]>([]);
+  let showsAnswers = $state(true);
+  let isLoading = $state(true);
+  let isLeft = false;
+  const figures = $derived(parts.filter((part) => 'figure' in part));
+
+  async function load(): Promise<void> {
+    for (const item of playlist.items) {
+      if (isLeft) return;
+      if (isSlide(item)) {
+        parts = [...parts, item];
+        continue;
+      }
+      const { scenarioId, beat } = item;
+      const isOpen =
+        session.run?.scenarioId === scenarioId ||
+        (await session.open({ type: 'openScenario', scenarioId, at: beat }));
+      const { run } = session;
+      const step = run?.beats.find(({ label }) => label === beat);
+      if (!isOpen || run === null || step === undefined) return;
+      const figure = await loadFigure(slideMoments(session, run), run, { frame: step.frame, step });
+      parts = [...parts, { figure, run }];
+    }
+  }
+
+  onMount(() => {
+    void session.attempt(load).then(() => {
+      isLoading = false;
+      return session.close();
+    });
+    return () => {
+      isLeft = true;
+    };
+  });
+</script>
+
+<article aria-busy={isLoading}>
+  <HandoutHeader
+    title={playlist.title}
+    hasQuestions={figures.some(({ figure }) => figure.question !== undefined)}
+    {isLoading}
+    bind:showsAnswers
+  />
+  {#each parts as part, index (index)}
+    {#if 'figure' in part}
+      {@const { figure, run } = part}
+      <HandoutFigure
+        {figure}
+        number={figures.indexOf(part) + 1}
+        internals={run.internals}
+        language={run.language}
+        {showsAnswers}
+      />
+    {:else if showsAnswers || part.slide !== 'summary'}
+      <section class={part.slide} data-testid="slide">
+        {#if part.heading !== playlist.title}<h2>{part.heading}</h2>{/if}
+        {#if part.slide === 'summary'}
+          <ul>
+            {#each slideLines(part) as line, at (at)}<li>{line}</li>{/each}
+          </ul>
+        {:else}
+          {#each slideLines(part) as line, at (at)}<p>{line}</p>{/each}
+        {/if}
+      </section>
+    {/if}
+  {/each}
+  {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}
+</article>
+
+<style>
+  section {
+    font-size: 15px;
+    overflow-wrap: anywhere;
+    break-inside: avoid;
+    break-after: avoid;
+  }
+  h2 {
+    margin: 24px 0 0;
+    padding-top: 10px;
+    border-top: 2px solid var(--accent);
+    font-size: 18px;
+  }
+  p,
+  ul {
+    margin: 2px 0 0;
+  }
+</style>

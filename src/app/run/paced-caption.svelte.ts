@@ -1,0 +1,75 @@
+import { CAPTION_MS, nextPaint } from './pacing';
+
+/** What is being played. Frames count as in a `Playable`. */
+interface Playback<Caption> {
+  isPlaying(): boolean;
+  /** The last frame whose event is in the picture. */
+  reached(): number;
+  /** Changes when the frames are replaced. */
+  generation(): number;
+  /** The caption of a lesson's step, which needs no pacing; null in free play. */
+  narration(): Caption | null;
+  /** The caption for the most important event from `from` to `to` (exclusive); null keeps the current one. */
+  highlight(range: { from: number; to: number }): Promise<Caption | null>;
+}
+
+/**
+ * The caption of free play. Events come faster than anyone reads, so each caption stays for `CAPTION_MS`, and the next
+ * one names the most important event since.
+ *
+ *     events     fetch  append  crash  fetch  clock        elected  fetch
+ *     caption    fetch ---------------------| crash ------------------| elected ---
+ *
+ * When playback ends by itself, the captions run out at the same pace. When the user takes over, they end at once.
+ */
+export class PacedCaption<Caption> {
+  /** Null while the frame on screen should speak for itself. */
+  current = $state.raw<Caption | null>(null);
+  /** Numbers the calls of `follow`, so that a response to an earlier one is dropped. */
+  private turn = 0;
+  private changesAt = 0;
+
+  constructor(private readonly playback: Playback<Caption>) {}
+
+  /** Call this when playback starts. `shown` stays until something happens after the frame `told`. */
+  follow(shown: Caption, told: number): void {
+    this.turn += 1;
+    this.current ??= shown;
+    void this.pace(this.turn, told);
+  }
+
+  readonly release = (): void => {
+    this.turn += 1;
+    this.changesAt = 0;
+    this.current = null;
+  };
+
+  private async pace(turn: number, from: number): Promise<void> {
+    const { playback } = this;
+    let told = from;
+    let generation = playback.generation();
+    for (await nextPaint(); turn === this.turn; await nextPaint()) {
+      const reached = playback.reached();
+      // Play at the end starts over.
+      told = Math.min(told, reached);
+      const narration = playback.narration();
+      const isPlaying = playback.isPlaying();
+      if (isPlaying) generation = playback.generation();
+      else if (narration !== null || generation !== playback.generation()) break;
+      if (narration !== null) {
+        this.current = narration;
+        told = reached;
+      }
+      if (performance.now() < this.changesAt) continue;
+      // A last event that is left over is the frame on screen.
+      if (!isPlaying && reached <= told + 1) break;
+      if (reached <= told) continue;
+      const caption = await playback.highlight({ from: told + 1, to: reached + 1 });
+      told = reached;
+      if (turn !== this.turn || caption === null) continue;
+      this.current = caption;
+      this.changesAt = performance.now() + CAPTION_MS;
+    }
+    if (turn === this.turn) this.release();
+  }
+}

@@ -1,0 +1,99 @@
+import type { FrameData, RunInfo, StepInfo } from '../../worker/protocol';
+import { motionOf } from './motion';
+import { PacedCaption } from './paced-caption.svelte';
+import type { RunPlayer } from './run-player.svelte';
+import type { Session } from './session.svelte';
+
+interface Words {
+  readonly text: string;
+  /** The step whose narration this is; null for the sentence of an event. */
+  readonly step: StepInfo | null;
+}
+
+/**
+ * The words under the stage.
+ *
+ * - A lesson that plays shows the narration of the step that it is heading for.
+ * - Free play shows its most important events, at a reader's pace.
+ * - Stepping and scrubbing show each event once it is in the picture, or the narration of a step that ends with it.
+ */
+export class RunCaption {
+  private readonly paced: PacedCaption<Words>;
+
+  /** The last frame whose event is in the picture. While its cause is in flight, that is still the frame before. */
+  private readonly pictured: FrameData | null = $derived.by(() => {
+    const { moment } = this.session;
+    if (moment === null) return null;
+    return motionOf(moment).change > 0 ? moment.frame : (moment.before ?? moment.frame);
+  });
+  private readonly isBetweenFrames = $derived.by(() => !Number.isInteger(this.session.position));
+  private readonly narrated: StepInfo | null = $derived.by(() => {
+    const { run, index } = this.session;
+    const { playing, isPaused } = this.player();
+    if (run === null) return null;
+    if (playing || (isPaused && this.isBetweenFrames)) return stepOnTheWay(run, index);
+    return (
+      run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null) ?? null
+    );
+  });
+  private readonly words: Words = $derived.by(
+    () =>
+      narrationOf(this.narrated) ??
+      this.paced.current ?? { text: this.pictured?.sentence ?? '', step: null },
+  );
+  readonly text: string = $derived(this.words.text);
+  /** The step whose narration is shown, or null. */
+  readonly step: StepInfo | null = $derived(this.words.step);
+
+  constructor(
+    private readonly session: Session,
+    private readonly player: () => RunPlayer,
+  ) {
+    this.paced = new PacedCaption({
+      isPlaying: () => player().playing,
+      reached: () => this.pictured?.index ?? 0,
+      generation: () => session.generation,
+      narration: () => this.narrationToPace(),
+      highlight: async (range) => {
+        // A failure of the worker is reported by the playback itself.
+        const response = await session.request({ type: 'highlight', ...range }).catch(() => null);
+        const text = response?.sentence ?? null;
+        return text === null ? null : { text, step: null };
+      },
+    });
+  }
+
+  readonly onplay = (): void => {
+    const { replaying, isLive } = this.player();
+    // With reduced motion, a command's first event is on screen before its playback starts.
+    const told = replaying || isLive ? this.session.index - 1 : (this.pictured?.index ?? 0);
+    this.paced.follow(this.words, told);
+  };
+
+  readonly ontakeover = (): void => {
+    this.paced.release();
+  };
+
+  /** Playback that has come to rest within a lesson, such as at a question, has no events left to tell. */
+  private narrationToPace(): Words | null {
+    const { run, index } = this.session;
+    return run === null ? null : narrationOf(stepOnTheWay(run, index));
+  }
+}
+
+function narrationOf(step: StepInfo | null): Words | null {
+  const text = step?.text ?? null;
+  return text === null ? null : { text, step };
+}
+
+/**
+ * The step to narrate while playing to a frame; null if it has no narration. A narration would answer a question that
+ * is still to be asked, so until then the step before stays.
+ */
+function stepOnTheWay({ beats, questions }: RunInfo, index: number): StepInfo | null {
+  const next = beats.findIndex(({ frame }) => frame >= index);
+  const end = beats[next]?.frame ?? -1;
+  const isAskedFirst = questions.some(({ askedAt }) => index <= askedAt && askedAt < end);
+  const step = beats[isAskedFirst ? next - 1 : next] ?? null;
+  return step?.text === null ? null : step;
+}

@@ -1,0 +1,161 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { scenarios } from '../../content/catalogue';
+import { newSandbox } from '../features/sandbox/new-sandbox';
+import { createUiContext } from '../ui/context';
+import { createRunContext, type RunContext } from './context';
+import { motionOf } from './motion';
+import { CAPTION_MS } from './pacing';
+import { fakeClock, PAINT_MS, pass, stubPaints } from './testing/paints';
+import { realSimulator } from './testing/real-simulator';
+
+stubPaints();
+
+async function open(scenarioId: string, { at = 0, reducedMotion = false } = {}) {
+  const context = createRunContext({
+    simulator: realSimulator(undefined, { scenarios }).simulator,
+    ui: createUiContext(),
+    reducedMotion: () => reducedMotion,
+    asksQuestions: () => true,
+  });
+  await context.session.start({ type: 'openScenario', scenarioId, at });
+  const { run } = context.session;
+  if (run === null) throw new Error('the scenario did not open');
+  fakeClock();
+  onTestFinished(() => {
+    context.player.pause();
+  });
+  return { ...context, run };
+}
+
+/** The captions that are painted while `goesOn`, each with its time and the last event in the picture by then. */
+async function watch({ caption, session }: RunContext, goesOn: () => boolean) {
+  const seen: { text: string; at: number; pictured: number }[] = [];
+  do {
+    await pass(PAINT_MS);
+    if (caption.text === seen.at(-1)?.text || session.moment === null) continue;
+    const pictured = session.index - (motionOf(session.moment).change > 0 ? 0 : 1);
+    seen.push({ text: caption.text, at: performance.now(), pictured });
+  } while (goesOn());
+  return seen;
+}
+
+const during = (ms: number) => {
+  const end = performance.now() + ms;
+  return () => performance.now() < end;
+};
+
+/** The least time between two captions. The first one was there before playback. */
+const shortestStay = (seen: readonly { at: number }[]): number =>
+  Math.min(...seen.slice(2).map(({ at }, index) => at - (seen[index + 1]?.at ?? 0)));
+
+test.each([false, true])(
+  'Next shows only the caption of the step that it plays to (reduced motion: %s)',
+  async (reducedMotion) => {
+    const context = await open('leader-and-followers', { reducedMotion });
+    const { player, run, session } = context;
+    player.setSpeed(4);
+    while (session.position < session.lastFrame) {
+      player.playToNextStop();
+      const seen = await watch(context, () => player.playing);
+      const step = run.beats.find(({ frame }) => frame === session.position);
+      if (step !== undefined) expect(seen.map(({ text }) => text)).toEqual([step.text]);
+    }
+  },
+);
+
+test('a pause on the way keeps the step’s caption, and a scrub to the same place shows the event', async () => {
+  const { player, session, caption, run } = await open('leader-and-followers', { at: 16 });
+  player.playToNextStop();
+  await pass(300);
+  player.toggle();
+  expect(caption.text).toBe(run.beats.find(({ frame }) => frame > 16)?.text);
+  player.seek(session.index);
+  expect(caption.text).toBe(session.moment?.frame.sentence);
+});
+
+test('the way to a question does not show the caption that answers it', async () => {
+  const scenario = scenarios.find(({ steps }) =>
+    steps.some(({ question, beat }, at) => question && beat && at > 0 && !steps[at - 1]?.beat),
+  );
+  const context = await open(scenario?.id ?? '');
+  const { player, run, predictions } = context;
+  const question = run.questions.find(
+    ({ askedAt }) => !run.beats.some(({ frame }) => frame === askedAt),
+  );
+  const before = run.beats.findLast(({ frame }) => frame < (question?.askedAt ?? 0));
+  player.seek(before?.frame ?? 0);
+  await pass(PAINT_MS);
+  player.playToNextStop();
+  const seen = await watch(context, () => player.playing && predictions.question === null);
+  expect(predictions.question).toBe(question);
+  expect(seen[0]?.text).toBe(before?.text);
+  expect(seen.map(({ text }) => text)).not.toContain(
+    run.beats.find(({ frame }) => frame === question?.answeredAt)?.text,
+  );
+});
+
+test('the arrow keys show every event, once it is in the picture', async () => {
+  const { player, session, caption, run } = await open('leader-and-followers', { at: 16 });
+  let waited = 0;
+  for (let frame = 17; frame < 24; frame += 1) {
+    const before = caption.text;
+    player.step(1);
+    await pass(PAINT_MS);
+    if (session.moment !== null && motionOf(session.moment).change === 0) {
+      expect(caption.text).toBe(before);
+      waited += 1;
+    }
+    while (player.moving) await pass(100);
+    const step = run.beats.find((beat) => beat.frame === frame);
+    expect(caption.text).toBe(step?.text ?? session.moment?.frame.sentence);
+  }
+  expect(waited).toBeGreaterThan(0);
+});
+
+test.each([2, 5] as const)(
+  'in live play at speed %i, a caption stays, is never ahead, and names a crash',
+  async (speed) => {
+    const context = await open('leader-and-followers');
+    const { session, player, commands } = context;
+    const { modelId, config, title } = newSandbox();
+    await session.create(modelId, config, { scenarioId: null, title });
+    player.setSpeed(speed);
+    player.goLive();
+    const seen = await watch(context, during(3_000));
+    commands.perform({ type: 'crash', node: 3 });
+    seen.push(
+      ...(await watch(context, during(5_000))).filter(
+        ({ text }, at) => at > 0 || text !== seen.at(-1)?.text,
+      ),
+    );
+    const { sentences } = await session.request({
+      type: 'sentences',
+      from: 0,
+      to: session.index + 1,
+    });
+    expect(seen.length).toBeGreaterThan(2);
+    expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
+    for (const { text, pictured } of seen) {
+      expect(sentences.slice(0, pictured + 1).map(({ sentence }) => sentence)).toContain(text);
+    }
+    expect(seen.map(({ text }) => text).join()).toMatch(/Broker 3 crashe/);
+  },
+);
+
+test('after a command’s replay, the captions run out at their pace and end on the last frame', async () => {
+  const context = await open('leader-and-followers');
+  const { session, caption, commands } = context;
+  await session.seek(session.lastFrame);
+  commands.playsAfterAction = false;
+  onTestFinished(() => {
+    commands.playsAfterAction = true;
+  });
+  await session.perform({ type: 'crash', node: 1 });
+  await session.seek(session.lastFrame);
+  commands.perform({ type: 'advanceClock', ms: 12_000 });
+  const seen = await watch(context, during(10_000));
+  expect(seen.length).toBeGreaterThan(2);
+  expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
+  expect(seen.map(({ text }) => text).join()).toMatch(/becomes the leader/);
+  expect(caption.text).toBe(session.moment?.frame.sentence);
+});
