@@ -5,13 +5,16 @@ import {
   button,
   byRole,
   click,
+  expectAbsent,
   expectText,
   fill,
   find,
   frame,
+  more,
   open,
   press,
   pressOn,
+  reload,
   tab,
   textOf,
 } from '../testing/user';
@@ -99,6 +102,24 @@ describe('the Metrics panel', () => {
     expect(now(await linesOf([CONTROLLER, 'OfflinePartitionsCount']))).toBe('1');
     await fill(byRole('combobox', undefined, 'metrics'), '1');
     expect(now(await linesOf(UNDER_REPLICATED))).toBe('0');
+  });
+
+  test('three metrics can be pinned in a run of the user, and a reload keeps them', async () => {
+    const pin = (name: string) => button(`Pin ${name} to the stage`, linesOf([MANAGER, name]));
+    await at('dead-follower/25', 'Metrics');
+    await expectAbsent('pinned-metrics');
+    await more('Branch here');
+    await expectText('pinned-metrics', 'You can pin up to 3');
+    for (const name of ['LeaderCount', 'IsrShrinksPerSec', 'PartitionCount', 'ProducerIdCount']) {
+      await click(pin(name));
+    }
+    await expectText('message', 'The stage has room for 3 metrics. Unpin one of them first.');
+    expect(await pin('ProducerIdCount')).toHaveAttribute('aria-pressed', 'false');
+    await click(button('Unpin IsrShrinksPerSec'));
+    await reload();
+    await tab('Metrics');
+    await expectText('pinned-metrics', /\(2 of 3\): ?LeaderCount ✕ ?PartitionCount ✕$/);
+    expect(await pin('LeaderCount')).toHaveAttribute('aria-pressed', 'true');
   });
 });
 

@@ -19,12 +19,19 @@ export class FrameStore {
   columns = 8;
   /** The window's first offset; undefined if it follows the end of the logs. */
   heldAt: Offset | undefined;
+  /** The JMX names of the metrics that get a tile in every frame. */
+  pinnedMetrics: readonly string[] = [];
   private runId = '';
   /** Counts calls of `replace`, so that frames requested before an undo or a change of run are not cached after it. */
   private replacements = 0;
   private isPrefetching = false;
 
   constructor(private readonly requests: RequestState) {}
+
+  /** Identifies what is requested for each frame: the window of offsets and the pinned metrics. */
+  get contents(): string {
+    return [this.columns, this.heldAt, ...this.pinnedMetrics].join(' ');
+  }
 
   /** Whether a frame can be drawn, which also takes the frame before it. */
   has(index: FrameIndex): boolean {
@@ -33,7 +40,7 @@ export class FrameStore {
 
   /** Fetches frames `index - reach` to `index + reach` (exclusive), clamped to the run, without caching them. */
   async fetch(index: FrameIndex, { runId = this.runId, reach = NEIGHBOURS } = {}): Promise<Frames> {
-    const { columns, heldAt } = this;
+    const { columns, heldAt, pinnedMetrics } = this;
     const { frames } = await this.requests.send({
       type: 'frames',
       runId,
@@ -41,16 +48,16 @@ export class FrameStore {
       to: index + reach,
       columns,
       heldAt,
+      pinnedMetrics,
     });
     return new Map(frames.map((frame) => [frame.index, frame]));
   }
 
-  /** Fetches and caches frames, unless the run or the window has changed in the meantime. Evicts distant frames. */
+  /** Fetches and caches frames, unless the run or their contents have changed in the meantime. Evicts distant frames. */
   async load(index: FrameIndex, reach = NEIGHBOURS): Promise<void> {
-    const { replacements, columns, heldAt } = this;
+    const { replacements, contents } = this;
     const more = await this.fetch(index, { reach });
-    if (replacements !== this.replacements || columns !== this.columns || heldAt !== this.heldAt)
-      return;
+    if (replacements !== this.replacements || contents !== this.contents) return;
     const near = [...this.frames].filter(([other]) => Math.abs(other - index) < CACHED);
     // Cached frames win, because an equal frame with a new identity would be drawn again.
     this.frames = new Map([...more, ...near]);

@@ -83,10 +83,10 @@ export class Playhead {
   async frameAt(index: number): Promise<FrameData | null> {
     const { frameStore } = this;
     while (!frameStore.has(index)) {
-      const { columns, heldAt } = frameStore;
+      const { contents } = frameStore;
       await this.requests.attempt(() => frameStore.load(index));
-      // Frames are dropped if the window of offsets changed while they were on their way.
-      if (columns === frameStore.columns && heldAt === frameStore.heldAt) break;
+      // Frames are dropped if their contents changed while they were on their way.
+      if (contents === frameStore.contents) break;
     }
     return frameStore.frames.get(index) ?? null;
   }

@@ -284,6 +284,23 @@ export class Session {
     void this.refetchFrames();
   };
 
+  /** Lets the user's runs in this session show pinned metrics. Call it before a run is opened. */
+  enablePins(): void {
+    this.shown.pins.isEnabled = true;
+  }
+
+  /** The JMX names of the metrics that are pinned to the stage; null if nothing can be pinned in this run. */
+  get pinnedMetrics(): readonly string[] | null {
+    return this.shown.pins.of(this.run);
+  }
+
+  async pinMetrics(names: readonly string[]): Promise<void> {
+    if (this.run === null) return;
+    this.shown.pins.set(this.run, names);
+    this.shown.frameStore.pinnedMetrics = names;
+    await this.refetchFrames();
+  }
+
   /** Selects something, or deselects it if it is already selected, and requests its explanation. */
   async select(selection: Selection): Promise<void> {
     this.selected.toggle(selection);

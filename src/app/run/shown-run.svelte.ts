@@ -1,6 +1,7 @@
 import type { BrokerId } from '../../core/ids';
 import type { Overview, RunInfo, RunSnapshot } from '../../worker/protocol';
 import { FrameStore, NO_FRAMES } from './frame-store';
+import { PinnedMetrics } from './pinned-metrics.svelte';
 import { Playhead } from './playhead.svelte';
 import type { RequestState } from './request-state.svelte';
 
@@ -34,6 +35,7 @@ export class ShownRun {
   revision = 0;
   /** How many offsets fit on the stage. */
   columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
+  readonly pins = new PinnedMetrics();
   readonly frameStore: FrameStore;
   readonly playhead: Playhead;
   readonly lastFrame = $derived((this.run?.frames ?? 1) - 1);
@@ -57,6 +59,7 @@ export class ShownRun {
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
     frameStore.heldAt = undefined;
     frameStore.columns = this.columnsFor(run.config.brokers);
+    frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
       frameStore.fetch(target, { runId }),
       this.requests.send({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),

@@ -42,6 +42,7 @@
 
   const windowKind = isRecorded() ? 'recording' : isPresenterWindow() ? 'presenter' : 'audience';
   app.run.commands.staysPaused = windowKind === 'recording';
+  if (windowKind !== 'recording') session.enablePins();
   presentation.active = windowKind !== 'audience';
   const started = router.start(location.hash, { hasHome: windowKind === 'audience' });
   const sitePage = $derived(router.content === null ? undefined : sitePages[router.content.page]);

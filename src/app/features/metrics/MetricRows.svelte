@@ -1,12 +1,17 @@
 <script lang="ts">
+  import { metricTitle } from '../../../core/metric-name';
   import { metrics as t } from './messages/metrics';
   import type { MetricGroup } from './layout/groups';
 
-  const {
-    group,
-    index,
-    onseek,
-  }: { group: MetricGroup; index: number; onseek: (frame: number) => void } = $props();
+  interface Props {
+    readonly group: MetricGroup;
+    readonly index: number;
+    /** Null if nothing can be pinned. */
+    readonly pinned: readonly string[] | null;
+    readonly onpin: (name: string) => void;
+    readonly onseek: (frame: number) => void;
+  }
+  const { group, index, pinned, onpin, onseek }: Props = $props();
 </script>
 
 <table>
@@ -22,9 +27,10 @@
   </thead>
   {#each group.entries as entry (entry.name)}
     <tbody>
-      {#if group.isBeans}
+      {#if entry.jmxName !== null}
+        {@const { jmxName } = entry}
         <tr class="bean">
-          <th scope="rowgroup" colspan="5">
+          <th scope="rowgroup" colspan={pinned === null ? 5 : 4}>
             <details>
               <summary
                 >{#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
@@ -33,6 +39,19 @@
               <p>{entry.meaning}</p>
             </details>
           </th>
+          {#if pinned !== null}
+            <td>
+              <button
+                type="button"
+                class="pin"
+                aria-label={t().pinMetric(metricTitle(jmxName))}
+                aria-pressed={pinned.includes(jmxName)}
+                onclick={() => {
+                  onpin(jmxName);
+                }}>{t().pin}</button
+              >
+            </td>
+          {/if}
         </tr>
       {/if}
       {#each entry.lines as line (line.label)}
@@ -97,7 +116,8 @@
     padding: 1px 0 1px 8px;
     color: var(--ink2);
   }
-  .bean th {
+  .bean th,
+  .bean td {
     border-bottom: 0;
     padding: 5px 0 0;
   }
@@ -128,6 +148,16 @@
     border-color: transparent;
     background: none;
     text-decoration: underline;
+  }
+  td .pin {
+    font-family: var(--sans);
+    border-color: var(--line);
+    text-decoration: none;
+  }
+  .pin[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
   }
   @media (width < 1024px) {
     td button {

@@ -1,16 +1,18 @@
 <script lang="ts">
   import { metrics as t } from './messages/metrics';
   import { untrack } from 'svelte';
+  import { METRIC_TILES_MAX } from '../../../core/subject';
   import type { Moment } from '../../run/moment';
   import { changesOf, metricGroups, type MetricGroup } from './layout/groups';
   import { metricNotes } from './layout/notes';
   import MetricRows from './MetricRows.svelte';
+  import PinnedList from './PinnedList.svelte';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import { clockStepFrom } from '../../run/clock-step';
 
   const { moment }: Pick<PanelProps, 'moment'> = $props();
-  const { session, player, narrative } = getRunContext();
+  const { session, player, narrative, notify } = getRunContext();
   /** The first frame of the step that this frame summarizes, or null if it summarizes none. */
   const stepFrom = $derived(clockStepFrom(moment.frame, narrative.step));
 
@@ -30,6 +32,7 @@
   const MOST = 4;
   const notes = $derived(metricNotes(moment));
   const hasBeans = $derived(groups.some(({ isBeans }) => isBeans));
+  const pinned = $derived(hasBeans ? session.pinnedMetrics : null);
 
   /** Asks again with every frame that is shown; the answer to an earlier one comes too late. */
   function follow(): void {
@@ -48,6 +51,13 @@
         fetched = { before: frames[0] ?? null, frame };
       });
     });
+  }
+
+  function togglePin(name: string): void {
+    const names = pinned ?? [];
+    if (names.includes(name)) void session.pinMetrics(names.filter((other) => other !== name));
+    else if (names.length < METRIC_TILES_MAX) void session.pinMetrics([...names, name]);
+    else notify(t().tooManyPins(METRIC_TILES_MAX));
   }
 
   function isOpen({ name, isBeans, changed }: MetricGroup): boolean {
@@ -75,6 +85,7 @@
       {/each}
     </select>
   </label>
+  {#if pinned !== null}<PinnedList {pinned} onpin={togglePin} />{/if}
   <p class="news" data-testid="changed">
     {#if changes.length === 0}
       {step === null ? t().noChangeInFrame : t().noChangeInStep}
@@ -118,7 +129,13 @@
         </button>
       </h2>
       {#if isOpen(group)}
-        <MetricRows {group} index={moment.frame.index} onseek={player.seek} />
+        <MetricRows
+          {group}
+          index={moment.frame.index}
+          {pinned}
+          onpin={togglePin}
+          onseek={player.seek}
+        />
       {/if}
     </section>
   {/each}

@@ -1,14 +1,21 @@
-import { listMetrics, readingOf, type Metric } from '../../../core/metric';
+import type { FrameIndex } from '../../../core/ids';
+import { listMetrics, readingOf, type Metric, type MetricValue } from '../../../core/metric';
+import { jmxNameOf, metricTitle } from '../../../core/metric-name';
 import { METRIC_TILES_MAX } from '../../../core/subject';
 import type { Frame } from '../../../engine/frame';
 import type { TrackHandle } from '../../../engine/track-handle';
 import { modelOf } from '../../../models';
 import type { MetricTile } from '../../protocol';
 
-/**
- * The tiles for the metrics that a step names and those that the user has pinned. A name may go on with the MBean's
- * other properties, as in `PurgatorySize,delayedOperation=Produce`. One that the model does not have gets no tile.
- */
+/** A metric of one broker, or of the controller, at a frame. */
+interface Candidate {
+  readonly metric: Metric;
+  readonly value: MetricValue;
+  /** 0 if it has not changed. */
+  readonly changedAt: FrameIndex;
+}
+
+/** The tiles for the metrics that a step names, then for the pinned ones. A name that the model lacks gets no tile. */
 export function metricTiles(
   track: TrackHandle,
   frame: Frame,
@@ -16,40 +23,53 @@ export function metricTiles(
 ): readonly MetricTile[] {
   if (named.length + pinned.length === 0) return [];
   const metrics = listMetrics(modelOf(track.modelId).metrics, track.rows.brokers);
+  const names = metrics.map(jmxNameOf);
+  // A caption says "PurgatorySize", which stands for the first MBean of that name.
+  const resolved = (wanted: readonly string[]): readonly string[] =>
+    wanted.flatMap((name) =>
+      names.includes(name) ? name : (names.find((known) => known?.startsWith(`${name},`)) ?? []),
+    );
+  const ofStep = resolved(named);
   const changes = track.lastChanges(frame.index);
-  const { leader } = frame.after.view.partition;
-  return [...new Set([...named, ...pinned])]
-    .flatMap((wanted): MetricTile[] => {
-      const candidates = metrics.flatMap((metric, place) =>
-        `${metric.name},`.startsWith(`name=${wanted},`)
-          ? { metric, value: valueAfter(metric, frame), changedAt: changes[place] ?? 0 }
-          : [],
-      );
-      // Of the brokers that report it, one whose value is not 0, then the leader, then the one that changed last.
-      const [best] = candidates.toSorted(
-        (one, other) =>
-          Number(other.value !== null) - Number(one.value !== null) ||
-          Number(other.value !== 0) - Number(one.value !== 0) ||
-          Number(other.metric.broker === leader) - Number(one.metric.broker === leader) ||
-          other.changedAt - one.changedAt,
-      );
-      if (best === undefined) return [];
-      const { metric, value, changedAt } = best;
-      return [
-        {
-          name: wanted.replace(/,.*/, ''),
-          kind: metric.kind,
-          broker: metric.group.startsWith('kafka.controller') ? null : metric.broker,
-          value,
-          former: changedAt > 0 ? valueAfter(metric, track.frame(changedAt - 1)) : null,
-          isPinned: !named.includes(wanted),
-        },
-      ];
-    })
-    .slice(0, METRIC_TILES_MAX);
+  return [...new Set([...ofStep, ...resolved(pinned)])].slice(0, METRIC_TILES_MAX).map((name) => {
+    const candidates = metrics.flatMap((metric, place) =>
+      names[place] === name
+        ? { metric, value: valueAfter(metric, frame), changedAt: changes[place] ?? 0 }
+        : [],
+    );
+    const { metric, value, changedAt } = mostTelling(candidates, frame);
+    return {
+      name: metricTitle(name),
+      kind: metric.kind,
+      broker: metric.broker,
+      value,
+      former: changedAt > 0 ? valueAfter(metric, track.frame(changedAt - 1)) : null,
+      isPinned: !ofStep.includes(name),
+    };
+  });
 }
 
-function valueAfter({ read }: Metric, { after: { view, history } }: Frame): number | null {
+/**
+ * Chooses among the brokers that have a metric: one whose value is not 0, then the leader, then the highest value, then the
+ * latest change. What the controller reports about brokers has nothing to do with the leader.
+ */
+function mostTelling(candidates: readonly Candidate[], { after }: Frame): Candidate {
+  const rankOf = ({ metric, value, changedAt }: Candidate): readonly number[] => {
+    if (value === null) return [0, changedAt];
+    if (metric.group.startsWith('kafka.controller')) {
+      return [1, metric.withClock === true ? value : changedAt];
+    }
+    const leads = metric.broker === after.view.partition.leader;
+    return [value === 0 ? 1 : 2, Number(leads), value, changedAt];
+  };
+  return candidates.reduce((best, other) => {
+    const bestRank = rankOf(best);
+    const differences = rankOf(other).map((rank, at) => rank - (bestRank[at] ?? 0));
+    return (differences.find((difference) => difference !== 0) ?? 0) > 0 ? other : best;
+  });
+}
+
+function valueAfter({ read }: Metric, { after: { view, history } }: Frame): MetricValue {
   return read(readingOf(view, history.produceRequests.counts.lost));
 }
 

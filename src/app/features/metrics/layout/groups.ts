@@ -7,6 +7,7 @@ import {
   type MetricValue,
   type Reading,
 } from '../../../../core/metric';
+import { jmxNameOf } from '../../../../core/metric-name';
 import { NUMBERS } from '../../../../models/common/metrics';
 import { brokerOf } from '../../../../core/view';
 import type { FrameData } from '../../../../worker/protocol';
@@ -32,6 +33,8 @@ export interface MetricLine {
 /** One MBean, or one number, with a line for each that has values of its own. */
 interface MetricEntry {
   readonly name: string;
+  /** The name by which it is pinned; null for a number that has no MBean. */
+  readonly jmxName: string | null;
   /** What is counted; empty for numbers whose name says it. */
   readonly meaning: string;
   readonly lines: readonly MetricLine[];
@@ -148,7 +151,7 @@ function numberOf(item: Measured): MetricEntry {
   const { broker } = item.metric;
   const name = localizedName(item.metric.name);
   const label = broker === null ? name : t().metricOfBroker(name, broker);
-  return { name: label, meaning: '', lines: [lineOf(label, item)] };
+  return { name: label, jmxName: null, meaning: '', lines: [lineOf(label, item)] };
 }
 
 function entryOf(name: string, measured: readonly Measured[], frame: FrameData): MetricEntry {
@@ -167,7 +170,8 @@ function entryOf(name: string, measured: readonly Measured[], frame: FrameData):
     const leader = leaderFollowed(first, frame);
     return [lineOf(leader === null ? label : `${label}, L = ${leader}`, first)];
   });
-  return { name, meaning: meaningOf(name), lines };
+  const jmxName = measured[0] === undefined ? null : jmxNameOf(measured[0].metric);
+  return { name, jmxName, meaning: meaningOf(name), lines };
 }
 
 /** The leader id in the name of a fetcher's MBean; null for any other metric. */
