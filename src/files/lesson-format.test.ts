@@ -54,6 +54,56 @@ test.each([
   expect(error.position?.line).toBeGreaterThan(1);
 });
 
+const opensWith = (subject: object) => ({ start: { ...TYPED.start, subject } });
+
+test('a subject is read in any spelling, and a lesson without one is written without the field', () => {
+  const typed = opensWith({ topics: ['High watermark'], brokers: ['2'], metrics: ['maxlag'] });
+  const lesson = read(JSON.stringify({ ...TYPED, ...typed, withholds: ['ISR'] }));
+  expect(read(writeLesson(lesson))).toMatchObject({
+    withholds: ['isr'],
+    start: { subject: { topics: ['highWatermark'], brokers: [2], metrics: ['MaxLag'] } },
+  });
+  expect(writeLesson(read(JSON.stringify(TYPED)))).not.toMatch(/subject|withholds/);
+});
+
+test.each([
+  [
+    'start.subject.topics[1]',
+    'You may mean “heartbeats”',
+    opensWith({ topics: ['isr', 'heartbeat'] }),
+  ],
+  [
+    'start.subject.metrics[0]',
+    'You may mean “UnderReplicatedPartitions”',
+    opensWith({ metrics: ['UnderReplicatedPartition'] }),
+  ],
+  [
+    'start.subject.metrics',
+    'more than 3',
+    opensWith({ metrics: ['MaxLag', 'LeaderCount', 'AtMinIsr', 'UnderMinIsr'] }),
+  ],
+  [
+    'start.subject.metrics[0]',
+    'does not report the metric MaxLag',
+    { modelId: 'minikafka', ...opensWith({ metrics: ['MaxLag'] }) },
+  ],
+  [
+    'steps[0].beat.subject.brokers[1]',
+    'no broker 4. Its brokers are 1, 2, 3',
+    {
+      steps: [
+        { ...TYPED.steps[0], beat: { label: 'write', text: '', subject: { brokers: [1, 4] } } },
+      ],
+    },
+  ],
+  ['withholds[0]', 'is not one of isr, minIsr', { withholds: ['producer'] }],
+])('a wrong %s is explained: %s', (field, reason, changes) => {
+  const error = errorOf(changes);
+  expect(error.field).toBe(field);
+  expect(error.reason).toContain(reason);
+  expect(error.position?.line).toBeGreaterThan(1);
+});
+
 test('a playlist carries lessons, and names the one that is malformed', () => {
   const playlist = (lesson: object) => ({
     name: null,

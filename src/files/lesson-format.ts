@@ -1,4 +1,6 @@
+import { jmxNamesOf } from '../core/metric-name';
 import { InputError } from '../core/model';
+import { series } from '../i18n/words';
 import { validate } from '../input/validate';
 import { lessonSchema } from '../lessons/lesson-schema';
 import type { Scenario } from '../lessons/scenario';
@@ -45,7 +47,9 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
   );
   checkUnique(lesson);
   const opensAt = 'opensAt' in typed ? lesson.opensAt : lesson.start.label;
-  return { ...lesson, opensAt, config: readConfig(modelOf(lesson.modelId), lesson.config) };
+  const read = { ...lesson, opensAt, config: readConfig(modelOf(lesson.modelId), lesson.config) };
+  checkSubjects(read);
+  return read;
 }
 
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
@@ -77,6 +81,26 @@ function checkUnique({ start, steps, unplaced = [] }: Scenario): void {
       if (repeated !== -1) {
         throw new InputError(`${path}.question.choices[${repeated}]`, t().repeatedChoice);
       }
+    }
+  }
+}
+
+/** A subject can name only the brokers of the lesson's cluster and the metrics of its model. */
+function checkSubjects({ modelId, config, start, steps, unplaced = [] }: Scenario): void {
+  const known = jmxNamesOf(modelOf(modelId).metrics);
+  const beats = Object.entries({ steps, unplaced }).flatMap(([list, items]) =>
+    items.map(({ beat }, index) => ({ path: `${list}[${index}].beat`, beat })),
+  );
+  for (const { path, beat } of [{ path: 'start', beat: start }, ...beats]) {
+    const { brokers = [], metrics = [] } = beat?.subject ?? {};
+    for (const [index, broker] of brokers.entries()) {
+      if (config.brokers.includes(broker)) continue;
+      const reason = t().unknownBroker(broker, series(config.brokers));
+      throw new InputError(`${path}.subject.brokers[${index}]`, reason);
+    }
+    for (const [index, metric] of metrics.entries()) {
+      if (known.includes(metric)) continue;
+      throw new InputError(`${path}.subject.metrics[${index}]`, t().metricOfOtherModel(metric));
     }
   }
 }

@@ -1,6 +1,7 @@
 import { isLive, type Command } from '../core/command';
 import type { Ms, StepNumber } from '../core/ids';
 import { CLUSTER_STEP_MS_MAX } from '../core/limits';
+import type { NamedSubject } from '../core/subject';
 import type { LessonStep, Question, Scenario } from './scenario';
 
 /** Changes to a lesson. Each returns a new lesson. Step 0 is the opening, and step N is the Nth command. */
@@ -59,6 +60,23 @@ export function withBeat(lesson: Scenario, step: StepNumber, beat: LessonStep): 
   return step === 0
     ? { ...lesson, start: beat }
     : change(lesson, step, (old) => ({ ...old, beat }));
+}
+
+/** An empty list makes that part of the subject automatic. */
+export function withSubject(
+  lesson: Scenario,
+  step: StepNumber,
+  { topics = [], brokers = [], metrics = [] }: NamedSubject,
+): Scenario {
+  const beat = beatAt(lesson, step);
+  if (beat === undefined) return lesson;
+  const named = Object.entries({ topics, brokers, metrics }).filter(([, list]) => list.length > 0);
+  const subject: NamedSubject = Object.fromEntries(named);
+  return withBeat(
+    lesson,
+    step,
+    named.length === 0 ? without(beat, 'subject') : { ...beat, subject },
+  );
 }
 
 /** Null removes the question. */

@@ -3,6 +3,7 @@ import { ERROR_CODES } from '../core/error-codes';
 import type { SimulationEvent } from '../core/event';
 import { INTERNALS } from '../core/internals';
 import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '../core/limits';
+import { jmxNamesOf } from '../core/metric-name';
 import type { ClusterConfig } from '../core/model';
 import { SCORE_COUNTS } from '../core/scoreboard';
 import { METRIC_TILES_MAX, TOPICS } from '../core/subject';
@@ -18,7 +19,7 @@ import {
   STEP_NAME_MAX,
 } from './lesson-limits';
 import { MISCONCEPTION_IDS } from './misconception-ids';
-import { CHAPTERS } from './scenario';
+import { CHAPTERS, WITHHOLDABLE } from './scenario';
 import { SITUATIONS } from './situations';
 
 /**
@@ -88,10 +89,12 @@ const question = v.strictObject({
   choices: list(v.strictObject({ answer: probeValue, ifOnly: optional(prose) }), CHOICES_MAX),
 });
 
+const JMX_NAMES = MODELS.flatMap(({ metrics }) => jmxNamesOf(metrics));
+
 const subject = v.strictObject({
   topics: optional(many(v.picklist(TOPICS))),
   brokers: optional(many(brokerId)),
-  metrics: optional(list(name, METRIC_TILES_MAX)),
+  metrics: optional(list(v.picklist(JMX_NAMES), METRIC_TILES_MAX)),
 });
 
 const beat = v.strictObject({
@@ -186,7 +189,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     modelId: v.picklist(MODELS.map(({ id }) => id)),
     sources: optional(many(source)),
     internals: optional(many(v.picklist(INTERNALS))),
-    withholds: optional(many(v.picklist(['isr', 'minIsr', 'highWatermark', 'uncommitted']))),
+    withholds: optional(many(v.picklist(WITHHOLDABLE))),
     covers: optional(many(v.picklist(SITUATIONS))),
     config,
     opensAt: optional(label, 'start'),

@@ -40,10 +40,11 @@ export function localizeScenario({ id, title, summary, start }: Scenario): Local
     language,
     title: texts.title,
     summary: texts.summary,
-    beat: ({ label, name, text }) => ({
+    beat: ({ label, name, text, ...untranslated }) => ({
       label,
       name: of(label)?.name ?? name ?? label,
       text: of(label)?.text ?? text,
+      ...untranslated,
     }),
     question: (question, beat) => {
       const said = of(beat?.label)?.question;

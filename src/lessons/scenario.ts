@@ -274,3 +274,11 @@ export function defineScenario<const Label extends string>(
 ): Scenario<Label> {
   return scenario;
 }
+
+/** The marks that a lesson can list in `withholds`. */
+export const WITHHOLDABLE: readonly WithheldTopic[] = [
+  'isr',
+  'minIsr',
+  'highWatermark',
+  'uncommitted',
+];

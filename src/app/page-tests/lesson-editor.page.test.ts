@@ -19,6 +19,7 @@ import {
   reload,
   savedFile,
   sharedLink,
+  textOf,
   upload,
   valueOf,
 } from '../testing/user';
@@ -76,6 +77,30 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await emptyProfile();
   await load(playlist);
   await expectText('playlist-items', 'My failover');
+});
+
+test('a step gets a subject, which can be undone and is exported', async () => {
+  const summary = async () => textOf((await find('editor-subject')).querySelector('summary'));
+  const named = 'Subject of the picture: Heartbeats, broker 2, FencedBrokerCount';
+  await open('#/kafka/dead-follower/0');
+  await more('Edit a copy');
+  expect(await summary()).toBe('Subject of the picture: Automatic');
+  expect(await find('editor-subject')).not.toHaveAttribute('open');
+  (await find('editor-subject')).setAttribute('open', '');
+  await click(field('Heartbeats', 'editor'));
+  await click(field('Broker 2', 'editor'));
+  await fill(field('Metric 1 of 3', 'editor'), 'FencedBrokerCount');
+  await expect.poll(summary).toBe(named);
+  await edit('Reset to automatic');
+  await expect.poll(summary).toMatch(/Automatic$/);
+  await edit('Undo');
+  await expect.poll(summary).toBe(named);
+  await edit('Details');
+  await click(field('High watermark', 'editor'));
+  expect(JSON.parse(await savedFile(button('Download as a file', 'editor')))).toMatchObject({
+    withholds: ['highWatermark'],
+    start: { subject: { topics: ['heartbeats'], brokers: [2], metrics: ['FencedBrokerCount'] } },
+  });
 });
 
 test('the text of a lesson file stays text', async () => {

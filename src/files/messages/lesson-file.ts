@@ -7,4 +7,8 @@ export const lessonFile = messages('lesson-file', {
   repeatedLabel: (label: Value) =>
     `an earlier step also has the label “${label}”. Give each step its own label`,
   repeatedChoice: 'an earlier choice has the same answer. Remove one of them',
+  unknownBroker: (broker: Value, brokers: Value) =>
+    `the cluster has no broker ${broker}. Its brokers are ${brokers}`,
+  metricOfOtherModel: (metric: Value) =>
+    `this model does not report the metric ${metric}. Remove it from the subject`,
 });

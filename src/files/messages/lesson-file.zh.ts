@@ -6,4 +6,6 @@ export const lessonFile: Translation<typeof english> = {
   notALesson: '课程必须是一个对象，与课程文件中的相同',
   repeatedLabel: (label) => `前面的步骤也使用了标签“${label}”。请为每个步骤指定不同的标签`,
   repeatedChoice: '前面的选项有相同的答案。请删除其中一个',
+  unknownBroker: (broker, brokers) => `集群中没有 broker ${broker}。现有的 broker 是 ${brokers}`,
+  metricOfOtherModel: (metric) => `此模型不报告指标 ${metric}。请把它从画面重点中删除`,
 };

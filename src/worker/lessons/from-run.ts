@@ -52,9 +52,14 @@ export function lessonFromRun(
     checks: [],
     breaks: [],
   };
-  const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
+  const beats = lessonStepsOf(lesson).map(({ beat }) => beat);
+  const labels = beats.map(({ label }) => label);
+  // A mark whose introduction is not among the shared steps would stay hidden for good.
+  const introduced = beats.flatMap(({ subject }) => subject?.topics ?? []);
+  const withholds = narrated?.withholds?.filter((topic) => introduced.includes(topic)) ?? [];
   return {
     ...lesson,
+    ...(withholds.length > 0 ? { withholds } : {}),
     checks: narrated?.checks.filter(({ after }) => labels.includes(after)) ?? [],
   };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeLesson } from '../../files/lesson-format';
 import { linkCode } from '../../files/link-code';
-import { withCommand } from '../../lessons/edit';
+import { withCommand, withSubject } from '../../lessons/edit';
 import type { Scenario } from '../../lessons/scenario';
 import { scenario as template } from '../../content/scenario-template';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -46,6 +46,27 @@ test('a branch becomes a lesson that keeps the captions of the shared steps', as
   const { lesson, review } = await tab.ask({ type: 'loadLesson', id });
   expect(lesson.steps).toEqual([template.steps[0], { command: TWO_RECORDS }]);
   expect(review.problems).toEqual([]);
+});
+
+test('subjects reach the frames, and survive a copy, a branch and an export', async () => {
+  const { tab, id } = await browserWithCopy();
+  const subject = { topics: ['isr', 'disk'], brokers: [2] } as const;
+  await edit(tab, id, (lesson) => ({
+    ...withSubject(lesson, 1, subject),
+    withholds: ['isr', 'minIsr'],
+  }));
+  const { frame } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'append' });
+  const { frames } = await tab.ask({ type: 'frames', from: frame, to: frame + 1, columns: 8 });
+  expect(frames[0]?.subject).toMatchObject(subject);
+  const exported = async (lesson: { id: string }): Promise<unknown> =>
+    JSON.parse((await tab.ask({ type: 'exportLesson', id: lesson.id })).text);
+  const steps = [{ beat: { subject } }, {}];
+
+  await tab.ask({ type: 'perform', command: TWO_RECORDS, after: frame });
+  const fromBranch = await exported(await tab.ask({ type: 'lessonFromOpenRun' }));
+  expect(fromBranch).toMatchObject({ steps, withholds: ['isr'] });
+  const copy = await exported(await tab.ask({ type: 'copyLesson', id }));
+  expect(copy).toMatchObject({ steps, withholds: ['isr', 'minIsr'] });
 });
 
 test('a question without a right choice is skipped when playing, and stays in the file', async () => {

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { INTERNALS, type Internal } from '../../../core/internals';
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
+  import type { WithheldTopic } from '../../../core/subject';
   import { without } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
-  import type { Scenario } from '../../../lessons/scenario';
+  import { WITHHOLDABLE, type Scenario } from '../../../lessons/scenario';
   import { modelOf } from '../../../models';
+  import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
+  import { subjectForm } from './messages/subject-form';
 
   /** What belongs to the whole lesson. */
   const { editor, ondownload }: { editor: LessonEditor; ondownload: () => void } = $props();
@@ -16,7 +19,9 @@
   /** A model without a controller has none of the other internals. */
   const SHARED_INTERNALS: readonly Internal[] = ['fetchTimers', 'savedState', 'producerState'];
   const offered = $derived(
-    modelOf(lesson.modelId).capabilities.controller ? INTERNALS : SHARED_INTERNALS,
+    modelOf(lesson.modelId).capabilities.controller
+      ? INTERNALS
+      : INTERNALS.filter((one) => SHARED_INTERNALS.includes(one) || internals.includes(one)),
   );
 
   function type(field: 'title' | 'summary', value: string): void {
@@ -28,9 +33,14 @@
     editor.type('takeaway', { ...lesson, conclusion: { ...conclusion, takeaway } });
   }
 
-  function show(internal: Internal, isShown: boolean): void {
-    const shown = INTERNALS.filter((one) => (one === internal ? isShown : internals.includes(one)));
-    editor.type(`${internal} ${String(isShown)}`, { ...lesson, internals: shown });
+  function show(shown: readonly Internal[]): void {
+    editor.type(`internals ${shown.join()}`, { ...lesson, internals: shown });
+  }
+
+  function withhold(withholds: readonly WithheldTopic[]): void {
+    const changed =
+      withholds.length === 0 ? without(lesson, 'withholds') : { ...lesson, withholds };
+    editor.type(`withholds ${withholds.join()}`, changed);
   }
 
   function withoutConclusion(current: Scenario) {
@@ -67,39 +77,18 @@
     </button>
   </div>
 {/if}
-<fieldset>
-  <legend>{t().internalsLabel}</legend>
-  {#each offered as internal (internal)}
-    <label>
-      <input
-        type="checkbox"
-        bind:checked={() => internals.includes(internal), show.bind(null, internal)}
-      />
-      {t()[internal]}
-    </label>
-  {/each}
-</fieldset>
+<Checkboxes
+  legend={t().internalsLabel}
+  {offered}
+  chosen={internals}
+  nameOf={(internal) => t()[internal]}
+  onchange={show}
+/>
+<Checkboxes
+  legend={subjectForm().withholdsLabel}
+  offered={WITHHOLDABLE}
+  chosen={lesson.withholds ?? []}
+  nameOf={(topic) => subjectForm()[topic]}
+  onchange={withhold}
+/>
 <footer><button type="button" onclick={ondownload}>{t().download}</button></footer>
-
-<style>
-  fieldset {
-    margin: 0;
-    padding: 0;
-    border: 0;
-    font-size: 13px;
-  }
-  legend {
-    padding: 0;
-    font-weight: 600;
-  }
-  fieldset label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: calc(var(--row-height) - 4px);
-  }
-  fieldset input {
-    min-height: 0;
-    accent-color: var(--accent);
-  }
-</style>

@@ -8,6 +8,7 @@
   import Problem from './Problem.svelte';
   import QuestionForm from './QuestionForm.svelte';
   import { revealItem } from './reveal';
+  import SubjectForm from './SubjectForm.svelte';
   import TopicPicker from './TopicPicker.svelte';
 
   interface Props {
@@ -48,6 +49,7 @@
         bind:value={() => beat.name ?? '', type.bind(null, 'name')}
       />
     </label>
+    <SubjectForm {editor} {step} subject={beat.subject} />
   {/if}
   {#if question !== undefined}
     <QuestionForm {editor} {step} {question} />

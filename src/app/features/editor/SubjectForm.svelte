@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { jmxNamesOf, metricTitle } from '../../../core/metric-name';
+  import { METRIC_TILES_MAX, TOPICS, type NamedSubject, type Topic } from '../../../core/subject';
+  import { brokersNamed, series } from '../../../i18n/words';
+  import { withSubject } from '../../../lessons/edit';
+  import { modelOf } from '../../../models';
+  import Checkboxes from './Checkboxes.svelte';
+  import type { LessonEditor } from './editor.svelte';
+  import { subjectForm as t } from './messages/subject-form';
+
+  interface Props {
+    readonly editor: LessonEditor;
+    readonly step: number;
+    readonly subject: NamedSubject | undefined;
+  }
+  /** What the picture of a step is about. */
+  const { editor, step, subject }: Props = $props();
+  const { topics = [], brokers = [], metrics = [] } = $derived(subject ?? {});
+  const model = $derived(modelOf(editor.lesson.modelId));
+
+  const NEED_CONTROLLER: readonly Topic[] = [
+    'alterPartition',
+    'metadata',
+    'heartbeats',
+    'operator',
+    'controller',
+  ];
+  const offeredTopics = $derived(
+    TOPICS.filter(
+      (topic) =>
+        topics.includes(topic) ||
+        (topic === 'network'
+          ? model.capabilities.network
+          : model.capabilities.controller || !NEED_CONTROLLER.includes(topic)),
+    ),
+  );
+  const offeredMetrics = $derived(jmxNamesOf(model.metrics));
+  /** One list for each chosen metric, and one more while there is room. */
+  const slots = $derived([...metrics, ''].slice(0, METRIC_TILES_MAX));
+  const summary = $derived(
+    series([
+      ...topics.map((topic) => t()[topic]),
+      ...(brokers.length > 0 ? [brokersNamed(brokers)] : []),
+      ...metrics.map(metricTitle),
+    ]),
+  );
+
+  function change(part: NamedSubject): void {
+    const changed = { ...subject, ...part };
+    editor.type(`${step} ${JSON.stringify(changed)}`, withSubject(editor.lesson, step, changed));
+  }
+
+  function chooseMetric(slot: number, name: string): void {
+    change({ metrics: slots.with(slot, name).filter((each) => each !== '') });
+  }
+</script>
+
+<details data-testid="editor-subject">
+  <summary><b>{t().subjectLabel}</b> {summary === '' ? t().automatic : summary}</summary>
+  <div class="parts">
+    <p class="hint">{t().subjectHint}</p>
+    <Checkboxes
+      legend={t().topicsLabel}
+      offered={offeredTopics}
+      chosen={topics}
+      nameOf={(topic) => t()[topic]}
+      columnWidth="9.5em"
+      onchange={(chosen) => {
+        change({ topics: chosen });
+      }}
+    />
+    <Checkboxes
+      legend={t().brokersLabel}
+      offered={editor.lesson.config.brokers}
+      chosen={brokers}
+      nameOf={t().brokerName}
+      columnWidth="6.2em"
+      onchange={(chosen) => {
+        change({ brokers: chosen });
+      }}
+    />
+    {#if offeredMetrics.length > 0}
+      {#each slots as chosen, slot (slot)}
+        <label class="input">
+          {t().metricLabel(slot + 1, METRIC_TILES_MAX)}
+          <select
+            value={chosen}
+            onchange={({ currentTarget }) => {
+              chooseMetric(slot, currentTarget.value);
+            }}
+          >
+            <option value="">{metrics.length === 0 ? t().metricsOfCaption : t().noMetric}</option>
+            {#each offeredMetrics.filter((name) => name === chosen || !metrics.includes(name)) as name (name)}
+              <option value={name}>{metricTitle(name)}</option>
+            {/each}
+          </select>
+        </label>
+      {/each}
+    {/if}
+    {#if subject !== undefined}
+      <div class="actions">
+        <button
+          type="button"
+          onclick={() => {
+            change({ topics: [], brokers: [], metrics: [] });
+          }}>{t().reset}</button
+        >
+      </div>
+    {/if}
+  </div>
+</details>
+
+<style>
+  summary {
+    align-content: center;
+    min-height: calc(var(--row-height) - 4px);
+    font-size: 13px;
+    overflow-wrap: anywhere;
+    cursor: pointer;
+  }
+  b {
+    font-weight: 600;
+  }
+  .parts {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 10px;
+  }
+</style>
