@@ -38,6 +38,7 @@ export const scenario = defineScenario({
         label: 'append',
         name: 'Leader appends “a”',
         text: 'The leader appends “a” and returns it to both waiting fetches. The leader’s log end offset is now 1, and the responses are in flight.',
+        subject: { topics: ['fetchResponse', 'logEndOffset'] },
       },
     },
     {
@@ -66,6 +67,7 @@ export const scenario = defineScenario({
         label: 'counted',
         name: 'Second fetch commits “a”',
         text: 'Both followers fetch from offset 1, which confirms that they have “a”. The leader advances its high watermark to 1 and sends the acknowledgement. It holds the new fetches, because it has no new records.',
+        subject: { topics: ['fetch', 'highWatermark'] },
       },
       question: {
         ask: 'Both followers are about to fetch from offset 1, and the leader will advance its high watermark to 1. What will broker 2’s high watermark be at that moment?',
@@ -113,6 +115,7 @@ export const scenario = defineScenario({
         label: 'carried',
         name: 'Consumer reads only “a”',
         text: 'The consumer gets “a” but not “b”. Only offsets below the high watermark, which is 1, are readable. The fetch responses that deliver “b” also bring that high watermark to the followers.',
+        subject: { topics: ['read', 'highWatermark'] },
       },
       question: {
         ask: 'The leader will serve the consumer right after appending “b” at offset 1. The high watermark is 1. Which records will the consumer get?',

@@ -112,6 +112,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'Broker 3 crashes',
         text: 'Broker 3 crashes with an empty log. It stays in the ISR until the controller notices that its session has expired, at least 9 s after its last heartbeat.',
+        subject: { topics: ['heartbeats', 'isr'], brokers: [3] },
       },
     },
     {
@@ -120,6 +121,7 @@ export const scenario = defineScenario({
         label: 'waits',
         name: 'Producer is still waiting',
         text: 'The producer of “a” has now waited 9.5 s for a broker that is down.',
+        subject: { topics: ['producer', 'isr'] },
       },
     },
     {
@@ -128,6 +130,7 @@ export const scenario = defineScenario({
         label: 'enough',
         name: 'Broker 3 leaves the ISR',
         text: 'The controller fences broker 3, and “a” is acknowledged with two copies. The ISR is now {1, 2}. Both members have both records, so the high watermark jumps to 2.',
+        subject: { topics: ['isr', 'highWatermark', 'produce'] },
       },
       question: {
         ask: 'The controller is about to remove broker 3 from the ISR. What will happen to the request for “a” when the leader finds out?',
@@ -157,6 +160,7 @@ export const scenario = defineScenario({
         label: 'as usual',
         name: 'Latency is back to normal',
         text: 'The leader acknowledges “c” after the usual 8 ms. Broker 3 is still an assigned replica, but acks=all does not wait for replicas outside the ISR.',
+        subject: { topics: ['produce', 'isr'] },
       },
     },
   ],

@@ -61,6 +61,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'ISR shrinks to the leader',
         text: 'The controller fences both followers, and the ISR drops below min.insync.replicas. Broker 2 left last, so it becomes an eligible leader replica (ELR): it is known to have every committed record.',
+        subject: { topics: ['isr', 'minIsr', 'controller'] },
       },
     },
     {
@@ -126,6 +127,7 @@ export const scenario = defineScenario({
         label: 'not read',
         name: 'Consumer cannot see “c”',
         text: 'A consumer gets only “a”, even though “c” was acknowledged. Since Kafka 3.7, the high watermark does not advance while the ISR is smaller than min.insync.replicas.',
+        subject: { topics: ['read', 'highWatermark', 'minIsr'] },
       },
       question: {
         ask: '“c” is acknowledged, and the leader is the only ISR member. What will a consumer get when it reads from offset 0?',
@@ -148,6 +150,7 @@ export const scenario = defineScenario({
         label: 'copied',
         name: 'Broker 2 copies “c”',
         text: 'Broker 2 restarts and copies “c” while it is still fenced. The unclean shutdown removes it from the ELR. The high watermark stays at 1, because the ISR is still too small.',
+        subject: { topics: ['highWatermark', 'isr', 'minIsr'] },
       },
     },
     {
@@ -172,6 +175,7 @@ export const scenario = defineScenario({
         label: 'visible',
         name: '“c” is committed',
         text: 'The controller confirms the ISR {1, 2}, and the high watermark advances to 2.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

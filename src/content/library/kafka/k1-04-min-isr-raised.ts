@@ -68,6 +68,7 @@ export const scenario = defineScenario({
         label: 'raised',
         name: 'Minimum is raised to 3',
         text: 'An operator raises min.insync.replicas to 3, hoping for better durability. The minimum now equals the replication factor. The change goes to the controller and reaches the brokers through the metadata log.',
+        subject: { topics: ['operator', 'minIsr'] },
       },
     },
     { command: { type: 'advanceClock', ms: 50 } },
@@ -77,6 +78,7 @@ export const scenario = defineScenario({
         label: 'open',
         name: 'Link to broker 2 recovers',
         text: 'The leader has applied the new minimum, and its messages can reach broker 2 again. The configuration change did not alter the partition’s state, so its epochs are unchanged.',
+        subject: { topics: ['network', 'minIsr'], brokers: [1, 2] },
       },
     },
     {
@@ -85,6 +87,7 @@ export const scenario = defineScenario({
         label: 'frozen',
         name: 'High watermark stays at 1',
         text: 'Every ISR member has “b”, but the high watermark stays at 1. The ISR has two members and the minimum is now 3, so the request keeps waiting.',
+        subject: { topics: ['highWatermark', 'isr', 'minIsr'] },
       },
       question: {
         ask: 'Broker 2 is about to fetch “b”, so the whole ISR {1, 2} will have it. min.insync.replicas is now 3. What will the high watermark be?',
@@ -138,6 +141,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: 'Consumer reads “b” anyway',
         text: 'Broker 3 rejoins the ISR, and a consumer reads both “a” and “b”. The high watermark has advanced to 2. If the producer had resent “b” without idempotence, the log would contain a duplicate.',
+        subject: { topics: ['read', 'isr'] },
       },
       question: {
         ask: 'The request for “b” failed with REQUEST_TIMED_OUT, and broker 3 is now back in the ISR. What will a consumer read from offset 0?',

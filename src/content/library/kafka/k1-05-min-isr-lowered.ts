@@ -65,6 +65,7 @@ export const scenario = defineScenario({
         label: 'waits',
         name: 'ISR shrinks to the leader',
         text: 'Both followers are removed from the ISR, and “b” is stuck on the leader. The ISR is now smaller than min.insync.replicas, so the high watermark stays at 1.',
+        subject: { topics: ['isr', 'minIsr', 'highWatermark'] },
       },
     },
     {
@@ -73,6 +74,7 @@ export const scenario = defineScenario({
         label: 'lowered',
         name: 'Minimum is lowered to 1',
         text: 'An operator lowers min.insync.replicas to 1 to unblock “b”. With that setting, the leader alone is enough to commit a record.',
+        subject: { topics: ['operator', 'minIsr'] },
       },
     },
     {
@@ -81,6 +83,7 @@ export const scenario = defineScenario({
         label: 'still 1',
         name: '“b” keeps waiting',
         text: 'The new minimum takes effect, but “b” keeps waiting. The controller also cleared the ELR, which made the leader recheck its high watermark. However, that check ran just before the leader applied the new minimum.',
+        subject: { topics: ['minIsr', 'producer', 'highWatermark'] },
       },
       question: {
         ask: 'The leader is about to apply the new minimum of 1, and the ISR is {1}. What will the status of the request for “b” be?',
@@ -104,6 +107,7 @@ export const scenario = defineScenario({
         label: '5 s later',
         name: 'Still waiting after 9 s',
         text: 'The producer of “b” has now waited for 9 s. The leader has no timer that rechecks the high watermark.',
+        subject: { topics: ['producer', 'highWatermark'] },
       },
     },
     {

@@ -36,6 +36,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Two replicas, minimum of 3',
     text: 'The partition has only two replicas, but min.insync.replicas is 3. The replicas are on brokers 1 and 2. Kafka accepted this setting without an error.',
+    subject: { topics: ['isr', 'minIsr'] },
   },
   steps: [
     { command: { type: 'advanceClock', ms: 100 } },
@@ -53,6 +54,7 @@ export const scenario = defineScenario({
         label: 'accepted',
         name: '“a” is acknowledged',
         text: 'The leader acknowledges “a” once brokers 1 and 2 have it. Since Kafka 3.7, the effective minimum is capped at the replication factor, which is 2 here.',
+        subject: { topics: ['produce', 'minIsr'] },
       },
       question: {
         ask: 'Both replicas are in the ISR, and min.insync.replicas is 3. What will happen to “a”, which was sent with acks=all?',
@@ -135,6 +137,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: 'Broker 2 rejoins the ISR',
         text: 'Broker 2 restarts, copies “c” and rejoins the ISR. It could register only after its previous session had expired. The high watermark advances to 2.',
+        subject: { topics: ['isr', 'highWatermark', 'heartbeats'] },
       },
     },
   ],

@@ -49,6 +49,7 @@ export const scenario = defineScenario({
         label: 'append',
         name: 'Leader appends “a”',
         text: 'The leader appends “a” and returns it to both waiting fetches. The responses are still in flight, so the high watermark stays at 0.',
+        subject: { topics: ['produce', 'fetchResponse'] },
       },
     },
     {
@@ -57,6 +58,7 @@ export const scenario = defineScenario({
         label: 'commit',
         name: '“a” is committed',
         text: 'Both followers append “a” and fetch again from offset 1. These fetches tell the leader that the record is replicated, so it advances the high watermark to 1 and sends the acknowledgement.',
+        subject: { topics: ['fetch', 'highWatermark'] },
       },
     },
     {
@@ -82,6 +84,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'Broker 3 crashes',
         text: 'Broker 3 crashes. The controller can detect the crash only through missing heartbeats. Broker 3 sent its last one about a second ago.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {
@@ -90,6 +93,7 @@ export const scenario = defineScenario({
         label: 'no shrink',
         name: 'Broker 3 stays in the ISR',
         text: 'Five seconds later, the leader still considers broker 3 in sync. A follower whose log end offset matches the leader’s passes every ISR check, no matter how long ago it last fetched.',
+        subject: { topics: ['isr', 'lag'] },
       },
       question: {
         ask: 'Broker 3 is down, and no records are being produced. replica.lag.time.max.ms is 4 s. What will the ISR be after 5 s?',
@@ -111,6 +115,7 @@ export const scenario = defineScenario({
         label: 'session',
         name: 'Broker 3’s session expires',
         text: 'Broker 3’s session expired 9 s after its last heartbeat. The controller has not noticed yet, because it checks sessions only every 1.1 s.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {
@@ -140,6 +145,7 @@ export const scenario = defineScenario({
         label: 'learned',
         name: 'Leader applies the new ISR',
         text: 'The change reaches the leader, which now uses the ISR {1, 2}. Each broker receives the controller’s updates separately, after they are committed.',
+        subject: { topics: ['metadata', 'isr'] },
       },
     },
     {
@@ -182,6 +188,7 @@ export const scenario = defineScenario({
         label: 'caught up',
         name: 'Broker 3 catches up',
         text: 'Broker 3 fetches “b” and catches up with the leader. A fenced broker can still fetch, and the leader tracks its progress. The ISR is still {1, 2}.',
+        subject: { topics: ['fetchResponse', 'logEndOffset'], brokers: [1, 3] },
       },
     },
     {

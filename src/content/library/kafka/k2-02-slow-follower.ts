@@ -67,6 +67,7 @@ export const scenario = defineScenario({
         label: 'append b',
         name: 'Leader appends “b”',
         text: 'The leader appends “b” and returns it to broker 2’s waiting fetch. Broker 3 has no fetch waiting, so it receives nothing.',
+        subject: { topics: ['produce', 'fetchResponse'] },
       },
     },
     {
@@ -75,6 +76,7 @@ export const scenario = defineScenario({
         label: 'waits',
         name: '“b” waits for broker 3',
         text: 'Broker 3 is still in the ISR but has not fetched “b”. The high watermark stays at 1, and the producer keeps waiting. Two copies are not enough, even though min.insync.replicas is 2.',
+        subject: { topics: ['isr', 'highWatermark', 'producer'] },
       },
       question: {
         ask: 'min.insync.replicas is 2. What will the high watermark be once brokers 1 and 2 have “b” and the leader knows it?',
@@ -120,6 +122,7 @@ export const scenario = defineScenario({
         label: 'in time',
         name: 'Lag is within the limit',
         text: 'The leader runs its ISR check and keeps broker 3 in the ISR. Broker 3 was last caught up 9.1 s ago, within the 10 s limit. The number of missing records does not matter.',
+        subject: { topics: ['isr', 'lag'] },
       },
     },
     {
@@ -161,6 +164,7 @@ export const scenario = defineScenario({
         label: 'answered',
         name: 'High watermark jumps to 3',
         text: 'The controller’s response arrives, and the high watermark jumps from 1 to 3. The leader now uses the ISR {1, 2}, and both members already have “b” and “c”.',
+        subject: { topics: ['alterPartition', 'isr', 'highWatermark'] },
       },
     },
     {

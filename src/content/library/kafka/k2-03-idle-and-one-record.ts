@@ -48,6 +48,7 @@ export const scenario = defineScenario({
         label: 'pause',
         name: 'Broker 3 freezes',
         text: 'Broker 3 freezes, as it would in a long GC pause. It sends no fetches and no heartbeats. Meanwhile, no records are being produced.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {
@@ -56,6 +57,7 @@ export const scenario = defineScenario({
         label: '12 s later',
         name: 'Broker 3 stays in the ISR',
         text: 'After 12 s and eight ISR checks, broker 3 is still in the ISR. Its log end offset matches the leader’s, so it counts as in sync even without fetching.',
+        subject: { topics: ['isr', 'lag'] },
       },
       question: {
         ask: 'Broker 3 will not fetch for 12 s. replica.lag.time.max.ms is 3 s, and no records are being produced. What will the ISR be then?',
@@ -84,6 +86,7 @@ export const scenario = defineScenario({
         label: 'one behind',
         name: 'Broker 3 is out of sync',
         text: 'Appending “b” immediately puts broker 3 out of sync. Its last caught-up fetch was 12.5 s ago. It stays in the ISR until the next check, and holds back the high watermark until then.',
+        subject: { topics: ['isr', 'lag'] },
       },
     },
     {
@@ -92,6 +95,7 @@ export const scenario = defineScenario({
         label: 'out',
         name: 'Broker 3 leaves the ISR',
         text: 'The next ISR check removes broker 3, less than a second after “b” arrived. Lag is measured from the follower’s last caught-up fetch, not from the first record it missed.',
+        subject: { topics: ['isr', 'lag'] },
       },
       question: {
         ask: 'Broker 3 is missing “b”, which was appended a moment ago. The next ISR check is due within 1.5 s. What will the ISR be afterwards?',
@@ -112,6 +116,7 @@ export const scenario = defineScenario({
         label: 'resume',
         name: 'Broker 3 resumes',
         text: 'Broker 3 resumes. Its session never expired, so it was not fenced.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {

@@ -98,6 +98,7 @@ export const scenario = defineScenario({
         label: 'pending',
         name: 'Shrink is still pending',
         text: 'Eight seconds later, the leader is still waiting for all three brokers. Broker 3 could be elected as long as it is in the controller’s ISR, so committing a record without it would be unsafe.',
+        subject: { topics: ['alterPartition', 'isr', 'highWatermark'] },
       },
       question: {
         ask: 'Brokers 1 and 2 have “b” at offset 1. What will the high watermark be after another 8 s without a response from the controller?',

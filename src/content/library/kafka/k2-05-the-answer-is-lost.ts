@@ -48,6 +48,7 @@ export const scenario = defineScenario({
         label: 'cut 3',
         name: 'Broker 3’s fetches are lost',
         text: 'After “a” is committed, broker 3’s fetches stop reaching the leader. Its heartbeats reach the controller as usual.',
+        subject: { topics: ['network', 'heartbeats'], brokers: [1, 3] },
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
@@ -74,6 +75,7 @@ export const scenario = defineScenario({
         label: 'granted',
         name: 'Controller shrinks the ISR',
         text: 'The controller accepts the leader’s request for the ISR {1, 2}, but the response is lost. The metadata update with partition epoch 1 reaches broker 2, but not the leader.',
+        subject: { topics: ['alterPartition', 'isr', 'network'] },
       },
     },
     {
@@ -82,6 +84,7 @@ export const scenario = defineScenario({
         label: 'waits',
         name: 'Leader waits for broker 3',
         text: 'The leader cannot tell whether the ISR changed, so it keeps waiting for all three brokers. If it wrongly assumed that the shrink had succeeded, it could commit “b” and broker 3 could still be elected without that record.',
+        subject: { topics: ['isr', 'highWatermark', 'network'] },
       },
       question: {
         ask: 'The controller’s ISR is {1, 2}, and brokers 1 and 2 have “b”. The leader has received no response. What will its high watermark be in 5 s?',
@@ -118,6 +121,7 @@ export const scenario = defineScenario({
         label: 'settled',
         name: 'Leader applies the new ISR',
         text: 'The metadata update reaches the leader, and the high watermark advances to 2. The leader adopts the ISR {1, 2} and drops its pending request. With ZooKeeper, a leader could stay stuck like this until it was restarted.',
+        subject: { topics: ['metadata', 'highWatermark'], brokers: [1] },
       },
       question: {
         ask: 'The leader never got a response, but a metadata update with the ISR {1, 2} is about to reach it. What will the high watermark be then?',

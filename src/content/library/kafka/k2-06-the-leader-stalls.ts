@@ -70,6 +70,7 @@ export const scenario = defineScenario({
         label: 'blamed',
         name: 'Both followers are removed',
         text: 'The leader asks to remove both followers from the ISR, and the controller agrees. The leader has not processed a fetch for over 10 s. The controller cannot tell that the leader itself is at fault.',
+        subject: { topics: ['alterPartition', 'isr', 'lag'] },
       },
       question: {
         ask: 'Brokers 2 and 3 have sent their fetches, but the leader will not process them for more than 10 s. What will the ISR be then?',
@@ -90,6 +91,7 @@ export const scenario = defineScenario({
         label: 'frozen',
         name: 'High watermark stays at 1',
         text: 'The leader is now alone in the ISR, and the high watermark stays at 1. Record “b” cannot be committed while the ISR is smaller than min.insync.replicas. Brokers 2 and 3 become eligible leader replicas (ELR).',
+        subject: { topics: ['isr', 'minIsr', 'highWatermark'] },
       },
       question: {
         ask: 'The leader is about to receive confirmation that it is alone in the ISR. Its log end offset is 2. What will the high watermark be?',

@@ -43,6 +43,7 @@ export const scenario = defineScenario({
         label: 'faults',
         name: 'Two followers fail',
         text: 'Broker 4 crashes, and broker 3 loses its link to the leader at the same moment. Broker 3 keeps running. Its heartbeats reach the controller, but its fetches are lost.',
+        subject: { topics: ['network', 'heartbeats'], brokers: [1, 3, 4] },
       },
     },
     { command: { type: 'advanceClock', ms: 600 } },
@@ -60,6 +61,7 @@ export const scenario = defineScenario({
         label: '12 s',
         name: 'Broker 4 leaves the ISR',
         text: 'The controller has fenced broker 4 and removed it from the ISR. Broker 4’s session expired 9 s after its last heartbeat. The leader played no part in this change.',
+        subject: { topics: ['heartbeats', 'isr'] },
       },
       question: {
         ask: 'Broker 4 is down, and broker 3 cannot reach the leader. What will the ISR be 12 s after these failures?',
@@ -84,6 +86,7 @@ export const scenario = defineScenario({
         label: '30 s',
         name: '“b” waits for broker 3',
         text: 'Thirty seconds after the failures, “b” is still waiting for broker 3. From the controller’s point of view, broker 3 is healthy.',
+        subject: { topics: ['producer', 'lag'] },
       },
     },
     {
@@ -92,6 +95,7 @@ export const scenario = defineScenario({
         label: 'out',
         name: 'Broker 3 leaves the ISR',
         text: 'The leader’s ISR check finally removes broker 3, after 32 s of lag. Depending on when the check runs, this can take up to 45 s. The request for “b” timed out just before, after 30 s.',
+        subject: { topics: ['isr', 'lag'] },
       },
       question: {
         ask: 'The lag limit is 30 s, and broker 3 will have lagged for 32 s at the leader’s next ISR check. What will the ISR be afterwards?',

@@ -52,6 +52,7 @@ export const scenario = defineScenario({
         label: 'burst',
         name: 'Five batches arrive',
         text: 'Five batches arrive in a burst, and broker 3 falls five records behind. Broker 2 copies them within 20 ms. Broker 3 will need five slow fetches, but it stays in the ISR for now.',
+        subject: { topics: ['produce', 'lag'] },
       },
       question: {
         ask: 'Five more records are about to reach brokers 1 and 2, but not broker 3. What will the ISR be right after that?',
@@ -73,6 +74,7 @@ export const scenario = defineScenario({
         label: 'behind',
         name: 'Broker 3 delays commits',
         text: 'Broker 3 has only three of the six records but is still in the ISR. An ISR member is allowed to fall behind briefly. The high watermark follows the slowest member, so it is 3.',
+        subject: { topics: ['isr', 'highWatermark', 'lag'] },
       },
       question: {
         ask: 'Broker 3 will stay in the ISR and copy the first three of the six records. Brokers 1 and 2 have all six. What will the high watermark be?',
@@ -90,6 +92,7 @@ export const scenario = defineScenario({
         label: 'out',
         name: 'Broker 3 leaves the ISR',
         text: 'Broker 3 is removed from the ISR, even though it never stopped fetching. It was last caught up more than 4 s ago. Without broker 3, the high watermark jumps to 6.',
+        subject: { topics: ['isr', 'lag', 'highWatermark'] },
       },
       question: {
         ask: 'Broker 3 keeps fetching every 1.5 s, but by the next ISR check it will have been behind for over 4 s. What will the ISR be then?',

@@ -91,6 +91,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'Controller fences broker 3',
         text: 'This time broker 3’s session expires, and the controller fences it. The broker is removed from the ISR just as if it had crashed. Record “c” is acknowledged with copies on brokers 1 and 2.',
+        subject: { topics: ['heartbeats', 'isr'] },
       },
       question: {
         ask: 'This pause will last 12 s. The lag limit is 30 s, and the session timeout is 9 s. What will the ISR be when the pause ends?',
@@ -112,6 +113,7 @@ export const scenario = defineScenario({
         label: 'unfenced',
         name: 'Broker 3 is unfenced',
         text: 'Broker 3 resumes, and the controller unfences it after its first heartbeat. It keeps its broker epoch and does not register again. It fetches “c” before the leader sees the unfencing, so it cannot rejoin the ISR yet.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {

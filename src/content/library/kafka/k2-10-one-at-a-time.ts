@@ -46,6 +46,7 @@ export const scenario = defineScenario({
         label: 'cut 3',
         name: 'Broker 3’s fetches are lost',
         text: 'After “a” is committed, broker 3’s fetches stop reaching the leader. Only brokers 1 and 2 have “b”, so the high watermark stays at 1.',
+        subject: { topics: ['network', 'highWatermark'] },
       },
     },
     {
@@ -71,6 +72,7 @@ export const scenario = defineScenario({
         label: 'cut 2',
         name: 'Broker 2’s fetches are lost',
         text: 'Broker 2’s fetches now stop reaching the leader as well. The next record, “c”, is stored only on the leader.',
+        subject: { topics: ['network', 'produce'] },
       },
     },
     {
@@ -79,6 +81,7 @@ export const scenario = defineScenario({
         label: 'no request',
         name: 'Second shrink has to wait',
         text: 'Broker 2 exceeds the lag limit too, but the leader cannot ask to remove it. The first AlterPartition request is still in flight, three ISR checks after it was sent.',
+        subject: { topics: ['lag', 'alterPartition'] },
       },
       question: {
         ask: 'The request to remove broker 3 will still be pending in 15 s, and by then broker 2 will be out of sync too. What will the ISR be?',
@@ -102,6 +105,7 @@ export const scenario = defineScenario({
         label: 'answered',
         name: 'First shrink completes',
         text: 'The controller finally confirms the ISR {1, 2}, and the high watermark advances to 2. That commits “b” but not “c”. Broker 2 is still in the ISR, long after its last successful fetch.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
       question: {
         ask: 'The controller is about to confirm the ISR {1, 2}. The leader’s log end offset is 3, and broker 2’s is 2. What will the high watermark be?',

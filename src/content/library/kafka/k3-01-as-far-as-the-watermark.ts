@@ -49,6 +49,7 @@ export const scenario = defineScenario({
         label: 'without 3',
         name: 'Broker 3 is down',
         text: 'Broker 3 has crashed with only “a” in its log and has been fenced. Records “b” and “c” were committed without it, so the high watermark is 3.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },
@@ -95,6 +96,7 @@ export const scenario = defineScenario({
         label: 'in',
         name: 'Broker 3 rejoins the ISR',
         text: 'Broker 3 reaches the high watermark and rejoins the ISR. Its fetch from offset 3 shows that it has every committed record, even though it is missing half of the leader’s log.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
       question: {
         ask: 'Broker 3 is about to fetch from offset 3. The high watermark is 3, and the leader’s log end offset is 6. What will the ISR be a moment later?',

@@ -85,6 +85,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 3 becomes leader',
         text: 'Broker 3 becomes the leader, with an outdated high watermark of 2. Its epoch starts at offset 3, the end of its log. Broker 2 has resumed and will fetch from offset 2.',
+        subject: { topics: ['leaderEpoch', 'highWatermark'] },
       },
       question: {
         ask: 'A consumer has already read “c” at offset 2. Broker 3, whose log ends at offset 3, is about to become the leader. What will its high watermark be?',
@@ -105,6 +106,7 @@ export const scenario = defineScenario({
         label: 'kept out',
         name: 'Broker 2 cannot rejoin yet',
         text: 'Broker 2 has reached the high watermark but still cannot join the ISR. It must also reach offset 3, where the epoch starts, because earlier records may be committed. The response carrying “c” is held up.',
+        subject: { topics: ['isr', 'highWatermark', 'leaderEpoch'], brokers: [2, 3] },
       },
       question: {
         ask: 'The leader’s high watermark is 2, and its epoch starts at offset 3. Broker 2 is about to fetch from offset 2. What will the ISR be?',
@@ -134,6 +136,7 @@ export const scenario = defineScenario({
         label: 'reached',
         name: 'Leader proposes broker 2',
         text: 'Broker 2 appends “c”, and the leader asks the controller to add it to the ISR. Its fetch from offset 3 has reached both the high watermark and the start of the epoch.',
+        subject: { topics: ['alterPartition', 'isr'] },
       },
     },
     {
@@ -142,6 +145,7 @@ export const scenario = defineScenario({
         label: 'in',
         name: 'Broker 2 rejoins the ISR',
         text: 'Broker 2 rejoins the ISR, and the high watermark returns to 3. With two members, the ISR satisfies min.insync.replicas again.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

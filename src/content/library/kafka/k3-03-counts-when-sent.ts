@@ -67,6 +67,7 @@ export const scenario = defineScenario({
         label: 'asked',
         name: 'Expansion is unconfirmed',
         text: 'The controller adds broker 2 to the ISR, but its response is held up. The leader requested the change when broker 2 fetched again, and does not know whether it succeeded.',
+        subject: { topics: ['alterPartition', 'isr', 'network'] },
       },
     },
     { command: { type: 'setLink', from: 1, to: 2, state: 'held' } },

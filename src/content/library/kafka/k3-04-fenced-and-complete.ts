@@ -59,6 +59,7 @@ export const scenario = defineScenario({
         label: 'complete',
         name: 'Caught up but still fenced',
         text: 'Broker 3 has every record, but it cannot join the ISR while it is fenced. Any ISR member must be able to take over as leader, and a fenced broker cannot.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'Broker 3 is about to catch up with the leader while it is still fenced. What will the ISR be?',
@@ -118,6 +119,7 @@ export const scenario = defineScenario({
         label: 'dropped',
         name: 'Leader drops its proposal',
         text: 'The leader reverts to the ISR {1, 2} and stops waiting for broker 3. It will try again only when broker 3 is eligible and sends another fetch.',
+        subject: { topics: ['alterPartition', 'isr'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },

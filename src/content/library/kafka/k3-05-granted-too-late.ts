@@ -83,6 +83,7 @@ export const scenario = defineScenario({
         label: 'new start',
         name: 'Broker 3 restarts empty',
         text: 'Broker 3 restarts with an empty log and gets a new broker epoch. The controller registers it once its previous session has expired, and then unfences it. Broker 3 fetches from offset 0.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {

@@ -102,6 +102,7 @@ export const scenario = defineScenario({
         label: 'out',
         name: 'Broker 2 is removed again',
         text: 'The next ISR check removes broker 2 again, only 0.4 s after it joined. It was last caught up 5.3 s ago. Joining the ISR depends on a follower’s offset, but staying depends on its lag time.',
+        subject: { topics: ['isr', 'lag'] },
       },
       question: {
         ask: 'Broker 2 has just rejoined, but it was last caught up 5 s ago. What will the ISR be after the leader’s next check, in 0.4 s?',

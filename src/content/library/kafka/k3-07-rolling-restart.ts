@@ -57,6 +57,7 @@ export const scenario = defineScenario({
         label: 'moved',
         name: 'Broker 2 becomes leader',
         text: 'The controller makes broker 2 the leader and removes broker 1 from the ISR. The leader epoch increases to 1. Unlike a crash, a controlled shutdown does not wait for a session to expire.',
+        subject: { topics: ['leaderEpoch', 'isr', 'heartbeats'] },
       },
     },
     {
@@ -90,6 +91,7 @@ export const scenario = defineScenario({
         label: 'too early',
         name: 'Registration is rejected',
         text: 'The controller rejects broker 1’s first attempts to register. The previous session stays valid for 9 s after the last heartbeat, even after a clean shutdown. Restarting any faster does not help.',
+        subject: { topics: ['heartbeats'], brokers: [1] },
       },
     },
     {
@@ -130,6 +132,7 @@ export const scenario = defineScenario({
         label: '2 is back',
         name: 'Broker 2 rejoins the ISR',
         text: 'Broker 2 has restarted and rejoined the ISR. Leadership moved to broker 1, the first ISR member in the replica assignment. Record “c” was committed while broker 2 was down.',
+        subject: { topics: ['isr', 'leaderEpoch'] },
       },
     },
     {
@@ -149,6 +152,7 @@ export const scenario = defineScenario({
         label: 'done',
         name: 'Rolling restart is complete',
         text: 'All three brokers have restarted, and every write was acknowledged. Three ISR shrinks and three expansions have brought the partition epoch to 6. The leader changed twice, so the leader epoch is 2.',
+        subject: { topics: ['isr', 'leaderEpoch'] },
       },
       question: {
         ask: 'Broker 3 is about to rejoin the ISR, which completes the rolling restart. What will the partition epoch be?',

@@ -51,6 +51,7 @@ export const scenario = defineScenario({
         label: 'stop 3',
         name: 'Broker 3 is down',
         text: 'Broker 3 is shut down first. While it is down, “b”, “c” and “d” are committed on brokers 1 and 2, and the high watermark reaches 4.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'setLink', from: 1, to: 3, state: 'open', delayMs: 1_000 } },
@@ -61,6 +62,7 @@ export const scenario = defineScenario({
         label: 'up',
         name: 'Broker 3 is up but behind',
         text: 'Broker 3 is running and looks healthy, but it is not in the ISR yet. It has only one of the four records, and each fetch response takes 1 s to reach it.',
+        subject: { topics: ['isr', 'lag'] },
       },
     },
     {

@@ -73,6 +73,7 @@ export const scenario = defineScenario({
         label: 'tail',
         name: '“c” is only on the leader',
         text: 'Both followers receive “b”, but “c” is stored only on the leader. The waiting fetches returned with “b” just before “c” arrived. The next fetches are still 2 ms away.',
+        subject: { topics: ['fetchResponse', 'logEndOffset'] },
       },
     },
     {
@@ -97,6 +98,7 @@ export const scenario = defineScenario({
         label: 'dead leader',
         name: 'Partition is unavailable',
         text: 'For almost 10 s, clients cannot write to the leader or read from it. The controller keeps broker 1 as the leader until it notices that the broker’s session has expired.',
+        subject: { topics: ['heartbeats'], brokers: [1] },
       },
     },
     {
@@ -123,6 +125,7 @@ export const scenario = defineScenario({
         label: 'leads',
         name: 'Broker 2 takes over',
         text: 'Broker 2 takes over as leader, with the high watermark it had as a follower. It keeps its whole log, including the uncommitted “b”. The high watermark cannot advance until broker 3 fetches from the new leader.',
+        subject: { topics: ['leaderEpoch', 'highWatermark'], brokers: [2] },
       },
       question: {
         ask: 'Broker 2 is about to take over. Its log and broker 3’s both end at offset 2. What will the high watermark be?',
@@ -143,6 +146,7 @@ export const scenario = defineScenario({
         label: 'HW moves',
         name: '“b” is committed',
         text: 'Broker 3 sends its first fetch to the new leader, and “b” is committed. The fetch from offset 2 shows that the whole ISR has the record, so the high watermark advances to 2.',
+        subject: { topics: ['fetch', 'highWatermark'], brokers: [2, 3] },
       },
     },
     {
@@ -159,6 +163,7 @@ export const scenario = defineScenario({
         label: 'offset 2',
         name: '“d” takes offset 2',
         text: 'Record “d” is committed at offset 2, the offset that was acknowledged for “c”. Record “c” is lost, although it is still on broker 1’s disk.',
+        subject: { topics: ['produce', 'truncation'] },
       },
     },
     { command: { type: 'advanceClock', ms: 141 } },
@@ -168,6 +173,7 @@ export const scenario = defineScenario({
         label: 'restart',
         name: 'Broker 1 restarts',
         text: 'Broker 1 restarts. Its log is the same length as the leader’s, but the last record is different.',
+        subject: { topics: ['truncation'], brokers: [1, 2] },
       },
     },
     { command: { type: 'advanceClock', ms: 3_000 } },
@@ -177,6 +183,7 @@ export const scenario = defineScenario({
         label: 'diverging',
         name: 'Leader detects divergence',
         text: 'The leader detects that broker 1’s log has diverged. Broker 1 fetches from offset 3 and reports epoch 0 for its last record. The leader responds with a diverging epoch: epoch 0 ended at offset 2.',
+        subject: { topics: ['fetchResponse', 'truncation'], brokers: [1, 2] },
       },
     },
     {
@@ -206,6 +213,7 @@ export const scenario = defineScenario({
         label: 'copied',
         name: 'Broker 1 copies “d”',
         text: 'Broker 1 fetches from offset 2 and appends “d”. All three logs now have the same records with the same leader epochs.',
+        subject: { topics: ['fetchResponse'], brokers: [1, 2] },
       },
     },
     { command: { type: 'advanceClock', ms: 300 } },

@@ -78,6 +78,7 @@ export const scenario = defineScenario({
         label: 'waits',
         name: '“b” waits for broker 2',
         text: 'The producer keeps waiting. The high watermark stays at 1 as long as an ISR member is missing “b”.',
+        subject: { topics: ['producer', 'highWatermark'] },
       },
       question: {
         ask: 'Two brokers have “b”, and min.insync.replicas is 2. What will the status of this acks=all request be a moment from now?',

@@ -117,6 +117,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 is elected',
         text: 'Broker 1’s session expires, and the controller elects broker 2 in epoch 1. Broker 2’s log end offset is 2, and its high watermark is 1.',
+        subject: { topics: ['heartbeats', 'leaderEpoch'] },
       },
     },
     {
@@ -145,6 +146,7 @@ export const scenario = defineScenario({
         label: 'b is safe',
         name: '“b” is committed',
         text: 'Broker 3 copies “b”, and the high watermark advances to 2. Record “b” survived only because a fetch happened to be waiting when it arrived.',
+        subject: { topics: ['fetchResponse', 'highWatermark'], brokers: [2, 3] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['d'] } },
@@ -154,6 +156,7 @@ export const scenario = defineScenario({
         label: 'd',
         name: '“d” takes offset 2',
         text: 'Record “d” is committed at offset 2, so “c” is lost. Both “b” and “c” were sent with acks=1 to the same leader, only 10 ms apart.',
+        subject: { topics: ['produce', 'truncation'] },
       },
     },
     { command: { type: 'start', node: 1 } },

@@ -140,6 +140,7 @@ export const scenario = defineScenario({
         label: 'again',
         name: 'Broker 3 fetches again',
         text: 'Broker 3 retries its fetch, and the high watermark advances to 2. This is the first successful fetch in epoch 1, and it makes “b” readable again.',
+        subject: { topics: ['fetch', 'highWatermark'], brokers: [2, 3] },
       },
     },
     {

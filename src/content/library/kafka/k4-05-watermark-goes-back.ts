@@ -57,6 +57,7 @@ export const scenario = defineScenario({
         label: 'frozen',
         name: 'Broker 3 freezes',
         text: 'Broker 3 freezes and stops sending heartbeats.',
+        subject: { topics: ['heartbeats'], brokers: [3] },
       },
     },
     {
@@ -88,6 +89,7 @@ export const scenario = defineScenario({
         label: 'ack b',
         name: '“b” is acknowledged',
         text: 'Record “b” is committed on brokers 1 and 2 and acknowledged. A consumer sends a fetch for offset 1.',
+        subject: { topics: ['highWatermark', 'read'], brokers: [1, 2] },
       },
     },
     {
@@ -112,6 +114,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'High watermark drops to 1',
         text: 'Broker 2 becomes the leader, and the high watermark drops from 2 to 1. The new epoch starts at offset 2. Broker 2 is alone in the ISR, below min.insync.replicas, so it cannot advance its outdated high watermark.',
+        subject: { topics: ['leaderEpoch', 'highWatermark'] },
       },
       question: {
         ask: 'Broker 2, which has “a” and “b”, is about to become the leader and the only ISR member. min.insync.replicas is 2. What will the high watermark be?',
@@ -133,6 +136,7 @@ export const scenario = defineScenario({
         label: 'latest?',
         name: 'Client sends ListOffsets',
         text: 'A client sends ListOffsets to ask broker 2 for the latest offset.',
+        subject: { topics: ['read'], brokers: [2] },
       },
     },
     {
@@ -179,6 +183,7 @@ export const scenario = defineScenario({
         label: 'ISR {2, 3}',
         name: 'Broker 3 rejoins the ISR',
         text: 'Broker 3 is unfenced, copies “b” and rejoins the ISR. With two ISR members, the high watermark advances to 2 again.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     {
@@ -187,6 +192,7 @@ export const scenario = defineScenario({
         label: 'again?',
         name: 'Client retries ListOffsets',
         text: 'The client asks for the latest offset again.',
+        subject: { topics: ['read'], brokers: [2] },
       },
     },
     {

@@ -71,6 +71,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: 'Broker 1 rejoins the ISR',
         text: 'Broker 1 restarts and rejoins the ISR, but broker 2 remains the leader. The automatic rebalance that restores preferred leaders runs only every 5 minutes.',
+        subject: { topics: ['isr', 'leaderEpoch'] },
       },
       question: {
         ask: 'Broker 1, the preferred leader, is restarting and will rejoin the ISR. Which broker will be the leader in 16 s?',
@@ -112,6 +113,7 @@ export const scenario = defineScenario({
         label: 'ack b',
         name: 'Old leader acknowledges “b”',
         text: 'Broker 2 acknowledges “b”, even though broker 1 has already taken over. Broker 3 copies the record. Broker 1 ignores fetch responses from epoch 1, so the new leader will never have “b”.',
+        subject: { topics: ['produce', 'leaderEpoch'] },
       },
       question: {
         ask: '“b” will reach broker 2 with acks=1 after broker 1 has taken over, but before broker 2 finds out. What will happen to “b” in the end?',

@@ -70,6 +70,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 becomes leader',
         text: 'Broker 1’s session expires, and broker 2 becomes the leader in epoch 1. The two requests are still queued at broker 1 and are not forwarded to the new leader.',
+        subject: { topics: ['heartbeats', 'leaderEpoch'] },
       },
     },
     {
@@ -102,6 +103,7 @@ export const scenario = defineScenario({
         label: 'appends',
         name: 'Old leader appends both',
         text: 'Broker 1 appends “b” and “c” and sends an acknowledgement for “b”. It processes the queued requests before the metadata update about epoch 1. Produce requests carry no leader epoch, so they cannot reveal that leadership has moved.',
+        subject: { topics: ['produce'], brokers: [1] },
       },
       question: {
         ask: '“d” is already committed at offset 1 in epoch 1. How will broker 1 respond to the producer of “b”, which was sent with acks=1?',

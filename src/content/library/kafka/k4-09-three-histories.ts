@@ -100,6 +100,7 @@ export const scenario = defineScenario({
         label: 'd on 3',
         name: 'Three logs have diverged',
         text: 'Broker 3 appends “d”, so each broker now has a different record at offset 1. All three logs end at offset 2. Only the epochs reveal the difference: 0 for “b”, 1 for “c” and 2 for “d”.',
+        subject: { topics: ['produce', 'truncation'] },
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -109,6 +110,7 @@ export const scenario = defineScenario({
         label: '1 asks',
         name: 'Leader detects divergence',
         text: 'Broker 1 restarts and fetches from offset 2, reporting epoch 0 for its last record. The leader responds that epoch 0 ended at offset 1. Broker 1 crashed before writing a checkpoint, so its high watermark is 0.',
+        subject: { topics: ['fetch', 'fetchResponse', 'truncation'], brokers: [1, 3] },
       },
     },
     {

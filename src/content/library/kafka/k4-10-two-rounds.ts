@@ -71,6 +71,7 @@ export const scenario = defineScenario({
         label: '2 leads',
         name: 'Broker 2 commits “c”',
         text: 'Broker 2 wins a clean election and commits “c” at offset 1 in epoch 1. It is the only ISR member, so no other broker has the record.',
+        subject: { topics: ['leaderEpoch', 'highWatermark'] },
       },
     },
     { command: { type: 'crash', node: 2 } },
@@ -121,6 +122,7 @@ export const scenario = defineScenario({
         label: 'e on 2',
         name: 'Broker 2 appends “e”',
         text: 'Broker 2 appends “e”, and the two logs now have only “a” in common. Broker 2’s records are from epochs 0, 1 and 3. Broker 1’s are from epochs 0 and 2.',
+        subject: { topics: ['produce', 'truncation'] },
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -130,6 +132,7 @@ export const scenario = defineScenario({
         label: 'first round',
         name: 'Leader detects divergence',
         text: 'Broker 1 restarts and fetches from offset 3, reporting epoch 2 for its last record. The leader has no records from epoch 2. It responds with the closest earlier epoch: epoch 1, which ended at offset 2.',
+        subject: { topics: ['fetch', 'fetchResponse', 'truncation'] },
       },
     },
     {

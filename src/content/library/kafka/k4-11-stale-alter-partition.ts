@@ -56,6 +56,7 @@ export const scenario = defineScenario({
         label: 'deposed',
         name: 'Broker 1 is deposed',
         text: 'Broker 2 becomes the leader in epoch 1, but broker 1 does not know. Broker 1 has appended “b”, which its followers never fetched, so it sends AlterPartition to remove both of them from the ISR.',
+        subject: { topics: ['leaderEpoch', 'alterPartition', 'network'] },
       },
       question: {
         ask: 'Broker 1 keeps running, but the controller will hear nothing from it for 18 s. Which broker will the controller consider the leader by then?',
@@ -73,6 +74,7 @@ export const scenario = defineScenario({
         label: 'rejected',
         name: 'AlterPartition is rejected',
         text: 'The controller rejects broker 1’s AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, but the current epoch is 1. The ISR is still {2, 3}.',
+        subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
       question: {
         ask: 'Broker 1’s request to shrink the ISR to {1} is about to reach the controller. What will the ISR be afterwards?',

@@ -52,6 +52,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 is elected',
         text: 'Broker 1’s session expires, and the controller elects broker 2. Until then, producers had no leader to write to.',
+        subject: { topics: ['heartbeats', 'leaderEpoch'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['y'] } },

@@ -116,6 +116,7 @@ export const scenario = defineScenario({
         label: '3 is back',
         name: 'Broker 3 is not eligible',
         text: 'Broker 3 restarts, but the partition stays offline. Although broker 3 has “a”, it is in neither the ISR nor the ELR, so the controller cannot elect it.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'The ISR is empty and the ELR is {1, 2}. If broker 3 restarts first, who will be the leader?',

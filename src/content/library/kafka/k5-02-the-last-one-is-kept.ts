@@ -105,6 +105,7 @@ export const scenario = defineScenario({
         label: 'two back',
         name: 'Brokers 2 and 3 return',
         text: 'Brokers 2 and 3 restart, but the partition stays offline. Both have “a”, but neither is in the ISR. The controller never inspects logs when it chooses a leader.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'The ISR is {1}, and broker 1 stays down. Who will be the leader once brokers 2 and 3 are running again?',

@@ -75,6 +75,7 @@ export const scenario = defineScenario({
         label: 'b',
         name: '“b” is committed',
         text: 'Record “b” is committed on brokers 1 and 3. Two copies satisfy min.insync.replicas. Both are only in the page cache, because brokers do not flush to disk before a record is acknowledged.',
+        subject: { topics: ['highWatermark', 'disk'], brokers: [1, 3] },
       },
     },
     { command: { type: 'pause', node: 3 } },
@@ -110,6 +111,7 @@ export const scenario = defineScenario({
         label: 'crash 1',
         name: 'Broker 1 loses its log',
         text: 'Broker 1 loses power before any of its log is flushed to disk. Its copies of “a” and “b” are gone.',
+        subject: { topics: ['disk', 'truncation'], brokers: [1] },
       },
     },
     {
@@ -118,6 +120,7 @@ export const scenario = defineScenario({
         label: 'nobody',
         name: 'The partition goes offline',
         text: 'Broker 1’s session expires, and the partition goes offline. The ELR is {1, 3}, but neither broker is available. The controller does not know that broker 1 has lost data.',
+        subject: { topics: ['heartbeats', 'leaderEpoch', 'controller'] },
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -127,6 +130,7 @@ export const scenario = defineScenario({
         label: '1 is back',
         name: 'Broker 1 leaves the ELR',
         text: 'Broker 1 restarts, but the controller removes it from the ELR instead of electing it. Broker 1 has no clean-shutdown marker, so its log may be incomplete. Only broker 3 is still eligible.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'The ELR is {1, 3}, and broker 3 is still frozen. Who will be the leader after broker 1 restarts from its crash?',

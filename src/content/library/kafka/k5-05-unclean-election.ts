@@ -168,6 +168,7 @@ export const scenario = defineScenario({
         label: 'next',
         name: 'Consumer fetches offset 3',
         text: 'The consumer fetches from the new leader at offset 3.',
+        subject: { topics: ['read'], brokers: [2] },
       },
     },
     {

@@ -86,6 +86,7 @@ export const scenario = defineScenario({
         label: 'still',
         name: 'Still no leader',
         text: 'The setting has changed, but the partition still has no leader. The controller applies the setting only when something triggers an election. Its periodic check for unclean elections runs just once every 5 minutes.',
+        subject: { topics: ['controller', 'leaderEpoch'] },
       },
       question: {
         ask: 'The partition is offline, broker 2 is running, and unclean leader election has just been enabled. Who will be the leader 5 s from now?',
@@ -131,6 +132,7 @@ export const scenario = defineScenario({
         label: 'ISR {2, 3}',
         name: '“b” is lost',
         text: 'The partition is back online, but the committed record “b” is lost. Brokers 2 and 3 form the ISR and have only “a”. The only copy of “b” is on broker 1’s disk.',
+        subject: { topics: ['isr', 'truncation'] },
       },
     },
     {

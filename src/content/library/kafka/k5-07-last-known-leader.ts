@@ -80,6 +80,7 @@ export const scenario = defineScenario({
         label: '2 is back',
         name: 'Broker 2 leaves the ELR',
         text: 'Broker 2 restarts without a clean-shutdown marker and is removed from the ELR. A crash can lose unflushed records. Broker 2 still has “a”, but the controller does not inspect logs.',
+        subject: { topics: ['controller', 'disk'], brokers: [2] },
       },
       question: {
         ask: 'The ELR is {1, 2}. Broker 2 restarts after its crash with its log intact. Which brokers will be in the ELR then?',
@@ -101,6 +102,7 @@ export const scenario = defineScenario({
         label: '3 is back',
         name: 'Broker 3 is not eligible',
         text: 'Broker 3 restarts, but the partition stays offline. Broker 3 shut down cleanly and has “a”, but it was never in the ELR. Two of the three brokers are running, and neither can be elected.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'The ELR is {1}. Broker 3 now restarts, and like broker 2 it has every committed record. Who will be the leader?',
@@ -120,6 +122,7 @@ export const scenario = defineScenario({
         label: '1 registers',
         name: 'The ELR becomes empty',
         text: 'Broker 1 also restarts after a crash, which leaves the ELR empty. As the last known leader, broker 1 is the only candidate, but it is still fenced. Kafka 4.0 would have elected it without waiting.',
+        subject: { topics: ['controller', 'isr'] },
       },
     },
     {

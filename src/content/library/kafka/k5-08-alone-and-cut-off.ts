@@ -106,6 +106,7 @@ export const scenario = defineScenario({
         label: 'nobody',
         name: 'Broker 1 is fenced',
         text: 'Broker 1’s session expires, and the controller marks the partition as leaderless. Broker 2 is running again but cannot be elected, because only broker 1 is in the ELR.',
+        subject: { topics: ['heartbeats', 'leaderEpoch', 'network'] },
       },
       question: {
         ask: 'The controller cannot reach broker 1, the only ISR member, and broker 2 is restarting. Who will be the leader according to the controller?',
@@ -162,6 +163,7 @@ export const scenario = defineScenario({
         label: '1 leads',
         name: 'Broker 1 is elected again',
         text: 'Broker 1 steps down and is then re-elected from the ELR in epoch 2. Its next heartbeat lets the controller unfence it. Broker 2 replicates “b” and “c” and joins the ISR.',
+        subject: { topics: ['leaderEpoch', 'heartbeats'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

@@ -70,6 +70,7 @@ export const scenario = defineScenario({
         label: '3 is back',
         name: 'Broker 3 is not eligible',
         text: 'Broker 3 restarts first, but it is not in the ELR and cannot be elected. To an operator, it may look as if the partition is offline because too few replicas are running.',
+        subject: { topics: ['controller', 'isr'] },
       },
     },
     {
@@ -78,6 +79,7 @@ export const scenario = defineScenario({
         label: 'lower',
         name: 'Operator lowers the minimum',
         text: 'An operator lowers min.insync.replicas to 1, hoping that one replica will be enough.',
+        subject: { topics: ['operator', 'minIsr'] },
       },
     },
     {
@@ -104,6 +106,7 @@ export const scenario = defineScenario({
         label: '2 is back',
         name: 'Broker 2 is not eligible',
         text: 'Broker 2 restarts with every committed record, but the partition stays offline. Before the configuration change, broker 2 would have been elected.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'Brokers 2 and 3 will both be running with every committed record, and min.insync.replicas is 1. Who will be the leader?',

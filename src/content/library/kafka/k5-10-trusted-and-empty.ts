@@ -57,6 +57,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'Both followers shut down',
         text: 'Brokers 3 and 2 shut down cleanly, and broker 2 becomes an eligible leader replica (ELR). Each broker writes a clean-shutdown marker to show that its log was fully flushed to disk.',
+        subject: { topics: ['disk', 'controller'], brokers: [2, 3] },
       },
     },
     { command: { type: 'crash', node: 1 } },

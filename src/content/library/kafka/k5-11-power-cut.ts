@@ -53,8 +53,8 @@ export const scenario = defineScenario({
       command: { type: 'advanceClock', ms: 6_000 },
       beat: {
         label: 'a',
-        name: '“a” is on disk',
-        text: 'Record “a” is committed and has been flushed to disk on all three brokers.',
+        name: '“a” is committed',
+        text: 'Record “a” is committed on all three brokers, several seconds before the next write.',
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },
@@ -64,6 +64,7 @@ export const scenario = defineScenario({
         label: 'b',
         name: '“b” is only in memory',
         text: 'Record “b” is committed and acknowledged with acks=all. All three brokers have it in the page cache, and the operating system decides when to flush it to disk.',
+        subject: { topics: ['produce', 'disk'] },
       },
     },
     { command: { type: 'crash', node: 1 } },
@@ -73,7 +74,8 @@ export const scenario = defineScenario({
       beat: {
         label: 'power cut',
         name: 'The power fails',
-        text: 'The power fails, and broker 2 loses “b”. The record had reached the disks of brokers 1 and 3, but broker 2 had not flushed it yet.',
+        text: 'The power fails, and broker 2 loses “b”. Its operating system had flushed “a” to disk, but not “b”. Brokers 1 and 3 happen to keep both records.',
+        subject: { topics: ['disk', 'truncation'], brokers: [2] },
       },
       question: {
         ask: 'Record “b” was acknowledged with acks=all, and now all three brokers lose power. In the worst case, what is left on broker 2’s disk?',
@@ -94,6 +96,7 @@ export const scenario = defineScenario({
         label: 'first out',
         name: 'Broker 3 is fenced',
         text: 'Broker 3’s session expires first, and the ISR shrinks to {1, 2}. The controller has its own power supply, so it keeps running and fences the brokers one by one.',
+        subject: { topics: ['heartbeats', 'isr'] },
       },
     },
     {
@@ -102,6 +105,7 @@ export const scenario = defineScenario({
         label: 'on paper',
         name: 'Broker 2 elected while down',
         text: 'The controller fences broker 1 and elects broker 2, which is also down. Broker 2 is in the ISR and its session has not expired yet, so the controller assumes that it is running.',
+        subject: { topics: ['heartbeats', 'leaderEpoch'] },
       },
     },
     {
@@ -110,6 +114,7 @@ export const scenario = defineScenario({
         label: 'nobody',
         name: 'The partition goes offline',
         text: 'Broker 2’s session expires, and the partition goes offline. Brokers 1 and 2 are eligible leader replicas (ELR). Broker 2 is recorded as the last known leader, although it never acted as leader.',
+        subject: { topics: ['heartbeats', 'leaderEpoch', 'controller'] },
       },
     },
     { command: { type: 'start', node: 3 } },
@@ -120,6 +125,7 @@ export const scenario = defineScenario({
         label: 'two back',
         name: 'Brokers 1 and 3 return',
         text: 'Brokers 1 and 3 restart with both records, but neither can be elected. Broker 3 was never in the ELR. Broker 1 is removed from the ELR because it has no clean-shutdown marker.',
+        subject: { topics: ['controller', 'isr'] },
       },
       question: {
         ask: 'The ELR is {1, 2}. Brokers 1 and 3 restart after the power failure with every committed record. Who will be the leader?',

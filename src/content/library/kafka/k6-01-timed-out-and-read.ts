@@ -80,6 +80,7 @@ export const scenario = defineScenario({
         label: 'shrunk',
         name: 'The ISR shrinks to {1}',
         text: 'Both followers are removed from the ISR after lagging for more than 3 s. The only remaining member has “b”, but the high watermark stays at 1 because the ISR is below min.insync.replicas.',
+        subject: { topics: ['isr', 'minIsr', 'highWatermark'] },
       },
       question: {
         ask: 'The leader has two records, and min.insync.replicas is 2. What will the high watermark be after the ISR shrinks to {1}?',
@@ -101,6 +102,7 @@ export const scenario = defineScenario({
         label: 'silence',
         name: 'The producer keeps waiting',
         text: 'One second later, the producer still has no response for “b”. Shrinking the ISR does not fail the request. It stays pending until the high watermark advances or the 12 s timeout expires.',
+        subject: { topics: ['producer', 'highWatermark'] },
       },
       question: {
         ask: 'The ISR had three members when “b” was appended, and now it has one. What will the status of the request be one second from now?',
@@ -152,6 +154,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: '“b” is committed',
         text: 'The followers resume and rejoin the ISR, and “b” is committed. They replicate it like any other record, and the high watermark advances to 2. Nothing in the log shows that the producer got an error.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

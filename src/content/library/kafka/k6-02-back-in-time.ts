@@ -78,6 +78,7 @@ export const scenario = defineScenario({
         label: 'shrunk',
         name: 'The ISR shrinks to {1}',
         text: 'The leader removes both followers, and the ISR falls below min.insync.replicas. The high watermark stays at 1, and the producer keeps waiting.',
+        subject: { topics: ['isr', 'minIsr'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },
@@ -96,6 +97,7 @@ export const scenario = defineScenario({
         label: 'asked',
         name: 'Broker 2 catches up',
         text: 'Broker 2 resumes, and the leader asks the controller to add it to the ISR. Both brokers now have “b”, but the high watermark stays at 1. Broker 2 does not count toward min.insync.replicas until the leader receives the controller’s confirmation.',
+        subject: { topics: ['alterPartition', 'isr'] },
       },
       question: {
         ask: 'Broker 2 is about to fetch “b”, and the leader will propose the ISR {1, 2}. What will the high watermark be before the controller responds?',
@@ -116,6 +118,7 @@ export const scenario = defineScenario({
         label: 'granted',
         name: '“b” is committed',
         text: 'The controller confirms the ISR {1, 2}, and “b” is committed. The ISR satisfies min.insync.replicas again, so the leader advances the high watermark to 2 and sends the acknowledgement.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
       question: {
         ask: 'The ISR was below min.insync.replicas while “b” was pending, and now the controller confirms {1, 2}. What response will the leader send to the producer?',

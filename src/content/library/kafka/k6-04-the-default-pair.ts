@@ -149,6 +149,7 @@ export const scenario = defineScenario({
         label: 'power cut',
         name: 'The leader loses power',
         text: 'Broker 1 loses power before “c” is flushed to disk. The record was only in the page cache. An acknowledgement does not mean that a record is on disk.',
+        subject: { topics: ['disk', 'truncation'], brokers: [1] },
       },
     },
     { command: { type: 'advanceClock', ms: 11_000 } },

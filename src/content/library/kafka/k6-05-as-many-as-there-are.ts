@@ -58,6 +58,7 @@ export const scenario = defineScenario({
         label: 'stopped',
         name: 'Broker 3 shuts down',
         text: 'Broker 3 shuts down cleanly for an upgrade, and the ISR shrinks to {1, 2}. That is below min.insync.replicas, so broker 3 becomes an eligible leader replica (ELR).',
+        subject: { topics: ['isr', 'minIsr'] },
       },
     },
     {
@@ -130,6 +131,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: 'Broker 3 rejoins the ISR',
         text: 'Broker 3 rejoins the ISR, and “c” is committed. The high watermark advances to 2. No acks=all write could succeed during the restart.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     {

@@ -32,6 +32,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Idempotence is enabled',
     text: 'This idempotent producer has producer ID 7 and numbers its records from 0. Idempotence has been the default since Kafka 3.0, although a bug kept that default from taking effect in 3.0.0 and 3.1.0.',
+    subject: { topics: ['producer', 'sequenceNumbers'] },
   },
   steps: [
     {
@@ -45,6 +46,7 @@ export const scenario = defineScenario({
         label: 'send a',
         name: 'Producer sends “a”',
         text: 'The producer sends “a” with sequence 0.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -53,6 +55,7 @@ export const scenario = defineScenario({
         label: 'copied',
         name: '“a” is replicated',
         text: 'All three brokers have “a”. The producer ID, producer epoch and sequence number are stored in the batch, so the followers have those too.',
+        subject: { topics: ['sequenceNumbers'] },
       },
     },
     {
@@ -69,6 +72,7 @@ export const scenario = defineScenario({
         label: 'elected',
         name: 'Broker 2 is elected',
         text: 'Broker 2 becomes the leader. Its own log shows that sequence 0 from producer 7 is stored at offset 0, so it needs nothing from the old leader.',
+        subject: { topics: ['leaderEpoch', 'sequenceNumbers'], brokers: [2] },
       },
     },
     {
@@ -82,6 +86,7 @@ export const scenario = defineScenario({
         label: 'retry',
         name: 'Producer retries “a”',
         text: 'The producer sends the same batch to broker 2, again with sequence 0.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2] },
       },
     },
     {
@@ -90,6 +95,7 @@ export const scenario = defineScenario({
         label: 'known',
         name: 'The duplicate is detected',
         text: 'Broker 2 recognizes the duplicate and returns the original offset, 0. The batch matches one of the last five from this producer, so nothing is appended. The producer sees an ordinary successful response.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2] },
       },
       question: {
         ask: 'Broker 2 already has sequence 0 from this producer at offset 0. Which offset will it return for the retry?',
@@ -113,6 +119,7 @@ export const scenario = defineScenario({
         label: 'send b',
         name: 'Producer sends “b”',
         text: 'The producer sends its next record, “b”, with sequence 1.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2] },
       },
     },
     {
@@ -121,6 +128,7 @@ export const scenario = defineScenario({
         label: 'ack b',
         name: '“b” is appended',
         text: 'Broker 2 appends “b” at offset 1, because it expects sequence 1 next. The log has no gaps and no duplicates.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2, 3] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },
@@ -139,6 +147,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: 'Broker 1 rejoins the ISR',
         text: 'Broker 1 restarts, rebuilds its producer state from its log and replicates “b”. If it becomes the leader again, it can recognize a retry of either record.',
+        subject: { topics: ['isr', 'sequenceNumbers'] },
       },
     },
   ],

@@ -39,6 +39,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'An idempotent producer',
     text: 'An idempotent producer starts with producer ID 7 and producer epoch 0. It sends records one at a time, each in its own batch.',
+    subject: { topics: ['producer', 'sequenceNumbers'] },
   },
   steps: [
     {
@@ -100,6 +101,7 @@ export const scenario = defineScenario({
         label: 'six',
         name: 'Six batches are written',
         text: 'The producer writes six records with sequences 0 to 5. The leader remembers only the last five batches, which are sequences 1 to 5.',
+        subject: { topics: ['produce', 'sequenceNumbers'] },
       },
     },
     {
@@ -113,6 +115,7 @@ export const scenario = defineScenario({
         label: 'again 1',
         name: 'Producer retries sequence 1',
         text: 'The producer retries “b” with sequence 1, as if the first response had been lost.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -121,6 +124,7 @@ export const scenario = defineScenario({
         label: 'known',
         name: 'The duplicate is detected',
         text: 'The leader recognizes the duplicate and returns the original offset, 1. Nothing is appended. Remembering five batches is enough, because an idempotent producer has at most five requests in flight.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'Sequences 0 to 5 are in the log, and sequence 1 arrives again. What will the leader’s log end offset be then?',
@@ -140,6 +144,7 @@ export const scenario = defineScenario({
         label: 'again 0',
         name: 'Producer retries sequence 0',
         text: 'The producer retries “a” with sequence 0, which is older than the last five batches.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -148,6 +153,7 @@ export const scenario = defineScenario({
         label: 'forgotten',
         name: 'The old batch is rejected',
         text: 'The leader rejects the batch with OUT_OF_ORDER_SEQUENCE_NUMBER. It no longer remembers sequence 0 and expects sequence 6. The error prevents a duplicate, but it does not tell the producer whether the record is stored.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'The leader remembers sequences 1 to 5. How will it respond when sequence 0 arrives again?',
@@ -170,6 +176,7 @@ export const scenario = defineScenario({
         label: 'gap',
         name: 'Sequence 8 arrives early',
         text: 'A batch with sequence 8 arrives after sequences 6 and 7 are lost in transit.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -178,6 +185,7 @@ export const scenario = defineScenario({
         label: 'refused',
         name: 'The gap is rejected',
         text: 'The leader rejects sequence 8 with OUT_OF_ORDER_SEQUENCE_NUMBER, because it still expects sequence 6. Appending “i” now would put it ahead of records that were sent earlier.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -191,6 +199,7 @@ export const scenario = defineScenario({
         label: 'new epoch',
         name: 'Producer bumps its epoch',
         text: 'The producer bumps its producer epoch to 1 and starts again at sequence 0.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -199,6 +208,7 @@ export const scenario = defineScenario({
         label: 'taken',
         name: 'The new epoch is accepted',
         text: 'The leader accepts the new producer epoch and appends “g” at offset 6. The producer epoch is independent of the leader epoch, which is still 0.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'What will the leader epoch be after the first batch with producer epoch 1 is appended?',
@@ -221,6 +231,7 @@ export const scenario = defineScenario({
         label: 'old epoch',
         name: 'A delayed batch arrives',
         text: 'A delayed batch from producer epoch 0 arrives with sequence 6. That was the next expected sequence number before the epoch bump.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -229,6 +240,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'The old epoch is fenced',
         text: 'The leader rejects the delayed batch with INVALID_PRODUCER_EPOCH. The first batch from producer epoch 1 fenced the older epoch. This error is not retriable.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -242,6 +254,7 @@ export const scenario = defineScenario({
         label: 'unknown',
         name: 'An unknown producer writes',
         text: 'A producer that the leader does not know, with ID 9, starts at sequence 40.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -250,6 +263,7 @@ export const scenario = defineScenario({
         label: 'any start',
         name: 'Any sequence is accepted',
         text: 'The leader appends “z”, because an unknown producer can start at any sequence number. Brokers expire a producer’s state after a day without writes, so a returning producer must be able to continue where it left off.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
   ],

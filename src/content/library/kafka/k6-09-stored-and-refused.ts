@@ -68,6 +68,7 @@ export const scenario = defineScenario({
         label: 'send b',
         name: 'Both followers freeze',
         text: 'Both followers freeze, and the producer sends “b” with sequence 1. The previous record, “a”, is already committed.',
+        subject: { topics: ['produce', 'sequenceNumbers'] },
       },
     },
     {
@@ -92,6 +93,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'The ISR shrinks to {1}',
         text: 'The controller fences brokers 2 and 3 when their sessions expire. The ISR shrinks to {1}, which is below min.insync.replicas.',
+        subject: { topics: ['heartbeats', 'isr', 'minIsr'] },
       },
     },
     {
@@ -105,6 +107,7 @@ export const scenario = defineScenario({
         label: 'retry',
         name: 'Producer retries “b”',
         text: 'The producer retries “b”, again with sequence 1.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -113,6 +116,7 @@ export const scenario = defineScenario({
         label: 'refused',
         name: 'The retry is rejected',
         text: 'The leader rejects the retry with NOT_ENOUGH_REPLICAS, although “b” is already in its log. It checks the ISR size before the sequence number. The error means only that this attempt wrote nothing.',
+        subject: { topics: ['produce', 'minIsr', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'Record “b” is already in the leader’s log, and the ISR is below min.insync.replicas. What will happen to the retry?',
@@ -165,6 +169,7 @@ export const scenario = defineScenario({
         label: 'once more',
         name: 'Producer retries again',
         text: 'The producer retries “b” once more.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -173,6 +178,7 @@ export const scenario = defineScenario({
         label: 'success',
         name: 'The retry succeeds',
         text: 'The leader recognizes the committed batch and returns its original offset, 1. Idempotence kept the log free of duplicates, but only this response tells the producer that “b” is stored.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
   ],

@@ -40,6 +40,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Three brokers in sync',
     text: 'All three brokers are in the ISR, and min.insync.replicas is 2. Brokers write records to the page cache and let the operating system decide when to flush them to disk.',
+    subject: { topics: ['isr', 'disk'] },
   },
   steps: [
     {
@@ -56,6 +57,7 @@ export const scenario = defineScenario({
         label: 'acked',
         name: 'Acknowledged without a flush',
         text: 'The leader acknowledges the records once all three brokers have them in memory. No broker waits for a flush to disk.',
+        subject: { topics: ['produce', 'disk'] },
       },
     },
     { command: { type: 'advanceClock', ms: 991 } },
@@ -65,6 +67,7 @@ export const scenario = defineScenario({
         label: 'not on disk',
         name: 'Broker 2 loses power',
         text: 'Broker 2 loses power, and its log is now empty. None of its records had been flushed to disk.',
+        subject: { topics: ['disk', 'truncation'], brokers: [2] },
       },
       question: {
         ask: 'The records were acknowledged with acks=all one second ago. If broker 2 loses power now, what is its log end offset in the worst case?',
@@ -82,6 +85,7 @@ export const scenario = defineScenario({
         label: 'power cut',
         name: 'Broker 3 loses power',
         text: 'Broker 3 is in the same rack and loses power too. Both followers now have empty logs.',
+        subject: { topics: ['disk', 'truncation'], brokers: [2, 3] },
       },
     },
     {
@@ -90,6 +94,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'The ISR shrinks to {1}',
         text: 'Both followers’ sessions expire, and the ISR shrinks to {1}. Broker 3 left last, so it becomes an eligible leader replica (ELR). The controller does not know yet that broker 3 has lost its records.',
+        subject: { topics: ['heartbeats', 'isr', 'controller'] },
       },
     },
     {
@@ -106,6 +111,7 @@ export const scenario = defineScenario({
         label: 'distrusted',
         name: 'Broker 3 leaves the ELR',
         text: 'Broker 3 registers without a clean-shutdown marker, so the controller removes it from the ELR. After a crash, a broker’s log cannot be trusted to be complete.',
+        subject: { topics: ['controller'], brokers: [3] },
       },
       question: {
         ask: 'Broker 3 is in the ELR. Which brokers will be in the ELR after it registers following its crash?',
@@ -134,6 +140,7 @@ export const scenario = defineScenario({
         label: 'third',
         name: 'The leader loses power',
         text: 'Now broker 1 loses power, and its entire log is gone too.',
+        subject: { topics: ['disk', 'truncation'], brokers: [1] },
       },
     },
     { command: { type: 'advanceClock', ms: 12_000 } },

@@ -35,6 +35,7 @@ export const scenario = defineScenario({
     label: 'start',
     name: 'Three brokers in sync',
     text: 'Broker 1 is the leader, and all three brokers are in the ISR. The producer is idempotent and has producer ID 7.',
+    subject: { topics: ['producer', 'sequenceNumbers'] },
   },
   steps: [
     {
@@ -74,6 +75,7 @@ export const scenario = defineScenario({
         label: 'send b',
         name: 'Producer sends “b”',
         text: 'The producer sends “b” to broker 1 with sequence 1.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -111,6 +113,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'Broker 2 commits “b”',
         text: 'Broker 2 commits “b”, even though the producer got an error. A new leader keeps its entire log. Broker 3 also has the record, so the high watermark advances to 2.',
+        subject: { topics: ['highWatermark', 'leaderEpoch'], brokers: [2, 3] },
       },
       question: {
         ask: 'The producer got an error for “b”, but brokers 2 and 3 had already replicated it. What will the high watermark be once broker 2 takes over?',
@@ -137,6 +140,7 @@ export const scenario = defineScenario({
         label: 'retry',
         name: 'Producer retries “b”',
         text: 'The producer retries “b” on broker 2 with the same sequence number.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2] },
       },
     },
     {
@@ -145,6 +149,7 @@ export const scenario = defineScenario({
         label: 'known',
         name: 'The duplicate is detected',
         text: 'Broker 2 recognizes sequence 1 and returns the original offset, 1. Without idempotence, even this planned restart would have stored “b” twice.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [2] },
       },
       question: {
         ask: 'Broker 2 already has “b” with sequence 1 at offset 1. What will its log end offset be after the retry?',

@@ -142,6 +142,7 @@ export const scenario = defineScenario({
         label: 'committed 2',
         name: '“n1” is committed',
         text: 'Broker 2 rejoins the ISR, and “n1” is committed. A consumer that read “m1” at offset 1 would now find a different record there.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'start', node: 1 } },
@@ -151,6 +152,7 @@ export const scenario = defineScenario({
         label: 'return',
         name: 'Broker 1 keeps “m1”',
         text: 'Broker 1 restarts and keeps “m1”, because its high watermark on disk is 2. It fetches from offset 2, and nothing checks whether its earlier records match the leader’s.',
+        subject: { topics: ['truncation', 'highWatermark'], brokers: [1, 3] },
       },
     },
     {
@@ -159,6 +161,7 @@ export const scenario = defineScenario({
         label: 'diverged',
         name: 'The logs stay diverged',
         text: 'All three brokers are in the ISR, but broker 1’s log has permanently diverged. Kafka 0.11 (KIP-101) fixed this by storing leader epochs in the log. A follower now asks the leader where its last epoch ended and truncates there.',
+        subject: { topics: ['isr', 'truncation'] },
       },
     },
   ],

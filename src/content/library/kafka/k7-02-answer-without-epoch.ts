@@ -107,6 +107,7 @@ export const scenario = defineScenario({
         label: 'z0',
         name: 'Broker 2 is elected again',
         text: 'Broker 3 freezes, and broker 2 resumes and becomes the leader in epoch 5. The new leader appends “z0” at offset 3.',
+        subject: { topics: ['leaderEpoch', 'produce'] },
       },
     },
     { command: { type: 'resume', node: 3 } },
@@ -116,6 +117,7 @@ export const scenario = defineScenario({
         label: 'asked',
         name: 'The response omits the epoch',
         text: 'Broker 3 resumes and fetches, and the leader tells it to truncate to offset 3. Broker 3’s last epoch is 3, which the leader never saw. The leader returns the end offset of epoch 1 instead, without naming that epoch.',
+        subject: { topics: ['fetchResponse', 'truncation'], brokers: [2, 3] },
       },
     },
     {
@@ -145,6 +147,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'Broker 3 joins the ISR',
         text: 'Broker 3 replicates “z0” and joins the ISR, and the high watermark advances to 4. The two replicas now have different committed records at offset 2, and nothing will ever compare them again.',
+        subject: { topics: ['isr', 'highWatermark', 'truncation'] },
       },
     },
     { command: { type: 'read', offset: 0, max: 0 } },

@@ -81,6 +81,7 @@ export const scenario = defineScenario({
         label: 'leads',
         name: 'The high watermark is stale',
         text: 'Broker 3 takes over as the leader with a stale high watermark of 0. Its epoch starts at offset 1, just after “a”.',
+        subject: { topics: ['leaderEpoch', 'highWatermark'], brokers: [3] },
       },
     },
     {

@@ -50,6 +50,7 @@ export const scenario = defineScenario({
         label: 'epoch 1',
         name: 'Broker 2 is elected',
         text: 'Broker 2 becomes the leader in epoch 1 while broker 1 is frozen. Broker 1 then resumes and rejoins the ISR.',
+        subject: { topics: ['leaderEpoch', 'isr'] },
       },
     },
     {
@@ -58,6 +59,7 @@ export const scenario = defineScenario({
         label: 'deaf',
         name: 'Broker 3 gets no updates',
         text: 'Broker 3 stops receiving updates from the controller. Its own heartbeats get through, so it is not fenced.',
+        subject: { topics: ['network', 'heartbeats'], brokers: [3] },
       },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'cut' } },
@@ -68,6 +70,7 @@ export const scenario = defineScenario({
         label: 'copied',
         name: 'Broker 1 misses “a”',
         text: 'Record “a” reaches brokers 2 and 3, but not broker 1. The link from the leader to broker 1 has failed, so the high watermark cannot advance.',
+        subject: { topics: ['fetchResponse', 'network'] },
       },
     },
     { command: { type: 'electLeader', election: 'preferred' } },
@@ -95,6 +98,7 @@ export const scenario = defineScenario({
         label: 'counted',
         name: 'A stale fetch commits “a”',
         text: 'The leader accepts broker 3’s stale fetch and commits “a”. It cannot tell that broker 3 is still in epoch 1, so it advances the high watermark to 1.',
+        subject: { topics: ['fetch', 'highWatermark', 'leaderEpoch'], brokers: [2, 3] },
       },
       question: {
         ask: 'Broker 2 is the leader in epoch 3, and the ISR is {2, 3}. What will the high watermark be after broker 3, still in epoch 1, fetches from offset 1?',

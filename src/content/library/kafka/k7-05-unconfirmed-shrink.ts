@@ -48,6 +48,7 @@ export const scenario = defineScenario({
         label: 'lags',
         name: 'Broker 3 falls behind',
         text: 'The leader’s responses to broker 3 are delayed, so only broker 2 replicates “a”. The high watermark cannot advance while broker 3 is in the ISR.',
+        subject: { topics: ['network', 'highWatermark'] },
       },
     },
     { command: { type: 'advanceClock', ms: 30_000 } },
@@ -74,6 +75,7 @@ export const scenario = defineScenario({
         label: 'shrink',
         name: 'The leader shrinks too early',
         text: 'The leader drops broker 3 from its own ISR and commits “b” without confirmation. Broker 3 has exceeded replica.lag.time.max.ms, but the AlterPartition request to remove it never reaches the controller.',
+        subject: { topics: ['isr', 'highWatermark', 'network'] },
       },
       question: {
         ask: 'The leader proposes the ISR {1, 2} but gets no response. Brokers 1 and 2 each have two records. What will the high watermark be?',
@@ -95,6 +97,7 @@ export const scenario = defineScenario({
         label: 'answer',
         name: '“b” is acknowledged',
         text: 'The producer receives an acknowledgement for “b”. The controller still lists broker 3 as in sync and eligible for election.',
+        subject: { topics: ['produce', 'controller'] },
       },
     },
     {

@@ -50,6 +50,7 @@ export const scenario = defineScenario({
         label: 'held',
         name: 'Broker 2’s fetch is delayed',
         text: 'Both followers replicate “a”, but broker 2’s next fetch is delayed in the network. That fetch starts at offset 1, which tells the leader that broker 2 has the record.',
+        subject: { topics: ['fetch', 'network'], brokers: [1, 2] },
       },
     },
     {
@@ -58,6 +59,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'Broker 2 loses its log',
         text: 'Broker 2 crashes and loses its entire log, which had not been flushed to disk. Its delayed fetch is still in flight.',
+        subject: { topics: ['disk', 'truncation'], brokers: [2] },
       },
     },
     {
@@ -66,6 +68,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: '“a” is committed',
         text: 'The controller fences broker 2, and “a” is committed on brokers 1 and 3. The ISR is now {1, 3}, and the producer gets its acknowledgement.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
     },
     { command: { type: 'start', node: 2 } },
@@ -85,6 +88,7 @@ export const scenario = defineScenario({
         label: 'admitted',
         name: 'Empty broker 2 joins the ISR',
         text: 'The old fetch finally arrives, and the empty broker 2 is added to the ISR. The leader takes fetch offset 1 as proof that broker 2 has “a”. The newer fetch, from offset 0, arrives too late to stop the change.',
+        subject: { topics: ['fetch', 'isr'] },
       },
       question: {
         ask: 'Broker 2 sent a fetch from offset 1 before it lost its log. What will the ISR be after that fetch reaches the leader?',

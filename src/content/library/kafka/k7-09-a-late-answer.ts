@@ -44,6 +44,7 @@ export const scenario = defineScenario({
         label: 'epoch 1',
         name: 'Broker 2 is elected',
         text: 'Broker 2 becomes the leader in epoch 1 while broker 1 is frozen. Broker 1 then resumes and rejoins the ISR. It is still the preferred leader.',
+        subject: { topics: ['leaderEpoch', 'isr'] },
       },
     },
     { command: { type: 'setLink', from: 2, to: 1, state: 'held' } },
@@ -64,6 +65,7 @@ export const scenario = defineScenario({
         label: 'on its way',
         name: 'A fetch response is delayed',
         text: 'Broker 1 tells broker 3 to truncate to offset 0, but the response is delayed. The response is correct for epoch 2, because the leader does not have “a”.',
+        subject: { topics: ['fetchResponse', 'truncation'], brokers: [1, 3] },
       },
     },
     {

@@ -68,6 +68,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'Broker 1 loses its log',
         text: 'Broker 1 crashes and loses its entire log, which had not been flushed to disk.',
+        subject: { topics: ['disk', 'truncation'], brokers: [1] },
       },
     },
     {

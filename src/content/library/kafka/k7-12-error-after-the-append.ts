@@ -78,6 +78,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'The leader commits alone',
         text: 'The ISR shrinks to {1}, and the leader commits “b” on its own. The high watermark advances to 2. The leader then finds that the ISR is below min.insync.replicas and sends the producer an error.',
+        subject: { topics: ['isr', 'minIsr', 'highWatermark'] },
       },
       question: {
         ask: 'The ISR is about to shrink to {1}, and min.insync.replicas is 2. Under the rule from before Kafka 3.7, what response will the leader send for “b”?',

@@ -57,6 +57,7 @@ export const scenario = defineScenario({
         label: 'different',
         name: 'The logs diverge',
         text: 'The two in-sync replicas now have different records at offset 0. Broker 2 appended “b” in epoch 1, which broker 1 never saw. Broker 1’s next epoch starts at offset 1, so broker 2 truncated nothing.',
+        subject: { topics: ['isr', 'truncation'] },
       },
       question: {
         ask: 'Broker 2 resumes, appends “b” and then follows broker 1. What ends up in broker 2’s log?',

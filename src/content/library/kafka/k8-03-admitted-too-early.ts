@@ -37,6 +37,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: '“a” is committed',
         text: 'The leader commits “a”, but broker 3’s high watermark is still 0. Broker 2 has shut down, and the link from broker 3 to the leader is slow.',
+        subject: { topics: ['highWatermark'] },
       },
     },
     { command: { type: 'crash', node: 1, keep: 0 } },

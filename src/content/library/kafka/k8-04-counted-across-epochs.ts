@@ -48,6 +48,7 @@ export const scenario = defineScenario({
         label: 'counted',
         name: 'A stale leader commits “a”',
         text: 'Broker 1, still in epoch 0, acknowledges “a” based on a fetch from epoch 2. Broker 1 does not know that it was re-elected. It still uses the ISR {1, 2}, while the controller’s ISR is {1}.',
+        subject: { topics: ['produce', 'fetch', 'leaderEpoch'] },
       },
       question: {
         ask: 'Broker 1 resumes in epoch 0 and appends “a”. Broker 2 fetches the record in epoch 2. What is broker 1’s high watermark afterwards?',

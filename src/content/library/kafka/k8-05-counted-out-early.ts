@@ -43,6 +43,7 @@ export const scenario = defineScenario({
         label: 'shrunk',
         name: 'The leader commits too early',
         text: 'After 34 s, the leader proposes the ISR {1} and immediately commits “a”. At that moment, the controller could still elect broker 2, and the leader does not know whether broker 2 has the record.',
+        subject: { topics: ['alterPartition', 'isr', 'highWatermark'] },
       },
       question: {
         ask: 'The leader will ask to remove broker 2 from the ISR, and min.insync.replicas is 2. What will the high watermark be?',

@@ -43,6 +43,7 @@ export const scenario = defineScenario({
         label: 'admitted',
         name: 'A fenced broker joins',
         text: 'Broker 1 is fenced, but it rejoins the ISR a second later. It is fully caught up with the new leader, broker 2. The ISR now has a member that cannot be elected.',
+        subject: { topics: ['isr', 'controller'] },
       },
       question: {
         ask: 'The controller will fence broker 1, which then fetches from the new leader. Every leader or ISR change increases the partition epoch. What will that epoch be after 11 s?',

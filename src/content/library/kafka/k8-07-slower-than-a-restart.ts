@@ -37,6 +37,7 @@ export const scenario = defineScenario({
         label: 'slow',
         name: 'A fetch is delayed',
         text: 'Broker 2 has “a”, but its next fetch takes 18 s to reach the leader. Until that fetch arrives, the leader cannot commit the record.',
+        subject: { topics: ['fetch', 'network'] },
       },
     },
     { command: { type: 'crash', node: 2, keep: 0 } },
@@ -54,6 +55,7 @@ export const scenario = defineScenario({
         label: 'admitted',
         name: 'An empty broker joins',
         text: 'The old fetch arrives, and the leader adds the empty broker 2 to the ISR. The leader then acknowledges “a” with acks=all, although it has the only copy.',
+        subject: { topics: ['isr', 'produce'] },
       },
       question: {
         ask: 'Broker 2 will leave the ISR and register again with an empty log. Then its old fetch arrives. What will the high watermark be?',

@@ -45,6 +45,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'The leader commits alone',
         text: 'The controller fences broker 2, and the leader commits “a” on its own. Consumers can now read a record that broker 2 does not have, even though broker 2 is in the ELR and could be elected.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
       question: {
         ask: 'Broker 2 will leave the ISR, and min.insync.replicas is 2. What will the high watermark be?',

@@ -58,6 +58,7 @@ export const scenario = defineScenario({
         label: 'retried',
         name: 'Each retry adds a copy',
         text: 'The request times out twice, and each retry appends another copy of “a”. A timeout removes nothing from the log. The application sees no error, because the producer retries by itself.',
+        subject: { topics: ['produce'], brokers: [1] },
       },
       question: {
         ask: 'Broker 3 stays paused for 5 s. What will the leader’s log contain by then?',
@@ -77,6 +78,7 @@ export const scenario = defineScenario({
         label: 'committed',
         name: 'All three are committed',
         text: 'All three copies are committed, and the consumer reads “a” three times. The callback runs once and reports offset 2, the last copy. Nothing tells the application about the other two.',
+        subject: { topics: ['read', 'producer'] },
       },
       question: {
         ask: 'Broker 3 resumes and catches up. Which offset will the application’s callback report for “a”?',

@@ -53,6 +53,7 @@ export const scenario = defineScenario({
         label: 'crash',
         name: 'The leader crashes',
         text: 'Broker 1 crashes, and both requests fail with a broken connection. Broker 3 resumes, so both followers now have “a”. The producer cannot know that and will retry both records.',
+        subject: { topics: ['producer'] },
       },
     },
     {
@@ -61,6 +62,7 @@ export const scenario = defineScenario({
         label: 'reordered',
         name: '“a” lands after “b”',
         text: 'The retries reach the new leader in reverse order, so “a” follows “b”. Each failed batch went back to the front of the producer’s queue. Both callbacks report success. Idempotence preserves the order, and so does max.in.flight.requests.per.connection=1.',
+        subject: { topics: ['produce'], brokers: [2] },
       },
       question: {
         ask: 'Broker 2 will be elected, and the producer will retry both records. What will broker 2’s log contain?',

@@ -52,6 +52,7 @@ export const scenario = defineScenario({
         label: 'alone',
         name: 'Both followers shut down',
         text: 'Brokers 2 and 3 shut down, and the ISR shrinks to {1}. That is below min.insync.replicas.',
+        subject: { topics: ['isr', 'minIsr'] },
       },
     },
     { command: { type: 'send', client: 'producer', value: 'a' } },
@@ -61,6 +62,7 @@ export const scenario = defineScenario({
         label: 'rejected',
         name: 'The leader rejects “a”',
         text: 'The leader immediately rejects “a” with NOT_ENOUGH_REPLICAS. The error is retriable, so the producer logs a warning and tries again after a backoff.',
+        subject: { topics: ['produce', 'isr', 'minIsr'] },
       },
     },
     {

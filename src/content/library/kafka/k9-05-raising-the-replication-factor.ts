@@ -48,6 +48,7 @@ export const scenario = defineScenario({
         label: 'adding',
         name: 'Broker 2 is being added',
         text: 'An operator starts a reassignment that adds broker 2 as a replica. Broker 2 starts with an empty log, outside the ISR. Copying takes a while, because its link is slow.',
+        subject: { topics: ['operator', 'isr'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['b'] } },

@@ -40,6 +40,7 @@ export const scenario = defineScenario({
         label: 'frozen',
         name: 'The high watermark stops',
         text: 'Broker 2 shuts down after “a” is committed, and the high watermark stops at 1. The leader still accepts “b” with acks=1, but cannot commit it below min.insync.replicas.',
+        subject: { topics: ['highWatermark', 'minIsr'] },
       },
     },
     { command: { type: 'alterConfig', name: 'retention.ms', value: 10_000 } },
@@ -49,6 +50,7 @@ export const scenario = defineScenario({
         label: 'retention',
         name: 'Retention is lowered',
         text: 'An operator lowers retention.ms to 10 s to free disk space.',
+        subject: { topics: ['operator'] },
       },
     },
     {
@@ -57,6 +59,7 @@ export const scenario = defineScenario({
         label: 'kept',
         name: 'Nothing is deleted',
         text: 'Both records have expired, but the leader deletes nothing. Retention deletes only whole segments that are entirely below the high watermark. With more acks=1 writes, the disk would keep filling up.',
+        subject: { topics: ['highWatermark'] },
       },
       question: {
         ask: 'In 30 s, both records will be older than retention.ms. What will the leader’s log start offset be?',
@@ -75,6 +78,7 @@ export const scenario = defineScenario({
         label: 'deleted',
         name: 'The segment is deleted',
         text: 'Broker 2 rejoins the ISR, and the leader’s next retention check deletes both records. Record “b” was readable only in the short time between its commit and that check.',
+        subject: { topics: ['isr', 'highWatermark'] },
       },
       question: {
         ask: 'Broker 2 returns, and “b” will finally be committed. What will the leader’s log start offset be after the next retention check?',

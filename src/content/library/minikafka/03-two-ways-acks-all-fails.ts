@@ -99,6 +99,7 @@ export const scenario = defineScenario({
         label: 'after',
         name: 'Failed after the append',
         text: 'Broker 2 leaves the ISR, and the waiting request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. In the same step, the high watermark advances to 3. The record becomes readable even though its producer received an error.',
+        subject: { topics: ['produce', 'isr', 'highWatermark'] },
       },
       question: {
         ask: 'A refresh removes broker 2 from the ISR while “c” is waiting. What is the high watermark afterwards?',
@@ -128,6 +129,7 @@ export const scenario = defineScenario({
         label: 'survives',
         name: 'Broker 2 copies “c”',
         text: 'Broker 2 replicates “c” like any other record. As far as the producer knows, the write failed.',
+        subject: { topics: ['fetchResponse'] },
       },
     },
     { command: { type: 'produce', acks: 'all', values: ['c'] } },

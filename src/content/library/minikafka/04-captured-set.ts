@@ -111,6 +111,7 @@ export const scenario = defineScenario({
         label: 'no time-out',
         name: 'The request never times out',
         text: 'Ten seconds pass, and the first request is still waiting. MiniKafka has no request timeout. Kafka would eventually fail the request with REQUEST_TIMED_OUT.',
+        subject: { topics: ['producer'] },
       },
     },
     {
@@ -119,6 +120,7 @@ export const scenario = defineScenario({
         label: 'complete',
         name: '“a” is acknowledged',
         text: 'Broker 3 finally fetches, and the leader acknowledges “a”. Every broker in the captured set now has the record.',
+        subject: { topics: ['fetchResponse', 'produce'] },
       },
       question: {
         ask: 'Now every follower fetches. Which brokers are in the ISR afterwards?',

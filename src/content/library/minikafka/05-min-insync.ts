@@ -65,6 +65,7 @@ export const scenario = defineScenario({
         label: 'acks=0',
         name: 'acks=0 is accepted',
         text: 'The leader also appends an acks=0 write, which gets no response. If you monitored only the request rate, the partition would look healthy.',
+        subject: { topics: ['produce'], brokers: [1] },
       },
     },
     {

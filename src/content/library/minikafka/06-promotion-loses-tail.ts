@@ -75,6 +75,7 @@ export const scenario = defineScenario({
         label: 'promote',
         name: 'Broker 2 becomes the leader',
         text: 'Broker 2 becomes the leader without “paid”, so that record is lost. The producer already has its acknowledgement and is never notified of the loss.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
       question: {
         ask: 'Broker 2 is about to be promoted. What is broker 1’s log end offset right after the promotion?',
@@ -121,6 +122,7 @@ export const scenario = defineScenario({
         label: 'reuse',
         name: 'Offset 1 is reused',
         text: 'The new leader assigns offset 1 to a different record. An application that saved offset 1 as the position of “paid” now points to “next”.',
+        subject: { topics: ['produce', 'truncation'] },
       },
     },
   ],

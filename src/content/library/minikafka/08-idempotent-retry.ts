@@ -46,6 +46,7 @@ export const scenario = defineScenario({
         label: 'open',
         name: 'The producer gets an ID',
         text: 'The producer “shop” gets producer ID 1 and producer epoch 0. Every batch carries both values, along with the sequence number of its first record.',
+        subject: { topics: ['producer', 'sequenceNumbers'] },
       },
     },
     {
@@ -59,6 +60,7 @@ export const scenario = defineScenario({
         label: 'send',
         name: '“a” is sent with sequence 0',
         text: 'The leader appends “a” with sequence 0 and waits for broker 2.',
+        subject: { topics: ['produce', 'sequenceNumbers'] },
       },
     },
     {
@@ -67,6 +69,7 @@ export const scenario = defineScenario({
         label: 'fail',
         name: 'The write fails after append',
         text: 'Broker 2 leaves the ISR, and the request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. The producer cannot tell whether the record will survive, so it retries.',
+        subject: { topics: ['produce', 'isr'] },
       },
     },
     {
@@ -80,6 +83,7 @@ export const scenario = defineScenario({
         label: 'retry',
         name: 'The retry is deduplicated',
         text: 'The leader recognizes the retry and returns the original offset without appending anything. MiniKafka skips the ISR check for duplicates, so this acknowledgement does not mean that “a” has a second copy.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'The producer resends the same batch with acks=all while the ISR is {1}. What happens to the request?',
@@ -108,6 +112,7 @@ export const scenario = defineScenario({
         label: 'refused',
         name: 'A new batch is rejected',
         text: 'The leader rejects the new record “b” with NOT_ENOUGH_REPLICAS. A rejected batch does not use up a sequence number, so the leader still expects sequence 1.',
+        subject: { topics: ['produce', 'minIsr', 'sequenceNumbers'], brokers: [1] },
       },
     },
     {
@@ -129,6 +134,7 @@ export const scenario = defineScenario({
         label: 'next',
         name: 'The producer retries “b”',
         text: 'The leader now appends “b” with sequence 1 and waits for broker 2.',
+        subject: { topics: ['produce', 'sequenceNumbers'] },
       },
     },
     {
@@ -137,6 +143,7 @@ export const scenario = defineScenario({
         label: 'answer',
         name: 'No duplicates',
         text: 'Both logs contain “a” and “b” exactly once, despite two retries.',
+        subject: { topics: ['produce', 'sequenceNumbers'] },
       },
     },
     {
@@ -150,6 +157,7 @@ export const scenario = defineScenario({
         label: 'gap',
         name: 'A sequence gap is rejected',
         text: 'The leader rejects sequence 3 with OUT_OF_ORDER_SEQUENCE, because it expects sequence 2. A gap means that an earlier batch never arrived.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'The last sequence number was 1. What happens when “d” arrives with sequence 3?',
@@ -167,6 +175,7 @@ export const scenario = defineScenario({
         label: 'reopen',
         name: 'A second producer starts',
         text: 'A second instance of “shop” starts and gets producer epoch 1. It keeps producer ID 1, so the first instance is now fenced.',
+        subject: { topics: ['producer', 'sequenceNumbers'] },
       },
     },
     {
@@ -180,6 +189,7 @@ export const scenario = defineScenario({
         label: 'fenced',
         name: 'The old producer is fenced',
         text: 'The leader rejects a write from the first instance with PRODUCER_FENCED. The sequence number is correct, but the producer epoch is stale. Producer epochs fence old producers just as leader epochs fence old leaders.',
+        subject: { topics: ['produce', 'sequenceNumbers'], brokers: [1] },
       },
       question: {
         ask: 'The first instance sends “c” with sequence 2 and producer epoch 0. What happens to the request?',

@@ -57,6 +57,7 @@ export const scenario = defineScenario({
         label: 'restart',
         name: 'The high watermark drops',
         text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log of any replica, even one outside the ISR. Kafka saves the high watermark in a checkpoint file.',
+        subject: { topics: ['highWatermark'] },
       },
       question: {
         ask: 'The logs end at offsets 2 and 0. What is the high watermark after the cluster restarts?',
@@ -105,6 +106,7 @@ export const scenario = defineScenario({
         label: 'level',
         name: 'Broker 2 catches up',
         text: 'Broker 2 catches up, and both logs end at offset 2.',
+        subject: { topics: ['fetchResponse', 'logEndOffset'] },
       },
     },
     {
@@ -113,6 +115,7 @@ export const scenario = defineScenario({
         label: 'harmless',
         name: 'A harmless restart',
         text: 'The cluster crashes and restarts, but this time the high watermark stays at 2. A restart lowers the high watermark only if a replica is missing committed records. Scenario 6.12 shows how that can lose data.',
+        subject: { topics: ['highWatermark'] },
       },
       question: {
         ask: 'Both logs now end at offset 2. What is the high watermark after a crash and restart?',

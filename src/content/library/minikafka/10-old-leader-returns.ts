@@ -83,6 +83,7 @@ export const scenario = defineScenario({
         label: 'answered',
         name: '“new” is acknowledged early',
         text: 'The leader acknowledges “new” with acks=all, although no follower has fetched it. Both logs end at offset 2, so MiniKafka mistakes broker 1’s “old” for a copy of “new”. This violates two invariants.',
+        subject: { topics: ['produce', 'truncation'] },
       },
       question: {
         ask: 'The producer sends “new” with acks=all, and no follower fetches. What happens to the request?',
@@ -119,6 +120,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: '“new” is lost',
         text: 'Broker 1 becomes the leader again, and “new” is lost. The promotion was allowed because broker 1 is in the ISR. Yet “new” had been acknowledged with acks=all and read by a consumer.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
     },
     {

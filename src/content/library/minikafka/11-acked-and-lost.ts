@@ -42,6 +42,7 @@ export const scenario = defineScenario({
         label: 'promote',
         name: 'Broker 2 becomes the leader',
         text: 'Broker 2 becomes the leader with an empty log. Only broker 1 has “a”, so that acks=1 record is lost.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
     },
     {
@@ -116,6 +117,7 @@ export const scenario = defineScenario({
         label: 'lost',
         name: '“z” is lost',
         text: 'Broker 3 becomes the leader without “z”, so an acknowledged acks=all record is lost. The promotion was allowed because broker 3 is in the ISR.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
       question: {
         ask: 'Broker 3 is in the ISR and is about to be promoted. What happens to “z”, which was acknowledged with acks=all?',

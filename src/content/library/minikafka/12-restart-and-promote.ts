@@ -67,6 +67,7 @@ export const scenario = defineScenario({
         label: 'restart',
         name: 'The high watermark drops',
         text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log, and broker 3’s log is empty. Both ISR members still have “paid”.',
+        subject: { topics: ['highWatermark'] },
       },
       question: {
         ask: 'The three logs end at offsets 1, 1 and 0. Which brokers are in the ISR after the cluster restarts?',
@@ -87,6 +88,7 @@ export const scenario = defineScenario({
         label: 'promote',
         name: 'The new leader truncates',
         text: 'Broker 2 is promoted and truncates its own log to the high watermark, deleting “paid”. Kafka does the opposite: the new leader keeps its whole log, and the followers adjust theirs to match.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
       question: {
         ask: 'Broker 2 has “paid” and is promoted while the high watermark is 0. What is its log end offset afterwards?',

@@ -120,6 +120,7 @@ export const scenario = defineScenario({
         label: 'restart',
         name: 'The high watermark drops',
         text: 'A restart drops the high watermark to 0, the end of the shortest log. This violates two invariants, but it also makes it possible to repair broker 3.',
+        subject: { topics: ['highWatermark'] },
       },
     },
     {

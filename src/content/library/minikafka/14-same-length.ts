@@ -40,6 +40,7 @@ export const scenario = defineScenario({
         label: 'promote',
         name: 'Broker 2 becomes the leader',
         text: 'Broker 2 becomes the leader in epoch 1 with an empty log. The acknowledged record “old” is lost, which is a known risk of acks=1.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
     },
     {
@@ -48,6 +49,7 @@ export const scenario = defineScenario({
         label: 'new',
         name: 'The logs diverge',
         text: 'Broker 2 appends “new” at offset 0 and acknowledges the acks=all write immediately. The leader alone satisfies min.insync.replicas=1. Offset 0 is now committed, but the two brokers have different records there.',
+        subject: { topics: ['produce', 'truncation'] },
       },
       question: {
         ask: 'The ISR is {2}, and min.insync.replicas is 1. What happens when the producer sends “new” with acks=all?',
@@ -65,6 +67,7 @@ export const scenario = defineScenario({
         label: 'unnoticed',
         name: 'Broker 1 rejoins the ISR',
         text: 'Broker 1 rejoins the ISR with “old” where the leader has “new”. Both logs end at offset 1, so broker 1 appears to be caught up. Kafka would compare leader epochs here and truncate “old”.',
+        subject: { topics: ['isr', 'truncation'] },
       },
       question: {
         ask: 'Broker 1 has “old” and the leader has “new”, both at offset 0. Which brokers are in the ISR after a fetch round?',
@@ -89,6 +92,7 @@ export const scenario = defineScenario({
         label: 'back',
         name: '“new” is lost',
         text: 'Broker 1 becomes the leader again, and “new” is lost. That record had been acknowledged with acks=all and read by a consumer.',
+        subject: { topics: ['leaderEpoch', 'truncation'] },
       },
     },
     {
