@@ -41,6 +41,38 @@ test('two recordings of a scenario are identical, byte for byte', FULL, async ()
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 });
 
+test(
+  'a playlist is joined into one video that plays, the same every time',
+  FULL,
+  async ({ page }) => {
+    const list = join(folder, 'talk.playlist.json');
+    const items = ['log-truncation', 'leader-failover'].map((scenarioId) => ({
+      modelId: 'kafka',
+      scenarioId,
+      beat: 'start',
+    }));
+    writeFileSync(list, JSON.stringify({ title: 'A talk', items }));
+    const videos: Buffer[] = [];
+    while (videos.length < 2) {
+      expectSuccess(
+        await record([list, '--join', '--size', '320x180', '--seconds', '4', '--fps', '3']),
+      );
+      videos.push(readFileSync(join(folder, 'talk.playlist.webm')));
+    }
+    expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
+
+    await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+    const talk = page.getByRole('article', { name: 'A talk' });
+    await expect(talk.getByRole('button')).toHaveText([/^8 /, /^6 /]);
+    await talk.getByRole('button').last().click();
+    const video = talk.locator('video');
+    await expect
+      .poll(() => video.evaluate((one: HTMLVideoElement) => one.currentTime))
+      .toBeGreaterThan(4);
+    expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(8, 1);
+  },
+);
+
 test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
   expectSuccess(await record(SHORT));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
@@ -235,7 +267,7 @@ test(
 test('a comparison and a lesson file are recorded, and the lesson’s text stays text', async () => {
   const markup = '<u>x</u>';
   const file = join(folder, 'markup.lesson.json');
-  const beat = { name: markup, text: `${markup} --> & more.` };
+  const beat = { name: `${markup}\u001b[31m`, text: `${markup} --> & more.` };
   const steps = [
     {
       command: { type: 'produce', acks: '1', values: [markup] },
@@ -256,5 +288,6 @@ test('a comparison and a lesson file are recorded, and the lesson’s text stays
   );
   expect(read('markup.lesson.vtt')).toContain('&lt;u&gt;x&lt;/u&gt; --&gt; &amp; more.');
   expect(read('index.html')).toContain('&lt;u&gt;x&lt;/u&gt;');
-  expect(read('index.html') + read('markup.lesson.vtt')).not.toContain('<u>');
+  const texts = ['index.html', 'markup.lesson.vtt', 'markup.lesson.md'].map(read);
+  expect(texts.join().replaceAll('\n', '')).not.toMatch(/<u>|\p{Cc}/u);
 });

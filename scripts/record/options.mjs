@@ -5,6 +5,7 @@ const FORMATS = ['webm', 'mp4', 'gif'];
 const SIZES = ['1280x720', '1920x1080', '3840x2160'];
 
 export const OPTIONS_HELP = `  --course          only the ten lessons of the course
+  --join            with --course or one playlist: also joins the videos into one, with a chapter for each
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
                     with --live of the form 16:9, from 1280x720
@@ -27,6 +28,7 @@ export function optionsOf(args) {
     allowPositionals: true,
     options: {
       course: { type: 'boolean', default: false },
+      join: { type: 'boolean', default: false },
       model: { type: 'string' },
       size: { type: 'string', default: '1280x720' },
       fps: { type: 'string', default: '30' },
@@ -49,6 +51,12 @@ export function optionsOf(args) {
     throw new Error(
       '--course records the ten lessons and cannot be combined with a scenario, --model, --live or --check',
     );
+  if (values.join && !values.course && positionals.length !== 1)
+    throw new Error('--join needs --course or one playlist');
+  if (values.join && (values.check || values.model !== undefined))
+    throw new Error('--join cannot be combined with --model or --check');
+  if (values.join && values.format === 'gif')
+    throw new Error('--join needs --format webm or mp4, because a GIF has no chapters');
   if (isLive && (values.check || values.model !== undefined || positionals.length > 0))
     throw new Error('--live names what is recorded: no scenario, model or check goes with it');
   // The page is laid out for the smallest of these; smaller letters could not be read.

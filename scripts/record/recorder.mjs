@@ -26,7 +26,12 @@ async function record({ root, page, mediabunny }, args, resolveNames) {
   // Ctrl+C abandons the current video and deletes its file.
   const stop = new AbortController();
   try {
-    const named = await resolveNames(options.scenarios);
+    const { subjects: named, playlist } = await resolveNames(options.scenarios);
+    if (options.join && !options.course && playlist === null)
+      throw new Error(
+        `--join needs --course or one playlist, and “${options.scenarios[0]}” is not a playlist`,
+      );
+    options.playlist = playlist;
     options.scenarios = named.filter((one) => typeof one === 'string');
     options.runs = named.filter((one) => typeof one !== 'string');
     if (options.check && options.runs.length > 0) throw new Error('--check takes no run files');

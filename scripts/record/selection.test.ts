@@ -16,6 +16,15 @@ test('--course selects the ten lessons in order', () => {
   expect(scenariosOf(catalogue, optionsOf([]))).toHaveLength(scenarios.length);
 });
 
+test.each([
+  [['--join'], 'needs --course or one playlist'],
+  [['--join', 'one.json', 'two.json'], 'needs --course or one playlist'],
+  [['--join', 'talk.json', '--check'], 'cannot be combined'],
+  [['--join', '--course', '--format', 'gif'], 'a GIF has no chapters'],
+])('%j is rejected', (args, message) => {
+  expect(() => optionsOf(args)).toThrow(message);
+});
+
 test.each([['slow-follower'], ['--model', 'kafka'], ['--live', 'tour.mjs'], ['--check']])(
   '--course cannot be combined with %s',
   (...args) => {

@@ -8,6 +8,8 @@ import { openGif } from './gif.mjs';
 import { progressOf } from './progress.mjs';
 import { openStage } from './stage.mjs';
 
+const COURSE = { id: 'course', title: 'The whole course' };
+
 /**
  * Films what the options name, one after the other. Answers what each took: seconds of work and of video, and bytes.
  * Throws with scenario and frame when one fails.
@@ -18,6 +20,7 @@ export async function recordScenarios(site, options, signal) {
   mkdirSync(out, { recursive: true });
   const stage = await openStage(site, options);
   const works = [];
+  const parts = [];
   try {
     const catalogue = await stage.catalogue();
     const order = scenariosOf(catalogue, { scenarios: [], model: null });
@@ -37,7 +40,7 @@ export async function recordScenarios(site, options, signal) {
       const id = subject.id ?? script.scenario.id;
       const place = wanted.length === 1 ? '' : ` (${at + 1} of ${wanted.length})`;
       const name = `${id}${place}`;
-      const { entry, work } = await filmOne({
+      const { entry, work, shots } = await filmOne({
         site,
         stage,
         script,
@@ -50,11 +53,39 @@ export async function recordScenarios(site, options, signal) {
       });
       addToGallery(out, entry, order);
       works.push(work);
+      if (options.join) parts.push({ id, script, shots, ms: work.length * 1_000 });
     }
+    if (options.join)
+      addToGallery(out, await joinAll({ site, parts, options, out, signal }), order);
     return works;
   } finally {
     await stage.close().catch(() => undefined);
   }
+}
+
+/** Joins the recorded videos in the order of the course or the playlist. Returns the entry for the gallery. */
+async function joinAll({ site, parts, options, out, signal }) {
+  const { writeJoinedVideo } = await importTypeScript('scripts/record/join.ts');
+  const { format, fps, width, height, playlist } = options;
+  const { id, title, chapters } = playlist ?? { ...COURSE, chapters: parts };
+  const seconds = parts.reduce((sum, { ms }) => sum + ms / 1_000, 0);
+  const progress = progressOf(id, Math.round(seconds * fps));
+  const { bytes, entry } = await writeJoinedVideo({
+    id,
+    title,
+    parts: chapters.map((chapter) => ({
+      ...parts.find((part) => part.id === chapter.id),
+      ...chapter,
+    })),
+    folder: out,
+    format,
+    fps,
+    mediabunny: site.mediabunny,
+    signal,
+    onProgress: progress.at,
+  });
+  progress.done(`${seconds.toFixed(1)} s of video joined, ${(bytes / 1e6).toFixed(1)} MB`);
+  return { ...entry, width, height };
 }
 
 /** A comparison is named by its URL hash, such as `kips/lost-record`. */
@@ -152,5 +183,5 @@ async function filmOne({ site, stage, script, plan, options, out, signal, id, na
       label: plan.printable(text),
     })),
   };
-  return { entry, work };
+  return { entry, work, shots };
 }

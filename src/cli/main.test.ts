@@ -35,7 +35,7 @@ async function cli(args: string[], stdin = '') {
       Promise.resolve({
         OPTIONS_HELP: '  --fps N',
         async record(names, resolveNames) {
-          recorded = JSON.stringify(await resolveNames(names));
+          recorded = JSON.stringify((await resolveNames(names)).subjects);
           return 0;
         },
       }),

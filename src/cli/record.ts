@@ -1,9 +1,10 @@
 import { linkRouteOf } from '../files/link-route';
 import { links } from '../files/messages/links';
+import { readAs, type Source } from '../files/read-file';
 import { fileNameOf } from '../i18n/file-name';
 import { differs } from '../worker/links/checksum';
-import { playablesOf, replay } from './sources';
-import type { Context, RunToRecord, Subcommand } from './subcommand';
+import { inputOf, playablesIn, replay } from './sources';
+import type { Context, PlaylistToJoin, ResolvedNames, RunToRecord, Subcommand } from './subcommand';
 
 /** The end of a comparison's URL. A file in a folder of the same name has an extension that no comparison has. */
 const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
@@ -25,16 +26,18 @@ ${OPTIONS_HELP}`;
 };
 
 /** A scenario becomes its id. The video of a run or a lesson is named after its file. */
-async function resolveNames(names: readonly string[], context: Context) {
+async function resolveNames(names: readonly string[], context: Context): Promise<ResolvedNames> {
   const resolved: (string | RunToRecord)[] = [];
   const taken = new Set<string>();
+  let playlist: PlaylistToJoin | null = null;
   for (const name of names) {
     const route = linkRouteOf(name);
     if (route?.kind === 'comparison' || COMPARISON.test(name)) {
       resolved.push(route?.hash ?? name);
       continue;
     }
-    for (const playable of await playablesOf(name, context)) {
+    const input = await inputOf(name, context);
+    for (const playable of await playablesIn(input)) {
       if ('scenario' in playable) {
         resolved.push(playable.scenario.id);
         continue;
@@ -60,6 +63,20 @@ async function resolveNames(names: readonly string[], context: Context) {
       };
       resolved.push(kind === 'lesson' ? { ...file, isLesson: true } : file);
     }
+    if (names.length === 1 && 'source' in input && input.source.kind === 'playlist') {
+      playlist = playlistToJoin(input.source, resolved);
+    }
   }
-  return resolved;
+  return { subjects: resolved, playlist };
+}
+
+/** `subjects` has the playlist's scenarios, each once, in the order of their first steps. */
+function playlistToJoin(source: Source, subjects: ResolvedNames['subjects']): PlaylistToJoin {
+  const { title } = readAs('playlist', source);
+  const stem = source.name?.replace(/(\.playlist)?\.\w+$/, '') ?? title;
+  const chapters = subjects.map((subject) => ({
+    id: typeof subject === 'string' ? subject : subject.id,
+    section: null,
+  }));
+  return { id: fileNameOf(stem, 'playlist'), title, chapters };
 }

@@ -18,8 +18,22 @@ export interface Recorder {
   /** Resolves with the exit code. `resolveNames` turns its positional arguments into what is recorded. */
   record(
     args: readonly string[],
-    resolveNames: (names: readonly string[]) => Promise<readonly (string | RunToRecord)[]>,
+    resolveNames: (names: readonly string[]) => Promise<ResolvedNames>,
   ): Promise<number>;
+}
+
+export interface ResolvedNames {
+  /** A string is a scenario's id or the end of a comparison's URL. */
+  readonly subjects: readonly (string | RunToRecord)[];
+  /** Null unless the only name is a playlist. */
+  readonly playlist: PlaylistToJoin | null;
+}
+
+/** How the videos of a playlist's scenarios are joined. Each `id` is the stem of a video's file name. */
+export interface PlaylistToJoin {
+  readonly id: string;
+  readonly title: string;
+  readonly chapters: readonly { readonly id: string; readonly section: string | null }[];
 }
 
 /** A run file or a lesson file for the recorder. `id` is the stem of the video's file name. */

@@ -4,6 +4,7 @@ import { messages, type Value } from '../../../../i18n/messages';
 export const videoCaptions = messages('video-captions', {
   answer: (letter: Value, text: Value) => `Answer ${letter}. ${text}`,
   frame: (index: Value, time: Value, sentence: Value) => `Frame ${index}, ${time}: ${sentence}`,
+  sectionChapter: (section: Value, title: Value) => `${section}: ${title}`,
   end: 'End',
   question: (ask: Value) => `**Question.** ${ask}`,
   transcriptAnswer: (letter: Value, label: Value) => `**Answer ${letter}:** ${label}`,

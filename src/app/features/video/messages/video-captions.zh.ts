@@ -5,6 +5,7 @@ import type { Translation } from '../../../../i18n/messages';
 export const videoCaptions: Translation<typeof english> = {
   answer: (letter, text) => `答案 ${letter}。${text}`,
   frame: (index, time, sentence) => `第 ${index} 帧，${time}：${sentence}`,
+  sectionChapter: (section, title) => `${section}：${title}`,
   end: '结尾',
   question: (ask) => `**问题。** ${ask}`,
   transcriptAnswer: (letter, label) => `**答案 ${letter}：** ${label}`,
