@@ -6,8 +6,8 @@ import type { Shot } from './script';
 const BITRATE = 1_500_000;
 const PIXELS = 1_280 * 720;
 
-/** The share of its bitrate that a video uses, given that it is mostly static. */
-const TAKEN = { webm: 0.33, mp4: 0.25 } as const;
+/** The share of its bitrate that a video uses while the stage moves, and while it stands still. */
+const TAKEN = { webm: { moving: 0.95, still: 0.2 }, mp4: { moving: 0.4, still: 0.2 } } as const;
 /** Bytes of a picture of 1280x720 in a GIF: the first one, and one that differs from the one before. */
 const GIF = { first: 55_000, change: 5_500 };
 
@@ -32,7 +32,11 @@ export function estimatedBytes(
   },
 ): number {
   const { format, width, height, fps } = file;
-  if (format !== 'gif') return (TAKEN[format] * bitrateOf(file) * videoMs(shots)) / 8_000;
-  const changes = (videoMs(shots.filter(({ moves }) => moves)) * fps) / 1_000;
+  const movingMs = videoMs(shots.filter(({ moves }) => moves));
+  if (format !== 'gif') {
+    const { moving, still } = TAKEN[format];
+    return ((moving * movingMs + still * (videoMs(shots) - movingMs)) * bitrateOf(file)) / 8_000;
+  }
+  const changes = (movingMs * fps) / 1_000;
   return (GIF.first + GIF.change * changes) * Math.sqrt((width * height) / PIXELS);
 }
