@@ -36,7 +36,10 @@
   const index = $derived(moment?.frame.index ?? 0);
   const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
   const beats = $derived(agendaOfStops(stops));
-  const at = $derived(reachedStep(stops, index) ?? 0);
+  // The progress bar names the step whose caption is shown, also on the way to it.
+  const at = $derived(
+    reachedStep(stops, Math.max(index, words.kind === 'text' ? words.at : 0)) ?? 0,
+  );
   const question = $derived(
     words.kind === 'question'
       ? (run?.questions.find(({ askedAt }) => askedAt === words.at) ?? null)
@@ -45,9 +48,9 @@
   const head = $derived(
     [scenario?.number ?? '', run?.modelTitle ?? ''].filter(Boolean).join(' · '),
   );
-  const text = $derived(words.kind === 'text' ? words.text : (moment?.frame.sentence ?? ''));
+  const text = $derived(words.kind === 'text' ? words.text : '');
   const letter = $derived(words.kind === 'text' ? words.letter : null);
-  const lead = $derived(captionHeadingOf(words, index, run?.questions ?? []));
+  const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
 </script>
 
 <div

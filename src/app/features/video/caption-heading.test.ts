@@ -5,16 +5,18 @@ import { captionHeadingOf } from './caption-heading';
 
 function leadsAt(at: number): readonly string[] {
   const shots = shotsOf(SCRIPT, 1).filter(
-    ({ frame, words }) => frame === at && words.kind === 'text',
+    ({ frame, words }) => frame === Math.ceil(at) && words.kind === 'text',
   );
   return [...new Set(shots.map(({ words }) => captionHeadingOf(words, at, SCRIPT.questions)))];
 }
 
 test('narration is marked as ahead until the video reaches its step', () => {
   expect(leadsAt(1)).toEqual(['By the end of this step:']);
+  expect(leadsAt(1.9)).toEqual(['By the end of this step:']);
   expect(leadsAt(2)).toEqual(['']);
 });
 
-test('an answer names its choice', () => {
+test('an answer names its choice from its first motion on', () => {
+  expect(leadsAt(3.5)).toEqual(['Answer: yes & at once']);
   expect(leadsAt(5)).toEqual(['Answer: yes & at once']);
 });
