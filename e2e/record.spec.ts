@@ -51,7 +51,13 @@ test(
       scenarioId,
       beat: 'start',
     }));
-    writeFileSync(list, JSON.stringify({ title: 'A talk', items }));
+    writeFileSync(
+      list,
+      JSON.stringify({
+        title: 'A talk',
+        items: [{ slide: 'section', heading: 'Faults' }, ...items],
+      }),
+    );
     const videos: Buffer[] = [];
     while (videos.length < 2) {
       expectSuccess(
@@ -63,7 +69,7 @@ test(
 
     await page.goto(pathToFileURL(join(folder, 'index.html')).href);
     const talk = page.getByRole('article', { name: 'A talk' });
-    await expect(talk.getByRole('button')).toHaveText([/^8 /, /^6 /]);
+    await expect(talk.getByRole('button')).toHaveText([/^Faults: 8 /, /^Faults: 6 /]);
     await talk.getByRole('button').last().click();
     const video = talk.locator('video');
     await expect

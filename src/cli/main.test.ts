@@ -35,7 +35,7 @@ async function cli(args: string[], stdin = '') {
       Promise.resolve({
         OPTIONS_HELP: '  --fps N',
         async record(names, resolveNames) {
-          recorded = JSON.stringify((await resolveNames(names)).subjects);
+          recorded = JSON.stringify(await resolveNames(names));
           return 0;
         },
       }),
@@ -141,11 +141,34 @@ describe('run', () => {
 test('record passes scenarios and files to the recorder, each file under a name of its own', async () => {
   const run = file('My run.isrscope.json', EXPORTED_RUN);
   const { stdout } = await cli(['record', file('list.json', PLAYLIST), run, run]);
-  expect(JSON.parse(stdout)).toMatchObject([
-    'slow-follower',
-    { id: 'my-run.run' },
-    { id: 'my-run.2.run' },
-  ]);
+  expect(JSON.parse(stdout)).toMatchObject({
+    subjects: ['slow-follower', { id: 'my-run.run' }, { id: 'my-run.2.run' }],
+    playlist: null,
+  });
+});
+
+test('record skips a playlist’s slides, and gives each scenario the section of its first step', async () => {
+  const step = (scenarioId: string) => ({ modelId: 'kafka', scenarioId, beat: 'start' });
+  const items = [
+    { slide: 'title', heading: 'Welcome' },
+    step('log-truncation'),
+    { slide: 'section', heading: 'Faults' },
+    step('log-truncation'),
+    step('slow-follower'),
+    { slide: 'summary', heading: 'Remember' },
+  ];
+  const talk = file('Monday.playlist.json', JSON.stringify({ title: 'A talk', items }));
+  expect(JSON.parse((await cli(['record', talk])).stdout)).toEqual({
+    subjects: ['log-truncation', 'slow-follower'],
+    playlist: {
+      id: 'monday.playlist',
+      title: 'A talk',
+      chapters: [
+        { id: 'log-truncation', section: null },
+        { id: 'slow-follower', section: 'Faults' },
+      ],
+    },
+  });
 });
 
 test('run, record and link accept a playlist with slides', async () => {
@@ -155,7 +178,9 @@ test('run, record and link accept a playlist with slides', async () => {
   const link = (await cli(['link', talk])).stdout.trim();
   expect((await identify(link, null)).text).toContain(JSON.stringify(slide));
   expect(await cli(['run', link])).toEqual(await cli(['run', 'slow-follower']));
-  expect(JSON.parse((await cli(['record', talk])).stdout)).toEqual(['slow-follower']);
+  expect(JSON.parse((await cli(['record', talk])).stdout)).toMatchObject({
+    subjects: ['slow-follower'],
+  });
   expect(await cli(['run', '-'], JSON.stringify({ items: [slide] }))).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('has slides but no steps') as string,
@@ -203,9 +228,9 @@ describe('link', () => {
       expect(await cli(['run', await linkOf(text)])).toEqual(await cli(['run', '-'], text));
     }
     const link = await linkOf(EXPORTED_RUN);
-    expect(JSON.parse((await cli(['record', link])).stdout)).toMatchObject([
-      { code: link.split('/').at(-1) },
-    ]);
+    expect(JSON.parse((await cli(['record', link])).stdout)).toMatchObject({
+      subjects: [{ code: link.split('/').at(-1) }],
+    });
     expect(await cli(['run', `${BASE}#/kafka/slow-follower/3`])).toEqual(
       await cli(['run', 'slow-follower']),
     );

@@ -2,6 +2,7 @@ import { linkRouteOf } from '../files/link-route';
 import { links } from '../files/messages/links';
 import { readAs, type Source } from '../files/read-file';
 import { fileNameOf } from '../i18n/file-name';
+import { isSlide } from '../lessons/playlist';
 import { differs } from '../worker/links/checksum';
 import { inputOf, playablesIn, replay } from './sources';
 import type { Context, PlaylistToJoin, ResolvedNames, RunToRecord, Subcommand } from './subcommand';
@@ -72,11 +73,18 @@ async function resolveNames(names: readonly string[], context: Context): Promise
 
 /** `subjects` has the playlist's scenarios, each once, in the order of their first steps. */
 function playlistToJoin(source: Source, subjects: ResolvedNames['subjects']): PlaylistToJoin {
-  const { title } = readAs('playlist', source);
+  const { title, items } = readAs('playlist', source);
+  const sections = new Map<string, string | null>();
+  let section: string | null = null;
+  for (const item of items) {
+    if (isSlide(item)) section = item.slide === 'section' ? item.heading.trim() || null : section;
+    else if (!sections.has(item.scenarioId)) sections.set(item.scenarioId, section);
+  }
+  const sectionAt = [...sections.values()];
   const stem = source.name?.replace(/(\.playlist)?\.\w+$/, '') ?? title;
-  const chapters = subjects.map((subject) => ({
+  const chapters = subjects.map((subject, at) => ({
     id: typeof subject === 'string' ? subject : subject.id,
-    section: null,
+    section: sectionAt[at] ?? null,
   }));
   return { id: fileNameOf(stem, 'playlist'), title, chapters };
 }
