@@ -120,6 +120,7 @@ test('a playlist and the list are accessible, and a double click removes one ite
   await page.getByRole('button', { name: `Remove 2, ${SHRINK}` }).dblclick();
   expect(await stepNames(page)).toEqual([APPEND, REJECT, COMMITTED, WAITING]);
   await page.getByRole('button', { name: `Undo the removal of “${SHRINK}”` }).click();
+  await page.getByRole('button', { name: 'Summary slide' }).click();
   for (const place of ['a playlist', 'the list']) {
     await page.setViewportSize({ width: 1280, height: 720 });
     expect(await violationsInBothThemes(page), place).toEqual([]);

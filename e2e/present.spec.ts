@@ -73,7 +73,9 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
     await expect(question).toBeHidden();
     await expect(page.getByTestId('answer')).toHaveText('B');
     await expect(page.getByTestId('lead')).toHaveText('Answer: NOT_ENOUGH_REPLICAS');
-    await expect(audienceCaption(page)).toContainText('Broker 1 rejects “two”');
+    await expect(audienceCaption(page)).toContainText(
+      /^The leader rejects an acks=all write.*safely retry/,
+    );
     await page.keyboard.press('p');
     await expect(simulator.title).toBeVisible();
   });

@@ -22,7 +22,7 @@ export async function presentationProblems(
   const { page } = simulator;
   await present(simulator, '#/minikafka/shrink-recover-fence/0');
   const problems: string[] = [];
-  for (const { id, modelId, steps } of scenarios) {
+  for (const { id, modelId, steps, conclusion } of scenarios) {
     const hash = `#/${modelId}/${id}/0`;
     await page.evaluate((to) => {
       location.hash = to;
@@ -32,10 +32,11 @@ export async function presentationProblems(
     await expect(currentStep(page)).toBeVisible();
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, minFontPx, small);
-    // No step or question was left out. The opening counts as a step.
+    // No step or question was left out. The opening counts as a step, and so does a lesson's takeaway.
     expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
       id,
-      beats: 1 + steps.filter(({ beat }) => beat !== undefined).length,
+      beats:
+        (conclusion === undefined ? 1 : 2) + steps.filter(({ beat }) => beat !== undefined).length,
       questions: steps.filter(({ question }) => question !== undefined).length,
     });
     problems.push(...walked.problems.map((problem) => `${id}, ${problem}`));
@@ -64,10 +65,12 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
       const unit = small ? 1 : Math.min(width / 1280, height / 720);
       const stageBottom = (height * 520) / 720;
       const leastDrawn = small ? 11 : least * unit;
+      const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
       /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
       const boundsOf = (
         drawn: boolean,
       ): { top: number; bottom: number; left: number; right: number } => {
+        if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
         if (!small) {
           return {
             top: drawn ? -1 : stageBottom - 1,
@@ -136,7 +139,9 @@ async function walk(page: Page, minFontPx: number, small: boolean): Promise<Walk
         return [
           ...(root.scrollWidth > width || root.scrollHeight > height ? ['the page scrolls'] : []),
           // An empty stage would pass the other checks.
-          ...(texts.filter(({ drawn }) => drawn).length < 12 ? ['the stage is not there'] : []),
+          ...(!showsSlide() && texts.filter(({ drawn }) => drawn).length < 12
+            ? ['the stage is not there']
+            : []),
           ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
           ...texts
             .filter(({ drawn, px }) => px < (drawn ? leastDrawn : least * unit) - 0.1)

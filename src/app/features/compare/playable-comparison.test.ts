@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
+import { CAPTION_MS } from '../../run/pacing';
 import { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { fakeClock, PAINT_MS, pass, stubPaints } from '../../run/testing/paints';
@@ -87,4 +88,24 @@ test('Play stops at the first instant that cannot be loaded, also with reduced m
   await pass(PAINT_MS);
   expect(comparison.problem).toBe('It broke.');
   expect(player.playing).toBe(false);
+});
+
+test('each run’s sentence stays for two seconds of playback, and a difference shows its own', async () => {
+  const { comparison, player, first } = await open();
+  const sentences = () => comparison.moment?.sentences.join() ?? '';
+  const changedAt: number[] = [];
+  player.toggle();
+  while (player.playing) {
+    const before = sentences();
+    await pass(PAINT_MS);
+    if (comparison.position < first && sentences() !== before) changedAt.push(performance.now());
+  }
+  const stays = changedAt.slice(1).map((at, index) => at - (changedAt[index] ?? 0));
+  expect(stays.length).toBeGreaterThan(1);
+  expect(Math.min(...stays)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
+  await pass(PAINT_MS);
+  const arrived = sentences();
+  player.seek(first);
+  await pass(PAINT_MS);
+  expect(arrived).toBe(sentences());
 });

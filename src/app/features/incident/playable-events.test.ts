@@ -28,13 +28,13 @@ test('playing animates each change, stays for the event to be read, and stops at
   expect([player.position, player.playing]).toEqual([4, false]);
 });
 
-test('with reduced motion, each event stays for the reading time at the chosen speed', async () => {
+test('with reduced motion, an event stays for two seconds even at the highest speed', async () => {
   const { player } = open({ reducedMotion: true });
-  performPlayerKey(player, { do: 'speed', speed: 3 });
+  performPlayerKey(player, { do: 'speed', speed: 5 });
   performPlayerKey(player, { do: 'play' });
-  await pass(1_000);
+  await pass(1_950);
   expect(player.position).toBe(1);
-  await pass(200);
+  await pass(100);
   expect(player.position).toBe(2);
 });
 

@@ -134,15 +134,16 @@
         >
       </span>
       {#if isSlide(item) && onchange !== null}
+        <small aria-hidden="true">{t().headingField}</small>
         <input
           maxlength={SLIDE_HEADING_MAX}
           aria-label={t().headingLabel(at + 1)}
-          placeholder={t().headingPlaceholder}
           value={item.heading}
           oninput={(event) => {
             onchange(withSlide(playlist, at, { ...item, heading: event.currentTarget.value }));
           }}
         />
+        <small aria-hidden="true">{t().textField}</small>
         <textarea
           rows={item.slide === 'summary' ? 4 : 2}
           maxlength={SLIDE_TEXT_MAX}
@@ -154,6 +155,7 @@
           oninput={(event) => {
             onchange(withSlide(playlist, at, { ...item, text: event.currentTarget.value }));
           }}></textarea>
+        <small aria-hidden="true">{t().noteField}</small>
       {:else if isSlide(item) && item.text !== ''}
         <p class="text">{item.text}</p>
       {/if}
@@ -197,6 +199,12 @@
   .slide {
     border-left: 4px solid var(--accent);
     padding-left: 11px;
+  }
+  small {
+    grid-column: 2 / -1;
+    margin-bottom: -3px;
+    color: var(--ink2);
+    font-size: 13px;
   }
   .text {
     font-weight: 600;

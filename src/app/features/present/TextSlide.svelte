@@ -7,7 +7,14 @@
   const lines = $derived(slideLines(slide));
 </script>
 
-<section class={[slide.slide, isCrowded(slide) && 'crowded']} data-testid="slide">
+<!-- On a small screen a slide may scroll, also by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section
+  tabindex="0"
+  aria-label={slide.heading}
+  class={[slide.slide, isCrowded(slide) && 'crowded']}
+  data-testid="slide"
+>
   <svelte:element this={tag} class="heading">{slide.heading}</svelte:element>
   {#if slide.slide === 'summary' && lines.length > 1}
     <ul>
@@ -34,6 +41,9 @@
     color: var(--ink2);
     font-size: max(var(--least, 0px), var(--text) * var(--u));
     line-height: 1.3;
+  }
+  section:focus-visible {
+    outline-offset: -2px;
   }
   .title {
     --heading: 68;

@@ -3,6 +3,7 @@ import { isSlide, isStep, type Playlist, type PlaylistSlide } from '../../../les
 import type { Catalogue } from '../../../worker/protocol';
 import { charactersOf } from '../../../i18n/characters';
 import { scenarioOf } from '../../run/scenario-of';
+import { shortenText } from '../../ui/layout/text';
 import { positionOf, type Stop } from './stops';
 
 /** One step of a presentation, as the progress bar and the schedule need it. */
@@ -20,6 +21,8 @@ export interface AgendaStep {
 
 /** Each step is on screen for as long as it takes to say this many letters, in addition to its narration. */
 const LOOK_LETTERS = 120;
+/** The room for a slide's heading in the progress bar. */
+const LABEL = { room: 340, font: { size: 20, bold: true, snug: true } };
 
 /** The steps of a presentation of one run. */
 export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
@@ -42,7 +45,10 @@ export function agendaOfPlaylist(
   return items.map((item, at) => {
     if (isSlide(item)) return agendaStepOfSlide(item, String(at));
     const { scenarioId, beat, note } = item;
-    const previous = items.slice(0, at).findLast(isStep);
+    const previous = items.slice(0, at).findLast((one) => isStep(one) || one.slide === 'section');
+    // A section slide has already said that something new begins.
+    const goesOn =
+      previous !== undefined && (isSlide(previous) || previous.scenarioId === scenarioId);
     const scenario = scenarioOf(catalogue, scenarioId);
     const known = scenario?.beats.find(({ label }) => label === beat);
     return {
@@ -50,13 +56,14 @@ export function agendaOfPlaylist(
       name: known?.name ?? beat,
       isAsked: known?.isAsked ?? false,
       letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
-      begins: previous?.scenarioId === scenarioId ? null : (scenario?.title ?? scenarioId),
+      begins: goesOn ? null : (scenario?.title ?? scenarioId),
     };
   });
 }
 
 export function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string): AgendaStep {
-  return { key, name: heading, isAsked: false, letters: charactersOf(text + note), begins: null };
+  const name = shortenText(heading, LABEL);
+  return { key, name, isAsked: false, letters: charactersOf(text + note), begins: null };
 }
 
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */

@@ -41,6 +41,10 @@ export class PresentationNavigator {
 
   /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
   private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
+  /** On the way to a step, the progress bar and the presenter's window go with its caption. */
+  private readonly captioned = $derived.by(() =>
+    Math.max(this.reached, this.context.caption.step?.frame ?? 0),
+  );
   /** The question currently on screen. */
   readonly question: QuestionInfo | null = $derived.by(() => {
     const { run } = this.context.session;
@@ -61,7 +65,10 @@ export class PresentationNavigator {
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
     if (this.item !== null) return isSlide(this.item) ? this.item : null;
-    return this.concluding ? this.takeaway : null;
+    // A URL can open another lesson while the takeaway is on screen.
+    return this.concluding && this.reached === this.context.session.lastFrame
+      ? this.takeaway
+      : null;
   });
   /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
@@ -76,7 +83,9 @@ export class PresentationNavigator {
     this.stops.filter(({ asks }) => asks === null),
   );
   /** The stop that one press leads to; null: none in this run. */
-  readonly next: Stop | null = $derived.by(() => stopFrom(this.stops, this.place, 1));
+  readonly next: Stop | null = $derived.by(() =>
+    stopFrom(this.stops, { ...this.place, frame: this.captioned }, 1),
+  );
   /** The whole presentation, in its order. */
   readonly beats: readonly AgendaStep[] = $derived.by(() =>
     this.following === null
@@ -90,9 +99,7 @@ export class PresentationNavigator {
   readonly at: number = $derived.by(() => {
     if (this.following !== null) return this.following.item;
     if (this.slide !== null) return this.ownStops.length;
-    // On the way to a step, the progress bar and the notes go with its caption.
-    const { caption } = this.context;
-    return reachedStep(this.ownStops, Math.max(this.reached, caption.step?.frame ?? 0)) ?? 0;
+    return reachedStep(this.ownStops, this.captioned) ?? 0;
   });
   /** The step whose question is on screen, or null. */
   readonly askedFor: number | null = $derived.by(() => {

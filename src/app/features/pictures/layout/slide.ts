@@ -1,6 +1,7 @@
 import { textWidth, type Font } from '../../../ui/layout/text';
 import { captionText } from '../../../drawing/layout';
 import { PROJECTOR_STAGE } from '../../present/layout/audience-view';
+import { CAPTION_STYLE } from '../../present/layout/caption';
 
 export interface CaptionLine {
   readonly text: string;
@@ -21,12 +22,6 @@ const SLIDE_HEIGHT = 720;
 const MARGIN_X = 48;
 const MARGIN_Y = 24;
 const LINE_HEIGHT = 1.35;
-/** Sizes of the headline and the explanation. The first pair that fits is used. */
-const TYPE_SIZES = [
-  [30, 22],
-  [26, 20],
-  [22, 18],
-] as const;
 /** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
 const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
 
@@ -34,17 +29,16 @@ const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；
 export function slideLayout(caption: string | null): SlideLayout {
   if (caption === null) return { ...PROJECTOR_STAGE, lines: [] };
   const room = SLIDE_HEIGHT - PROJECTOR_STAGE.height - 2 * MARGIN_Y;
-  let lines: readonly Pick<CaptionLine, 'text' | 'size' | 'isHeadline'>[] = [];
-  const heightOfLines = (): number => lines.reduce((sum, { size }) => sum + size * LINE_HEIGHT, 0);
   const { headline, explanation } = captionText(caption);
-  for (const [large, small] of TYPE_SIZES) {
-    lines = [...linesOf(headline, large, true), ...linesOf(explanation, small, false)];
-    if (heightOfLines() <= room) break;
-  }
-  let top = PROJECTOR_STAGE.height + MARGIN_Y + Math.max(0, room - heightOfLines()) / 2;
+  const lines = [
+    ...linesOf(headline, CAPTION_STYLE.headline, true),
+    ...linesOf(explanation, CAPTION_STYLE.explanation, false),
+  ];
+  const height = lines.reduce((sum, { size }) => sum + size * LINE_HEIGHT, 0);
+  let top = PROJECTOR_STAGE.height + MARGIN_Y + Math.max(0, room - height) / 2;
   return {
     width: PROJECTOR_STAGE.width,
-    height: SLIDE_HEIGHT + Math.max(0, Math.ceil(heightOfLines() - room)),
+    height: SLIDE_HEIGHT + Math.max(0, Math.ceil(height - room)),
     lines: lines.map((line) => {
       const y = Math.round(top + line.size);
       top += line.size * LINE_HEIGHT;
