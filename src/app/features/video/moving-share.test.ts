@@ -37,7 +37,7 @@ test.each(COURSE)('the stage moves for half of the video of %s, outside question
     const step = shots.filter(({ words }) => words.kind === 'text' && words.text === text);
     expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
     const still = step.find((shot) => shot.frame === frame && !shot.moves);
-    expect(still?.ms).toBeGreaterThanOrEqual(2_500);
+    expect(still?.ms).toBeGreaterThanOrEqual(2_000);
   }
 });
 

@@ -31,12 +31,12 @@ test('a step moves while its caption is read, and then holds its still', () => {
   const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
   expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
   expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
-  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: 2_500 });
+  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: 2_000 });
 });
 
 test('motion slows down only so far', () => {
   const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
-  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 400, 2_500]);
+  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 400, 2_000]);
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {

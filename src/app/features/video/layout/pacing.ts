@@ -8,7 +8,7 @@ import { spreadOver, totalMs } from './spread';
 /** Durations in ms of video at pace 1. */
 const TITLE_MS = 3_000;
 /** The least time for which a step's still stays after its motion, and the same for frames without narration. */
-const HOLD_MS = 2_500;
+const HOLD_MS = 2_000;
 const REST_MS = 700;
 const BREATH_MS = 900;
 /** 16 to 17 letters a second, what captions are commonly set to. */
