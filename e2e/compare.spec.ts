@@ -128,6 +128,31 @@ test('a comparison opens from a run and from the chapter', async ({ simulator, p
     expect(await simulator.frame()).toBe(3);
   });
 
+  await test.step('a replay with six brokers shows both stages and outcomes at 1280x720', async () => {
+    const producers = [{ client: 'producer', config: { acks: 'all' }, intervalMs: 500 }];
+    const run = {
+      config: { brokers: [1, 2, 3, 4, 5, 6], clients: { producers, consumers: [] } },
+      commands: [{ type: 'advanceClock', ms: 600 }],
+    };
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await simulator.library();
+    await page.getByLabel('Open a file').setInputFiles({
+      name: 'six.isrscope.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(run)),
+    });
+    await page.getByRole('button', { name: 'Replay with…' }).click();
+    await page.getByRole('menuitem', { name: 'acks=1', exact: true }).click();
+    const { sides, caption } = partsOf(page);
+    await expect(sides.getByTestId('summary')).toHaveCount(2);
+    const controlsTop = (await caption.boundingBox())?.y ?? 0;
+    for (const side of await sides.all()) {
+      await expect(side).toBeInViewport({ ratio: 1 });
+      const { y = Infinity, height = 0 } = (await side.boundingBox()) ?? {};
+      expect(y + height).toBeLessThan(controlsTop);
+    }
+  });
+
   await test.step('the chapter leads to both models at a failover, which can be presented', async () => {
     const { caption, marks } = partsOf(page);
     await simulator.open('#/chapter');

@@ -168,7 +168,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 2px 16px;
-    padding: 8px 24px;
+    padding: 5px 16px;
   }
   .title {
     display: flex;

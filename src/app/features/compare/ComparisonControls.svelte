@@ -133,17 +133,17 @@
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
     gap: 2px 16px;
-    padding: 6px 24px;
+    padding: 4px 16px;
     border-top: 1px solid var(--line2);
     background: var(--surface);
   }
   .caption {
-    display: grid;
     align-content: center;
-    min-height: 48px;
+    /* Two lines, so that the stages keep their size from one difference to the next. */
+    min-height: 2.5em;
     margin: 0;
     color: var(--ink2);
-    font-size: 18px;
+    font-size: 17px;
     line-height: 1.25;
     overflow-wrap: anywhere;
   }
@@ -151,7 +151,8 @@
     color: var(--ink);
     font-weight: 600;
   }
-  small {
+  small:not(:empty) {
+    margin-right: 0.4em;
     color: var(--ink2);
     font-size: 13px;
     font-weight: 600;
@@ -220,6 +221,9 @@
     .caption {
       min-height: 56px;
       font-size: 15px;
+    }
+    small {
+      display: block;
     }
     .differences button {
       flex: 1;

@@ -51,7 +51,7 @@
 
 <style>
   div {
-    padding: 10px 24px 24px;
+    padding: 10px 16px 24px;
   }
   summary {
     align-content: center;

@@ -24,7 +24,14 @@
   const isAtRest = $derived(moment.isAtRest);
   const caption = $derived(captionAt(info, index, isAtRest));
   const brokers = $derived(Math.max(...info.sides.map((side) => side.brokers.length)));
-  const leastHeight = $derived(phoneStageHeight(brokers, narrow.current ? info.internals : []));
+  /** Side by side, the stages take the room that the window leaves. Only a very low window scrolls. */
+  const LEAST_HEIGHT = 340;
+  const leastHeight = $derived(
+    narrow.current ? phoneStageHeight(brokers, info.internals) : LEAST_HEIGHT,
+  );
+  /** A name of up to this many characters leaves room for the sentence beside it, which gives the stage one more line. */
+  const SHORT_NAME = 12;
+  const hasShortNames = $derived(info.sides.every(({ name }) => name.length <= SHORT_NAME));
   let stage = $state.raw({ width: 0, height: 0, scale: 1 });
 
   function resized({ width, height }: { width: number; height: number }): void {
@@ -33,7 +40,7 @@
   }
 </script>
 
-<div class="pair" style:--stage-height="{leastHeight}px">
+<div class="pair" class:short-names={hasShortNames} style:--stage-height="{leastHeight}px">
   {#each [0, 1] as const as side (side)}
     {@const { frame } = moment.sides[side]}
     <section data-testid="compared">
@@ -67,8 +74,8 @@
     display: grid;
     flex: 1;
     grid-template: auto minmax(var(--stage-height), 1fr) auto / repeat(2, minmax(0, 1fr));
-    column-gap: 16px;
-    padding: 0 24px 8px;
+    column-gap: 12px;
+    padding: 0 16px 6px;
   }
   section {
     display: grid;
@@ -79,7 +86,7 @@
     border-radius: 10px;
   }
   header {
-    padding: 6px 14px 4px;
+    padding: 3px 14px;
     border-bottom: 1px solid var(--line);
     background: var(--surface);
   }
@@ -90,18 +97,29 @@
   /* A fixed height, so that the stages keep their size while the runs play. */
   header p {
     height: 2.7em;
-    margin: 2px 0 0;
+    margin: 0;
     overflow: hidden;
     color: var(--ink2);
     line-height: 1.35;
   }
   .stage {
-    margin-block: 4px;
+    margin-block: 2px;
     contain: strict;
   }
   .bar {
     position: sticky;
     bottom: 0;
+  }
+  @media (width >= 1200px) {
+    .short-names header {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      align-items: center;
+      column-gap: 14px;
+    }
+    .short-names header p {
+      align-content: safe center;
+    }
   }
   @media (width < 760px) {
     .pair {
@@ -111,7 +129,7 @@
     }
     section {
       grid-row: auto;
-      grid-template-rows: auto calc(var(--stage-height) + 8px) auto;
+      grid-template-rows: auto calc(var(--stage-height) + 4px) auto;
     }
     header p {
       height: 4.05em;

@@ -32,7 +32,7 @@
 <style>
   p {
     margin: 0;
-    padding: 6px 14px;
+    padding: 4px 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
     color: var(--ink2);

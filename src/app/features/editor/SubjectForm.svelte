@@ -118,6 +118,13 @@
     overflow-wrap: anywhere;
     cursor: pointer;
   }
+  /* One line, so that the checkboxes stay where they are while it changes. */
+  [open] summary {
+    margin-bottom: 6px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
   b {
     font-weight: 600;
   }
