@@ -170,6 +170,10 @@ test('the editor is accessible, and stays open over a reload', async ({ simulato
   await expect(editor.getByLabel('Caption')).toBeFocused();
   await page.keyboard.type('Mine.');
   await expect(simulator.captionText).toContainText('Mine.');
+  const subject = editor.getByTestId('editor-subject');
+  await subject.locator('summary').press('Enter');
+  await subject.getByLabel('Heartbeats').press('Space');
+  await expect(subject.locator('summary')).toHaveText('Subject of the picture: Heartbeats');
   await button('Add a prediction').click();
   await editor.getByLabel('Ask about').selectOption('The high watermark');
   await button('Add').click();

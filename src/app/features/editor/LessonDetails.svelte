@@ -81,14 +81,14 @@
   legend={t().internalsLabel}
   {offered}
   chosen={internals}
-  nameOf={(internal) => t()[internal]}
+  nameOf={(internal: Internal) => t()[internal]}
   onchange={show}
 />
 <Checkboxes
   legend={subjectForm().withholdsLabel}
   offered={WITHHOLDABLE}
   chosen={lesson.withholds ?? []}
-  nameOf={(topic) => subjectForm()[topic]}
+  nameOf={(topic: WithheldTopic) => subjectForm()[topic]}
   onchange={withhold}
 />
 <footer><button type="button" onclick={ondownload}>{t().download}</button></footer>

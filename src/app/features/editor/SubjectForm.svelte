@@ -63,7 +63,7 @@
       legend={t().topicsLabel}
       offered={offeredTopics}
       chosen={topics}
-      nameOf={(topic) => t()[topic]}
+      nameOf={(topic: Topic) => t()[topic]}
       columnWidth="9.5em"
       onchange={(chosen) => {
         change({ topics: chosen });
@@ -89,7 +89,7 @@
               chooseMetric(slot, currentTarget.value);
             }}
           >
-            <option value="">{metrics.length === 0 ? t().metricsOfCaption : t().noMetric}</option>
+            <option value="">{metrics.length === 0 ? t().automatic : t().noMetric}</option>
             {#each offeredMetrics.filter((name) => name === chosen || !metrics.includes(name)) as name (name)}
               <option value={name}>{metricTitle(name)}</option>
             {/each}

@@ -9,7 +9,6 @@ export const subjectForm = messages('subject-form', {
   brokersLabel: 'Brokers',
   brokerName: (broker: Value) => `Broker ${broker}`,
   metricLabel: (place: Value, most: Value) => `Metric ${place} of ${most}`,
-  metricsOfCaption: 'Those that the caption names',
   noMetric: 'None',
   reset: 'Reset to automatic',
   withholdsLabel: 'Hide until a step has it as its subject',

@@ -9,7 +9,6 @@ export const subjectForm: Translation<typeof english> = {
   brokersLabel: '涉及的 broker',
   brokerName: (broker) => `Broker ${broker}`,
   metricLabel: (place, most) => `指标 ${place}（最多 ${most} 个）`,
-  metricsOfCaption: '说明中提到的指标',
   noMetric: '无',
   reset: '恢复为自动',
   withholdsLabel: '在某个步骤以它为重点之前先隐藏',
