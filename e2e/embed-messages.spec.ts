@@ -62,7 +62,11 @@ test('a cross-origin host controls the embed with messages and receives its posi
     'frame',
     'beat',
   ]);
-  expect(first.data['sentence']).toBe(await host.frame.getByTestId('sentence').innerText());
+  // The message names the frame's event, and the caption has the headline of its step.
+  await expect(host.frame.getByTestId('spoken-sentence')).toHaveText(
+    String(first.data['sentence']),
+  );
+  await expect(host.frame.getByTestId('sentence')).toHaveText(/^Record “a” is replicated/);
   await host.waitForMessage({ type: 'beat', label: 'healthy' });
   // Seek by frame and by step.
   await host.send({ isrscope: 1, type: 'seek', frame: 38 });

@@ -31,11 +31,11 @@ export class PacedCaption<Caption> {
 
   constructor(private readonly playback: Playback<Caption>) {}
 
-  /** Call this when playback starts. `shown` stays until something happens after the frame `told`. */
-  follow(shown: Caption, told: number): void {
+  /** Call this when playback starts. `shown` stays until something happens after the frame `covered`. */
+  follow(shown: Caption, covered: number): void {
     this.turn += 1;
     this.current ??= shown;
-    void this.pace(this.turn, told);
+    void this.pace(this.turn, covered);
   }
 
   readonly release = (): void => {
@@ -46,26 +46,26 @@ export class PacedCaption<Caption> {
 
   private async pace(turn: number, from: number): Promise<void> {
     const { playback } = this;
-    let told = from;
+    let covered = from;
     let generation = playback.generation();
     for (await nextPaint(); turn === this.turn; await nextPaint()) {
       const reached = playback.reached();
       // Play at the end starts over.
-      told = Math.min(told, reached);
+      covered = Math.min(covered, reached);
       const narration = playback.narration();
       const isPlaying = playback.isPlaying();
       if (isPlaying) generation = playback.generation();
       else if (narration !== null || generation !== playback.generation()) break;
       if (narration !== null) {
         this.current = narration;
-        told = reached;
+        covered = reached;
       }
       if (performance.now() < this.changesAt) continue;
       // A last event that is left over is the frame on screen.
-      if (!isPlaying && reached <= told + 1) break;
-      if (reached <= told) continue;
-      const caption = await playback.highlight({ from: told + 1, to: reached + 1 });
-      told = reached;
+      if (!isPlaying && reached <= covered + 1) break;
+      if (reached <= covered) continue;
+      const caption = await playback.highlight({ from: covered + 1, to: reached + 1 });
+      covered = reached;
       if (turn !== this.turn || caption === null) continue;
       this.current = caption;
       this.changesAt = performance.now() + CAPTION_MS;

@@ -66,8 +66,8 @@ export class RunCaption {
   readonly onplay = (): void => {
     const { replaying, isLive } = this.player();
     // With reduced motion, a command's first event is on screen before its playback starts.
-    const told = replaying || isLive ? this.session.index - 1 : (this.pictured?.index ?? 0);
-    this.paced.follow(this.words, told);
+    const covered = replaying || isLive ? this.session.index - 1 : (this.pictured?.index ?? 0);
+    this.paced.follow(this.words, covered);
   };
 
   readonly ontakeover = (): void => {

@@ -12,7 +12,7 @@
 <section
   tabindex="0"
   aria-label={slide.heading}
-  class={[slide.slide, isCrowded(slide) && 'crowded']}
+  class={[slide.slide, isCrowded(slide.heading, lines) && 'crowded']}
   data-testid="slide"
 >
   <svelte:element this={tag} class="heading">{slide.heading}</svelte:element>

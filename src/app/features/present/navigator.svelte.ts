@@ -272,13 +272,14 @@ export class PresentationNavigator {
     else void this.hold(() => this.open(item, direction));
   }
 
-  /** Behind a slide, opens the scenario of the next step (or of the last one), and stops one step short of it. */
+  /** Behind a slide, goes to the step before the next one, so that it can play, or else to the last step. */
   private prepare({ playlist: { items }, item }: PlaylistPosition): void {
     const { session, player } = this.context;
-    const step = items.slice(item).find(isStep) ?? items.findLast(isStep);
+    const next = items.slice(item).find(isStep);
+    const step = next ?? items.findLast(isStep);
     if (step === undefined) return;
     const beats = scenarioOf(session.catalogue, step.scenarioId)?.beats ?? [];
-    const at = beats[beats.findIndex(({ label }) => label === step.beat) - 1]?.label ?? step.beat;
+    const at = beats[beats.findIndex(({ label }) => label === next?.beat) - 1]?.label ?? step.beat;
     if (shows(session.run, step)) {
       player.seek(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
     } else {

@@ -1,4 +1,3 @@
-import { slideLines, type PlaylistSlide } from '../../../../lessons/playlist';
 import { clamp } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 
@@ -35,11 +34,11 @@ export function sizeOfChoices(labels: readonly string[]): number {
 const SLIDE_WIDTH = 1075;
 
 /** Whether a slide has too much text for its usual type: more than two lines of heading, or eight below it. */
-export function isCrowded(slide: PlaylistSlide): boolean {
+export function isCrowded(heading: string, lines: readonly string[]): boolean {
   const linesOf = (text: string, size: number): number =>
     Math.ceil(textWidth(text, { size, snug: true }) / SLIDE_WIDTH);
-  const textLines = slideLines(slide).reduce((sum, line) => sum + linesOf(line, 34), 0);
-  return linesOf(slide.heading, 72) > 2 || textLines > 8;
+  const textLines = lines.reduce((sum, line) => sum + linesOf(line, 34), 0);
+  return linesOf(heading, 72) > 2 || textLines > 8;
 }
 
 /** The progress bar shares its row with the clock. */
